@@ -15,6 +15,18 @@ pub struct Place {
 }
 
 impl Place {
+    /// The place so far to the right and so far down.
+    #[must_use]
+    pub const fn new(x: f64, y: f64) -> Place {
+        Place { x, y }
+    }
+
+    /// The place so much further to the right and down.
+    #[must_use]
+    pub fn moved(self, right: f64, down: f64) -> Place {
+        Place { x: self.x + right, y: self.y + down }
+    }
+
     /// How far it is to another, in a straight line.
     #[must_use]
     pub fn distance(self, other: Place) -> f64 {

@@ -6,6 +6,7 @@
 pub mod axis;
 pub mod bars;
 pub mod circle;
+pub mod diagram;
 pub mod lanes;
 pub mod legend;
 pub mod listing;
@@ -21,4 +22,4 @@ pub mod token;
 pub mod way;
 
 /// The style sheet of these pictures, for a page to adopt beside its own.
-pub const STYLE: &str = include_str!("../style.css");
+pub const STYLE: &str = concat!(include_str!("../style.css"), include_str!("diagram/style.css"));

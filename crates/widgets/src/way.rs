@@ -86,6 +86,19 @@ impl Way {
         Way { places: (0..=PIECES).map(place).collect() }
     }
 
+    /// Its beginning, up to a part of the way, with all its corners.
+    pub(crate) fn until(mut self, part: f64) -> Way {
+        let (end, mut left) = (self.at(part).0, self.length() * part);
+        let is_passed = |pair: &&[Place]| {
+            left -= pair[0].distance(pair[1]);
+            left > 0.0
+        };
+        let passed = self.places.windows(2).take_while(is_passed).count();
+        self.places.truncate(passed + 1);
+        self.places.push(end);
+        self
+    }
+
     /// As the data of a path.
     pub fn draw(&self) -> String {
         let [first, rest @ ..] = self.places.as_slice() else { return String::new() };

@@ -74,6 +74,8 @@ pub enum Look {
     Law(&'static str),
     /// A figure, by its key.
     Figure(&'static str),
+    /// A picture of its own, which the lab's view draws for this topic.
+    Topic(&'static str),
 }
 
 impl Stop {
@@ -85,6 +87,11 @@ impl Stop {
     /// The scene that it starts, if it starts one.
     pub fn scene(&self) -> Option<&'static str> {
         self.way.iter().find_map(|go| if let Go::From(scene) = go { Some(*scene) } else { None })
+    }
+
+    /// The topic whose picture it shows, if it has one.
+    pub fn topic(&self) -> Option<&'static str> {
+        if let Look::Topic(topic) = self.look { Some(topic) } else { None }
     }
 
     /// The tab that it opens, if it opens one.

@@ -36,6 +36,10 @@ pub trait Lab: Model {
     /// Situations that break no law but are the system's price: the name of a `Sometimes` law, and what a
     /// search that has seen it adds to its verdict.
     const PRICES: &'static [(&'static str, &'static str)] = &[];
+    /// The headings of a long list of presets, each with the keys of its presets.
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[];
+    /// Why the guess before a challenge comes out as it does: the challenge's key, and a sentence or two.
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[];
     /// Reads a file that a person loads, where the lab takes data.
     const READ_DATA: Option<ReadData> = None;
     /// The same with a preview and a choice of columns, as the page needs it.

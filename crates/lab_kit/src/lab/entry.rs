@@ -67,6 +67,10 @@ pub struct Entry {
     pub coverage: Coverage,
     #[doc(hidden)]
     pub allowances: &'static [Allowance],
+    #[doc(hidden)]
+    pub preset_groups: &'static [(&'static str, &'static [&'static str])],
+    #[doc(hidden)]
+    pub answers: &'static [(&'static str, &'static str)],
     pub(crate) has_messages: bool,
     scenario: Scenario,
     build: Build,
@@ -83,6 +87,16 @@ pub struct Entry {
     /// The lab's view.
     #[cfg(feature = "view")]
     pub stage: fn(&dyn Machine, &crate::view::scene::Scene) -> yew::Html,
+    /// The same while a stop speaks of a topic.
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub picture: fn(&dyn Machine, &crate::view::scene::Scene, Option<&str>) -> yew::Html,
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub colours: &'static [(&'static str, widgets::diagram::Colour)],
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub poster: usize,
     /// What stands below it on the tab *Play*.
     #[cfg(feature = "view")]
     pub below: fn(&dyn Machine, &crate::view::scene::Scene) -> Option<yew::Html>,
@@ -163,6 +177,8 @@ impl Entry {
             version: L::VERSION,
             coverage: L::COVERAGE,
             allowances: L::BUDGETS,
+            preset_groups: L::PRESET_GROUPS,
+            answers: L::ANSWERS,
             has_messages: L::MESSAGES,
             build: build::<L>,
             searcher: World::<L>::SEARCHER,
@@ -175,7 +191,13 @@ impl Entry {
             summary: summary::<L>,
             speed: speed::<L>,
             #[cfg(feature = "view")]
-            stage: crate::view::lab_view::stage::<L>,
+            stage: |machine, scene| crate::view::lab_view::stage::<L>(machine, scene, None),
+            #[cfg(feature = "view")]
+            picture: crate::view::lab_view::stage::<L>,
+            #[cfg(feature = "view")]
+            colours: L::COLOURS,
+            #[cfg(feature = "view")]
+            poster: L::POSTER,
             #[cfg(feature = "view")]
             below: crate::view::lab_view::below::<L>,
             #[cfg(feature = "view")]

@@ -8,7 +8,9 @@ use crate::view::stage::layout::Places;
 use crate::view::stage::{Shown, draw};
 use crate::web::real::Real;
 use kernel::{Frame, Machine, World};
+use widgets::diagram::Colour;
 use widgets::legend::Sign;
+use widgets::tag;
 use yew::{Html, Properties, component, html};
 
 /// A lab with a view. A picture is a pure function of a frame and a scene.
@@ -17,28 +19,35 @@ pub trait View: Lab {
     /// the page adopts it after its own sheets and that of the shared stage.
     const STYLE: &'static str = "";
 
-    /// What the signs of the picture mean; those that are always in it come first. No lab need name any.
+    /// What the signs of the picture mean, where no label at the thing says it. The tab *Play* lists them.
     const SIGNS: &'static [Sign] = &[];
 
-    /// Whether [`View::stage`] places its [`legend`] itself: directly below a picture that has plots or
-    /// tables below it. Else the legend stands below the whole stage.
+    /// Names that have a colour in the picture. They have the same in the sentences of the story.
+    const COLOURS: &'static [(&'static str, Colour)] = &[];
+
+    /// The stop of the story whose picture stands for the lab, counted from 1: on its card, and in previews.
+    const POSTER: usize = 1;
+
+    /// Whether [`View::stage`] places its [`legend`] itself.
+    #[doc(hidden)]
     const PLACES_LEGEND: bool = false;
 
     /// What is told below the stage: the space-time diagram and what a step changed, where the model
     /// has nodes or an outline. No lab need name it.
     const SPACE_TIME: Option<SpaceTime> = Some(SPACE_TIME);
 
-    /// The stage: usually one SVG, and beside or below it the plots that belong to it. It lays
-    /// itself out for [`Scene::width`]; text is no smaller than 11 px on the glass.
+    /// The picture: one SVG of the size of the [`Canvas`](widgets::diagram::Canvas) for [`Scene::width`], which the
+    /// page scales to its place. It is also drawn without a browser, so it asks none while it is drawn.
     /// Unless a lab draws its own, it is the shared stage of what is [shown](View::shown).
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let summary = frame.model.summary(frame.state);
         let layer = |places: &Places| Self::layer(frame, places);
-        let picture = draw::stage(Self::shown(frame), summary, layer, scene);
-        if scene.is_thumb {
-            return picture;
-        }
-        [picture, Self::under(frame, scene)].into_iter().collect()
+        draw::stage(Self::shown(frame), summary, layer, scene)
+    }
+
+    /// The picture while a stop speaks of a [topic](crate::guide::Look::Topic): with its chart, or with less.
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, _topic: &str) -> Html {
+        Self::stage(frame, scene)
     }
 
     /// What stands on the shared stage.
@@ -51,7 +60,7 @@ pub trait View: Lab {
         Html::default()
     }
 
-    /// What stands under the shared stage and above its legend: HTML or SVG of a steady height.
+    /// What stands above [`View::below`].
     fn under(_frame: &Frame<'_, Self>, _scene: &Scene) -> Html {
         Html::default()
     }
@@ -63,21 +72,21 @@ pub trait View: Lab {
     }
 
     /// What stands below the stage on the tab *Play*, where the lab has more to show than a picture of
-    /// the instant: a tool, or a table. A tool is a component of its own, so that a new frame does not draw
+    /// the instant: a tool, a chart, or a table. A tool is a component of its own, so that a new frame does not draw
     /// it again.
     fn below(_frame: &Frame<'_, Self>, _scene: &Scene) -> Option<Html> {
         None
     }
 }
 
-/// The stage of a machine of this lab, with its legend.
-pub(crate) fn stage<L: View>(machine: &dyn Machine, scene: &Scene) -> Html {
+/// The picture of a machine of this lab.
+pub(crate) fn stage<L: View>(machine: &dyn Machine, scene: &Scene, topic: Option<&str>) -> Html {
     let Some(frame) = World::<L>::frame(machine, scene.now) else { return Html::default() };
-    let picture = L::stage(&frame, scene);
-    if scene.is_thumb || L::PLACES_LEGEND {
-        return picture;
-    }
-    [picture, legend(L::SIGNS, scene)].into_iter().collect()
+    let picture = match topic {
+        Some(topic) => L::topic(&frame, scene, topic),
+        None => L::stage(&frame, scene),
+    };
+    if scene.is_thumb { tag!(div, inert: true).child(picture).into() } else { picture }
 }
 
 /// What the signs of a lab's picture mean. A small picture has no legend.
@@ -113,5 +122,10 @@ pub fn Legend(props: &LegendProps) -> Html {
 
 /// What stands below the stage of a machine of this lab.
 pub(crate) fn below<L: View>(machine: &dyn Machine, scene: &Scene) -> Option<Html> {
-    World::<L>::frame(machine, scene.now).and_then(|frame| L::below(&frame, scene))
+    let frame = World::<L>::frame(machine, scene.now)?;
+    let under = Some(L::under(&frame, scene)).filter(|under| *under != Html::default());
+    match (under, L::below(&frame, scene)) {
+        (Some(under), Some(below)) => Some([under, below].into_iter().collect()),
+        (under, below) => under.or(below),
+    }
 }

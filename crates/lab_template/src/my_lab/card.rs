@@ -61,6 +61,10 @@ impl Lab for MyLab {
     const LESSON: Lesson = LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const ANSWERS: &[(&str, &str)] = &[(
+        "twice",
+        "The client resends before the answer arrives, and the server charges each copy.",
+    )];
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
 

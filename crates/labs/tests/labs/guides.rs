@@ -52,7 +52,16 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
     let is_short = |stop: &Stop| stop.say.chars().count() <= 170;
     let is_preset = |key: &&str| entry.presets.iter().any(|preset| preset.key == *key);
     let tries = guide.tries.iter().map(|stop| &stop.say);
+    let is_answered =
+        |it: &Challenge| it.guess.is_some() == entry.answers.iter().any(|(key, _)| *key == it.key);
+    let mut grouped: Vec<_> = entry.preset_groups.iter().flat_map(|group| group.1).collect();
+    let mut keys: Vec<_> = entry.presets.iter().map(|preset| &preset.key).collect();
+    grouped.sort();
+    keys.sort();
+    let is_grouped = grouped == keys || grouped.is_empty() && keys.len() <= 8;
     vec![
+        ensure(is_grouped, "each of more than eight presets is in one of `PRESET_GROUPS`"),
+        ensure(guide.challenges.iter().all(is_answered), "`ANSWERS` explains each guess"),
         ensure((5..=7).contains(&guide.story.len()), "a story has five to seven stops"),
         ensure(guide.story.iter().all(is_short), "a stop says 170 letters at most"),
         ensure(!guide.ending.is_empty(), "a story has an ending"),

@@ -22,14 +22,20 @@ use yew::{
 pub struct Picked<W> {
     /// What.
     pub what: W,
+    /// In CSS pixels.
     at: Place,
+    /// The width and the height of its picture in CSS pixels, where that is scaled.
+    size: Option<(f64, f64)>,
     by: Option<Element>,
 }
 
 impl<W> Picked<W> {
-    /// Something that was pressed, and whose menu stands at a place.
+    /// Something that was pressed, and whose menu stands at a place, in the units of its picture.
     pub fn new(what: W, at: Place, by: Option<Element>) -> Picked<W> {
-        Picked { what, at, by }
+        match by.as_ref().and_then(|by| on_screen(by, at)) {
+            Some((at, size)) => Picked { what, at, size: Some(size), by },
+            None => Picked { what, at, size: None, by },
+        }
     }
 
     /// Something that was pressed wherever the page has put it; its menu stands below it. `within` selects
@@ -39,10 +45,10 @@ impl<W> Picked<W> {
             let frame = by.closest(within).ok()??.get_bounding_client_rect();
             let edge = by.get_bounding_client_rect();
             let x = (edge.left() + edge.right()) / 2.0 - frame.left();
-            Some(Place { x, y: edge.bottom() - frame.top() })
+            Some((Place { x, y: edge.bottom() - frame.top() }, (frame.width(), frame.height())))
         };
-        let at = by.as_ref().and_then(place).unwrap_or(Place { x: 0.0, y: 0.0 });
-        Picked { what, at, by }
+        let (at, size) = by.as_ref().and_then(place).unzip();
+        Picked { what, at: at.unwrap_or(Place { x: 0.0, y: 0.0 }), size, by }
     }
 
     /// Gives the keyboard back to what was pressed.
@@ -51,6 +57,20 @@ impl<W> Picked<W> {
             press::focus_in_place(by);
         }
     }
+}
+
+/// A place of the picture around an element, and the size of that picture, in CSS pixels. A `viewBox` is scaled
+/// to fit, and stands in the middle.
+fn on_screen(within: &Element, at: Place) -> Option<(Place, (f64, f64))> {
+    let picture = within.closest("svg[viewBox]").ok()??;
+    let view = picture.get_attribute("viewBox")?;
+    let mut sides = view.split(' ').skip(2).map(|side| side.split('.').next()?.parse::<u32>().ok());
+    let (wide, high) = (f64::from(sides.next()??), f64::from(sides.next()??));
+    let edge = picture.get_bounding_client_rect();
+    let (width, height) = (edge.width(), edge.height());
+    let scale = (width / wide).min(height / high);
+    let place = Place::new(width / 2.0, height / 2.0);
+    Some((place.moved((at.x - wide / 2.0) * scale, (at.y - high / 2.0) * scale), (width, height)))
 }
 
 /// What is picked in a picture, from frame to frame.
@@ -94,7 +114,7 @@ impl<W: Copy + 'static> Picking<W> {
                 was.let_go();
                 pick.emit(None);
             });
-            menu(picked, rows, size, (hand, &close), self.node.clone())
+            menu(picked, rows, picked.size.unwrap_or(size), (hand, &close), self.node.clone())
         });
         tag!(div).maybe(sheet)
     }

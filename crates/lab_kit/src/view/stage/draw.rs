@@ -9,6 +9,7 @@ use crate::view::scene::{Callbacks, Scene};
 use kernel::Tone;
 use std::rc::Rc;
 use widgets::circle::Place;
+use widgets::diagram::Canvas;
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -28,10 +29,7 @@ pub fn stage(
     layer: impl Fn(&Places) -> Html,
     scene: &Scene,
 ) -> Html {
-    if scene.is_thumb {
-        return thumb(&shown, scene.width).into();
-    }
-    let places = Places::of(&shown, f64::from(scene.width));
+    let places = Places::of(&shown, Canvas::of(scene.width).width);
     let layer = layer(&places);
     placed(shown, places, summary, layer, &scene.hand)
 }
@@ -44,7 +42,18 @@ pub fn placed(
     layer: Html,
     hand: &Callbacks,
 ) -> Html {
-    html!(<Stage shown={Rc::new(shown)} places={Rc::new(places)} {summary} {layer} hand={hand.clone()} />)
+    let (shown, places, ground) = (Rc::new(shown), Rc::new(places), None::<Html>);
+    html!(<Stage {shown} {places} {summary} {ground} {layer} hand={hand.clone()} />)
+}
+
+/// Draws wires, timers and messages over a lab's own picture.
+///
+/// The nodes have no cards: each is an area of the picture that opens its menu. Further [`Places::sheets`]
+/// are areas that messages keep clear of.
+pub fn over(picture: Tag, shown: Shown, places: Places, summary: String, hand: &Callbacks) -> Html {
+    let (shown, places) = (Rc::new(shown), Rc::new(places));
+    let (ground, layer) = (Some(Html::from(picture)), Html::default());
+    html!(<Stage {shown} {places} {summary} {ground} {layer} hand={hand.clone()} />)
 }
 
 #[derive(PartialEq, Properties)]
@@ -52,13 +61,15 @@ struct StageProps {
     shown: Rc<Shown>,
     places: Rc<Places>,
     summary: String,
+    /// A lab's own picture, in the place of cards.
+    ground: Option<Html>,
     layer: Html,
     hand: Callbacks,
 }
 
 #[component]
 fn Stage(props: &StageProps) -> Html {
-    let StageProps { shown, places, summary, layer, hand } = props;
+    let StageProps { shown, places, summary, ground, layer, hand } = props;
     let picking = use_picking::<What>();
     let (picked, pick, clear) = (picking.what(), &picking.pick, picking.pick.clone());
     let mut taken = Taken::of(shown, places);
@@ -70,11 +81,12 @@ fn Stage(props: &StageProps) -> Html {
         dots.into_iter().chain(pills).map(|one| moving::message(shown, one, picked, pick));
     let nodes = (0..).zip(&shown.nodes).filter(|(at, _)| places.sheet(*at).is_seen());
     let clocks = nodes.clone().map(|(at, _)| moving::clocks(shown, places, at, &hand.deed));
-    let cards = nodes.map(|node| card(shown, places, node, pick));
+    let cards = nodes.map(|node| card(shown, places, node, ground.is_none(), pick));
     let (width, height) = (places.width, places.height);
     let picture = tag!(svg, class: "picture", role: "group", "aria-label": summary.clone(),
         width: width, height: height, viewBox: ["0 0 ", &length(width), " ", &length(height)].concat())
     .on_click(move |_| clear.emit(None))
+    .maybe(ground.clone())
     .child(tag!(path, class: "trails", d: trails(shown, places)))
     .child(html!(<Wires shown={shown.clone()} places={places.clone()} {picked} pick={pick.clone()} />))
     .child(tag!(g, class: "nodes").children(cards))
@@ -123,7 +135,13 @@ pub(super) fn trails(shown: &Shown, places: &Places) -> String {
 }
 
 /// A node's card, which is a button.
-fn card(shown: &Shown, places: &Places, (at, node): (u8, &Node), pick: &Pick) -> Tag {
+fn card(
+    shown: &Shown,
+    places: &Places,
+    (at, node): (u8, &Node),
+    is_drawn: bool,
+    pick: &Pick,
+) -> Tag {
     let sheet = places.sheet(at);
     let colon = if node.status.1.is_empty() { "" } else { ": " };
     let label = [&node.name, colon, &node.status.1, ". What can be done"].concat();
@@ -136,7 +154,9 @@ fn card(shown: &Shown, places: &Places, (at, node): (u8, &Node), pick: &Pick) ->
         (false, _) => Place { x: sheet.centre().x, y: sheet.y + 40.0 },
     };
     let clocks = CLOCK * moving::timers(shown, places, at).count() as f64;
-    card::card(node, sheet, clocks)
+    let area =
+        || tag!(g, class: ["area ", node.class].concat(), transform: moved(sheet.x, sheet.y));
+    (if is_drawn { card::card(node, sheet, clocks) } else { area() })
         .child(picks(button, What::Node(at), menu, pick))
         .child(tag!(g, class: "inside").child(node.body.clone()))
 }

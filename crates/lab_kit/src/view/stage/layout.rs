@@ -2,82 +2,25 @@
 
 use super::{Shown, plans};
 use widgets::circle::Place;
+use widgets::diagram::Canvas;
 use widgets::way::Way;
+
+pub use widgets::diagram::Rect as Sheet;
 
 /// From this width on, ranks stand beside each other.
 pub const WIDE: f64 = 620.0;
-/// The height of a wide stage: it fits a laptop's screen under the player.
-const HEIGHT: f64 = 416.0;
-/// The height of a narrow one.
-const HEIGHT_NARROW: f64 = 480.0;
 /// Neighbours that are so far apart have room for a message between them.
 const APART: f64 = 48.0;
 
 /// A side of a card, as a step of one pixel out of it.
 pub(super) type Side = (f64, f64);
 
-/// A rectangle, in pixels.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Sheet {
-    /// Its left edge.
-    pub x: f64,
-    /// Its upper edge.
-    pub y: f64,
-    /// Its width.
-    pub width: f64,
-    /// Its height.
-    pub height: f64,
-}
-
-impl Sheet {
-    /// That of a width and a height around a place.
-    pub fn around(middle: Place, width: f64, height: f64) -> Sheet {
-        Sheet { x: middle.x - width / 2.0, y: middle.y - height / 2.0, width, height }
-    }
-
-    /// A place within it, in parts of its width and height.
-    pub fn at(&self, right: f64, down: f64) -> Place {
-        Place { x: self.x + self.width * right, y: self.y + self.height * down }
-    }
-
-    /// Its middle.
-    pub fn centre(&self) -> Place {
-        self.at(0.5, 0.5)
-    }
-
-    /// Whether it is more than a line. A node beyond the picture is a line at its edge, and has no card.
-    pub fn is_seen(&self) -> bool {
-        self.width > 0.0 && self.height > 0.0
-    }
-
-    /// Whether it covers a part of another.
-    pub fn covers(&self, other: &Sheet) -> bool {
-        let (across, down) = self.gaps(other);
-        across < 0.0 && down < 0.0
-    }
-
-    /// The room between it and another, sideways and downwards; below zero where there is none.
-    fn gaps(&self, other: &Sheet) -> (f64, f64) {
-        (
-            (other.x - self.x - self.width).max(self.x - other.x - other.width),
-            (other.y - self.y - self.height).max(self.y - other.y - other.height),
-        )
-    }
-
-    /// Where a wire to a place leaves a side. Wires to different places leave apart.
-    fn port(&self, (x, y): Side, to: Place) -> Place {
-        let middle = self.centre();
-        let lean = |far: f64| 0.4 * far / (far.abs() + 140.0);
-        let right = x / 2.0 + y.abs() * lean(to.x - middle.x);
-        self.at(0.5 + right, 0.5 + y / 2.0 + x.abs() * lean(to.y - middle.y))
-    }
-
-    /// Where a straight line from its middle to a place leaves it.
-    fn edge(&self, to: Place) -> Place {
-        let from = self.centre();
-        let part = (self.width / (to.x - from.x).abs()).min(self.height / (to.y - from.y).abs());
-        from.towards(to, part.min(1.0) / 2.0)
-    }
+/// Where a wire to a place leaves a side of a card. Wires to different places leave apart.
+fn port(card: &Sheet, (x, y): Side, to: Place) -> Place {
+    let middle = card.centre();
+    let lean = |far: f64| 0.4 * far / (far.abs() + 140.0);
+    let right = x / 2.0 + y.abs() * lean(to.x - middle.x);
+    card.at(0.5 + right, 0.5 + y / 2.0 + x.abs() * lean(to.y - middle.y))
 }
 
 /// Where everything stands. A lab's own layer is drawn by it.
@@ -106,8 +49,8 @@ pub struct Places {
 impl Places {
     /// The places for a width.
     pub fn of(shown: &Shown, width: f64) -> Places {
-        let height = if width >= WIDE { HEIGHT } else { HEIGHT_NARROW };
-        let mut places = plans::lay(shown, width, height - shown.foot / 2.0);
+        let height = Canvas::of(width as u32).height;
+        let mut places = plans::lay(shown, width, height - shown.foot);
         places.height += shown.foot;
         places
     }
@@ -158,7 +101,7 @@ impl Places {
             return way;
         }
         let (leave, arrive) = (self.side(from, &b), self.side(to, &a));
-        let (start, end) = (a.port(leave, b.centre()), b.port(arrive, a.centre()));
+        let (start, end) = (port(&a, leave, b.centre()), port(&b, arrive, a.centre()));
         if leave == arrive {
             let bow =
                 (36.0 + 0.25 * start.distance(end)).min(if self.is_wide { 120.0 } else { 64.0 });

@@ -1,7 +1,7 @@
 //! The stage of every lab with nodes, messages and timers.
 //!
 //! [`Shown::of`] reads plain data off what a model says for the space-time diagram. A lab changes that data in
-//! [`View::shown`](crate::view::View::shown), and the stage lays it out and draws it, large and small.
+//! [`View::shown`](crate::view::View::shown), and the stage lays it out on a canvas and draws it.
 //!
 //! | a lab wants | it sets |
 //! | --- | --- |
@@ -14,10 +14,10 @@
 //! | a message with a colour, or only a dot | [`Message::tone`], [`Message::is_quiet`] |
 //! | its own SVG | [`Node::body`] in a card; [`View::layer`](crate::view::View::layer) over all, by [`layout::Places`] |
 //! | free room for that layer | [`Shown::with_foot`] |
-//! | its own HTML under the picture | [`View::under`](crate::view::View::under), of a steady height |
 //! | its own CSS | [`View::STYLE`](crate::view::View::STYLE) with its own rules only: the page has the stage's |
 //! | a legend | [`View::SIGNS`](crate::view::View::SIGNS), from [`signs`] |
 //! | its own places | [`layout::Places::new`] and [`draw::placed`] |
+//! | its own picture, with wires, messages and menus over it | [`draw::over`] |
 //!
 //! The height of the stage and the sizes of cards never depend on what a card says. A card shows its name, its
 //! status, its chips and its words, as far as it has room. Its menu has them all.
@@ -288,7 +288,7 @@ impl Shown {
         Shown { lines: Some(lines), ..self }
     }
 
-    /// The same with so many pixels free at the foot of the stage. The nodes give up half of them.
+    /// The same with so many pixels free at the foot of the stage.
     #[must_use]
     pub fn with_foot(self, foot: f64) -> Shown {
         Shown { foot, ..self }

@@ -5,12 +5,13 @@ use super::moving::{Taken, spots};
 use super::{Chip, Message, Node, Plan, Shown, card};
 use crate::testing::assert_apart;
 use kernel::Tone;
+use widgets::diagram::Canvas;
 
 fn every_stage(check: impl Fn(Shown, Places, &str)) {
     let ranks: [fn(u8) -> u8; 3] = [|at| at.min(1), |at| at.min(2), |at| u8::from(at > 1)];
     for plan in [Plan::Columns, Plan::Ring, Plan::Star, Plan::Chain] {
         for (count, rank) in (2..=10).flat_map(|count| ranks.map(|rank| (count, rank))) {
-            for width in [304.0, 356.0, 640.0, 876.0] {
+            for width in [Canvas::NARROW.width, Canvas::WIDE.width] {
                 let nodes = vec![Node::default(); count];
                 let shown = Shown { plan, nodes, ..Shown::default() }.in_columns(rank);
                 let places = Places::of(&shown, width);
@@ -24,7 +25,7 @@ fn every_stage(check: impl Fn(Shown, Places, &str)) {
 fn cards_stand_apart_on_a_stage_of_one_height() {
     every_stage(|_, places, what| {
         assert_apart(&places.sheets, &places, what);
-        assert_eq!(places.height, if places.is_wide { 416.0 } else { 480.0 }, "{what}");
+        assert_eq!(places.height, if places.is_wide { 520.0 } else { 420.0 }, "{what}");
     });
 }
 
