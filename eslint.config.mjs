@@ -7,20 +7,20 @@ import globals from "globals";
 // Parts of the site into which the build writes something.
 const CHUNKS = "splitter/src/loader.js";
 const START = "bundler/src/start.js";
+const LAB_PAGE = "bundler/src/lab_page.js";
 
 export default defineConfig([
   globalIgnores(["dist/", "target/"]),
   js.configs.recommended,
   { linterOptions: { reportUnusedDisableDirectives: "error", reportUnusedInlineConfigs: "error" } },
   // Tools and tests run in Node, what the site is made of in the browser.
-  { ignores: ["static/", CHUNKS, START], languageOptions: { globals: globals.node } },
+  { ignores: ["static/", CHUNKS, START, LAB_PAGE], languageOptions: { globals: globals.node } },
   {
-    files: ["static/*", CHUNKS, START],
-    ignores: ["static/edge.js", "static/worker.js"],
+    files: ["static/*", CHUNKS, START, LAB_PAGE],
+    ignores: ["static/coi.js", "static/edge.js", "static/worker.js"],
     languageOptions: { globals: globals.browser },
   },
   { files: ["static/worker.js"], languageOptions: { globals: globals.worker } },
-  // One is both: the page's script registers itself.
   { files: ["static/edge.js", "static/coi.js"], languageOptions: { globals: globals.serviceworker } },
   { files: ["static/*.js"], ignores: ["static/worker.js"], languageOptions: { sourceType: "script" } },
   {

@@ -27,6 +27,20 @@ type Renew = (
   later: Later,
 ) => Promise<Response>;
 
+// static/coi.js: the files of a release with their digests, and the places of those that each group needs.
+type Release = {
+  id: string;
+  files: [address: string, digest: string][];
+  groups: Record<string, number[] | undefined>;
+};
+// static/register.js: what it asks of that worker, the answer, and what it offers to the app.
+type Order = { group: string; addresses?: string[]; most?: number };
+type Kept = { kept: number; total: number };
+declare var faultlineOffline: {
+  hasAll(): Promise<boolean>;
+  keepAll(tell: (kept: number, total: number) => void): Promise<void>;
+};
+
 // What a service worker has and a page has not. The linter knows which file is which.
 interface ExtendableEvent extends Event {
   waitUntil(done: Promise<unknown>): void;

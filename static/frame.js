@@ -4,7 +4,7 @@ if (parent !== window) {
   const root = document.documentElement;
   new ResizeObserver(() => {
     // Until there is a picture, the frame keeps the height that it was given.
-    if (!document.querySelector("#loading, .stage-blank")) {
+    if (!document.querySelector("#loading, #static-page, .stage-blank")) {
       parent.postMessage({ faultlineHeight: Math.ceil(root.getBoundingClientRect().height) }, "*");
     }
   }).observe(root);

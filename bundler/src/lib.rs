@@ -10,6 +10,10 @@ mod compile;
 #[cfg(feature = "bind")]
 mod edge_worker;
 #[cfg(feature = "bind")]
+mod lab_page;
+#[cfg(feature = "bind")]
+mod offline;
+#[cfg(feature = "bind")]
 mod page;
 #[cfg(feature = "bind")]
 mod seal;

@@ -1,5 +1,5 @@
-//! `bundler split|whole|quick TARGET SITE` makes the site of what cargo has compiled into its target
-//! folder. Trunk calls `bundler trunk` after each of its own builds.
+//! `bundler split|whole|quick TARGET SITE [LABS]` makes the site of what cargo has compiled into its target
+//! folder. LABS is a file with what `lab_pages` prints. Trunk calls `bundler trunk` after each of its own builds.
 
 use std::env;
 use std::fs;
@@ -30,11 +30,11 @@ fn work() -> Result<()> {
         ["quick", ..] => Build::Quick,
         _ => bail!("say how the page was compiled: split, whole or quick"),
     };
-    let [_, target, site] = words[..] else {
+    let ([_, target, site] | [_, target, site, _]) = words[..] else {
         bail!("say where cargo's target folder is, and where the site is to be")
     };
     fs::create_dir_all(site)?;
-    bundler::bundle(root, target.as_ref(), build, site.as_ref())
+    bundler::bundle(root, target.as_ref(), build, words.get(3).map(Path::new), site.as_ref())
 }
 
 /// Finishes the site that Trunk has just staged.

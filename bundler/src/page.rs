@@ -57,7 +57,7 @@ pub fn write(root: &Path, site: &Path) -> Result<String> {
                 )?;
             }
             "copy-file" | "copy-dir" => copy(&root.join(tag.value("href")?), site)?,
-            "inline" => write!(page, "\n    <script>{}</script>", read(root, tag.value("href")?)?)?,
+            "inline" => page += &inline(&read(root, tag.value("href")?)?),
             "rust" => page += &start(&read(root, tag.value("data-initializer")?)?, site)?,
             other => bail!("index.html wants `{other}` of the bundler, which knows no such thing"),
         }
@@ -67,6 +67,16 @@ pub fn write(root: &Path, site: &Path) -> Result<String> {
 
 fn read(root: &Path, file: &str) -> Result<String> {
     fs::read_to_string(root.join(file)).with_context(|| format!("could not read {file}"))
+}
+
+/// A script in the page, without its indentation and its lines of comment. It has no text of several lines.
+pub fn inline(script: &str) -> String {
+    let is_comment = |line: &str| {
+        line.starts_with("//")
+            || (line.starts_with("/**") && line.find("*/") == Some(line.len() - 2))
+    };
+    let code = script.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
+    format!("\n    <script>{}</script>", code.collect::<Vec<_>>().join("\n"))
 }
 
 /// What starts the program, and lets the browser load all that it needs at once.
@@ -140,7 +150,7 @@ mod tests {
             (FILE, head),
             ("a.css", "a {}\n"),
             ("b.css", "b {}\n"),
-            ("c.js", "let c;"),
+            ("c.js", "// Why.\n  /** @type {C} */\n  let c;\n"),
             ("site/app.js", "glue"),
             ("site/app_bg.wasm", "program"),
         ] {

@@ -18,28 +18,21 @@ use crate::SITE_URL;
 
 const ANCHOR: &str = "<meta charset=\"utf-8\">";
 
-/// The picture of a preview, beside the page, and its size in pixels.
-const PREVIEW: (&str, u32, u32) = ("preview.jpg", 1200, 630);
+/// The size of a preview's picture in pixels.
+const PREVIEW: (u32, u32) = (1200, 630);
 
-/// The address under which the site will be published, where that is known.
-pub fn address() -> Option<String> {
-    env::var(SITE_URL).ok().filter(|address| !address.is_empty())
+/// The absolute addresses of a page and of its picture.
+pub struct Published {
+    pub page: String,
+    pub picture: String,
 }
 
-/// Puts the policy right behind the declaration of the character set: a policy in a page holds
-/// for what follows it. The tags for other sites follow, where the address is known.
-pub fn seal(html: &str, address: Option<&str>) -> Result<String> {
-    let Some((before, after)) = html.split_once(ANCHOR) else {
-        bail!("index.html has no {ANCHOR}, behind which the policy would stand");
-    };
-    let policy = policy(&inline_scripts(after)?);
-    let meta = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
-    let preview = address.map(preview).transpose()?.unwrap_or_default();
-    Ok(format!("{before}{ANCHOR}{meta}{preview}{after}"))
+/// The address under which the site will be published, with a slash at its end, where that is known.
+pub fn address() -> Result<Option<String>> {
+    env::var(SITE_URL).ok().filter(|it| !it.is_empty()).as_deref().map(checked).transpose()
 }
 
-/// The tags that need to know where the page is, a line each.
-fn preview(address: &str) -> Result<String> {
+fn checked(address: &str) -> Result<String> {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/%".contains(c);
     let is_absolute = ["https://", "http://"].iter().any(|scheme| {
         address.strip_prefix(scheme).is_some_and(|rest| rest.starts_with(char::is_alphanumeric))
@@ -49,63 +42,76 @@ fn preview(address: &str) -> Result<String> {
             "{SITE_URL} is `{address}`; it takes an address such as https://example.org/faultline/"
         );
     }
-    let base = address.trim_end_matches('/');
-    let (picture, width, height) = PREVIEW;
-    let tags = [
-        ("og:url", format!("{base}/")),
-        ("og:image", format!("{base}/{picture}")),
-        ("og:image:width", width.to_string()),
-        ("og:image:height", height.to_string()),
-    ];
-    let line = |(property, content): &(&str, String)| {
-        format!("\n    <meta property=\"{property}\" content=\"{content}\">")
-    };
-    Ok(tags.iter().map(line).collect())
+    Ok(format!("{}/", address.trim_end_matches('/')))
 }
 
-/// The policy, with one digest for each script in the page.
-fn policy(scripts: &[&str]) -> String {
-    let digests: String = scripts
-        .iter()
-        .map(|script| format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(script))))
-        .collect();
-    [
+/// Puts the policy right behind the declaration of the character set: a policy in a page holds
+/// for what follows it. The tags for other sites follow, where the address is known.
+pub fn seal(html: &str, published: Option<&Published>) -> Result<String> {
+    let Some((before, after)) = html.split_once(ANCHOR) else {
+        bail!("index.html has no {ANCHOR}, behind which the policy would stand");
+    };
+    let policy = policy(after)?;
+    let meta = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
+    let preview = published.map(preview).unwrap_or_default();
+    Ok(format!("{before}{ANCHOR}{meta}{preview}{after}"))
+}
+
+/// The tags that need to know where the page is, a line each.
+fn preview(Published { page, picture }: &Published) -> String {
+    let (width, height) = (PREVIEW.0.to_string(), PREVIEW.1.to_string());
+    let tags =
+        [("url", page), ("image", picture), ("image:width", &width), ("image:height", &height)];
+    let line =
+        |(name, content)| format!("\n    <meta property=\"og:{name}\" content=\"{content}\">");
+    format!("\n    <link rel=\"canonical\" href=\"{page}\">{}", tags.map(line).concat())
+}
+
+/// The policy of a page, with one digest for each script and style sheet in it.
+fn policy(html: &str) -> Result<String> {
+    let digests = |element| -> Result<String> {
+        let digest = |text| format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(text)));
+        Ok(inline(element, html)?.into_iter().map(digest).collect())
+    };
+    let policy = [
         "default-src 'none'",
-        &format!("script-src 'self' 'wasm-unsafe-eval'{digests}"),
+        &format!("script-src 'self' 'wasm-unsafe-eval'{}", digests("script")?),
         "worker-src 'self'",
         // Files come from this site alone. WebSockets may lead anywhere: to a companion on the reader's
         // machine, and to whatever address a reader types, which no list can hold. By the letter of CSP
         // level 3 `ws:` would match requests over HTTP as well. Chromium takes it for WebSockets alone, and
         // a test checks that.
         "connect-src 'self' ws: wss:",
-        "style-src 'self'",
+        &format!("style-src 'self'{}", digests("style")?),
         // A picture sets lengths and colours of its parts as attributes.
         "style-src-attr 'unsafe-inline'",
         "img-src 'self' data: blob:",
         "font-src 'self'",
         "manifest-src 'self'",
-        "base-uri 'none'",
+        if html.contains("<base ") { "base-uri 'self'" } else { "base-uri 'none'" },
         "form-action 'none'",
     ]
-    .join("; ")
+    .join("; ");
+    Ok(policy)
 }
 
-/// The texts of the scripts that stand in the page rather than in a file of their own.
-fn inline_scripts(html: &str) -> Result<Vec<&str>> {
-    let mut scripts = Vec::new();
+/// The texts of the scripts or styles that stand in the page rather than in a file of their own.
+fn inline<'a>(element: &str, html: &'a str) -> Result<Vec<&'a str>> {
+    let (open, close) = (format!("<{element}"), format!("</{element}>"));
+    let mut texts = Vec::new();
     let mut rest = html;
-    while let Some(start) = rest.find("<script") {
-        rest = &rest[start + "<script".len()..];
+    while let Some(start) = rest.find(&open) {
+        rest = &rest[start + open.len()..];
         let (attributes, after) =
-            rest.split_once('>').context("a script tag in index.html has no end")?;
+            rest.split_once('>').with_context(|| format!("a {open} in a page has no end"))?;
         let (text, after) =
-            after.split_once("</script>").context("a script in index.html has no end tag")?;
+            after.split_once(&close).with_context(|| format!("a page lacks a {close}"))?;
         if !attributes.contains("src=") {
-            scripts.push(text);
+            texts.push(text);
         }
         rest = after;
     }
-    Ok(scripts)
+    Ok(texts)
 }
 
 #[cfg(test)]
@@ -137,6 +143,15 @@ mod tests {
     }
 
     #[test]
+    fn only_a_page_with_a_base_may_have_one_and_its_styles_are_allowed_by_digest() {
+        assert!(seal(ANCHOR, None).unwrap().contains("base-uri 'none'"));
+        let html = format!("{ANCHOR}<base href=\"../../\"><style>alert('Hello, world.');</style>");
+        let sealed = seal(&html, None).unwrap();
+        assert!(sealed.contains("base-uri 'self'"));
+        assert!(sealed.contains("style-src 'self' 'sha256-qznLcsROx4GACP2dm0UCKCzCG"));
+    }
+
+    #[test]
     fn a_page_without_a_place_for_the_policy_is_an_error() {
         assert!(seal("<head></head>", None).is_err());
     }
@@ -149,7 +164,9 @@ mod tests {
     #[test]
     fn a_page_whose_address_is_known_names_its_picture_absolutely() {
         for address in ["https://example.org/faultline", "https://example.org/faultline/"] {
-            let sealed = seal(ANCHOR, Some(address)).unwrap();
+            let page = checked(address).unwrap();
+            let published = Published { picture: format!("{page}preview.jpg"), page };
+            let sealed = seal(ANCHOR, Some(&published)).unwrap();
             assert!(sealed.contains(
                 "\n    <meta property=\"og:image\" \
                  content=\"https://example.org/faultline/preview.jpg\">"
@@ -164,7 +181,7 @@ mod tests {
         for address in
             ["example.org", "/faultline/", "https://", "https://a/\"><script>", "ftp://a"]
         {
-            assert!(seal(ANCHOR, Some(address)).is_err(), "{address}");
+            assert!(checked(address).is_err(), "{address}");
         }
     }
 }

@@ -6,18 +6,63 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use sha2::{Digest, Sha256};
 
-use crate::{Build, Programs, bind, edge_worker, page, seal};
+use crate::lab_page::{self, Lab};
+use crate::seal::Published;
+use crate::{Build, Programs, bind, edge_worker, offline, page, seal};
 
-/// Makes the site in an empty folder, of what cargo has left below its target folder.
+/// The picture of a preview, where a page has none of its own.
+const PREVIEW: &str = "preview.jpg";
+
+/// Makes the site in an empty folder, of what cargo has left below its target folder. With `labs`, a file
+/// with what the program `lab_pages` prints, each lab gets a static page.
 ///
 /// # Errors
 /// When something that `index.html` names is missing, or the programs are not what the compiler makes.
-pub fn bundle(root: &Path, target: &Path, build: Build, site: &Path) -> Result<()> {
+pub fn bundle(
+    root: &Path,
+    target: &Path,
+    build: Build,
+    labs: Option<&Path>,
+    site: &Path,
+) -> Result<()> {
     page::gather_styles(root, site)?;
     bind::bind(&Programs::in_target(target, build), build, site)?;
     let html = page::write(root, site)?;
-    fs::write(site.join(page::FILE), seal::seal(&html, seal::address().as_deref())?)?;
-    edge_worker::name(site)
+    edge_worker::name(site)?;
+    let labs = labs.map(Lab::all).transpose()?.unwrap_or_default();
+    // The quick build is too large to be kept, and is soon replaced.
+    let is_kept = build != Build::Quick;
+    let features = [("pages", !labs.is_empty()), ("offline", is_kept)];
+    let features: Vec<_> = features.iter().filter(|it| it.1).map(|it| it.0).collect();
+    let meta = format!("<meta name=\"faultline\" content=\"{}\">\n    <title>", features.join(" "));
+    let html = html.replacen("<title>", &meta, 1);
+
+    let address = seal::address()?;
+    let mut needs = lab_page::chunks(site)?;
+    for lab in &labs {
+        let needs = needs.entry(lab.slug.clone()).or_default();
+        let own = format!("previews/{}.jpg", lab.slug);
+        let picture = if site.join(&own).exists() { &own } else { PREVIEW };
+        write_page(&lab.page(&html, needs, site)?, &lab.folder(), picture, site)?;
+        needs.push(lab.folder());
+    }
+    let front = if labs.is_empty() { html } else { lab_page::listed(&html, &labs)? };
+    write_page(&front, "", PREVIEW, site)?;
+    if let Some(address) = address {
+        fs::write(site.join("sitemap.xml"), lab_page::sitemap(&address, &labs))?;
+    }
+    if is_kept {
+        offline::list(site, &needs)?;
+    }
+    Ok(())
+}
+
+/// Seals a page, and puts it into a folder of the site.
+fn write_page(html: &str, folder: &str, picture: &str, site: &Path) -> Result<()> {
+    let published = seal::address()?
+        .map(|site| Published { page: [&site, folder].concat(), picture: site + picture });
+    fs::create_dir_all(site.join(folder))?;
+    Ok(fs::write(site.join(folder).join(page::FILE), seal::seal(html, published.as_ref())?)?)
 }
 
 /// Does to a site that Trunk has made what Trunk cannot: it gets the edge worker, and the page of a release
@@ -30,7 +75,7 @@ pub fn finish_trunk(programs: &Programs, is_release: bool, site: &Path) -> Resul
         let page = site.join(page::FILE);
         let html = fs::read_to_string(&page)
             .with_context(|| format!("could not read {}", page.display()))?;
-        fs::write(&page, seal::seal(&html, seal::address().as_deref())?)?;
+        write_page(&html, "", PREVIEW, site)?;
     }
     fs::copy(&programs.edge_worker, site.join(edge_worker::NAME))?;
     edge_worker::name(site)

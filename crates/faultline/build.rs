@@ -80,7 +80,8 @@ fn make(root: &Path, out: &Path) -> Result<PathBuf> {
         fs::remove_dir_all(&site)?;
     }
     fs::create_dir_all(&site)?;
-    bundler::bundle(root, &target, build, &site)?;
+    // Static pages of the labs would need all labs compiled once more, and serve public hosts above all.
+    bundler::bundle(root, &target, build, None, &site)?;
     Ok(site)
 }
 

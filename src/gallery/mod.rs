@@ -63,7 +63,8 @@ impl Component for Gallery {
         let main = tag!(main, class: "gallery", id: "main")
             .child(hero())
             .child(path.child(levels))
-            .child(self.all(ctx));
+            .child(self.all(ctx))
+            .child(html! { <crate::shell::offline::KeepAll /> });
         tag!(div).child(masthead(None, vec![])).child(main).into()
     }
 }

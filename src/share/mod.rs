@@ -19,11 +19,23 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Blob;
 use yew::Callback;
 
-/// The whole address of a page of this site.
+/// The whole address of a page of this site. Where the site has static pages, it leads through that of its lab,
+/// which other sites show as a preview.
 pub fn address(route: &Route) -> String {
-    let here = browser::window().location().href().unwrap_or_default();
-    let site = here.split('#').next().unwrap_or_default();
-    format!("{site}{}", route.write())
+    let base = gloo::utils::document().base_uri().ok().flatten().unwrap_or_default();
+    let has_pages = browser::find("meta[name=faultline][content~=pages]").is_some();
+    address_at(&base, has_pages, route)
+}
+
+fn address_at(base: &str, has_pages: bool, route: &Route) -> String {
+    match route {
+        Route::Lab { slug, embed: None, .. } | Route::Compare { slug, .. } if has_pages => {
+            let path = base.split(['?', '#']).next().unwrap_or_default();
+            let site = path.rsplit_once('/').map_or(path, |(site, _)| site);
+            [site, "/lab/", slug, "/", &route.write()].concat()
+        }
+        _ => [base.split('#').next().unwrap_or_default(), &route.write()].concat(),
+    }
 }
 
 /// Puts a text on the clipboard, or else offers it to be copied by hand.
@@ -66,5 +78,20 @@ fn save(what: &'static str, name: &str, content: Result<Blob, JsValue>) -> Told 
         Err(why) => {
             Told::Failed(format!("the browser does not allow it: {}", browser::words(&why)))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_leads_through_the_page_of_its_lab_where_there_is_one() {
+        let run = Route::run("a", "seed=1".to_owned());
+        for base in ["https://h/f/", "https://h/f/index.html?from=a/b#/lab/b"] {
+            assert_eq!(address_at(base, true, &run), "https://h/f/lab/a/#/lab/a?seed=1");
+        }
+        assert_eq!(address_at("https://h/f/#/", false, &run), "https://h/f/#/lab/a?seed=1");
+        assert_eq!(address_at("https://h/f/", true, &Route::Gallery), "https://h/f/#/");
     }
 }

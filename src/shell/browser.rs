@@ -51,7 +51,11 @@ fn write_fragment(
 ) {
     let is_known = KNOWN.with_borrow(|known| *known == present_fragment());
     if let (true, Ok(history)) = (is_known, window().history()) {
-        let _ = write(&history, &JsValue::NULL, "", Some(fragment));
+        // A bare fragment would be resolved against the base, and leave the path `lab/SLUG/`.
+        let here = window().location().href().unwrap_or_default();
+        let is_same_page = fragment.split('?').next() == present_fragment().split('?').next();
+        let page = here.split('#').next().filter(|_| is_same_page).unwrap_or_default();
+        let _ = write(&history, &JsValue::NULL, "", Some(&[page, fragment].concat()));
         KNOWN.set(present_fragment());
     }
 }

@@ -7,6 +7,7 @@ pub mod failure;
 pub mod head;
 pub mod help;
 pub mod masthead;
+pub mod offline;
 pub mod progress;
 pub mod route;
 pub mod styles;

@@ -1,5 +1,6 @@
-// `cargo xtask bench page`: the time from following a link to the first picture of a lab, with an empty cache
-// on a slow line. It measures the labs whose slugs are given, or else all.
+// `cargo xtask bench page`: the time from following a link to a lab's first picture, and until the lab is
+// playable, with an empty cache on a slow line. It measures the labs
+// whose slugs are given, or else all.
 import { launch, open, started } from "./support/chromium.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -17,16 +18,26 @@ async function allLabs() {
   return new Set(links.map((link) => link.split(/[/?]/)[2]));
 }
 
-// Runs in the page, and notes the frame in which the picture is drawn.
+// Runs in the page, and notes the frame in which the app draws its picture.
 function watch() {
+  // The static page has no blocking file, so its picture is painted in the first frame after it is parsed.
+  let picture;
+  const look = () => {
+    if (document.querySelector("#static-page article")) {
+      setTimeout(() => (picture = performance.now()));
+    } else {
+      requestAnimationFrame(look);
+    }
+  };
+  requestAnimationFrame(look);
   globalThis.firstPicture = new Promise((resolve) => {
     const note = () => {
       const files = performance.getEntries().filter((entry) => entry.transferSize > 0);
       const bytes = files.reduce((sum, file) => sum + file.transferSize, 0);
-      resolve({ ms: performance.now(), bytes, requests: files.length });
+      resolve({ picture, ms: performance.now(), bytes, requests: files.length });
     };
     new MutationObserver((_, observer) => {
-      if (document.querySelector(".stage .fit svg")) {
+      if (document.querySelector("#app .fit svg")) {
         observer.disconnect();
         requestAnimationFrame(note);
       }
@@ -40,14 +51,14 @@ async function visit(slug) {
   await session.send("Network.enable");
   await session.send("Network.emulateNetworkConditions", LINE);
   await page.addInitScript(watch);
-  await page.goto(`${site}#/lab/${slug}`);
-  await page.locator(".stage .fit svg").first().waitFor();
+  await page.goto(`${site}lab/${slug}/`);
+  await page.locator("#app .fit svg").first().waitFor();
   const measured = await page.evaluate(() => globalThis.firstPicture);
   await close();
   return measured;
 }
 
-console.log(`The median of ${ROUNDS} visits, and the quickest:`);
+console.log(`The median of ${ROUNDS} visits, to the first picture and until the lab is playable:`);
 for (const slug of process.argv.length > 2 ? process.argv.slice(2) : await allLabs()) {
   const visits = [];
   while (visits.length < ROUNDS) {
@@ -55,7 +66,8 @@ for (const slug of process.argv.length > 2 ? process.argv.slice(2) : await allLa
   }
   visits.sort((a, b) => a.ms - b.ms);
   const median = visits[(ROUNDS - 1) / 2];
-  const times = [median, visits[0]].map(({ ms }) => `${(ms / 1000).toFixed(2)} s`).join("  ");
+  const pictures = visits.map(({ picture }) => picture).sort((a, b) => a - b);
+  const times = [pictures[(ROUNDS - 1) / 2], median.ms].map((ms) => `${(ms / 1000).toFixed(2)} s`).join("  ");
   console.log(`${times}  ${Math.round(median.bytes / 1000)} KB in ${median.requests} requests  ${slug}`);
 }
 await browser.close();

@@ -23,7 +23,9 @@ test("the copied link is the moment that is seen", async () => {
   await page.getByRole("button", { name: "Copy link" }).first().click();
   await page.getByText("Link copied").waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
-  await page.waitForFunction((copied) => location.href === copied, copied);
+  const { hash } = new URL(copied);
+  assert.equal(copied, `${site}${hash.slice("#/".length).split("?")[0]}/${hash}`);
+  await page.waitForFunction((hash) => location.hash === hash, hash);
   await close();
 });
 

@@ -23,7 +23,7 @@ cargo xtask size              print how much a first visit loads, and what each 
 cargo xtask bench             run the benchmarks and compare the results with other programs
 cargo xtask bench chat        load-test the chat server, and mosquitto for comparison
 cargo xtask bench edge        load-test the HTTP cache, and nginx and Varnish for comparison
-cargo xtask bench page        measure the time to the first picture of each lab, on a slow line
+cargo xtask bench page        measure the time to each lab's first picture and to play, on a slow line
 cargo xtask cache-tests DIR   test the HTTP cache with a checkout of http-tests/cache-tests
 cargo xtask new-lab SLUG CH   create a new lab in the chapter CH, a folder of crates/chapters
 cargo xtask notices           update the licence notices of third-party packages

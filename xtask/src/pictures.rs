@@ -1,5 +1,5 @@
 //! `cargo xtask pictures`: the pictures of the docs, of the cards and of link previews, taken of the real page.
-//! `cargo xtask bench page`: how long the first picture of a lab takes.
+//! `cargo xtask bench page`: how long a lab takes to show its first picture, and to be playable.
 
 use anyhow::{Context, Result, bail};
 

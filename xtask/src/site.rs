@@ -5,6 +5,7 @@ use std::env;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::thread;
 
 use anyhow::{Context, Result};
@@ -20,7 +21,7 @@ use crate::run;
 use crate::setup::Toolbox;
 
 /// Everything that the site is made of.
-const INPUTS: [&str; 19] = [
+const INPUTS: [&str; 20] = [
     "Cargo.toml",
     "Cargo.lock",
     "build.rs",
@@ -34,6 +35,7 @@ const INPUTS: [&str; 19] = [
     "crates/edge_worker",
     "crates/kernel",
     "crates/lab_kit",
+    "crates/lab_pages",
     "crates/labs",
     "crates/libs",
     "crates/widgets",
@@ -44,6 +46,9 @@ const INPUTS: [&str; 19] = [
 
 /// The package that makes the site, and its program.
 const BUNDLER: &str = "bundler";
+
+/// The package that draws the static page of each lab, and its program.
+const LAB_PAGES: &str = "lab_pages";
 
 /// In the site itself, so that another build into the same folder takes it away.
 const RECORD: &str = ".inputs";
@@ -65,6 +70,16 @@ pub fn bundler(project: &Project, build: Build) -> Result<PathBuf> {
     }
     run::run(&mut cargo)?;
     Ok(project.target.join("debug").join(BUNDLER).with_extension(env::consts::EXE_EXTENSION))
+}
+
+/// Draws the static pages of the labs into a file for the bundler.
+fn lab_pages(project: &Project) -> Result<PathBuf> {
+    run::run(project.cargo().args(["build", "--package", LAB_PAGES]))?;
+    let program = project.target.join("debug").join(LAB_PAGES);
+    let pages = run::read(&mut Command::new(program.with_extension(env::consts::EXE_EXTENSION)))?;
+    let file = program.with_extension("json");
+    fs::write(&file, pages)?;
+    Ok(file)
 }
 
 fn for_release(tools: &Toolbox) -> Build {
@@ -149,8 +164,15 @@ fn make(
         return Ok(());
     }
     let usual = if build == Build::Quick { "about 90 s" } else { "about 3 min" };
-    part("compile the page", usual, || {
-        run::run(tools.web_command("cargo").args(build.arguments()))
+    let labs = thread::scope(|scope| {
+        // Linking the page keeps one core busy, and leaves the others to the labs.
+        let labs = (build != Build::Quick).then(|| scope.spawn(|| lab_pages(project)));
+        part("compile the page", usual, || {
+            run::run(tools.web_command("cargo").args(build.arguments()))
+        })?;
+        timed("wait for the pages of the labs", || {
+            labs.map(|labs| labs.join().expect("a build does not panic")).transpose()
+        })
     })?;
     let bundler = timed("wait for the bundler", bundler)?;
     part("put the site together", "a few seconds", || {
@@ -159,7 +181,7 @@ fn make(
             fs::remove_dir_all(&fresh)?;
         }
         let how = format!("{build:?}").to_lowercase();
-        run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh))?;
+        run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh).args(labs))?;
         fs::write(fresh.join(RECORD), record)?;
         if site.exists() {
             fs::remove_dir_all(site)?;

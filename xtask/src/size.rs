@@ -17,6 +17,9 @@ const BUDGET: &str = "budget.toml";
 /// Where a visit begins.
 const ENTRY: &str = "index.html";
 
+/// It names all files of the site, and loads only those that a visit has loaded.
+const SERVICE_WORKER: &str = "coi.js";
+
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 struct Budget {
@@ -197,6 +200,9 @@ fn first_visit(site: &Path) -> Result<BTreeSet<String>> {
     let mut loaded = BTreeSet::from([ENTRY.to_owned()]);
     let mut open = vec![ENTRY.to_owned()];
     while let Some(name) = open.pop() {
+        if name == SERVICE_WORKER {
+            continue;
+        }
         // A file that is no text names nothing.
         let Ok(text) = fs::read_to_string(site.join(&name)) else {
             continue;

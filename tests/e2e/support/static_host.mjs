@@ -16,11 +16,16 @@ const TYPES = {
 };
 
 // Serves `folder` under `prefix` (with slashes at both ends); returns its address and its end. Each
-// file waits for what `before` says of its path; where that is false, there is no such file.
+// file waits for what `before` says of its path; where that is false, there is no such file, and where
+// it is "hang up", the connection is lost.
 export async function serveFolder(folder, prefix, before = () => true) {
   const server = createServer(async (request, response) => {
     const path = new URL(request.url, "http://host").pathname;
     const isThere = await before(path);
+    if (isThere === "hang up") {
+      response.destroy();
+      return;
+    }
     const file = path.startsWith(prefix)
       ? join(folder, normalize(`/${path.slice(prefix.length)}`))
       : undefined;

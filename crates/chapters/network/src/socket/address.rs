@@ -1,7 +1,7 @@
 //! Addresses of WebSockets: which of them this page can open, and those of companions.
 
 use std::net::Ipv4Addr;
-use web_sys::Location;
+use web_sys::Url;
 
 /// The address of a companion that runs on the reader's machine with default settings.
 pub const ON_THIS_MACHINE: &str = "ws://127.0.0.1:3000/";
@@ -124,19 +124,20 @@ pub struct Home {
 impl Home {
     /// Where the page of a window comes from.
     pub fn here() -> Home {
-        let location = web_sys::window().map(|window| window.location());
-        location.and_then(|location| Home::of(&location)).unwrap_or_default()
+        // The base is the site, also on the page `lab/SLUG/`.
+        let base = || Url::new(&web_sys::window()?.document()?.base_uri().ok()??).ok();
+        base().map(|base| Home::of(&base)).unwrap_or_default()
     }
 
-    fn of(location: &Location) -> Option<Home> {
-        let origin = location.origin().ok()?;
-        let path = location.pathname().ok()?;
+    fn of(base: &Url) -> Home {
+        let origin = base.origin();
+        let path = base.pathname();
         let folder = path.rfind('/').map_or("/", |slash| &path[..=slash]);
-        let is_secure = location.protocol().ok()? == "https:";
+        let is_secure = base.protocol() == "https:";
         let scheme = if is_secure { "wss://" } else { "ws://" };
-        let beside = [scheme, &location.host().ok()?, folder].concat();
-        let page = [origin.as_str(), &path, &location.search().ok()?].concat();
-        Some(Home { origin, host: location.hostname().ok()?, is_secure, beside, page })
+        let beside = [scheme, &base.host(), folder].concat();
+        let page = [origin.as_str(), &path, &base.search()].concat();
+        Home { origin, host: base.hostname(), is_secure, beside, page }
     }
 }
 

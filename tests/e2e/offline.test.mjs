@@ -1,0 +1,172 @@
+// What was visited or kept opens without a connection, and always from one release.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+
+import { launch, open, started } from "./support/chromium.mjs";
+import { SLUG, slugs } from "./support/lab.mjs";
+import { serveFolder } from "./support/static_host.mjs";
+
+const companion = process.env.FAULTLINE_URL;
+const PAGE = `lab/${SLUG}/`;
+const KEPT = "All labs open offline";
+let browser;
+
+before(async () => (browser = await launch()));
+after(() => browser?.close());
+
+const playable = (page) => started(page).then(() => page.locator("#app .fit svg").first().waitFor());
+const keepAll = (page) => page.getByRole("button", { name: "Keep all labs offline" }).click();
+
+// The addresses in each store whose name begins so.
+const stores = (page, start) =>
+  page.evaluate(async (start) => {
+    const names = (await caches.keys()).filter((name) => name.startsWith(start));
+    const addresses = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url);
+    return Object.fromEntries(await Promise.all(names.map(async (name) => [name, await addresses(name)])));
+  }, start);
+
+async function until(holds) {
+  for (const end = Date.now() + 120_000; !(await holds()); await sleep(200)) {
+    assert.ok(Date.now() < end, `never true: ${holds}`);
+  }
+}
+
+const labIsKept = (page) =>
+  until(async () => JSON.stringify(await stores(page, "faultline.wanted")).includes(`?lab/${SLUG}`));
+
+// Opens an address of a host without headers, and waits for its one reload.
+async function visit(page, address) {
+  await page.goto(address);
+  await page.waitForFunction(() => crossOriginIsolated);
+  await started(page);
+}
+
+test("a visited lab opens offline by both addresses, and another lab says that it is not here", async () => {
+  const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
+  const { page, close } = await open(browser);
+  await visit(page, `${host.url}#/lab/${SLUG}`);
+  await labIsKept(page);
+  await host.close();
+  for (const address of [PAGE, `#/lab/${SLUG}?story=2`]) {
+    await page.goto(host.url + address);
+    await playable(page);
+    assert.equal(await page.evaluate(() => crossOriginIsolated), true);
+  }
+  await page.goto(`${host.url}lab/${slugs().at(-1)}/`);
+  await page.getByRole("alert").filter({ hasText: "This lab could not be loaded" }).waitFor();
+  await close();
+});
+
+test("of a companion the lab is kept, and nothing that it answers live", async () => {
+  const { page, close } = await open(browser);
+  await page.goto(companion + PAGE);
+  await labIsKept(page);
+  await page.reload();
+  await playable(page);
+  const status = (path) => page.evaluate((it) => fetch(it).then(({ status }) => status, () => "failed"), path);
+  assert.deepEqual([await status("healthz"), await status("edge/about")], [200, 200]);
+  await page.context().setOffline(true);
+  await page.reload();
+  await playable(page);
+  assert.deepEqual([await status("healthz"), await status("edge/about")], ["failed", "failed"]);
+  await close();
+});
+
+test("one button keeps all labs and their search, or says why it cannot", async () => {
+  let isWhole = false;
+  const last = slugs().at(-1);
+  const host = await serveFolder(process.env.FAULTLINE_SITE, "/", (path) => isWhole || path !== `/lab/${last}/`);
+  const { page, close } = await open(browser);
+  await visit(page, host.url);
+  await keepAll(page);
+  await page.getByText(`Not all labs are kept: the host does not have “lab/${last}/”`).waitFor();
+  isWhole = true;
+  await keepAll(page);
+  await page.getByText(KEPT).waitFor();
+  await host.close();
+  await page.reload();
+  await page.getByText(KEPT).waitFor();
+  for (const slug of slugs()) {
+    await page.goto(`${host.url}lab/${slug}/`);
+    await playable(page);
+  }
+  await page.goto(`${host.url}#/lab/${SLUG}?shards=3&keys=100&seed=1`);
+  await page.getByRole("tab", { name: "Check" }).click();
+  await page.getByRole("button", { name: "Check from the start" }).click();
+  await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
+  await close();
+});
+
+test("without service workers there is no button", async () => {
+  const { page, close } = await open(browser);
+  await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
+  await page.goto(companion);
+  await page.locator("a.card").first().waitFor();
+  assert.equal(await page.getByRole("button", { name: "Keep all labs offline" }).count(), 0);
+  await close();
+});
+
+// Makes a copy of the site the next release: its pages have a mark, and its worker lists their digests.
+function publishNext(folder) {
+  const digest = (text) => createHash("sha256").update(text).digest("hex").slice(0, 16);
+  let worker = readFileSync(join(folder, "coi.js"), "utf8").replace(/"id":"\w+"/, '"id":"next"');
+  for (const page of ["", PAGE]) {
+    const file = join(folder, page, "index.html");
+    const old = readFileSync(file, "utf8");
+    const next = old.replace("<html ", "<html data-next ");
+    writeFileSync(file, next);
+    worker = worker.replace(digest(old), digest(next));
+  }
+  writeFileSync(join(folder, "coi.js"), worker);
+}
+
+test("a new release replaces what is kept as a whole, or not at all", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "faultline-release-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  cpSync(process.env.FAULTLINE_SITE, folder, { recursive: true });
+  let has = () => true;
+  const host = await serveFolder(folder, "/", (path) => has(path));
+  const { page, close } = await open(browser);
+  const isNext = () => page.evaluate(() => "next" in document.documentElement.dataset);
+  const releasesOffline = async () => {
+    // Every request hangs up, as without a connection.
+    const before = has;
+    has = () => "hang up";
+    const seen = [];
+    for (const address of [PAGE, ""]) {
+      await page.goto(host.url + address);
+      await started(page);
+      seen.push(await isNext());
+    }
+    has = before;
+    return seen;
+  };
+  const update = () =>
+    page.evaluate(async () => {
+      const registration = await (await navigator.serviceWorker.getRegistration()).update();
+      for (let next; (next = registration.installing ?? registration.waiting); ) {
+        await new Promise((resolve) => (next.onstatechange = resolve));
+      }
+    });
+  await visit(page, host.url + PAGE);
+  await labIsKept(page);
+
+  has = (path) => path !== `/${PAGE}`;
+  publishNext(folder);
+  await page.goto(host.url);
+  assert.equal(await isNext(), true, "with a connection, the new release is seen at once");
+  await update();
+  assert.deepEqual(await releasesOffline(), [false, false]);
+
+  has = () => true;
+  await update();
+  await until(async () => Object.keys(await stores(page, "faultline.site")).length === 1);
+  assert.deepEqual(await releasesOffline(), [true, true]);
+  await close();
+  await host.close();
+});

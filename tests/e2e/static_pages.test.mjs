@@ -1,0 +1,152 @@
+// Each lab has a page of its own, `lab/SLUG/`, which reads without the app and becomes the app.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { launch, open, started } from "./support/chromium.mjs";
+import { SLUG, slugs } from "./support/lab.mjs";
+import { serveFolder } from "./support/static_host.mjs";
+
+const site = process.env.FAULTLINE_URL;
+const PAGE = `lab/${SLUG}/`;
+const FRAGILE = "shards=3&keys=100&seed=1";
+let browser;
+let host;
+
+before(async () => {
+  browser = await launch();
+  host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
+});
+
+after(async () => {
+  await browser?.close();
+  await host?.close();
+});
+
+const drawn = (page) => page.locator(".static-picture svg:visible");
+const playable = (page) => started(page).then(() => page.locator("#app .fit svg").first().waitFor());
+
+// Holds back the requests whose addresses match, until the returned function is called.
+async function hold(page, pattern) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(pattern, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+test("without JavaScript the front page leads to every lab, with its title, picture and lesson", async () => {
+  const { page, complaints, close } = await open(browser, { javaScriptEnabled: false });
+  await page.goto(host.url);
+  const links = await page.getByRole("list", { name: "Labs" }).getByRole("link").all();
+  const labs = await Promise.all(links.map(async (it) => [await it.getAttribute("href"), await it.innerText()]));
+  assert.deepEqual(labs.map(([href]) => href), slugs().map((slug) => `lab/${slug}/`));
+  for (const [href, title] of labs) {
+    await page.goto(host.url + href);
+    assert.ok((await page.title()).startsWith(`${title}: `), href);
+    assert.ok((await page.locator('[property="og:title"]').getAttribute("content")).startsWith(title), href);
+    assert.ok(await drawn(page).first().isVisible(), href);
+    assert.ok(await page.getByRole("heading", { name: "In an interview" }).isVisible(), href);
+  }
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the picture needs no other file, fits a phone, and stays until the lab is here", async () => {
+  const { page, close } = await open(browser, { viewport: { width: 390, height: 844 } });
+  const lab = await hold(page, new RegExp(`/${SLUG}-\\w+\\.wasm$`));
+  const rest = await hold(page, /\.(css|m?js)$/);
+  await page.goto(site + PAGE, { waitUntil: "commit" });
+  await drawn(page).first().waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  const place = await drawn(page).first().boundingBox();
+  rest();
+  await page.locator("#app .arriving").waitFor({ state: "attached" });
+  assert.deepEqual(await drawn(page).first().boundingBox(), place);
+  lab();
+  await playable(page);
+  await close();
+});
+
+test("the page becomes the app in place, loads each file once, and keeps its path", async () => {
+  const { page, complaints, close } = await open(browser, { serviceWorkers: "block" });
+  const asked = [];
+  page.on("request", (request) => asked.push(request.url()));
+  await page.goto(site + PAGE);
+  await playable(page);
+  await page.getByRole("button", { name: /^Next/ }).click();
+  await page.waitForURL(`${site}${PAGE}#/lab/${SLUG}?story=2`);
+  assert.deepEqual(asked.filter((url) => url.includes("/lab/")), [site + PAGE]);
+  assert.deepEqual(asked.filter((url, at) => asked.indexOf(url) < at), []);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("under a sub-path of a host without headers it is isolated, and its workers find their files", async () => {
+  const { page, complaints, close } = await open(browser);
+  await page.goto(`${host.url}${PAGE}#/lab/${SLUG}?${FRAGILE}`);
+  await page.waitForFunction(() => crossOriginIsolated);
+  await playable(page);
+  await page.getByRole("tab", { name: "Check" }).click();
+  await page.getByRole("button", { name: "Check from the start" }).click();
+  await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a link to another moment does not show the first stop", async () => {
+  const { page, close } = await open(browser);
+  await hold(page, /\.wasm$/);
+  await page.goto(`${site}${PAGE}#/lab/${SLUG}?${FRAGILE}`, { waitUntil: "domcontentloaded" });
+  assert.ok(await page.locator(".static-question").isVisible());
+  assert.equal(await page.locator(".static-sentence").isVisible(), false);
+  assert.equal(await drawn(page).count(), 0);
+  await close();
+});
+
+test("leaving the lab leaves its path, without a second load, and Back returns", async () => {
+  const { page, close } = await open(browser);
+  await page.goto(`${site}${PAGE}?utm_source=mail`);
+  await playable(page);
+  const load = await page.evaluate(() => performance.timeOrigin);
+  await page.getByRole("link", { name: "Faultline" }).first().click();
+  await page.waitForURL(`${site}#/`);
+  await page.locator("a.card img:visible").first().evaluate((image) => image.decode());
+  await page.goBack();
+  await page.waitForURL(new RegExp(`#/lab/${SLUG}`));
+  assert.equal(await page.evaluate(() => performance.timeOrigin), load);
+
+  await page.goto(site + PAGE);
+  await playable(page);
+  await page.evaluate(() => (location.hash = "#/terms"));
+  await page.waitForURL(`${site}#/terms`);
+  await close();
+});
+
+test("a reader of the lesson stays with the lesson when the app starts", async () => {
+  const { page, close } = await open(browser);
+  const program = await hold(page, /\.wasm$/);
+  await page.goto(site + PAGE, { waitUntil: "commit" });
+  await page.getByRole("heading", { name: "In an interview" }).scrollIntoViewIfNeeded();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  program();
+  await page.getByRole("tab", { name: "Lesson", selected: true }).waitFor();
+  await close();
+});
+
+test("without WebAssembly the page says so, and keeps picture and lesson", async () => {
+  const { page, close } = await open(browser);
+  await page.addInitScript(() => delete globalThis.WebAssembly);
+  await page.goto(site + PAGE);
+  await page.getByRole("alert").filter({ hasText: "WebAssembly" }).waitFor();
+  assert.ok(await drawn(page).first().isVisible());
+  await close();
+});
+
+test("the companion's chat is found from a lab's page", async () => {
+  const { page, close } = await open(browser);
+  const [socket] = await Promise.all([
+    page.waitForEvent("websocket"),
+    page.goto(`${site}lab/chat/#/lab/chat?real=static-page`),
+  ]);
+  assert.match(new URL(socket.url()).pathname, /^\/ws\//);
+  await close();
+});
