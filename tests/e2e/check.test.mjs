@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
+import { ROUTED, launch, open } from "./support/chromium.mjs";
 import { link } from "./support/lab.mjs";
 import { allow, begin, openCheck } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
@@ -118,7 +118,7 @@ test("a large system stops at the limit of memory, and its small system is prove
 });
 
 test("a worker that does not start is said, and the search can be tried again", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await open(browser, ROUTED);
   await page.route("**/worker.js", (route) => route.abort());
   await openCheck(page, site, MODULO);
   await begin(page).click();

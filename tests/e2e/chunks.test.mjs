@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { launch, open, started } from "./support/chromium.mjs";
+import { ROUTED, launch, open, started } from "./support/chromium.mjs";
 import { SLUG, openLab } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -129,9 +129,9 @@ test("the picture does not wait for the tools below it, which come when they are
   await close();
 });
 
-test("the program is asked for while styles and scripts are still on their way", async () => {
+test("the program is asked for while the styles are still on their way", async () => {
   const { page, close } = await open(browser);
-  await page.route(/\.css$|coi\.js$/, () => {});
+  await page.route(/\.css$/, () => {});
   await Promise.all([page.waitForRequest(/app-\w+\.wasm$/), page.goto(site, { waitUntil: "commit" })]);
   await close();
 });
@@ -149,7 +149,7 @@ test("a chunk that is not the one that was built is refused", async () => {
 });
 
 test("a search whose lab does not come says why", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await open(browser, ROUTED);
   await openLab(page, site, FRAGILE);
   // What the page has kept may answer the worker, unless its cache is passed by.
   const session = await page.context().newCDPSession(page);

@@ -7,6 +7,9 @@ export const LAUNCH_OPTIONS = {
   args: ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic"],
 };
 
+// For a test that intercepts a worker's requests: the site's service worker would answer them first.
+export const ROUTED = { serviceWorkers: "block" };
+
 export function launch() {
   return chromium.launch(LAUNCH_OPTIONS);
 }
@@ -55,5 +58,5 @@ export async function open(browser, options = {}) {
 
 // Waits until the app has taken the place of the loading screen.
 export async function started(page) {
-  await page.waitForFunction(() => !document.getElementById("loading") && globalThis.wasmBindings);
+  await page.waitForFunction(() => !document.querySelector("#loading, #static-page") && globalThis.wasmBindings);
 }
