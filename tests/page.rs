@@ -80,7 +80,7 @@ async fn until(what: &str, holds: impl Fn() -> bool) {
 
 /// The number of the step that the page shows.
 fn step() -> u64 {
-    let line = text(".headline p");
+    let line = text(".transport .step");
     let number = line.rsplit(' ').next().unwrap_or_default();
     number.parse().unwrap_or_else(|_| panic!("no step in {line:?}"))
 }
@@ -89,7 +89,7 @@ async fn open(slug: &str, link: &str) {
     let link = if link.is_empty() { "?story=off" } else { link };
     go(&format!("#/lab/{slug}{link}")).await;
     let entry = labs::listed(slug).expect("a lab of the list");
-    until("the lab's question", || text("h1") == entry.card.question).await;
+    until("the lab's title", || text("h1") == entry.card.title).await;
 }
 
 async fn pause() {
@@ -198,7 +198,7 @@ async fn the_address_is_the_link_to_what_is_seen() {
         go("#/").await;
         until("the gallery", || find(".gallery").is_some()).await;
         go(&link).await;
-        until("the same moment", || find(".headline").is_some() && step() == here).await;
+        until("the same moment", || find(".transport .step").is_some() && step() == here).await;
         assert!(find(".notice").is_none(), "{}", text(".notice"));
     }
 }
@@ -246,7 +246,7 @@ async fn embedded_there_is_stage_and_transport_alone() {
         go(&format!("#/lab/{}?embed", entry.card.slug)).await;
         until("a picture", || find(".embed .stage .fit svg").is_some()).await;
         assert!(find(".embed .transport").is_some());
-        assert!(find(".masthead, .aside, .tabs").is_none());
+        assert!(find(".masthead, .side, .tabs").is_none());
         go("#/").await;
     }
 }
@@ -258,11 +258,11 @@ async fn a_search_whose_worker_is_not_there_is_told_and_can_be_asked_again() {
         open(entry.card.slug, "").await;
         click("#tab-check");
         for _ in 0..2 {
-            click(".check-form button.go");
+            click(".check-start button.go");
             // The message of the search before goes away first.
             yew::scheduler::flush().await;
             until("a message", || find(".check-outcome [role=alert]").is_some()).await;
-            assert!(find(".check-form button.go").is_some());
+            assert!(find(".check-start button.go").is_some());
         }
         if !entry.grids.is_empty() {
             click(".check-grid button");
@@ -278,13 +278,13 @@ async fn two_runs_stand_side_by_side_and_their_link_leads_back_to_both() {
     for entry in unlike_labs() {
         open(entry.card.slug, "").await;
         advance(2).await;
-        click(".share button");
+        click(".onwards button");
         until("two pictures", || find(".compare-side + .compare-side svg").is_some()).await;
         until("a difference", || text(".compare-side h2 span") != "the same knobs").await;
         press("ArrowRight");
         until("a pause", || find("button[aria-label^=Play]").is_some()).await;
         // Copying the link writes the address at once.
-        click(".share button + button");
+        click(".share > button");
         yew::scheduler::flush().await;
         let clock = text(".clock");
         let hash = window().location().hash().expect("a fragment");

@@ -7,12 +7,13 @@ use lab_kit::{Entry, Preset};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::Element;
+use widgets::diagram::Canvas;
 use yew::{Html, Properties, component};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// A phone, a tablet, a laptop.
-const WIDTHS: [u32; 3] = [320, 640, 880];
+/// The widths of the two canvases.
+const WIDTHS: [u32; 2] = [Canvas::NARROW.width as u32, Canvas::WIDE.width as u32];
 
 /// Whole pictures, and not those within them that clip a part, nor the samples of a legend.
 const PICTURES: &str = "svg:not(svg svg, .legend svg)";
@@ -70,7 +71,7 @@ async fn pictures_have_names_and_stay_within_their_bounds() {
                 let root = draw(entry, &run, width, false).await;
                 let what = format!("{} · {} · {width} pixels", entry.card.slug, preset.key);
                 let pictures = all(&root, PICTURES);
-                assert!(!pictures.is_empty(), "{what}: there is no picture");
+                assert_eq!(pictures.len(), 1, "{what}");
                 for picture in &pictures {
                     // A picture with something to press in it is a group, or nobody would find that.
                     let role = picture.get_attribute("role");
@@ -97,7 +98,7 @@ async fn small_pictures_have_no_controls() {
         let run = run(entry, &entry.presets[0]);
         let root = draw(entry, &run, 320, true).await;
         assert_eq!(all(&root, PICTURES).len(), 1, "{}", entry.card.slug);
-        let found = all(&root, "button, input, select, a, [tabindex]");
+        let found = all(&root, ":is(button, input, select, a, [tabindex]):not([inert] *)");
         let found = found.iter().map(Element::outer_html).collect::<Vec<_>>();
         assert!(found.is_empty(), "{}: {found:?}", entry.card.slug);
     }

@@ -340,6 +340,7 @@ impl ComparePage {
             speed: pair.sides()[0].speed(),
             has_events: false,
             at,
+            step: None,
             sabotage: Some(("Break both", pair.sides()[0].entry().card.sabotage)),
             on,
         };

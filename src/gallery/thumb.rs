@@ -1,18 +1,19 @@
 //! A small live stage: a lab's opening preset, played over the picture of its card while it can be seen.
 
-use crate::session::{Msg, Session};
+use crate::session::{Autoplay, Msg, Session};
 use crate::shell::arrival::arrive;
 use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
-use crate::ui::measured::measured;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use lab_kit::guide::Stop;
 use lab_kit::view::lazy::Draw;
 use lab_kit::view::{Callbacks, Scene};
-use lab_kit::{Chunk, Listing, chunk};
+use lab_kit::{Chunk, Entry, Listing, chunk};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
+use widgets::diagram::Canvas;
 use widgets::tag;
 use yew::prelude::*;
 
@@ -21,8 +22,6 @@ use yew::prelude::*;
 const FRAME_WORK_MS: f64 = 2.0;
 /// A run begins again after this long, in milliseconds.
 const LOOP_MS: f64 = 30_000.0;
-/// A still picture shows the run after so many steps.
-const STILL_STEPS: usize = 12;
 
 /// The small stage, which comes when the first card is to play.
 pub static THUMB: Chunk<Draw<ThumbProps>> = chunk!(page_thumb: Draw<ThumbProps> = draw);
@@ -41,7 +40,6 @@ pub struct ThumbProps {
 /// A small live stage. Its code is loaded and its session made when it is first seen.
 pub struct Thumb {
     session: Option<Session>,
-    width: u32,
     is_seen: bool,
     node: NodeRef,
     sight: Option<Sight>,
@@ -56,8 +54,6 @@ pub enum ThumbMsg {
     Seen(bool),
     /// All of the lab is here.
     Arrived(LabRef),
-    /// It has another width.
-    Width(u32),
     /// A frame of the browser, at this many milliseconds.
     Frame(f64),
 }
@@ -69,7 +65,6 @@ impl Component for Thumb {
     fn create(_ctx: &Context<Self>) -> Thumb {
         Thumb {
             session: None,
-            width: 0,
             is_seen: false,
             node: NodeRef::default(),
             sight: None,
@@ -88,7 +83,6 @@ impl Component for Thumb {
 
     fn update(&mut self, ctx: &Context<Self>, msg: ThumbMsg) -> bool {
         match msg {
-            ThumbMsg::Width(width) => self.width = width,
             ThumbMsg::Seen(is_seen) => {
                 self.is_seen = is_seen;
                 if is_seen && self.session.is_none() {
@@ -112,24 +106,26 @@ impl Component for Thumb {
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
+    fn view(&self, _ctx: &Context<Self>) -> Html {
         let picture = match &self.session {
-            Some(session) if self.width > 0 => {
+            Some(session) => {
                 let scene = Scene {
                     now: session.run().playhead().at,
-                    width: self.width,
+                    width: Canvas::WIDE.width as u32,
                     is_thumb: true,
                     is_still: browser::is_motion_reduced(),
                     hand: Callbacks::idle(),
                 };
-                (session.entry().stage)(session.run().machine(), &scene)
+                let stop = poster(session.entry()).last().filter(|_| scene.is_still);
+                (session.entry().picture)(
+                    session.run().machine(),
+                    &scene,
+                    stop.and_then(Stop::topic),
+                )
             }
-            _ => tag!(div, class: "stage-blank").into(),
+            None => Html::default(),
         };
-        tag!(div, class: "live")
-            .node_ref(self.node.clone())
-            .child(measured(ctx.link().callback(ThumbMsg::Width), picture))
-            .into()
+        tag!(div, class: "live").node_ref(self.node.clone()).child(picture).into()
     }
 }
 
@@ -171,15 +167,19 @@ fn fetch(ctx: &Context<Thumb>) {
     });
 }
 
-/// The lab at its opening preset. Where less motion is asked for it stands still, a little way
-/// into its run.
+/// The stops of the story up to the one whose picture stands for the lab.
+fn poster(lab: &Entry) -> &'static [Stop] {
+    lab.guide.story.get(..lab.poster).unwrap_or_default()
+}
+
+/// The lab at its opening preset. Where less motion is asked for, it stands at the moment of its card.
 fn first_session(lab: LabRef) -> Option<Session> {
-    let mut session = Session::new(lab.0).ok()?;
-    if browser::is_motion_reduced() {
-        for _ in 0..STILL_STEPS {
-            session.apply(Msg::Step);
-        }
+    let session = Session::new(lab.0).ok()?;
+    if !browser::is_motion_reduced() {
+        return Some(session);
     }
+    let mut session = session.with_autoplay(Autoplay::Never);
+    session.show(Stop::reach(lab.0, poster(lab.0)).ok()?.0, u64::MAX);
     Some(session)
 }
 

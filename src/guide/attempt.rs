@@ -17,7 +17,7 @@ pub struct Attempt {
 pub enum Stand {
     /// The question before the challenge is open.
     Guessing(&'static str),
-    /// The question, the learner's answer, the run's answer, and how the run came out.
+    /// The question, the learner's answer, the run's answer, and the reason for it.
     Guessed(&'static str, bool, bool, String),
     /// The learner makes moves.
     #[default]
@@ -132,7 +132,9 @@ impl Attempt {
         match (ask, challenge.and_then(|it| it.guess)) {
             (Ask::Guess(mine), Some(guess)) => {
                 let (truth, how) = self.replay(entry.begin(guess.scene)?, 0, guess.yes, session)?;
-                Ok(Stand::Guessed(guess.ask, *mine, truth, how))
+                let is_its = |answer: &&(&str, &str)| Some(answer.0) == challenge.map(|it| it.key);
+                let why = entry.answers.iter().find(is_its).map_or(how, |it| it.1.to_owned());
+                Ok(Stand::Guessed(guess.ask, *mine, truth, why))
             }
             (Ask::Judge, _) => {
                 let recipe = session.run().recipe().clone();

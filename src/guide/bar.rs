@@ -1,4 +1,4 @@
-//! What stands between the player and the picture: the caption of the run, a stop of the story, or a task.
+//! What the guide says beside the picture: the caption of the run, a stop of the story, or a task.
 
 use super::attempt::Stand;
 use super::shown::Tasked;
@@ -10,74 +10,125 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
+use lab_kit::guide::Look;
 use labs::path::{LEVELS, Level};
+use widgets::diagram::Colour;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+/// A button: its words, and what it asks where it can be pressed.
+type Button = (&'static str, Option<Msg>);
+
 /// The parts of the bar. Each keeps its element from one mode to the next, so the focus stays where it is.
+#[derive(Default)]
 struct Parts {
     title: String,
     /// The last button leads on.
-    buttons: Vec<(&'static str, Option<Msg>)>,
+    buttons: Vec<Button>,
+    /// Ways out, of less weight.
+    exits: Vec<Button>,
     said: Vec<Tag>,
     /// Whether what the run itself says stands below.
     has_note: bool,
 }
 
-fn ask(name: &'static str, ask: Ask) -> (&'static str, Option<Msg>) {
+fn ask(name: &'static str, ask: Ask) -> Button {
     (name, Some(Msg::Guide(ask)))
 }
 
-fn said(text: &str) -> Tag {
-    prose(tag!(p, class: "said"), text, &Explainer::of_lab())
+/// A sentence in which names have the colours of their things in the picture.
+fn said(lab: LabRef, text: &str) -> Tag {
+    let (terms, mut said) = (Explainer::of_lab(), tag!(p, class: "said"));
+    let mut rest = text;
+    while let Some((at, name, colour)) = first_name(lab.0.colours, rest) {
+        said = prose(said, &rest[..at], &terms).child(tag!(b, class: colour.class()).text(name));
+        rest = &rest[at + name.len()..];
+    }
+    prose(said, rest, &terms)
+}
+
+/// The first of these names that stands in a text as a whole word, outside of code, and its place.
+fn first_name(
+    names: &[(&'static str, Colour)],
+    text: &str,
+) -> Option<(usize, &'static str, Colour)> {
+    let is_whole = |at: usize, name: &str| {
+        let (before, after) = (&text[..at], &text[at + name.len()..]);
+        let is_joined =
+            before.ends_with(char::is_alphanumeric) || after.starts_with(char::is_alphanumeric);
+        !is_joined && before.matches('`').count().is_multiple_of(2)
+    };
+    text.char_indices().find_map(|(at, _)| {
+        let here =
+            names.iter().filter(|(name, _)| text[at..].starts_with(name) && is_whole(at, name));
+        here.max_by_key(|(name, _)| name.len()).map(|&(name, colour)| (at, name, colour))
+    })
 }
 
 fn small(bold: impl tag::Value, text: &str) -> Tag {
     prose(tag!(p).child(tag!(b).text(bold)), text, &Explainer::of_lab())
 }
 
-/// The bar. It keeps the room of its longest texts, so the picture stays in its place from stop to stop, when
-/// the user acts, and when the run ends.
+/// The bar. It keeps the room of its longest texts, so what stands below it stays in its place from stop to stop,
+/// when the user acts, and when the run ends.
 pub fn bar(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Html {
     let guide = &lab.0.guide;
-    let Parts { title, buttons, said, has_note } = match (&shown.task, shown.mode) {
-        (Some(task), _) => of_task(lab, task, is_embed),
-        (None, Mode::Free) => of_run(lab, shown, is_embed, on),
-        (None, Mode::Story(nth)) if nth == guide.story.len() => of_end(lab, is_embed),
-        (None, mode) => of_stop(lab, mode, shown),
+    let (kind, parts) = match (&shown.task, shown.mode) {
+        (Some(task), _) => ("task", of_task(lab, task, is_embed)),
+        (None, Mode::Free) => ("free", of_run(lab, shown, is_embed, on)),
+        (None, Mode::Story(nth)) if nth == guide.story.len() => ("end", of_end(lab, is_embed, on)),
+        (None, Mode::Story(nth)) => ("story", of_story(lab, nth, shown)),
+        (None, mode) => ("try", of_try(lab, mode, shown)),
     };
-    let (count, is_leading) = (buttons.len(), shown.mode != Mode::Free || shown.task.is_some());
-    let buttons = buttons.into_iter().enumerate().map(|(nth, (name, msg))| {
-        let hear = msg.clone().map_or_else(Callback::noop, |msg| on_click(on, msg));
-        // Neither answer to a guess is suggested.
-        let leads = nth + 1 == count && is_leading && !matches!(msg, Some(Msg::Guide(Ask::Guess(_))));
-        tag!(button, class: leads.then_some("leads"), "aria-disabled": msg.is_none().then_some("true")).key(count - nth).clicked(hear).text(name)
-    });
     let (tone, note) = &shown.note;
-    let note =
-        tag!(p, class: ["guide-note ", tone].concat(), hidden: !has_note, title: note.clone())
-            .text(note.clone());
+    let note = tag!(p, class: ["guide-note ", tone].concat(), hidden: !parts.has_note, title: note.clone())
+        .text(note.clone());
     let stops: Vec<String> = match &shown.task {
         Some(task) => vec![task.ask.clone()],
-        None => guide.story.iter().map(|stop| stop.say.to_owned()).collect(),
+        None if kind == "story" || is_embed => {
+            guide.story.iter().map(|stop| stop.say.to_owned()).collect()
+        }
+        None => Vec::new(),
     };
     let rooms = stops.into_iter().map(|say| tag!(span, "data-stop": say));
-    let preset = &lab.0.presets[shown.caption.home];
-    let caption = (!is_leading && (shown.caption.is_home || !shown.was_led))
-        .then(|| [preset.label, ". ", preset.note, &ending(10)].concat());
-    let text = tag!(div).child(tag!(div, "aria-live": "polite").children(said)).child(note);
-    let look =
-        shown.look.map(|look| if look == lab_kit::guide::Look::Stage { "stage" } else { "part" });
-    let class = if is_leading { "guide leading" } else { "guide" };
-    tag!(div, class: class, role: "group", "aria-label": "Guide", "data-look": look)
-        .child(
-            tag!(div, class: "guide-keys")
-                .child(tag!(h2).text(title))
-                .child(tag!(div).children(buttons)),
-        )
+    let caption =
+        (kind == "free").then(|| [lab.0.presets[shown.caption.home].note, &ending(10)].concat());
+    let text = tag!(div).child(tag!(div, "aria-live": "polite").children(parts.said)).child(note);
+    let look = shown
+        .look
+        .map(|look| if matches!(look, Look::Named(_) | Look::Part(_)) { "part" } else { "stage" });
+    let dots = match shown.mode {
+        Mode::Story(nth) => {
+            (0..guide.story.len()).map(|at| if at <= nth { '●' } else { '○' }).collect()
+        }
+        _ => String::new(),
+    };
+    let title = tag!(h2, hidden: parts.title.is_empty())
+        .child(tag!(span, "aria-hidden": "true").text(dots))
+        .text(parts.title);
+    tag!(div, class: "guide", role: "group", "aria-label": "Guide", "data-kind": kind, "data-look": look)
+        .child(title)
         .child(tag!(div, class: "run-caption", "data-room": caption).child(text).children(rooms))
+        .child(buttons("guide-keys", parts.buttons, kind != "free", on))
+        .child(buttons("guide-exits", parts.exits, false, on))
         .into()
+}
+
+/// A row of buttons. Where the row leads on, its last button does.
+fn buttons(class: &'static str, buttons: Vec<Button>, leads_on: bool, on: &Callback<Msg>) -> Tag {
+    let count = buttons.len();
+    let button = |(nth, (name, msg)): (usize, Button)| {
+        let hear = msg.clone().map_or_else(Callback::noop, |msg| on_click(on, msg));
+        // Neither answer to a guess is suggested.
+        let leads = nth + 1 == count && leads_on && !matches!(msg, Some(Msg::Guide(Ask::Guess(_))));
+        tag!(button, class: leads.then_some("go"), "aria-disabled": msg.is_none().then_some("true"))
+            .key(count - nth)
+            .clicked(hear)
+            .text(name)
+    };
+    tag!(div, class: class, hidden: count == 0)
+        .children(buttons.into_iter().enumerate().map(button))
 }
 
 fn ending(broken: usize) -> String {
@@ -91,11 +142,13 @@ fn ending(broken: usize) -> String {
 fn of_run(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let caption = &shown.caption;
     let preset = &lab.0.presets[caption.home];
-    let (name, note) = match caption.is_home {
-        true => (sentence(preset.label) + " ", preset.note),
-        false if shown.damage.is_some() => (String::new(), ""),
-        false => ("Your own run. ".to_owned(), "Its link is the address of this page."),
+    let note = match caption.is_home {
+        true => preset.note,
+        false if shown.damage.is_some() => "",
+        false => "Your own run. Its link is the address of this page.",
     };
+    // In a frame, no list says which preset it is.
+    let name = (caption.is_home && is_embed).then(|| sentence(preset.label) + " ");
     let line = small(name, caption.done.as_deref().unwrap_or(note));
     let bold = |text: String| tag!(b).text(text);
     let line = match (shown.damage, caption.ending) {
@@ -114,49 +167,57 @@ fn of_run(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Par
         (Some(_), _) => line.text(" At this moment that breaks no law. Try another moment."),
         (None, None) => line,
     };
-    let mut buttons = vec![ask("Challenges", Ask::Tab("practice")), ask("Story", Ask::Stop(0))];
-    buttons.drain(..usize::from(is_embed));
+    let exits = is_embed.then(|| ask("Start the story", Ask::Stop(0))).into_iter().collect();
     let has_note = !matches!(shown.damage, Some(Damage::Shielded(Some(_))));
-    Parts { title: "Free play".to_owned(), buttons, said: vec![line], has_note }
+    Parts { exits, said: vec![line], has_note, ..Parts::default() }
 }
 
-fn of_stop(lab: LabRef, mode: Mode, shown: &Shown) -> Parts {
-    let guide = &lab.0.guide;
-    let mut buttons = vec![ask("Leave", Ask::Leave)];
-    let mut walk = |to: fn(usize) -> Ask, nth: usize, next: Ask| {
-        buttons.push(("Back", nth.checked_sub(1).map(to).map(Msg::Guide)));
-        buttons.push(ask("Next", next));
-    };
-    let title = match mode {
-        Mode::Story(nth) => {
-            walk(Ask::Stop, nth, Ask::Stop(nth + 1));
-            format!("Story · {} of {}", nth + 1, guide.story.len())
-        }
+/// *Back* and *Next* in a list of stops.
+fn walk(to: fn(usize) -> Ask, nth: usize, next: Ask) -> Vec<Button> {
+    vec![("Back", nth.checked_sub(1).map(to).map(Msg::Guide)), ask("Next", next)]
+}
+
+fn of_story(lab: LabRef, nth: usize, shown: &Shown) -> Parts {
+    Parts {
+        title: format!("{} of {}", nth + 1, lab.0.guide.story.len()),
+        buttons: walk(Ask::Stop, nth, Ask::Stop(nth + 1)),
+        exits: vec![ask("Watch again", Ask::Stop(nth)), ask("Play on from here", Ask::Leave)],
+        said: vec![said(lab, shown.say)],
+        has_note: true,
+    }
+}
+
+fn of_try(lab: LabRef, mode: Mode, shown: &Shown) -> Parts {
+    let (title, mut buttons) = match mode {
         Mode::Try(nth) => {
-            let count = guide.tries.len();
-            walk(
-                Ask::Try,
-                nth,
-                if nth + 1 < count { Ask::Try(nth + 1) } else { Ask::Tab("practice") },
-            );
+            let count = lab.0.guide.tries.len();
+            let next = if nth + 1 < count { Ask::Try(nth + 1) } else { Ask::Tab("practice") };
             let tick = if shown.progress.has(&super::practice::tried(nth)) { " ✓" } else { "" };
-            format!("Try this · {} of {count}{tick}", nth + 1)
+            (format!("Try this · {} of {count}{tick}", nth + 1), walk(Ask::Try, nth, next))
         }
-        _ => "Without the protection".to_owned(),
+        _ => ("Without the protection".to_owned(), Vec::new()),
     };
-    Parts { title, buttons, said: vec![said(shown.say)], has_note: true }
+    buttons.insert(0, ask("Leave", Ask::Leave));
+    Parts { title, buttons, said: vec![said(lab, shown.say)], has_note: true, ..Parts::default() }
 }
 
-fn of_end(lab: LabRef, is_embed: bool) -> Parts {
+/// The end of the story, and the ways on: prove it, try a challenge, read the interview card.
+fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let guide = &lab.0.guide;
     let terms = Explainer::of_lab();
     let remember = guide.remember.iter().map(|text| prose(tag!(li), text, &terms));
-    let mut text = vec![said(guide.ending), tag!(h2).text("Remember"), tag!(ol).children(remember)];
+    let ways = [
+        lab.card.check.filter(|_| !is_embed).map(|_| ask("Prove it", Ask::Tab("check"))),
+        guide.challenges.first().map(|it| ask("Try a challenge", Ask::Task(it.key.to_owned()))),
+        (!is_embed).then(|| ask("Read the interview card", Ask::Tab("lesson=interview"))),
+    ];
+    let ways = buttons("ways-on", ways.into_iter().flatten().collect(), false, on);
+    let mut text =
+        vec![said(lab, guide.ending), ways, tag!(h3).text("Remember"), tag!(ol).children(remember)];
     text.extend(next_lab(lab, is_embed));
-    let mut buttons = vec![ask("Leave", Ask::Leave), ask("Back", Ask::Stop(guide.story.len() - 1))];
-    buttons
-        .extend(guide.challenges.first().map(|it| ask("Challenge", Ask::Task(it.key.to_owned()))));
-    Parts { title: "The end".to_owned(), buttons, said: text, has_note: false }
+    let exits =
+        vec![ask("Back", Ask::Stop(guide.story.len() - 1)), ask("Play on from here", Ask::Leave)];
+    Parts { title: "The end".to_owned(), exits, said: text, ..Parts::default() }
 }
 
 /// The lab after this one on the path.
@@ -176,19 +237,19 @@ fn of_task(lab: LabRef, task: &Tasked, is_embed: bool) -> Parts {
     let challenges = lab.0.guide.challenges;
     let mut title = format!("Moves {}/{}", task.moves.0, task.moves.1);
     let mut buttons: Vec<_> = (!is_embed).then(|| ask("Leave", Ask::Leave)).into_iter().collect();
-    let mut text = vec![said(&task.ask)];
+    let mut text = vec![said(lab, &task.ask)];
     let (reset, judge) = (("Reset", Some(Msg::Reset)), ask("Judge", Ask::Judge));
     let moving = task.nth.map(|_| ask("Hint", Ask::Hint)).into_iter().chain([reset.clone(), judge]);
     let word = |is_yes| if is_yes { "yes" } else { "no" };
     match &task.stand {
         Stand::Guessing(question) => {
-            (title, text) = ("Guess first".to_owned(), vec![said(question)]);
+            (title, text) = ("Guess first".to_owned(), vec![said(lab, question)]);
             buttons.extend([ask("Yes", Ask::Guess(true)), ask("No", Ask::Guess(false))]);
         }
         Stand::Guessed(question, mine, truth, how) => {
             title = if mine == truth { "✓ Right" } else { "✕ Wrong" }.to_owned();
             let answers = format!("You guessed {}. The run says {}. ", word(*mine), word(*truth));
-            text = vec![said(question), small(answers, &sentence(how))];
+            text = vec![said(lab, question), small(answers, &sentence(how))];
             buttons.push(("Start the challenge", Some(Msg::Reset)));
         }
         Stand::Moving => {
@@ -237,5 +298,19 @@ fn of_task(lab: LabRef, task: &Tasked, is_embed: bool) -> Parts {
     // The right moment for a move is found by what has just happened.
     let has_note =
         (task.has_deeds || task.has_events) && matches!(task.stand, Stand::Moving | Stand::Told(_));
-    Parts { title, buttons, said: text, has_note }
+    Parts { title, buttons, said: text, has_note, ..Parts::default() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_whole_word_is_a_name() {
+        let names = [("s1", Colour::Owner(0)), ("A", Colour::Ok), ("A B", Colour::Lost)];
+        let first = |text| first_name(&names, text).map(|(at, name, _)| (at, name));
+        assert_eq!(first("Ada, s10, `s1` and s1’s log"), Some((19, "s1")));
+        assert_eq!(first("Write A B."), Some((6, "A B")));
+        assert_eq!(first("Über alles"), None);
+    }
 }

@@ -9,13 +9,13 @@ mod shown;
 
 pub use bar::bar;
 pub use pointer::point;
-pub use practice::{practice, tries};
-pub use shown::Shown;
+pub use practice::practice;
+pub use shown::{Shown, Tasked};
 
 use crate::player::keyboard::Intent;
 use crate::session::{BY_EVENTS, Msg, Session};
 use crate::shell::progress::{self, Progress};
-use crate::shell::route::{STORY, TASK};
+use crate::shell::route::{Route, STORY, TASK};
 use attempt::Attempt;
 use kernel::{Time, Verdict, Watch, link};
 use lab_kit::Entry;
@@ -85,6 +85,8 @@ pub struct Guide {
     mode: Mode,
     /// The step of the stop that is shown.
     last: u64,
+    /// The stop of the story that was shown last.
+    reached: usize,
     /// Whether the story goes from stop to stop by itself.
     plays_on: bool,
     /// Whether the run comes from a stop rather than from a preset.
@@ -104,6 +106,7 @@ impl Guide {
             entry,
             mode: Mode::Free,
             last: 0,
+            reached: 0,
             plays_on: false,
             was_led: false,
             damage: None,
@@ -150,6 +153,41 @@ impl Guide {
     /// Whether a story is shown that has not ended.
     pub fn is_in_story(&self) -> bool {
         matches!(self.mode, Mode::Story(nth) if nth < self.entry.guide.story.len())
+    }
+
+    /// What it shows.
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    /// Whether the user is at a task.
+    pub fn is_in_task(&self) -> bool {
+        self.attempt.is_some()
+    }
+
+    /// The way back to the story, at the stop that was shown last.
+    pub fn resumed_story(&self) -> Ask {
+        Ask::Stop(self.reached)
+    }
+
+    /// The topic of the stop that is shown, if it has one.
+    pub fn topic(&self) -> Option<&'static str> {
+        self.stops().last()?.topic()
+    }
+
+    /// The page of the task that was made of a run last.
+    pub fn made_task(&self) -> Option<Route> {
+        let task = self.set.as_ref()?.as_ref().ok()?;
+        Some(Route::lab(self.entry.card.slug).guided([TASK, &task.code].concat()))
+    }
+
+    /// Stops the run while the user reads something else. The way to a stop is skipped.
+    pub fn hold(&mut self, session: &mut Session) {
+        self.plays_on = false;
+        if self.mode != Mode::Free && session.is_walking() {
+            session.apply(Msg::SeekStep(self.last));
+        }
+        session.pause();
     }
 
     /// What a key asks during a story, where that differs.
@@ -302,6 +340,9 @@ impl Guide {
     /// Plays the way to a stop.
     fn show(&mut self, mode: Mode, session: &mut Session) {
         (self.mode, self.was_led) = (mode, true);
+        if let Mode::Story(nth) = mode {
+            self.reached = nth;
+        }
         let Ok((run, first)) = Stop::reach(self.entry, self.stops()) else {
             // Only a lab without a story has no way to a stop.
             self.leave();

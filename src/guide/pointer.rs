@@ -1,6 +1,7 @@
 //! The ring around what a stop points to. It is laid over the page, so no picture has to know of stories.
 
 use crate::shell::browser;
+use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use lab_kit::guide::Look;
 use std::cell::Cell;
@@ -16,30 +17,18 @@ const GLIDED_MS: u32 = 450;
 thread_local! {
     static AGAIN: Cell<Option<Timeout>> = const { Cell::new(None) };
     static SHOWN: Cell<Option<Look>> = const { Cell::new(None) };
+    static RESIZED: EventListener =
+        EventListener::new(&browser::window(), "resize", |_| _ = place(SHOWN.get()));
 }
 
-/// Puts the ring around something that is drawn, or takes it away.
+/// Puts the ring around something that is drawn, or takes it away. It follows the size of the window.
 pub fn point(look: Option<Look>) {
+    RESIZED.with(|_| ());
     AGAIN.set(look.map(|_| Timeout::new(GLIDED_MS, move || _ = place(look))));
     let is_new = SHOWN.replace(look) != look;
     if is_new || look.is_some() {
         place(look);
     }
-    if is_new {
-        reveal();
-    }
-}
-
-/// Scrolls towards a ring below the window, as far as the sentence stays in view.
-fn reveal() -> Option<()> {
-    let [guide, ring] =
-        [".guide", ".guide-ring"].map(|it| Some(browser::find(it)?.get_bounding_client_rect()));
-    let (window, ring) = (browser::window(), ring?);
-    let below = ring.bottom() + GAP - window.inner_height().ok()?.as_f64()?;
-    if below > 2.0 * GAP {
-        window.scroll_by_with_x_and_y(0.0, below.min(guide?.top()).max(0.0));
-    }
-    Some(())
 }
 
 fn place(look: Option<Look>) -> Option<()> {
@@ -47,12 +36,9 @@ fn place(look: Option<Look>) -> Option<()> {
     let Some(target) = look.and_then(find) else { return ring.remove_attribute("style").ok() };
     let (stage, at) =
         (ring.parent_element()?.get_bounding_client_rect(), target.get_bounding_client_rect());
-    // The row of a law has its own room above and below.
-    let above = if target.tag_name() == "LI" { -1.0 } else { GAP };
-    // The stage has a border of one pixel.
-    let (left, top) = (at.left() - stage.left() - GAP - 1.0, at.top() - stage.top() - above - 1.0);
+    let (left, top) = (at.left() - stage.left() - GAP, at.top() - stage.top() - GAP);
     let [left, top, width, height] =
-        [left, top, at.width() + 2.0 * GAP, at.height() + 2.0 * above].map(length);
+        [left, top, at.width() + 2.0 * GAP, at.height() + 2.0 * GAP].map(length);
     let style =
         format!("display:block;left:{left}px;top:{top}px;width:{width}px;height:{height}px");
     ring.set_attribute("style", &style).ok()
@@ -64,16 +50,9 @@ fn find(look: Look) -> Option<Element> {
     match look {
         Look::Named(name) => {
             first(PICTURE, "[aria-label]:not(svg)", name, |it| it.get_attribute("aria-label"))
-                .or_else(|| first(PICTURE, ":not(.legend *, :has(:not(tspan, title)))", name, text))
+                .or_else(|| first(PICTURE, ":not(:has(:not(tspan, title)))", name, text))
         }
         Look::Part(selector) => first(PICTURE, selector, "", text),
-        Look::Law(name) => {
-            first(".verdicts", "section > .laws li", name, |it| it.last_child()?.text_content())
-                // On a phone the laws stand far below.
-                .filter(|_| !browser::is_narrow())
-                .or_else(|| browser::find(".guide-note"))
-        }
-        Look::Figure(_) => browser::find(".guide-note"),
         _ => None,
     }
 }

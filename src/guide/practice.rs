@@ -32,14 +32,10 @@ pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>)
     });
     let challenges = section("Challenges").child(tag!(ul, class: "to-do").children(challenges));
     tag!(div, class: "practice")
-        .child(tag!(div).child(challenges).child(setting(lab, shown, laws, on)))
+        .child(challenges)
         .child(try_this(lab, &shown.progress, on))
+        .child(setting(lab, shown, laws, on))
         .into()
-}
-
-/// What to try, for the room that a low stage leaves beside the controls.
-pub fn tries(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Html {
-    tag!(div, class: "tries").child(try_this(lab, progress, on)).into()
 }
 
 fn try_this(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
@@ -103,7 +99,7 @@ fn setting(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> T
         Ok((code, ask)) => {
             let address = share::address(&Route::lab(lab.card.slug).guided([TASK, code].concat()));
             let link = tag!(input, "type": "text", readonly: true, "aria-label": "Link to the task");
-            let judge = "Solve it once yourself: not every task has a solution. Learners send the address of their \
+            let judge = "“Copy link” copies it. Solve it once yourself: not every task has a solution. Learners send the address of their \
                          solution back. `faultline judge` marks one link, or a file of links.";
             tag!(div)
                 .child(tag!(a, href: address.clone()).text(ask.clone()))
@@ -111,7 +107,7 @@ fn setting(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> T
                 .child(prose(tag!(p, class: "empty"), judge, &Explainer::silent()))
         }
     });
-    let about = "A task starts with the run on the stage. If that run keeps the law, learners must break it by \
+    let about = "A task starts with the run in the picture. If that run keeps the law, learners must break it by \
                  actions. If it breaks the law, learners must repair it by knobs. A repair must keep the \
                  system working, under the same workload and faults.";
     section("Set a task for others")

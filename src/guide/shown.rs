@@ -48,6 +48,13 @@ pub struct Tasked {
     pub has_events: bool,
 }
 
+impl Tasked {
+    /// Whether the question before the challenge is shown, and no move can be made yet.
+    pub fn is_guess(&self) -> bool {
+        matches!(self.stand, Stand::Guessing(_) | Stand::Guessed(..))
+    }
+}
+
 impl Guide {
     /// What there is to show. A task takes the actions that it does not allow out of the reading.
     pub fn read(&self, session: &Session, reading: &mut Reading) -> Shown {
@@ -86,6 +93,8 @@ impl Guide {
                 let figure = reading.figures.iter().find(|figure| figure.key == key)?;
                 Some(("figure", [&capital(figure.label), ": ", &number(figure)].concat()))
             }
+            // A story says what happens in its own words.
+            _ if matches!(self.mode, Mode::Story(_)) => None,
             _ if self.mode == Mode::Free && (session.has_ended() || session.is_cut_off()) => {
                 // Only a search judges whether there is always a way out.
                 let is_open =

@@ -4,6 +4,7 @@ use crate::guide::Guide;
 use crate::session::Session;
 use crate::shell::browser;
 use crate::shell::route::Route;
+use crate::ui::tab_row::Tab;
 use gloo::timers::callback::Timeout;
 use kernel::link;
 
@@ -30,6 +31,8 @@ pub struct Address {
     real_written: String,
     /// What it should say of it.
     real: String,
+    /// What the address says of the tab.
+    tab: String,
     /// Whether *Back* is to lead to the link in the address, once another is written.
     is_kept: bool,
     /// Present while a change waits to be written.
@@ -48,6 +51,7 @@ impl Address {
             many: String::new(),
             real_written: String::new(),
             real: String::new(),
+            tab: String::new(),
             is_kept: false,
             waiting: None,
         }
@@ -98,9 +102,14 @@ impl Address {
         self.waiting = None;
     }
 
+    /// Notes the key of the tab in the address, and says whether it is another than this page wrote.
+    pub fn has_other_tab(&mut self, tab: &str) -> bool {
+        std::mem::replace(&mut self.tab, tab.to_owned()) != tab
+    }
+
     /// Keeps this moment in the browser's history. In a frame, *Back* belongs to the page around it.
-    pub fn keep(&mut self, session: &Session, guide: &Guide) {
-        self.write(session, guide);
+    pub fn keep(&mut self, session: &Session, guide: &Guide, tab: Tab) {
+        self.write(session, guide, tab);
         self.is_kept = self.embed.is_none();
     }
 
@@ -114,14 +123,17 @@ impl Address {
 
     /// Writes the link of what is seen. A link that no address carries is left out:
     /// the knobs and the file say it.
-    pub fn write(&mut self, session: &Session, guide: &Guide) {
+    pub fn write(&mut self, session: &Session, guide: &Guide, tab: Tab) {
         self.waiting = None;
         if session.journey().is_some() {
             return;
         }
         let is_kept = std::mem::take(&mut self.is_kept);
         let (guide, text) = guide.address(session);
+        let tab =
+            if self.embed.is_some() { "" } else { tab.in_address(&guide, &self.many, &self.real) };
         let is_same = !self.is_new(&text, &guide)
+            && self.tab == tab
             && self.many_written == self.many
             && self.real_written == self.real;
         if link::Carrier::of(&text) != link::Carrier::Address || is_same {
@@ -131,8 +143,9 @@ impl Address {
         self.many_written.clone_from(&many);
         self.real_written.clone_from(&real);
         self.guide.clone_from(&guide);
-        let route =
-            Route::Lab { slug, link: text.clone(), embed: self.embed.clone(), many, real, guide };
+        self.tab = tab.to_owned();
+        let (embed, tab) = (self.embed.clone(), tab.to_owned());
+        let route = Route::Lab { slug, link: text.clone(), embed, many, real, guide, tab };
         if is_kept {
             browser::push_fragment(&route.write());
         } else {

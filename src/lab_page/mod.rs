@@ -5,7 +5,9 @@ mod address;
 mod archive;
 mod guided;
 mod layout;
+mod panels;
 mod sharing;
+mod stage;
 mod steady;
 
 use crate::guide::{self, Guide};
@@ -23,7 +25,6 @@ use crate::ui::tab_row::Tab;
 use address::Address;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
-use gloo::timers::callback::Timeout;
 use kernel::{Deed, Ghost, LawInfo, Mark, link};
 use lab_kit::check::findings::From;
 use lab_kit::view::Callbacks;
@@ -31,14 +32,13 @@ use lab_kit::view::lazy::Draw;
 use lab_kit::view::space_time::{Look, Story, Wish as StoryWish};
 use lab_kit::{Chunk, Unbuildable, chunk};
 use std::rc::Rc;
+use widgets::diagram::Canvas;
 use yew::prelude::*;
 
 /// How long a frame may work on the run, in milliseconds.
 const FRAME_WORK_MS: f64 = 8.0;
 /// While the run plays, what is read beside the picture is renewed this often, in milliseconds.
 const READING_MS: f64 = 200.0;
-/// A page that was opened has its height after so many milliseconds.
-const SETTLED_MS: u32 = 250;
 /// While the run plays, what is said aloud is renewed this often, in milliseconds.
 const SAYING_MS: f64 = 4_000.0;
 
@@ -64,6 +64,8 @@ pub struct LabPageProps {
     pub real: String,
     /// What the guide shows, as the address says it.
     pub guide: String,
+    /// The key of the tab, as the address says it.
+    pub tab: String,
     /// Counts the visits, so that the same link can be followed twice.
     pub visit: u32,
 }
@@ -83,8 +85,8 @@ pub struct LabPage {
     sheet: NodeRef,
     frame: Option<AnimationFrame>,
     frame_ms: Option<f64>,
-    /// Whether the stage is to come into view once it is drawn.
-    is_stage_wanted: bool,
+    /// What is to come into view once the page is drawn, by its id.
+    wanted: Option<&'static str>,
     _keys: [EventListener; 3],
 }
 
@@ -103,7 +105,7 @@ struct Show {
     /// What a reader of the screen hears.
     said: String,
     said_ms: f64,
-    /// The stage's width in CSS pixels; zero until it is known.
+    /// The width of the picture's canvas; zero until it is known.
     width: u32,
     is_still: bool,
     tab: Tab,
@@ -190,33 +192,29 @@ impl Component for LabPage {
             sheet: NodeRef::default(),
             frame: None,
             frame_ms: None,
-            is_stage_wanted: false,
+            wanted: None,
             _keys: keyboard::listen(&ctx.link().callback(PageMsg::Key)),
         };
-        if !many.is_empty() {
-            page.show.tab = Tab::Many;
-        }
-        if !real.is_empty() {
-            page.show_real();
-        }
         page.follow(ctx);
+        page.follow_tab(ctx);
         page
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &LabPageProps) -> bool {
-        let LabPageProps { link, embed, many, real, guide, .. } = ctx.props();
+        let LabPageProps { link, embed, many, real, guide, tab, .. } = ctx.props();
         self.address.embed.clone_from(embed);
         if *many != old.many {
             self.address.measured(many);
         }
         if *real != old.real {
             self.address.shown(real);
-            if !real.is_empty() {
-                self.show_real();
-            }
         }
-        if self.address.is_new(link, guide) {
+        let is_new = self.address.is_new(link, guide);
+        if is_new {
             self.follow(ctx);
+        }
+        if self.address.has_other_tab(tab) || is_new || *many != old.many || *real != old.real {
+            self.follow_tab(ctx);
         }
         true
     }
@@ -233,6 +231,8 @@ impl Component for LabPage {
             }
             PageMsg::Frame(now_ms) => return self.play_on(ctx, now_ms),
             PageMsg::Width(width) => {
+                // The layout needs only the canvas.
+                let width = Canvas::of(width).width as u32;
                 return std::mem::replace(&mut self.show.width, width) != width;
             }
             PageMsg::Below(width) => {
@@ -241,10 +241,7 @@ impl Component for LabPage {
             }
             PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Here => {}
-            PageMsg::Choose(tab) => {
-                self.show.tab = tab;
-                self.show.tell(session);
-            }
+            PageMsg::Choose(tab) => self.choose(ctx, tab),
             PageMsg::Check(from) => {
                 let number = self.show.asked.as_ref().map_or(0, |asked| asked.number) + 1;
                 let link = link::write(session.entry().knobs, session.run());
@@ -275,7 +272,7 @@ impl Component for LabPage {
             }
             PageMsg::Open(saved) => self.opened(ctx, &saved),
             PageMsg::Address => {
-                self.address.write(session, &self.guide);
+                self.address.write(session, &self.guide, self.show.tab);
                 // Only a frame shows the address: in its way to the whole page.
                 return ctx.props().embed.is_some();
             }
@@ -291,23 +288,14 @@ impl Component for LabPage {
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
-        if std::mem::take(&mut self.is_stage_wanted) {
-            steady::show_stage();
+        if let Some(id) = self.wanted.take() {
+            browser::scroll_to(id);
         }
         guide::point(self.show.guided.look.filter(|_| self.show.width > 0));
     }
 }
 
 impl LabPage {
-    /// Leads to what the address shows for real. The stage above has its height a little later.
-    fn show_real(&mut self) {
-        let Ok(session) = &self.session else { return };
-        if (session.entry().real)().is_some() {
-            self.show.tab = Tab::Real;
-            Timeout::new(SETTLED_MS, || browser::scroll_to(Tab::Real.id())).forget();
-        }
-    }
-
     /// One frame: plays on, and renews what is due. Whether there is anything to draw.
     fn play_on(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.frame = None;
@@ -338,12 +326,13 @@ impl LabPage {
             self.renew(ctx);
         }
         self.wake(ctx);
-        is_new || is_read
+        (is_new || is_read) && self.show.tab.has_stage()
     }
 
     /// Reads the session anew, and arranges for all that follows from a change.
     fn renew(&mut self, ctx: &Context<Self>) {
         let Ok(session) = &self.session else { return };
+        self.show.tab = guided::tab_of(&self.guide, self.show.tab);
         self.show.read(session, &self.guide, browser::now_ms());
         let link = ctx.link().clone();
         let is_playing = session.is_playing();

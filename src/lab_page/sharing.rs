@@ -5,6 +5,7 @@ use crate::session::{Msg, Session};
 use crate::share::{self, Embed, Told, Wanted};
 use crate::shell::browser;
 use crate::shell::route::{CONTRAST, Route};
+use crate::ui::tab_row::Tab;
 use kernel::link::{self, Carrier};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
@@ -13,7 +14,7 @@ use yew::prelude::*;
 /// What the diagram is called as text.
 const MERMAID: &str = "Mermaid text";
 /// Where the picture of the stage stands.
-pub(super) const STAGE: &str = "#main .stage .fit";
+const STAGE: &str = "#main .stage .fit";
 /// Where the space-time diagram stands.
 const DIAGRAM: &str = "#main .space-time-panel figure";
 /// A saved run is never as large as this, in bytes.
@@ -55,6 +56,11 @@ impl LabPage {
 
     fn copy_address(&self, session: &Session, embed: Option<String>, on_told: Callback<Told>) {
         let card = &session.entry().card;
+        let is_setting_a_task = self.show.tab == Tab::Practice && self.show.guided.task.is_none();
+        if let Some(task) = self.guide.made_task().filter(|_| is_setting_a_task && embed.is_none())
+        {
+            return share::copy("Link to the task", share::address(&task), on_told);
+        }
         let (guide, link) = self.guide.address(session);
         if Carrier::of(&link) != Carrier::Address {
             let why = format!(
@@ -67,11 +73,19 @@ impl LabPage {
         let many = if embed.is_some() { String::new() } else { self.address.many().to_owned() };
         // What is shown for real is another matter than the run; its panel has links of its own.
         let (slug, real) = (card.slug.to_owned(), String::new());
-        let address =
-            share::address(&Route::Lab { slug, link, embed: embed.clone(), many, real, guide });
+        let tab = if embed.is_some() { "" } else { self.show.tab.in_address(&guide, &many, &real) };
+        let tab = tab.to_owned();
+        let address = share::address(&Route::Lab {
+            slug,
+            link,
+            embed: embed.clone(),
+            many,
+            real,
+            guide,
+            tab,
+        });
         let Some(options) = embed else { return share::copy("Link", address, on_told) };
-        let picture = browser::find(STAGE).map_or(0.0, |it| it.get_bounding_client_rect().height());
-        share::copy("Code", Embed(&options).code(&address, card.title, picture as u32), on_told);
+        share::copy("Code", Embed(&options).code(&address, card.title), on_told);
     }
 }
 

@@ -42,13 +42,17 @@ impl Buttons {
         }
     }
 
-    /// Follows the user: a new action takes the place of one that is gone, as “Restart” that of “Crash”.
+    /// Follows the user: a new action takes the place of one that is gone, as “Restart” that of “Crash”. One that
+    /// has just gone comes first. No button moves.
     pub fn arrange(&mut self, menu: &[ActionOffer]) {
-        let old = std::mem::take(&mut self.listed);
-        let mut new = menu.iter().filter(|action| old.iter().all(|(known, _)| known != *action));
-        for (action, _) in &old {
-            let heir = if menu.contains(action) { Some(action) } else { new.next() };
-            self.listed.extend(heir.map(|action| (action.clone(), true)));
+        let known = self.listed.clone();
+        let mut new = menu.iter().filter(|action| known.iter().all(|(it, _)| it != *action));
+        for was_possible in [true, false] {
+            let is_gone =
+                |it: &&mut (ActionOffer, bool)| it.1 == was_possible && !menu.contains(&it.0);
+            for (place, heir) in self.listed.iter_mut().filter(is_gone).zip(new.by_ref()) {
+                place.0 = heir.clone();
+            }
         }
         self.follow(menu);
         self.first = self.listed.len().min(BUTTONS);
@@ -107,5 +111,9 @@ mod tests {
         assert_eq!((shown(&buttons), buttons.first), ("AbCX".to_owned(), 3));
         buttons.arrange(&menu("yxca"));
         assert_eq!((shown(&buttons), buttons.first), ("AYCX".to_owned(), 4));
+        buttons.arrange(&menu("yxc"));
+        assert_eq!(shown(&buttons), "aYCX");
+        buttons.arrange(&menu("yxz"));
+        assert_eq!(shown(&buttons), "aYZX");
     }
 }

@@ -117,7 +117,9 @@ fn heard(event: &KeyboardEvent) -> Option<Intent> {
     if target.is_some_and(|target| keeps(&target, &key)) {
         return None;
     }
-    BINDINGS.iter().find(|binding| binding.key == key).map(|binding| binding.intent)
+    let intent = BINDINGS.iter().find(|binding| binding.key == key)?.intent;
+    // Where no run is in sight, Space and Home scroll the page.
+    (intent == Intent::Help || browser::find(".stage").is_some()).then_some(intent)
 }
 
 /// Whether an element has a use of its own for a key.

@@ -22,15 +22,17 @@ pub struct Transport<'a> {
     pub has_events: bool,
     /// The instant shown.
     pub at: Time,
+    /// The number of the step, where there is one run.
+    pub step: Option<u64>,
     /// Name and title of the button that breaks the system, where there is one.
     pub sabotage: Option<(&'static str, &'static str)>,
     /// Hears what is asked.
     pub on: &'a Callback<Msg>,
 }
 
-/// The row of buttons above a picture, and in it the ruler.
+/// The row of buttons below a picture, and in it the ruler.
 pub fn transport(props: &Transport<'_>, ruler: Html) -> Html {
-    let Transport { is_playing, is_at_rest, is_start, speed, has_events, at, sabotage, on } =
+    let Transport { is_playing, is_at_rest, is_start, speed, has_events, at, step, sabotage, on } =
         *props;
     let button = |name: &'static str, key: &str, is_off: bool, wish: Msg, sign: Html| {
         let class = if matches!(wish, Msg::Toggle | Msg::Again) { "icon play" } else { "icon" };
@@ -47,6 +49,9 @@ pub fn transport(props: &Transport<'_>, ruler: Html) -> Html {
     let sabotage = sabotage.map(|(name, title)| {
         tag!(button, class: "go", title: title).clicked(on_click(on, Msg::Break)).text(name)
     });
+    let position = tag!(div, class: "position")
+        .child(tag!(output, class: "clock", "aria-label": "Time").text(at.to_string()))
+        .maybe(step.map(|step| tag!(span, class: "step").text(format!("step {step}"))));
     tag!(div, class: "transport", role: "group", "aria-label": "Transport")
         .child(button("To the start", "Home", is_start, Msg::ToStart, icons::to_start()))
         .child(button("Step back", "←", is_start, Msg::Back, icons::back()))
@@ -54,7 +59,7 @@ pub fn transport(props: &Transport<'_>, ruler: Html) -> Html {
         .child(button("Step", "→", is_at_rest, Msg::Step, icons::step()))
         .child(choice_of_speed(speed, has_events, on))
         .child(ruler)
-        .child(tag!(output, class: "clock", "aria-label": "Time").text(at.to_string()))
+        .child(position)
         .children(sabotage)
         .into()
 }

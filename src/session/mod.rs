@@ -362,7 +362,8 @@ impl Session {
         self.journey = None;
     }
 
-    fn pause(&mut self) {
+    /// Stops the run where it is.
+    pub fn pause(&mut self) {
         self.settle();
         self.is_playing = false;
     }

@@ -49,13 +49,18 @@ impl Session {
         self.follow(&watch.link);
         if self.journey.is_some() {
             self.watched = Some(watch.first);
-            self.notices.push(Notice::note(watch.note));
+            if !watch.note.is_empty() {
+                self.notices.push(Notice::note(watch.note));
+            }
         }
     }
 
-    /// Begins the walk, once the link of a way has been followed to its end.
+    /// Begins the walk, once the link of a way has been followed to its end. Without a step to begin at, it
+    /// stays there.
     pub(super) fn set_out(&mut self, first: u64) {
-        self.walk_from(first, WATCH_MS_MAX);
+        if first <= self.run.playhead().step {
+            self.walk_from(first, WATCH_MS_MAX);
+        }
     }
 
     /// Puts a run on the stage, and plays it from a step to its playhead. Where nothing may play by itself,

@@ -14,6 +14,9 @@ pub const OPTIONS: [(&str, &str); 5] = [
 /// The list of options that has none of them.
 pub const PAUSED: &str = "paused";
 
+/// The greatest height of the picture in a frame, as `style/stage.css` has it.
+const PICTURE_PX: u32 = 520;
+
 /// Gives each frame the height that it sends (`static/frame.js`).
 const SCRIPT: &str = r#"<script>addEventListener("message", ({ source, data }) => {
   for (const f of document.querySelectorAll("iframe")) if (f.contentWindow === source && data?.faultlineHeight) f.height = data.faultlineHeight;
@@ -40,13 +43,13 @@ impl Embed<'_> {
         }
     }
 
-    /// The frame and its script. Where a site removes scripts, the frame keeps the height of a picture of so
-    /// many pixels with what the options add.
-    pub fn code(self, address: &str, title: &str, picture: u32) -> String {
+    /// The frame and its script. Where a site removes scripts, the frame keeps the height of the picture with
+    /// what the options add.
+    pub fn code(self, address: &str, title: &str) -> String {
         let address = address.replace('&', "&amp;").replace('"', "&quot;");
         let parts = [("caption", 104), ("presets", 40), ("knobs", 184)];
         let added: u32 = parts.iter().filter(|part| self.has(part.0)).map(|part| part.1).sum();
-        let height = picture + 104 + added;
+        let height = PICTURE_PX + 104 + added;
         format!(
             "<iframe src=\"{address}\" title=\"{title}\" width=\"100%\" height=\"{height}\" \
              style=\"border: 0\" loading=\"lazy\" allow=\"fullscreen; local-network-access\">\
@@ -61,7 +64,7 @@ mod tests {
 
     #[test]
     fn the_code_of_a_frame_is_well_formed_and_has_the_script_of_the_manual() {
-        let code = Embed("").code("https://example.org/#/lab/a?embed&seed=1", "A", 500);
+        let code = Embed("").code("https://example.org/#/lab/a?embed&seed=1", "A");
         assert!(code.contains("src=\"https://example.org/#/lab/a?embed&amp;seed=1\""), "{code}");
         assert!(include_str!("../../docs/hosting.md").contains(SCRIPT));
     }

@@ -63,8 +63,8 @@ impl Telling {
     }
 }
 
-/// The tools of a lab's page.
-pub fn lab_tools(latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
+/// The tools of a lab's page. Its `own` stand first in the sheet.
+pub fn lab_tools(own: Tag, latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
     let hear = on_want.clone();
     let onchange = Callback::from(move |event: Event| {
         let input = hear::input(&event);
@@ -80,29 +80,32 @@ pub fn lab_tools(latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
                 .changed(onchange),
         )
         .text("Open a saved run");
-    let compare = tag!(button, title: "Two runs side by side, played together")
-        .clicked(on_click(on_want, Wanted::Compare))
-        .text("Compare");
     let more =
         vec![button("Save the run as JSON", Wanted::Json, on_want), open, embedding(on_want)];
-    tools(compare, more, latest, on_want)
+    tools(Some(own), more, latest, on_want)
 }
 
 /// The tools of the page that compares two runs, after a button of its own.
 pub fn compare_tools(own: Tag, latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
-    tools(own, vec![button("Save the tables as CSV", Wanted::Csv, on_want)], latest, on_want)
+    let more = vec![button("Save the tables as CSV", Wanted::Csv, on_want)];
+    tag!(div, class: "row").child(own).child(tools(None, more, latest, on_want))
 }
 
 /// Copying a link is one press; all else stands in a small sheet.
-fn tools(first: Tag, more: Vec<Tag>, latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
-    let sheet = tag!(div, class: "share-sheet", id: "share-sheet", popover: "auto")
+fn tools(first: Option<Tag>, more: Vec<Tag>, latest: &Telling, on_want: &Callback<Wanted>) -> Tag {
+    let picture = tag!(div, class: "of-picture")
         .child(button("Save the picture as SVG", Wanted::Svg, on_want))
-        .child(button("Save the picture as PNG", Wanted::Png, on_want))
+        .child(button("Save the picture as PNG", Wanted::Png, on_want));
+    let sheet = tag!(div, class: "share-sheet", id: "share-sheet", popover: "auto")
+        .children(first)
+        .child(picture)
         .children(more);
+    let menu = tag!(button, class: "icon", popovertarget: "share-sheet", "aria-haspopup": "true",
+        "aria-label": "Menu", title: "Save, embed and more")
+    .text("⋯");
     tag!(div, class: "share")
-        .child(first)
         .child(tag!(button).clicked(on_click(on_want, Wanted::Link)).text("Copy link"))
-        .child(tag!(button, popovertarget: "share-sheet", "aria-haspopup": "true").text("Export"))
+        .child(menu)
         .child(sheet)
         .child(tag!(div, class: "share-told", role: "status").child(told(latest.told.as_ref())))
 }
@@ -129,7 +132,7 @@ fn embedding(on_want: &Callback<Wanted>) -> Tag {
 }
 
 /// A button that closes the sheet, which would cover what became of the wish.
-fn closing(name: &'static str) -> Tag {
+pub fn closing(name: &'static str) -> Tag {
     tag!(button, popovertarget: "share-sheet", popovertargetaction: "hide").text(name)
 }
 

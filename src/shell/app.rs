@@ -73,10 +73,10 @@ impl Component for App {
         let page = match (&self.route, lab_of(&self.route)) {
             (Route::Gallery, _) => html! { <Gallery /> },
             (Route::Terms, _) => self.terms(),
-            (Route::Lab { link, embed, many, real, guide, .. }, Some(lab)) => {
+            (Route::Lab { link, embed, many, real, guide, tab, .. }, Some(lab)) => {
                 let (link, many, real) = (link.clone(), many.clone(), real.clone());
                 let (is_embed, embed, visit) = (embed.is_some(), embed.clone(), self.visit);
-                let guide = guide.clone();
+                let (guide, tab) = (guide.clone(), tab.clone());
                 let page = move |lab| {
                     let (link, many, real) = (link.clone(), many.clone(), real.clone());
                     drawn(
@@ -88,6 +88,7 @@ impl Component for App {
                             many,
                             real,
                             guide: guide.clone(),
+                            tab: tab.clone(),
                             visit,
                         },
                     )

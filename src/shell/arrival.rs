@@ -1,7 +1,7 @@
 //! The code of a lab, and that of the page which shows it, may be on their way: what is shown until
 //! both are here, and when one does not come.
 
-use crate::shell::masthead::masthead;
+use crate::shell::masthead::lab_masthead;
 use crate::shell::styles;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::view::lazy::Coming;
@@ -85,13 +85,12 @@ impl Arrival {
             let question = tag!(h1, class: "unseen").text(question);
             return tag!(main, class: "embed", id: "main").child(question).child(stage).into();
         }
-        let headline = tag!(div, class: "headline")
-            .child(tag!(h1).text(question))
-            .child(tag!(p).child(tag!(span).text(lab.card.title)));
-        let main = tag!(main, class: "lab", id: "main")
-            .child(headline)
-            .child(tag!(div, class: "left").child(tag!(div, class: "presets")).child(stage));
-        tag!(div).child(masthead(Some(&lab.0.card), vec![])).child(main).into()
+        let side = tag!(div, class: "side").child(tag!(p, class: "question").text(question));
+        let lab_page = tag!(div, class: "lab", "data-tab": "story")
+            .child(side)
+            .child(tag!(div, class: "scenery").child(stage));
+        let main = tag!(main, id: "main").child(lab_page);
+        tag!(div, class: "lab-page").child(lab_masthead(&lab.0.card)).child(main).into()
     }
 
     fn standing(&self, ctx: &Context<Self>) -> Tag {

@@ -80,11 +80,6 @@ pub fn is_motion_reduced() -> bool {
     is_media("(prefers-reduced-motion: reduce)")
 }
 
-/// Whether the controls of a lab stand below its stage, as `style/lab.css` lays them out.
-pub fn is_narrow() -> bool {
-    is_media("(max-width: 800px)")
-}
-
 fn is_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|media| media.matches())
 }

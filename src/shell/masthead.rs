@@ -9,24 +9,26 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// The site's name, where one is (the lab whose page it is), and the tools of the page.
+/// The site's name, the lab that the page is about, the switch of the theme, and the tools of the page.
 pub fn masthead(lab: Option<&Card>, tools: Vec<Tag>) -> Tag {
-    let crumbs = lab.map(|card| {
-        let labs = tag!(a, href: Route::Gallery.write()).text("Labs");
-        let list = tag!(ol)
-            .child(tag!(li).child(labs))
-            .child(tag!(li).text(card.chapter))
-            .child(tag!(li, "aria-current": "page").text(card.title));
-        tag!(nav, "aria-label": "Where you are").child(list)
-    });
-    let brand = tag!(a, class: "brand", href: Route::Gallery.write())
+    let link =
+        |card: &Card| tag!(a, class: "title", href: Route::lab(card.slug).write()).text(card.title);
+    let tools = tag!(div, class: "tools").child(html! { <ThemeSwitch /> }).children(tools);
+    named(lab.map(link)).child(tools)
+}
+
+/// The head of a lab's page, up to its title. Tabs and tools follow.
+pub fn lab_masthead(card: &Card) -> Tag {
+    named(Some(tag!(h1, class: "title").text(card.title)))
+}
+
+fn named(title: Option<Tag>) -> Tag {
+    let brand = tag!(a, class: "brand", href: Route::Gallery.write(), title: "All labs")
         .child(icons::mark())
-        .text("Faultline");
+        .child(tag!(span).text("Faultline"));
     tag!(header, class: "masthead")
         .child(tag!(a, class: "skip", href: "#main").text("Skip to the content"))
-        .child(brand)
-        .child(tag!(div, class: "crumbs").children(crumbs))
-        .child(tag!(div, class: "tools").child(html! { <ThemeSwitch /> }).children(tools))
+        .child(tag!(div, class: "where").child(brand).children(title))
 }
 
 /// A page that is no more than a few words, with the way back.

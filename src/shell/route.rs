@@ -23,6 +23,8 @@ pub enum Route {
         real: String,
         /// What the guide shows, with its key: `story=3`, `task=blocked`; empty where nothing is said of it.
         guide: String,
+        /// The key of the tab; empty where the rest of the address says which it is.
+        tab: String,
     },
     /// Two runs of one lab side by side.
     Compare {
@@ -55,6 +57,8 @@ const EMBED: &str = "embed";
 const MANY: &str = "many=";
 /// The key of what is shown for real.
 const REAL: &str = "real=";
+/// The key of the tab.
+const TAB: &str = "tab=";
 
 impl Route {
     /// Reads a fragment, with or without its `#`.
@@ -87,7 +91,7 @@ impl Route {
                 let guide =
                     of_page.iter().find(|part| part.starts_with(STORY) || part.starts_with(TASK));
                 let guide = guide.copied().unwrap_or_default().to_owned();
-                Route::Lab { slug, link: link.join("&"), embed, many, real, guide }
+                Route::Lab { slug, link: link.join("&"), embed, many, real, guide, tab: value(TAB) }
             }
             _ => Route::Unknown(path.to_owned()),
         }
@@ -104,7 +108,7 @@ impl Route {
                 let many = if many.is_empty() { String::new() } else { ["&", MANY, many].concat() };
                 format!("#/compare/{slug}?a={left}&b={right}{many}")
             }
-            Route::Lab { slug, link, embed, many, real, guide } => {
+            Route::Lab { slug, link, embed, many, real, guide, tab } => {
                 let embed = match embed.as_deref() {
                     None => String::new(),
                     Some("") => EMBED.to_owned(),
@@ -113,10 +117,11 @@ impl Route {
                 let value = |key: &str, value: &String| {
                     if value.is_empty() { String::new() } else { [key, value].concat() }
                 };
-                let (many, real) = (value(MANY, many), value(REAL, real));
+                let (tab, many, real) = (value(TAB, tab), value(MANY, many), value(REAL, real));
                 let mut text = ["#/lab/", slug].concat();
-                let parts =
-                    [&embed, &many, &real, guide, link].into_iter().filter(|part| !part.is_empty());
+                let parts = [&embed, &tab, &many, &real, guide, link]
+                    .into_iter()
+                    .filter(|part| !part.is_empty());
                 for (nth, part) in parts.enumerate() {
                     text.push(if nth == 0 { '?' } else { '&' });
                     text.push_str(part);
@@ -134,7 +139,7 @@ impl Route {
     /// The page of a run, as a link carries it.
     pub fn run(slug: &str, link: String) -> Route {
         let (slug, many, real) = (slug.to_owned(), String::new(), String::new());
-        Route::Lab { slug, link, embed: None, many, real, guide: String::new() }
+        Route::Lab { slug, link, embed: None, many, real, guide: String::new(), tab: String::new() }
     }
 
     /// The same page, on which the guide shows this.
@@ -169,6 +174,7 @@ mod tests {
             many: String::new(),
             real: String::new(),
             guide: String::new(),
+            tab: String::new(),
         };
         let measured = |link: &str, many: &str, real: &str| Route::Lab {
             slug: "hash-ring".to_owned(),
@@ -177,6 +183,7 @@ mod tests {
             many: many.to_owned(),
             real: real.to_owned(),
             guide: String::new(),
+            tab: "lesson".to_owned(),
         };
         let pages = [
             Route::Gallery,

@@ -29,14 +29,15 @@ pub fn lesson(lab: LabRef) -> Html {
     let lists = lists.into_iter().filter(|(_, sentences)| !sentences.is_empty());
     let all = tag!(a, href: Route::Terms.write()).text("All terms, each in one sentence");
     tag!(article, class: "lesson")
+        .child(tag!(p, class: "lesson-question").text(lab.card.question))
         .child(
             tag!(div, class: "lead")
                 .child(lead("What it is", lesson.what))
                 .child(lead("Why", lesson.why)),
         )
         .children(lists.map(|(title, sentences)| points(title, sentences, &terms)))
-        .child(section("Sources").child(tag!(ul).children(sources)).child(tag!(p).child(all)))
         .child(afterwards(&lab.0.guide, &terms))
+        .child(section("Sources").child(tag!(ul).children(sources)).child(tag!(p).child(all)))
         .into()
 }
 
@@ -56,10 +57,12 @@ fn afterwards(guide: &Guide, terms: &Explainer) -> Tag {
             .child(tag!(p, class: "empty").child(source))
     });
     let systems = section("In real systems").children(systems);
-    let follow_ups = guide.interview.follow_ups.iter().map(|&(question, answer)| {
-        tag!(details).child(tag!(summary).text(question)).child(text(answer))
-    });
-    let interview = section("In an interview")
+    let follow_ups =
+        guide.interview.follow_ups.iter().map(|&(question, answer)| {
+            tag!(div).child(tag!(h4).text(question)).child(text(answer))
+        });
+    let interview = tag!(section, id: "interview")
+        .child(tag!(h2).text("In an interview"))
         .child(tag!(h3).text(guide.interview.question))
         .children(guide.interview.answer.iter().map(|&part| text(part)))
         .child(tag!(h3).text("Follow-up questions"))
@@ -69,8 +72,8 @@ fn afterwards(guide: &Guide, terms: &Explainer) -> Tag {
         Some(tag!(li).child(link).child(text(why)))
     });
     tag!(div, class: "lead afterwards")
-        .child(systems)
         .child(interview)
+        .child(systems)
         .child(points("Remember", guide.remember, terms))
         .child(section("What to do next").child(tag!(ul).children(next)))
 }

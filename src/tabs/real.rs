@@ -92,8 +92,7 @@ impl Component for RealTab {
             None => coming(real, true, &ctx.link().callback(|()| RealMsg::Here)),
         });
         let panel = panel.unwrap_or_default();
-        let class = if self.ground.wanted.is_empty() { "real" } else { "real wanted" };
-        let panel = tag!(section, class: class, "aria-label": "For real").child(panel);
+        let panel = tag!(section, class: "real", "aria-label": "For real").child(panel);
         measured(ctx.link().callback(RealMsg::Width), panel.into())
     }
 }

@@ -13,7 +13,6 @@ use crate::panels::presets::presets;
 use crate::player::ruler::Ruler;
 use crate::player::timeline;
 use crate::session::{LawRow, Msg, Notice};
-use crate::shell::progress::Progress;
 use crate::tabs::lesson::lesson;
 use crate::ui::lab_ref::LabRef;
 use kernel::{Figure, Ghost, Line, Mark};
@@ -51,8 +50,6 @@ pub enum Part {
     Figures(Rc<[Figure]>),
     /// The text of a lab.
     Lesson(LabRef),
-    /// What to try, and what was tried.
-    Tries(LabRef, Progress),
 }
 
 #[derive(Properties, PartialEq)]
@@ -83,6 +80,5 @@ fn Still(StillProps { part, on }: &StillProps) -> Html {
         Part::Log(lines, step) => log(lines, *step, on),
         Part::Figures(numbers) => figures(numbers),
         Part::Lesson(lab) => lesson(*lab),
-        Part::Tries(lab, progress) => guide::tries(*lab, progress, on),
     }
 }

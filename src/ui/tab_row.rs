@@ -1,5 +1,6 @@
-//! A row of tabs over one panel.
+//! The modes of a lab, as a row of tabs.
 
+use crate::shell::route::{STORY, TASK};
 use crate::ui::hear::on_click;
 use crate::ui::words::truth;
 use web_sys::HtmlElement;
@@ -7,10 +8,12 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// What stands below the stage.
+/// A mode of a lab.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// What is on the way, figures, data.
+    /// A sentence and its picture.
+    Story,
+    /// The run with all its controls.
     Play,
     /// Things to try, and challenges.
     Practice,
@@ -26,12 +29,39 @@ pub enum Tab {
 
 impl Tab {
     /// In the order of the row.
-    pub const ALL: [Tab; 6] =
-        [Tab::Play, Tab::Check, Tab::Many, Tab::Real, Tab::Practice, Tab::Lesson];
+    pub const ALL: [Tab; 7] =
+        [Tab::Story, Tab::Play, Tab::Check, Tab::Many, Tab::Real, Tab::Practice, Tab::Lesson];
+
+    /// The tab with this key.
+    pub fn of(key: &str) -> Option<Tab> {
+        Tab::ALL.into_iter().find(|tab| tab.key() == key)
+    }
+
+    /// The tab of an address that names none, by its parts on the guide, on many runs and on what is real.
+    pub fn implied(guide: &str, many: &str, real: &str) -> Tab {
+        match () {
+            () if !real.is_empty() => Tab::Real,
+            () if !many.is_empty() => Tab::Many,
+            () if guide.starts_with(TASK) => Tab::Practice,
+            () if guide.strip_prefix(STORY).is_some_and(|stop| stop != "off") => Tab::Story,
+            () => Tab::Play,
+        }
+    }
+
+    /// Its key in an address with these parts, or nothing where they imply it.
+    pub fn in_address(self, guide: &str, many: &str, real: &str) -> &'static str {
+        if self == Tab::implied(guide, many, real) { "" } else { self.key() }
+    }
+
+    /// Whether the picture of the run stands on it.
+    pub fn has_stage(self) -> bool {
+        matches!(self, Tab::Story | Tab::Play | Tab::Check | Tab::Practice)
+    }
 
     /// Its name among the tabs.
     pub fn key(self) -> &'static str {
         match self {
+            Tab::Story => "story",
             Tab::Play => "play",
             Tab::Practice => "practice",
             Tab::Check => "check",
@@ -44,6 +74,7 @@ impl Tab {
     /// The id of its element in the page.
     pub fn id(self) -> &'static str {
         match self {
+            Tab::Story => "tab-story",
             Tab::Play => "tab-play",
             Tab::Practice => "tab-practice",
             Tab::Check => "tab-check",
@@ -55,6 +86,7 @@ impl Tab {
 
     fn label(self) -> &'static str {
         match self {
+            Tab::Story => "Story",
             Tab::Play => "Play",
             Tab::Practice => "Practice",
             Tab::Check => "Check",
@@ -66,13 +98,8 @@ impl Tab {
 }
 
 /// Tabs as the ARIA practices describe them: one is in the tab order, arrows go along the row.
-/// `on_choose` hears which one is wanted; `panel` belongs to the one that is chosen.
-pub fn tabs(
-    tabs: Vec<Tab>,
-    chosen: Tab,
-    on_choose: &Callback<Tab>,
-    panel: impl IntoIterator<Item = Tag>,
-) -> Tag {
+/// `on_choose` hears which one is wanted. Their panel has the id `tab-panel`.
+pub fn tabs(tabs: Vec<Tab>, chosen: Tab, on_choose: &Callback<Tab>) -> Tag {
     let tab = |tab: &Tab| {
         let is_chosen = *tab == chosen;
         tag!(button, role: "tab", id: tab.id(), "aria-selected": truth(is_chosen),
@@ -81,13 +108,9 @@ pub fn tabs(
         .clicked(on_click(on_choose, *tab))
         .text(tab.label())
     };
-    let panel = tag!(div, id: "tab-panel", class: "tab-panel", role: "tabpanel",
-        "aria-labelledby": chosen.id())
-    .children(panel);
-    let row = tag!(div, class: "tabs", role: "tablist", "aria-label": "Views")
+    tag!(div, class: "tabs", role: "tablist", "aria-label": "Modes")
         .children(tabs.iter().map(tab))
-        .pressed(along(tabs, chosen, on_choose.clone()));
-    tag!(div, class: "below").child(row).child(panel)
+        .pressed(along(tabs, chosen, on_choose.clone()))
 }
 
 /// Goes along the row by its keys, and takes the focus with it.

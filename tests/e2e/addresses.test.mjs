@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { SLUG, openLab } from "./support/lab.mjs";
+import { SLUG, openLab, preset, tab } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -21,11 +21,12 @@ test("Back leads to one's own run that a preset replaced, and then to the galler
   await page.goto(site);
   await page.locator(`a[href="#/lab/${SLUG}"]`).first().click();
   await page.getByRole("link", { name: "Skip to the content" }).press("Enter");
-  await page.locator(".presets button").nth(1).click();
+  await tab(page, "Play");
+  await preset(page, "Three servers and a fourth");
   await written(page, "shards=3");
   await page.locator("select#knob-strategy").selectOption("jump");
   await written(page, "strategy=jump");
-  await page.locator(".presets button").first().click();
+  await preset(page, "Eight on a ring");
   await page.waitForFunction(() => !location.hash.includes("jump"));
   await page.goBack();
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
@@ -51,7 +52,32 @@ test("a mistyped lab suggests the nearest, and what sticks to the link is ignore
   const { page, close } = await open(browser);
   await page.goto(`${site}#/lab/hash-rng?shards=5&amp;utm_source=mail&amp;seed=2a>).`);
   await page.getByRole("link", { name: "Consistent hashing" }).click();
-  await page.locator(".headline", { hasText: "seed 2a" }).waitFor();
+  await page.waitForFunction(() => document.querySelector(".seed input")?.value === "2a");
   assert.equal(await page.locator(".notice").count(), 0);
+  await close();
+});
+
+test("the address keeps the tab, with the stop of the story or with the run", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const chosen = (name) => page.getByRole("tab", { name, selected: true }).waitFor();
+  await openLab(page, site, "story=3", "two-phase-commit");
+  const addresses = [
+    ["Lesson", /\?tab=lesson&story=3$/],
+    ["For real", /\?tab=real&story=3$/],
+    ["Many runs", /\?tab=many&story=3$/],
+    ["Story", /\?story=3$/],
+    ["Check", /\?tab=check&.*at=/],
+    ["Practice", /\?tab=practice&.*at=/],
+    ["Play", /\?(?!tab).*at=/],
+  ];
+  for (const [name, address] of addresses) {
+    await tab(page, name);
+    await page.waitForURL(address);
+    await page.reload();
+    await chosen(name);
+  }
+  await page.goto(`${site}#/lab/failover?tab=real`);
+  await chosen("Story");
+  assert.deepEqual(complaints, []);
   await close();
 });

@@ -12,7 +12,7 @@ const BOTH = `a=${encodeURIComponent(RUN)}&b=${encodeURIComponent(`strategy=modu
 const PAGES = [
   ["the gallery", "#/", ".gallery"],
   ["a lab", `#/lab/${SLUG}?${RUN}`, ".stage .fit svg"],
-  ["a story", "#/lab/two-phase-commit?story=7", ".guide-ring"],
+  ["a story", "#/lab/two-phase-commit?story=5", ".guide[data-look]"],
   ["its end", "#/lab/two-phase-commit?story=end", ".guide ol"],
   ["a task in a frame", "#/lab/two-phase-commit?embed&task=impatient", ".events"],
   ["a comparison", `#/compare/${SLUG}?${BOTH}`, ".compare-side svg"],
@@ -69,7 +69,7 @@ test("axe finds nothing in the tabs of a lab, in its sheets, and in the report o
   await page.getByRole("button", { name: /^Run / }).click();
   await page.locator(".many-progress", { hasText: "Done" }).waitFor();
   assert.deepEqual(await violations(page), [], "the results of many runs");
-  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("button", { name: "Menu" }).click();
   assert.deepEqual(await violations(page), [], "the sheet of exports");
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { link } from "./support/lab.mjs";
+import { link, tab } from "./support/lab.mjs";
 import { allow, begin, openCheck } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -27,13 +27,19 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
   assert.match(await report.innerText(), /can be broken/);
   const watch = page.getByRole("button", { name: /^Watch how to break/ });
   const law = (await report.locator("tr", { has: watch }).first().locator("th").innerText()).slice(1).trim();
-  await watch.first().click();
-  const broken = page.locator(".aside .laws li", { has: page.locator(".tone-lost") }).first();
+  // The counterexample plays by itself, beside its verdict.
+  await page.waitForFunction(() => /tab=check.*cues=/.test(location.hash));
+  await page.getByRole("button", { name: /^Play/ }).waitFor();
+  for (const part of [".check-verdict", ".stage .fit", ".transport"]) {
+    const { y, height } = await page.locator(part).boundingBox();
+    assert.ok(y >= 0 && y + height <= page.viewportSize().height + 1, part);
+  }
+  // It stands at the last step of the way, and the address is the link to it.
+  const step = (await page.locator(".transport .step").innerText()).split(" ").at(-1);
+  await tab(page, "Play");
+  const broken = page.locator(".side .laws li", { has: page.locator(".tone-lost") }).first();
   await broken.waitFor();
   assert.equal((await broken.innerText()).split("\n")[1], law);
-  // It stands at the last step of the way, and the address is the link to it.
-  await page.waitForFunction(() => /cues=/.test(location.hash));
-  const step = (await page.locator(".headline p").innerText()).split(" ").at(-1);
   assert.match(await broken.innerText(), new RegExp(`step ${step}:`));
   assert.ok(link(page).get("cues"));
   await page.goBack();
@@ -67,11 +73,12 @@ test("what was seen has a sample, which is watched as a run", async () => {
   const steps = Number(/(\d+) steps?/.exec(await row.innerText())[1]);
   await row.getByRole("button", { name: /^Watch/ }).click();
   await page.waitForFunction(
-    (steps) => document.querySelector(".headline p")?.textContent.endsWith(`step ${steps}`),
+    (steps) => document.querySelector(".transport .step")?.textContent.endsWith(`step ${steps}`),
     steps,
   );
+  await tab(page, "Play");
   // The laws are read a moment after the picture, and stand folded away once they are seen.
-  const seen = page.locator(".aside .laws li", { hasText: law });
+  const seen = page.locator(".side .laws li", { hasText: law });
   await seen.filter({ hasText: `seen at step ${steps}` }).waitFor({ state: "attached" });
   assert.deepEqual(complaints, []);
   await close();
@@ -111,7 +118,6 @@ test("a large system stops at the limit of memory, and its small system is prove
   assert.match(await report.innerText(), /A small system was searched: one edge/);
   await page.getByRole("button", { name: /^Watch how to see/ }).first().click();
   await page.waitForFunction(() => /edges=1/.test(location.hash));
-  await page.getByRole("tab", { name: "Check" }).click();
   assert.ok(await small.isChecked());
   assert.deepEqual(complaints, []);
   await close();

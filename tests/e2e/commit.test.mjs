@@ -50,7 +50,7 @@ async function goUntil(page, selector, count = 1) {
 
 const reached = (page, step) =>
   page.waitForFunction(
-    (step) => document.querySelector(".headline p").textContent.endsWith(`step ${step}`),
+    (step) => document.querySelector(".transport .step").textContent.endsWith(`step ${step}`),
     step,
   );
 

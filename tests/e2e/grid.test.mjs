@@ -41,7 +41,7 @@ test("the computed grid is the published law, and a cell opens its shortest dead
   assert.match(await told.innerText(), /broken in 16 steps; published: broken/);
   assert.deepEqual(await violations(page, ".check"), []);
   await told.getByRole("button", { name: /^Watch/ }).click();
-  const broken = page.locator(".aside .laws li", { hasText: "No deadlock occurs" });
+  const broken = page.locator(".side .laws li", { hasText: "No deadlock occurs" });
   await broken.locator(".tone-lost").waitFor();
   assert.match(await broken.innerText(), /step 16/);
   await page.waitForFunction(() => /capacity=1/.test(location.hash) && /cues=/.test(location.hash));

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { openLab } from "./support/lab.mjs";
+import { openLab, tab } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "two-phase-commit";
@@ -25,28 +25,50 @@ const released = (file) =>
   readFileSync(new URL(`../../crates/server/tests/released/d4c6b59/${file}`, import.meta.url), "utf8");
 
 async function stepUntil(page, words) {
-  while (!words.test(await page.getByRole("log").textContent())) {
+  let told = "";
+  while (!words.test(told)) {
+    const step = await page.locator(".transport .step").innerText();
     await press(page, "Step");
+    await page.locator(".transport .step", { hasNotText: new RegExp(`^${step}$`) }).waitFor();
+    told += await page.locator(".guide-note").textContent();
   }
 }
 
-test("a story plays to its stop, is a link, plays on, and is left by an action", async () => {
+test("a story plays to its stop, is a link, plays on, is left for Play, and is resumed", async () => {
   const { page, complaints, close } = await open(browser);
   await openLab(page, site, "story=2", LAB);
-  await page.locator(".guide-ring").waitFor();
-  await press(page, "Play");
+  await page.locator(".guide[data-look]").waitFor();
+  await page.keyboard.press("Space");
   await page.waitForURL(/\?story=[4-7]$/);
+  await press(page, "Play on from here");
+  await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
   await press(page, "Break it");
-  await says(page, "Free play");
   await page.waitForURL(/cues=/);
   assert.doesNotMatch(page.url(), /story/);
+  await tab(page, "Story");
+  await page.waitForURL(/\?story=[4-7]$/);
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the end of a story leads to the proof and to the interview card, and the lesson prints alone", async () => {
+  const { page, close } = await open(browser, STILL);
+  await openLab(page, site, "story=end", LAB);
+  await press(page, "Prove it");
+  await page.getByRole("button", { name: "Check from the start" }).waitFor();
+  await tab(page, "Story");
+  await press(page, "Read the interview card");
+  const { y } = await page.getByRole("heading", { name: "In an interview" }).boundingBox();
+  assert.ok(y > 56 && y < 200, `${y}`);
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await page.locator("button:visible, input:visible, details").filter({ visible: true }).count(), 0);
   await close();
 });
 
 test("Break it says what protected the system, and offers to remove that", async () => {
   const { page, close } = await open(browser, STILL);
-  await openLab(page, site, "story=2", LAB);
+  await openLab(page, site, "story=3", LAB);
+  await tab(page, "Play");
   await press(page, "Break it");
   await says(page, "No law breaks.");
   await page.locator(".guide button.plain").click();
@@ -57,16 +79,18 @@ test("Break it says what protected the system, and offers to remove that", async
 test("a line of Try this is ticked off once it was seen, a search once it has a result", async () => {
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "", LAB);
-  await press(page, "Challenges");
+  await tab(page, "Practice");
   await press(page, "Try 1");
   await says(page, /Try this · 1 of \d ✓/);
+  await tab(page, "Practice");
   await page.locator(".practice li", { hasText: "Start the search" }).first().click();
-  await page.locator(".tried").waitFor();
-  assert.doesNotMatch(await page.locator(".guide-keys").textContent(), /✓/);
+  await page.locator(".tried:visible").waitFor();
+  const ticks = () => page.evaluate(() => Object.values(localStorage).join().match(/try-/g).length);
+  assert.equal(await ticks(), 1);
   await press(page, "Check from the start");
-  await says(page, /Try this · \d of \d ✓/);
+  await page.locator(".check-report").waitFor();
   await page.reload();
-  await press(page, "Challenges");
+  await tab(page, "Practice");
   assert.equal(await page.locator('.practice [aria-label$=", done"]').count(), 2);
   await close();
 });
@@ -74,7 +98,8 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
 test("a challenge is guessed, solved, and counted on the path", async () => {
   const { page, complaints, close } = await open(browser, STILL);
   await openLab(page, site, "story=end", LAB);
-  await press(page, "Challenge");
+  await press(page, "Try a challenge");
+  assert.equal(await page.locator(".actions:visible").count(), 0);
   await press(page, "Yes");
   await says(page, "You guessed yes. The run says no.");
   await press(page, "Start the challenge");
@@ -88,7 +113,7 @@ test("a challenge is guessed, solved, and counted on the path", async () => {
   await press(page, "Judge");
   await says(page, "Solved.");
   await page.locator(".brand").click();
-  const line = page.locator(`.levels ol li:has(> a[href="#/lab/${LAB}"])`);
+  const line = page.locator(`.cards a[href="#/lab/${LAB}"] small`);
   assert.match(await line.textContent(), /^✓.*1 solved$/);
   assert.deepEqual(complaints, []);
   await close();
@@ -98,7 +123,7 @@ test("progress that a release has stored is shown", async () => {
   const { page, close } = await open(browser, STILL);
   await page.addInitScript((stored) => Object.assign(localStorage, stored), JSON.parse(released("progress.json")));
   await page.goto(site);
-  assert.match(await page.locator('.levels ol li:has(> a[href="#/lab/failover"])').textContent(), /^✓.*1 solved$/);
+  assert.match(await page.locator('.cards a[href="#/lab/failover"] small').textContent(), /^✓.*1 solved$/);
   await openLab(page, site, "story=off", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
   for (const done of ["Challenge 1, done", "Try 2, done"]) {
@@ -108,11 +133,15 @@ test("progress that a release has stored is shown", async () => {
 });
 
 test("a teacher makes a task of a run, and marks what a learner solves in a frame", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const { page, complaints, close } = await open(browser, { ...STILL, permissions });
   await openLab(page, site, "story=1", LAB);
   await page.getByRole("tab", { name: "Practice" }).click();
   await press(page, "Make the task");
   const task = await page.getByLabel("Link to the task").inputValue();
+  await press(page, "Copy link");
+  await page.getByText("Link to the task copied").waitFor();
+  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), task);
   assert.equal(judge(task).status, 1);
   await page.goto(task.replace("?", "?embed&"));
   await says(page, "Change knobs so that this law holds");
@@ -160,9 +189,11 @@ test("the gallery finds labs by words, and leads to the next story of the path",
   await page.goto(site);
   await page.getByLabel("Search the labs").fill("Philosophers");
   assert.equal(await page.locator(".cards a.card").getAttribute("href"), "#/lab/threads");
+  const { y } = await page.locator(".cards a.card").boundingBox();
+  assert.ok(y < 500, `what the search finds begins at ${y}`);
   await openLab(page, site, "story=end");
   await page.locator(".brand").click();
-  const second = await page.locator(".levels a").nth(1).getAttribute("href");
+  const second = await page.locator(".cards a").nth(1).getAttribute("href");
   assert.equal(await page.locator(".hero a.card").getAttribute("href"), second);
   await close();
 });

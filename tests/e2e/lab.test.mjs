@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { launch, open, started } from "./support/chromium.mjs";
-import { SLUG, link, openLab, pause } from "./support/lab.mjs";
+import { SLUG, link, openLab, pause, preset, tab } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -20,13 +20,14 @@ test("from the gallery into a lab; broken, a law says where and why", async () =
   await started(page);
   await page.locator(`a[href="#/lab/${SLUG}"]`).first().click();
   await page.locator(".stage .fit svg").first().waitFor();
-  await page.locator(".presets button").first().click();
-  assert.equal(await page.locator(".aside .laws .tone-lost").count(), 0);
+  await tab(page, "Play");
+  await preset(page, "Eight on a ring");
+  assert.equal(await page.locator(".side .laws .tone-lost").count(), 0);
   await page.getByRole("button", { name: "Break it" }).click();
   for (let faster = 0; faster < 3; faster += 1) {
     await page.keyboard.press("]");
   }
-  const broken = page.locator(".aside .laws li", { has: page.locator(".tone-lost") }).first();
+  const broken = page.locator(".side .laws li", { has: page.locator(".tone-lost") }).first();
   await broken.waitFor();
   assert.match(await broken.innerText(), /broken\s+step \d+: \S+/);
   assert.deepEqual(complaints, []);
@@ -84,7 +85,7 @@ test("everything on a lab's page is reached by keyboard and has a name", async (
     names.push(name);
   }
   assert.deepEqual(names.filter((name) => name.startsWith("nameless")), []);
-  for (const wanted of ["Skip to the content", "Copy link", "Play", "Step", "Break it", "Shards", "Seed"]) {
+  for (const wanted of ["Skip to the content", "Copy link", "Menu", "Play", "Step", "Break it", "Shards", "Seed"]) {
     assert.ok(names.includes(wanted), `${wanted} is not among ${names.join(", ")}`);
   }
   await close();
@@ -96,7 +97,7 @@ test("a choice that was made by hand follows the next preset", async () => {
   const strategy = page.locator("select#knob-strategy");
   await strategy.selectOption({ label: "modulo" });
   await page.waitForFunction(() => location.hash.includes("strategy=modulo"));
-  await page.getByRole("button", { name: "Eight on a ring" }).click();
+  await preset(page, "Eight on a ring");
   await page.waitForFunction(() => !location.hash.includes("strategy=modulo"));
   assert.equal(await strategy.locator("option:checked").innerText(), "ring");
   await close();

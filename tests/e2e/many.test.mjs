@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 
 import { launch, open, started } from "./support/chromium.mjs";
 import { done, openMany, run } from "./support/experiments.mjs";
-import { SLUG, pause } from "./support/lab.mjs";
+import { SLUG } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const program = process.env.FAULTLINE_PROGRAM;
@@ -36,7 +36,6 @@ test("the tab and the command line give the same results, byte for byte", async 
   const { page, complaints, close } = await open(browser);
   // Nature kills and adds shards, so that laws break and every metric has something to measure.
   await openMany(page, "runs:100,turn:shards:2:5:4,nature:0:0:2000000,length:0:-:300");
-  await pause(page);
   await run(page);
   await done(page);
   const plan = ["--knob", "shards=2..5", "--seeds", "100", "--steps", "300", "--mishap-every", "2"];
@@ -87,7 +86,7 @@ test("every lab is measured", async (t) => {
   assert.ok(labs.length > 0);
   for (const lab of labs) {
     await page.goto(`${site}${lab}?many=runs:100`);
-    await page.locator(".stage .fit svg").first().waitFor();
+    await page.locator(".many-metrics").waitFor({ state: "detached" });
     await run(page);
     await done(page);
     assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, lab);
@@ -105,7 +104,7 @@ test("a law that breaks is watched in the first run in which it does", async () 
   const watch = page.getByRole("button", { name: /^Watch the first/ }).first();
   const law = (await page.locator(".many .laws li", { has: watch }).innerText()).split("\n")[1];
   await watch.click();
-  const broken = page.locator(".aside .laws li", { has: page.locator(".tone-lost") }).first();
+  const broken = page.locator(".side .laws li", { has: page.locator(".tone-lost") }).first();
   await broken.waitFor();
   assert.ok((await broken.innerText()).includes(law), law);
   assert.deepEqual(complaints, []);

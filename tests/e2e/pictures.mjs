@@ -1,30 +1,33 @@
-// Takes the pictures that stand in the repository, of the page as it is: the cards of the gallery,
-// a story, the map of caches, playing, and two people in a chat room. `cargo xtask pictures`
-// builds the site, serves it and runs this.
+// Takes the pictures that stand in the repository, of the page as it is: each lab's card and link preview, a story,
+// a counterexample, the map of caches, and two people in a chat room. `cargo xtask pictures` builds the site,
+// serves it and runs this.
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import { launch, open, started } from "./support/chromium.mjs";
 
 // A preview is fetched by others for every link that is shared, so it is kept small.
+const PREVIEW = { viewport: { width: 1200, height: 630 }, quality: 70, limit: 110_000 };
+const DOCS = { viewport: { width: 1280, height: 800 }, limit: 250_000 };
 const PICTURES = [
-  { path: "docs/lab.png", viewport: { width: 1280, height: 800 }, limit: 250_000, show: play },
-  { path: "static/preview.jpg", viewport: { width: 1200, height: 630 }, quality: 70, limit: 110_000, show: play },
-  { path: "docs/cdn.png", viewport: { width: 1280, height: 800 }, limit: 250_000, show: map },
-  { path: "docs/chat.png", viewport: { width: 1280, height: 800 }, limit: 250_000, show: chat },
+  { path: "docs/lab.png", ...DOCS, show: story("hash-ring", 4) },
+  { path: "static/preview.jpg", ...PREVIEW, show: story("hash-ring", 4) },
+  { path: "docs/check.png", ...DOCS, show: counterexample },
+  { path: "docs/cdn.png", ...DOCS, show: story("cdn", 2) },
+  { path: "docs/chat.png", ...DOCS, show: chat },
 ];
 
-async function play(page) {
-  await page.goto(`${process.env.FAULTLINE_URL}#/lab/two-phase-commit?story=6`);
-  await page.locator(".guide-ring").waitFor();
-  await page.waitForTimeout(1_000);
+function story(slug, stop) {
+  return async (page) => {
+    await page.goto(`${process.env.FAULTLINE_URL}#/lab/${slug}?story=${stop}`);
+    await page.locator(".guide[data-look]").waitFor();
+  };
 }
 
-async function map(page) {
-  await page.goto(`${process.env.FAULTLINE_URL}#/lab/cdn?story=off`);
-  await started(page);
-  // Some of the caches have filled by then.
-  await page.waitForTimeout(12_000);
+async function counterexample(page) {
+  await page.goto(`${process.env.FAULTLINE_URL}#/lab/failover?tab=check&mistake=early-ack`);
+  await page.getByRole("button", { name: "Check from the start" }).click();
+  await page.waitForURL(/cues=/);
 }
 
 async function chat(page) {
@@ -46,6 +49,23 @@ async function chat(page) {
   }
 }
 
+// Covers the window with a card's picture, and for a preview with its words beside it.
+function enlarge(card, hasWords) {
+  const part = (text, cssText) => Object.assign(document.createElement("div"), { textContent: text, style: cssText });
+  const cover = part("", "position: fixed; inset: 0; z-index: 9; display: flex; background: var(--sheet)");
+  const words = part("", "flex: none; width: 372px; padding: 44px 32px; background: var(--paper); line-height: 1.25");
+  words.append(
+    document.querySelector(".brand").cloneNode(true),
+    part(card.querySelector(":scope > b").textContent, "margin: 56px 0 24px; font-size: 40px; font-weight: 650"),
+    part(card.querySelector(":scope > span").textContent, "color: var(--soft); font-size: 23px"),
+  );
+  const picture = card.querySelector(".thumb").cloneNode(true);
+  picture.style = "flex: 1; aspect-ratio: auto; border: 0; border-radius: 0";
+  cover.id = "cover";
+  cover.append(...(hasWords ? [words, picture] : [picture]));
+  document.body.append(cover);
+}
+
 // Each card as it stands under the pointer when motion is reduced.
 async function cards(colorScheme) {
   const { page, close } = await open(browser, { colorScheme, reducedMotion: "reduce" });
@@ -53,28 +73,32 @@ async function cards(colorScheme) {
   await page.goto(process.env.FAULTLINE_URL);
   await page.locator(".cards").first().waitFor();
   for (const card of await page.locator(".cards a.card").all()) {
-    await card.hover();
-    await card.locator(".live svg").first().waitFor();
-    const clip = await card.locator("> .thumb").evaluate((thumb) => {
-      thumb.style.cssText = "border-radius: 0; border-color: transparent";
-      const { x, y, width, height } = thumb.querySelector(".live").getBoundingClientRect();
-      return { x, y: y + scrollY, width, height, scale: 2 };
-    });
-    const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 70, clip });
     const slug = (await card.getAttribute("href")).split("/").at(-1);
-    writeFileSync(new URL(`static/cards/${slug}-${colorScheme}.webp`, root), data, "base64");
+    const take = async (path, viewport, format, hasWords) => {
+      await page.setViewportSize(viewport);
+      await card.hover();
+      await card.locator(".live svg").first().waitFor();
+      await card.evaluate(enlarge, hasWords);
+      const { data } = await session.send("Page.captureScreenshot", { format, quality: 70 });
+      writeFileSync(new URL(path, root), data, "base64");
+      await page.locator("#cover").evaluate((cover) => cover.remove());
+    };
+    await take(`static/cards/${slug}-${colorScheme}.webp`, { width: 700, height: 520 }, "webp", false);
+    if (colorScheme === "light") {
+      await take(`static/previews/${slug}.jpg`, PREVIEW.viewport, "jpeg", true);
+    }
   }
   await close();
 }
 
 const root = new URL("../../", import.meta.url);
-mkdirSync(new URL("docs/", root), { recursive: true });
+mkdirSync(new URL("static/previews/", root), { recursive: true });
 const browser = await launch();
 try {
   await cards("light");
   await cards("dark");
   for (const { path, viewport, quality, limit, show } of PICTURES) {
-    const { page, close } = await open(browser, { viewport, colorScheme: "light" });
+    const { page, close } = await open(browser, { viewport, colorScheme: "light", reducedMotion: "reduce" });
     await show(page);
     const file = fileURLToPath(new URL(path, root));
     await page.screenshot({ path: file, quality });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { openLab } from "./support/lab.mjs";
+import { openLab, preset } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -21,7 +21,7 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
   const caption = await page.locator(".run-caption").innerText();
-  for (const place of [".transport .go", ".presets button", ".scrub", "#tab-play", ".brand", ".transport .play"]) {
+  for (const place of [".transport .go", ".actions button", ".scrub", "#tab-play", ".brand", ".transport .play"]) {
     await page.locator(place).first().focus();
     for (const then of ["Pause", "Play"]) {
       await page.keyboard.press("Space");
@@ -34,14 +34,35 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
   await close();
 });
 
-test("at 200 % zoom a preset brings the picture into view, and the player covers none of it", async () => {
+test("at 200 % zoom the picture and its player fit the window, and nothing covers the picture", async () => {
   const { page, close } = await open(browser, { viewport: { width: 640, height: 400 } });
   await openLab(page, site, "", "two-phase-commit");
-  await page.locator(".presets summary").click();
-  await page.locator(".presets button").last().click();
-  const player = await page.locator(".transport").boundingBox();
-  const picture = await page.locator(".stage .fit").boundingBox();
-  assert.ok(player.y >= 0 && player.y + player.height <= picture.y && picture.y < 200, `${player.y}, ${picture.y}`);
+  await preset(page, 1);
+  await page.locator(".transport").evaluate((player) => player.scrollIntoView({ block: "end" }));
+  const [head, picture, player] = await Promise.all(
+    [".masthead", ".stage .fit", ".transport"].map((part) => page.locator(part).boundingBox()),
+  );
+  assert.ok(picture.y >= Math.max(0, head.y + head.height), `the picture begins at ${picture.y}`);
+  assert.ok(picture.y + picture.height <= player.y + 1 && player.y + player.height <= 401, `${player.y}`);
+  await close();
+});
+
+test("an action that is gone leaves the other buttons in their places", async () => {
+  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  await openLab(page, site, "task=both-copies");
+  const buttons = page.locator(".actions > .row button");
+  const third = () => Promise.all([buttons.nth(2).innerText(), buttons.nth(2).boundingBox()]);
+  await page.locator(".guide-keys").waitFor();
+  for (const name of ["Yes", "Start the challenge"]) {
+    if (await button(page, name).count()) {
+      await button(page, name).click();
+    }
+  }
+  const before = await third();
+  await buttons.first().click();
+  await page.locator(".guide", { hasText: "Moves 1/" }).waitFor();
+  assert.deepEqual(await third(), before);
+  assert.equal(await page.evaluate(() => scrollY), 0);
   await close();
 });
 

@@ -24,7 +24,7 @@ async function openQueue(page, link = "seed=7") {
 }
 
 const step = async (page) =>
-  Number((await page.locator(".headline p").textContent()).split(" ").at(-1));
+  Number((await page.locator(".transport .step").textContent()).split(" ").at(-1));
 
 test("a thread that is pressed takes its next line, by mouse and by keyboard", async () => {
   const { page, complaints, close } = await open(browser);
@@ -35,7 +35,7 @@ test("a thread that is pressed takes its next line, by mouse and by keyboard", a
   const name = await steppable.locator(".name").textContent();
   await steppable.locator(".press").click();
   await page.waitForFunction(
-    (last) => document.querySelector(".headline p").textContent.endsWith(`step ${last}`),
+    (last) => document.querySelector(".transport .step").textContent.endsWith(`step ${last}`),
     before + 1,
   );
   const log = page.locator("[role=log]");
@@ -43,7 +43,7 @@ test("a thread that is pressed takes its next line, by mouse and by keyboard", a
   await page.locator(".blocking-queue .press").first().focus();
   await page.keyboard.press("Enter");
   await page.waitForFunction(
-    (last) => document.querySelector(".headline p").textContent.endsWith(`step ${last}`),
+    (last) => document.querySelector(".transport .step").textContent.endsWith(`step ${last}`),
     before + 2,
   );
   assert.deepEqual(complaints, []);

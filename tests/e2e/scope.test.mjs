@@ -56,7 +56,9 @@ test("one partition breaks the proved store, and Watch shows how", async () => {
   await begin(page).click();
   await report.getByText(/But a law breaks with .*1 partition/).waitFor();
   await report.getByRole("row", { name: /1 partition/ }).getByRole("button", { name: /^Watch/ }).click();
-  await page.locator(".aside .laws li", { has: page.locator(".tone-lost"), hasText: "is refused" }).first().waitFor();
+  await page.waitForURL(/cues=/);
+  await page.getByRole("tab", { name: "Play" }).click();
+  await page.locator(".side .laws li", { has: page.locator(".tone-lost"), hasText: "is refused" }).first().waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { link, openLab, pause, save } from "./support/lab.mjs";
+import { link, openLab, pause, preset, save } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const RUN = "shards=4&keys=1000&seed=7";
@@ -53,7 +53,7 @@ test("a saved run opens again at its moment", async () => {
   assert.match(run.trace.digest, /^[0-9a-f]{16}$/);
   assert.ok(run.laws.length > 0 && run.figures.length > 0);
   await openLab(page, site, "seed=1");
-  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("button", { name: "Menu" }).click();
   await page.getByLabel("Open a saved run").setInputFiles({
     name: "run.json",
     mimeType: "application/json",
@@ -89,23 +89,19 @@ test("the picture stands alone, as drawing and in pixels", async () => {
 
 test("a picture has no text that is meant for screen readers alone", async () => {
   const { page, close } = await open(browser, { reducedMotion: "reduce" });
-  for (const slug of ["index-pages", "websocket"]) {
-    await openLab(page, site, "", slug);
-    const marked = await page.locator(".stage .fit *").evaluateAll((all) => {
-      const unseen = all.filter((element) => getComputedStyle(element).clipPath === "inset(50%)");
-      unseen.forEach((element) => element.append(" UNSEEN"));
-      return unseen.length;
-    });
-    assert.ok(marked > 0, slug);
-    assert.doesNotMatch(String(await save(page, "Save the picture as SVG")), /UNSEEN/);
-  }
+  await openLab(page, site, RUN);
+  await page.locator(".stage .fit").evaluate((fit) => {
+    fit.insertAdjacentHTML("beforeend", "<p class=unseen>UNSEEN</p><p>SEEN</p>");
+  });
+  const svg = String(await save(page, "Save the picture as SVG"));
+  assert.deepEqual(svg.match(/\w*SEEN/g), ["SEEN"]);
   await close();
 });
 
 test("the copied frame has the chosen parts, and fits its content at every width", async (t) => {
   const { page, close } = await open(browser, { permissions: ["clipboard-read", "clipboard-write"] });
   await openLab(page, site, RUN);
-  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("button", { name: "Menu" }).click();
   for (const name of ["Presets", "Knobs", "Autoplay"]) {
     await page.getByRole("checkbox", { name }).click();
   }
@@ -120,7 +116,7 @@ test("the copied frame has the chosen parts, and fits its content at every width
   await new Promise((resolve) => host.listen(0, "localhost", resolve));
   await page.goto(`http://localhost:${host.address().port}/`);
   const lab = await (await page.locator("iframe").elementHandle()).contentFrame();
-  await lab.getByRole("button", { name: "Eight on a ring" }).click();
+  await preset(lab, "Eight on a ring");
   await lab.getByRole("button", { name: "Break it" }).click();
   await lab.locator(".run-caption", { hasText: "Step 1:" }).waitFor();
   await lab.locator("#knob-strategy").waitFor();
@@ -152,7 +148,7 @@ for (const [kind, headers] of [
     await page.goto(`http://localhost:${host.address().port}/`);
     const lab = page.frameLocator("iframe");
     await lab.locator(".stage .fit svg").first().waitFor();
-    assert.equal(await lab.locator(".masthead, .aside, .tabs").count(), 0);
+    assert.equal(await lab.locator(".masthead, .side, .tabs").count(), 0);
     await lab.getByRole("button", { name: "Pause" }).click();
     const before = await lab.locator(".clock").innerText();
     await lab.getByRole("button", { name: "Step", exact: true }).click();

@@ -159,7 +159,7 @@ test("a place that is clicked is gone to, and what the step changed is listed", 
     await page.waitForTimeout(100);
   }
   assert.ok((await rows.count()) > 0);
-  const step = (await page.locator(".headline p").innerText()).split(" ").at(-1);
+  const step = (await page.locator(".transport .step").innerText()).split(" ").at(-1);
   await page.getByRole("heading", { name: `What step ${step} changed` }).waitFor();
   assert.match(await rows.first().innerText(), /→|new: |gone: /);
   await close();

@@ -50,12 +50,12 @@ test("a term of the lesson shows its meaning, moves nothing, and is copied with 
 test("what a knob does is said at its name, below the knob", async () => {
   const { page, close } = await open(browser);
   await openLab(page, site, "shards=4&keys=1000&seed=7");
-  const knob = page.locator(".aside .knob").first();
+  const knob = page.locator(".side .knob").first();
   await knob.locator("label").hover();
   const meaning = page.locator(".meaning");
   await meaning.waitFor();
   const [stage, box] = [await page.locator(".stage").boundingBox(), await meaning.boundingBox()];
-  assert.ok(box.x >= stage.x + stage.width, "the picture is not covered");
+  assert.ok(box.x + box.width <= stage.x, "the picture is not covered");
   await close();
 });
 

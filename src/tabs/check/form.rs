@@ -57,11 +57,11 @@ pub fn form(props: &Form) -> Tag {
          from here would need yours.",
     );
     tag!(div, class: "check-form")
+        .child(tag!(h2).text("Settings of the search"))
         .maybe(props.small.map(|parts| size(props, parts)))
         .child(fields)
         .child(bounds(props))
         .child(alike(props))
-        .child(tag!(div, class: "row").children(buttons(props)))
         .child(own_data)
 }
 
@@ -148,19 +148,21 @@ fn stepper(props: &Form, budget: Budget, label: &'static str) -> Tag {
     tag!(label, class: "stepper").key(budget.0).child(tag!(span).text(capital(label))).child(entry)
 }
 
-fn buttons(props: &Form) -> Vec<Tag> {
+/// The buttons that start a search, or the one that ends it.
+pub fn start(props: &Form) -> Tag {
+    let row = tag!(div, class: "row check-start");
     if props.is_searching {
         let cancel = on_click(&props.on_cancel, ());
-        return vec![tag!(button).key("cancel").clicked(cancel).text("Cancel")];
+        return row.child(tag!(button).key("cancel").clicked(cancel).text("Cancel"));
     }
     let start = tag!(button, class: "go", disabled: props.is_busy)
         .key("start")
         .clicked(on_click(&props.on_ask, From::Start))
         .text("Check from the start");
     let here = tag!(button, disabled: props.is_busy || props.is_own_data,
-        title: "Searches from the moment that you see above")
+        "aria-label": "Check from here", title: "Searches from the moment in the picture")
     .key("here")
     .clicked(on_click(&props.on_ask, From::Playhead))
-    .text("Check from here");
-    vec![start, here]
+    .text("From here");
+    row.child(start).child(here)
 }

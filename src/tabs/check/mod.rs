@@ -16,15 +16,16 @@ mod way;
 
 pub use props::{Asked, CheckProps};
 
-use crate::session::Msg;
+use crate::session::{Msg, Watch};
+use crate::shell::browser;
 use crate::terms::Explainer;
 use crate::worker::Heard;
 use crate::worker::protocol::{self, Bounds, Reply};
 use clerk::Clerk;
-use form::{Form, form};
+use form::{Form, form, start};
 use grid::{Board, Shown, grid};
 use kernel::Budget;
-use lab_kit::check::findings::{Count, Findings, From, Order};
+use lab_kit::check::findings::{Answer, Count, Findings, From, Order};
 use lab_kit::check::scope::beyond::Beyond;
 use lab_kit::check::tally::Errand;
 use lab_kit::check::words;
@@ -96,6 +97,8 @@ pub struct CheckTab {
     /// The lab's tallies, as far as they were counted.
     desks: Vec<Desk>,
     task: Option<Task>,
+    /// Whether the next run on the stage is the counterexample, which leaves the form as it is.
+    is_watching: bool,
     clerk: Clerk,
 }
 
@@ -135,6 +138,7 @@ impl Component for CheckTab {
             boards: props.lab.grids.iter().map(Board::new).collect(),
             desks: props.lab.tallies.iter().map(Desk::new).collect(),
             task: None,
+            is_watching: false,
             clerk: Clerk::default(),
         };
         tab.resize(props, props.proposes_small());
@@ -149,6 +153,7 @@ impl Component for CheckTab {
                 self.begin(ctx, Searched::new(props, &self.plan, asked));
             }
             _ if (&props.knobs, props.preset) == (&old.knobs, old.preset) => {}
+            _ if std::mem::take(&mut self.is_watching) => {}
             _ if props.proposes_small() == old.proposes_small() => {
                 self.resize(props, self.plan.is_small);
             }
@@ -190,13 +195,21 @@ impl Component for CheckTab {
         let props = ctx.props();
         let grids = (0..self.boards.len()).map(|nth| self.grid(ctx, nth));
         let question = props.lab.card.check.unwrap_or_default();
-        tag!(section, class: "check", "aria-label": "Check")
-            .child(Explainer::of_lab().text(tag!(p, class: "check-question"), question))
-            .child(form(&self.form(ctx)))
+        let shown = self.form(ctx);
+        let side = tag!(section, class: "side check", "aria-label": "Check")
+            .child(Explainer::of_lab().text(tag!(p, class: "question"), question))
+            .child(start(&shown))
             .child(self.outcome(ctx))
+            .child(form(&shown));
+        let is_bare = self.desks.is_empty() && self.boards.is_empty();
+        let tables = tag!(div, class: "check details", id: "check-tables", hidden: is_bare)
             .children((0..self.desks.len()).map(|nth| self.tally(ctx, nth)))
-            .children(grids)
-            .into()
+            .children(grids);
+        let more =
+            tag!(a, href: "#check-tables", hidden: is_bare).text("Many settings in one table ↓");
+        [Html::from(side.child(more).child(props.system.clone())), tables.into()]
+            .into_iter()
+            .collect()
     }
 }
 
@@ -305,6 +318,21 @@ impl CheckTab {
         self.beyond = None;
         self.phase = Phase::Starting;
         self.send(ctx, Task::Search, order);
+    }
+
+    /// Plays the first counterexample beside its verdict, unless the user has gone on to something else.
+    fn watch(&mut self, props: &CheckProps, findings: &Findings) {
+        let broken = props.laws.iter().zip(&findings.laws).find_map(|(law, answer)| match answer {
+            Answer::Broken(_, trace) => way::watched(way::To::Break(law.name), trace),
+            _ => None,
+        });
+        if let Some(watch) = broken.filter(|_| props.is_shown && !props.is_own_data) {
+            let is_resized = self.searched.as_ref().is_some_and(|it| it.knobs != props.knobs);
+            self.is_watching = is_resized || props.preset.is_some();
+            // The verdict says what the picture shows, and nothing plays unasked where less motion is wanted.
+            let first = if browser::is_motion_reduced() { u64::MAX } else { watch.first };
+            props.on.emit(Msg::Watch(Watch { first, note: String::new(), ..watch }));
+        }
     }
 
     /// Begins the next search with one more fault, where there is one.
@@ -419,6 +447,7 @@ impl CheckTab {
                         order.states.min(BEYOND_STATES),
                     )
                 });
+                self.watch(ctx.props(), &findings);
                 self.phase = Phase::Done(Rc::new(findings));
                 self.go_beyond(ctx);
             }

@@ -41,6 +41,10 @@ pub struct CheckProps {
     pub interchangeable: Option<Interchangeable>,
     /// Whether the run is made with the person's own data.
     pub is_own_data: bool,
+    /// The preset and the knobs, as controls.
+    pub system: Html,
+    /// Whether it is the tab that is shown.
+    pub is_shown: bool,
     /// The search that was asked for last.
     pub asked: Option<Rc<Asked>>,
     /// Hears that a search is wanted.

@@ -64,24 +64,27 @@ pub fn report(report: &Report<'_>) -> Tag {
     let judged = judged.map(|(law, answer)| verdict(findings, law, answer, &terms));
     let seen = laws().filter(|(law, _)| law.kind == Kind::Sometimes);
     let seen = seen.map(|(law, answer)| sample(entry, findings, law, answer, on, &terms));
+    let class = match findings.verdict() {
+        Verdict::Holds => "check-headline tone-ok",
+        _ if findings.laws.iter().any(is_broken) => "check-headline tone-lost",
+        _ => "check-headline",
+    };
+    let verdict = tag!(div, class: "check-verdict")
+        .child(tag!(p, class: class, role: "status").text(headline).maybe(warning))
+        .child(table("Violations", &["Law", "Why", "Shortest trace", "Watch"], violations, &ours));
     let tables = tag!(div, class: "check-tables")
         .child(scope::scope(entry, &scope, repair))
         .maybe(report.beyond.as_ref().map(|shown| beyond::beyond(shown, &ours)))
-        .child(table("Violations", &["Law", "Why", "Shortest trace", "Watch"], violations, &ours))
         .child(table("Laws", &["Law", "Verdict"], judged, &ours))
         .child(table(
             "Situations that test the laws",
             &["Situation", "Example", "Watch"],
             seen,
             &ours,
-        ));
-    let numbers = tag!(div, class: "check-numbers")
+        ))
         .child(numbers(&findings.count))
         .child(ours.text(tag!(p, class: "soft"), &words::small_print(findings)));
-    tag!(div, class: "check-report")
-        .child(tag!(p, class: "check-headline", role: "status").text(headline).maybe(warning))
-        .child(tables)
-        .child(numbers)
+    tag!(div, class: "check-report").child(verdict).child(tables)
 }
 
 /// A law that is broken: why, and the way there.

@@ -15,7 +15,8 @@ pub struct Searched {
     pub small: Option<Small>,
     /// The laws that do not apply under these knob values.
     pub unrelated: Vec<&'static str>,
-    knobs: Vec<i64>,
+    /// The knob values of the system that is searched.
+    pub knobs: Vec<i64>,
     first_step: u64,
 }
 

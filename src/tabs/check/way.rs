@@ -17,19 +17,30 @@ pub enum To<'a> {
     See(&'a str),
 }
 
+impl To<'_> {
+    /// The verb in its two forms, and the law.
+    fn words(&self) -> (&str, &str, &str) {
+        match self {
+            To::Break(law) => ("break", "breaks", law),
+            To::See(law) => ("see", "shows", law),
+        }
+    }
+}
+
+/// A way as a run to watch, if it could be replayed.
+pub fn watched(to: To<'_>, way: &Counterexample) -> Option<Watch> {
+    let ((_, does, law), length) = (to.words(), words::way(way));
+    let note = format!("the shortest trace that {does} “{law}”, found by the search: {length}");
+    Some(Watch { link: way.link.clone()?, first: way.first, note })
+}
+
 /// The button that opens a way as a run.
 pub fn watch(to: To<'_>, way: &Counterexample, on: &Callback<Msg>) -> Tag {
-    let Some(link) = way.link.clone() else {
+    let Some(watch) = watched(to, way) else {
         return tag!(small, class: "error")
             .text("This trace ended differently when it was replayed. Please report it.");
     };
-    let (verb, does, law) = match to {
-        To::Break(law) => ("break", "breaks", law),
-        To::See(law) => ("see", "shows", law),
-    };
-    let length = words::way(way);
-    let note = format!("the shortest trace that {does} “{law}”, found by the search: {length}");
-    let watch = Watch { link, first: way.first, note };
+    let ((verb, _, law), length) = (to.words(), words::way(way));
     tag!(button, class: "watch", "aria-label": format!("Watch how to {verb} “{law}”: {length}"))
         .clicked(on_click(on, Msg::Watch(watch)))
         .text("Watch")

@@ -46,7 +46,7 @@ fn draw(props: ManyProps) -> Html {
 }
 
 /// What stands in the place of the results before there are any.
-const INTRODUCTION: &str = "This repeats the run above many times, each time with another seed. \
+const INTRODUCTION: &str = "This repeats the run many times, each time with another seed. \
     What one run shows may be luck; what a thousand show is not. You can use the page meanwhile.";
 
 /// The run on the stage at the moment at which many runs were asked for.

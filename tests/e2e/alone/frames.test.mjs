@@ -62,7 +62,6 @@ test("while it searches the page keeps its frames, and a cancelled search can be
 test("while runs go on the page keeps its frames; cancelled, it keeps what came in", async (t) => {
   const { page, complaints, close } = await open(browser, { everyFrame: true });
   await openMany(page, "runs:100000");
-  await pause(page);
   const idle = await framesIn(page, 2_000);
   await run(page);
   await page.waitForFunction(() => Number(document.querySelector(".many-progress progress")?.value) > 0);
@@ -90,7 +89,6 @@ test("while runs go on the page keeps its frames; cancelled, it keeps what came 
 test("ten thousand runs of a thousand steps take seconds", async (t) => {
   const { page, close } = await open(browser);
   await openMany(page, "runs:10000,unjudged,length:0:-:1000");
-  await pause(page);
   await run(page);
   await done(page);
   const told = await page.locator(".many-progress p").innerText();

@@ -9,48 +9,64 @@ import { openLab, slugs } from "./lab.mjs";
 const site = process.env.FAULTLINE_URL;
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
-const says = (page, hasText) => page.locator(".guide", { hasText }).waitFor();
 
 // Where the controls and the picture begin, and what the buttons say.
 const places = (page, more = "") =>
-  page.locator(`.presets button, .transport button, .stage .fit${more}`).evaluateAll((all) =>
+  page.locator(`.presets select, .transport button, .stage .fit${more}`).evaluateAll((all) =>
     all.map((element) => {
       const { x, y } = element.getBoundingClientRect();
       return `${element.matches("button") ? element.textContent : ""} ${Math.round(x)} ${Math.round(y)}`;
     }),
   );
 
-// The height of a picture, and name and place of its buttons.
-function measure(fit) {
-  const frame = fit.getBoundingClientRect();
-  const buttons = [...fit.querySelectorAll("button")].map((button) => {
-    const { x, y } = button.getBoundingClientRect();
-    return `${button.textContent} at ${Math.round(x - frame.x)}, ${Math.round(y - frame.y)}`;
-  });
-  return { height: Math.round(frame.height), buttons };
+// What the first screen of a stop shows: its controls, the picture's share of it, and its labels.
+function firstScreen() {
+  const edges = (element) => element.getBoundingClientRect();
+  const isWithin = (inner, outer) =>
+    inner.left >= outer.left - 2 && inner.right <= outer.right + 2 && inner.top >= outer.top - 2 && inner.bottom <= outer.bottom + 2;
+  const screen = new DOMRect(0, 0, innerWidth, innerHeight);
+  const svg = document.querySelector(".stage .fit svg");
+  const [{ width, height }, scale] = [svg.viewBox.baseVal, svg.getScreenCTM().a];
+  const labels = [...svg.querySelectorAll("text")].filter((text) => text.textContent.trim() && edges(text).width > 0);
+  const size = (text) => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().a, text.getScreenCTM().b);
+  const controls = [...document.querySelectorAll("a[href], button, input, select, summary, [role=button]")];
+  const next = edges(document.querySelector(".guide-keys .go"));
+  return {
+    controls: controls.filter((it) => !svg.contains(it) && edges(it).width > 0 && isWithin(edges(it), screen)).length,
+    share: (width * height * scale ** 2) / (innerWidth * innerHeight),
+    smallest: Math.min(...labels.map(size)),
+    outside: labels.filter((text) => !isWithin(edges(text), edges(svg))).map((text) => text.textContent),
+    unseen: [".tabs", ".said", ".guide-keys", ".stage .fit"].filter((it) => !isWithin(edges(document.querySelector(it)), screen)),
+    layout: [next.x, next.y, edges(svg).y].map(Math.round).join(),
+  };
 }
 
-// Every stop points to something, and the guide keeps its height.
-async function followStory(page, slug) {
+// At every stop, sentence, picture and Next are in view, in the same places. Returns the worst of each measure.
+async function followStory(page, slug, { share, label }) {
   await page.goto(`${site}#/lab/${slug}`);
-  await says(page, "Story · 1 of");
-  const stops = Number((await page.locator(".guide-keys h2").textContent()).at(-1));
-  const heights = new Set();
+  const at = (stop) => page.locator(".guide[data-look] > h2", { hasText: `${stop} of` });
+  const stops = Number((await at(1).textContent()).at(-1));
+  const screens = [];
   for (let stop = 1; stop <= stops; stop += 1) {
-    await says(page, `Story · ${stop} of`);
-    const guide = page.locator(".guide[data-look]");
-    heights.add(Math.round((await guide.boundingBox()).height));
-    if ((await guide.getAttribute("data-look")) === "part") {
+    await at(stop).waitFor();
+    if ((await page.locator(".guide").getAttribute("data-look")) === "part") {
       const ring = page.locator(".guide-ring").waitFor({ timeout: 10_000 });
       await ring.catch(() => assert.fail(`stop ${stop} points to nothing`));
     }
+    const seen = await page.evaluate(firstScreen);
+    const isClear = seen.controls <= 20 && seen.share >= share && seen.smallest >= label;
+    assert.ok(isClear && seen.outside.length + seen.unseen.length === 0, `stop ${stop}: ${JSON.stringify(seen)}`);
+    screens.push(seen);
     if (stop === 3) {
       assert.deepEqual(await violations(page), []);
     }
     await page.keyboard.press("ArrowRight");
   }
-  await says(page, "Remember");
-  assert.equal(heights.size, 1, `the guide is ${[...heights]} pixels high`);
+  await page.locator(".guide", { hasText: "Remember" }).waitFor();
+  assert.equal(new Set(screens.map((seen) => seen.layout)).size, 1, JSON.stringify(screens));
+  const worst = (key, of) => of(...screens.map((seen) => seen[key]));
+  const percent = Math.round(100 * worst("share", Math.min));
+  return `${slug}: ${worst("controls", Math.max)} controls, picture ${percent} %, labels ${worst("smallest", Math.min).toFixed(1)} px`;
 }
 
 // Opens the first preset. Under reduced motion it waits at its start.
@@ -61,38 +77,35 @@ async function openRun(page, slug) {
   await button(page, "Play").waitFor();
 }
 
-// The stage keeps its height and its buttons throughout a run.
-async function stepThrough(page, slug) {
+// Throughout a run the stage is one drawing, of the size of its canvas.
+async function stepThrough(page, slug, canvas) {
   await openRun(page, slug);
-  const fit = page.locator(".stage .fit").first();
-  const first = await fit.evaluate(measure);
-  for (const steps of [5, 15, 40, 60, 100]) {
+  const drawings = page.locator(".stage .fit svg:not(svg svg)");
+  for (const steps of [0, 5, 15, 40, 60, 100]) {
     await button(page, "Step").evaluate((step, length) => Array.from({ length }, () => step.click()), steps);
-    assert.deepEqual(await fit.evaluate(measure), first);
+    assert.deepEqual(await drawings.evaluateAll((all) => all.map((svg) => svg.getAttribute("viewBox"))), [canvas]);
   }
 }
 
 // No control moves once the run plays.
 export async function playWide(page) {
   const more = ", .actions > .row button, .settings button";
-  await page.setViewportSize({ width: 1366, height: 1200 });
+  await page.setViewportSize({ width: 1366, height: 1600 });
   await page.locator("#knobs-title").hover();
   const before = await places(page, more);
   for (const key of ["]", "]", "]", "]", "Space"]) {
     await page.keyboard.press(key);
   }
-  await page.locator(".headline p", { hasText: /step ([2-9]\d|\d{3})/ }).or(button(page, "Play again")).first().waitFor();
+  await page.locator(".transport .step", { hasText: /step ([2-9]\d|\d{3})/ }).or(button(page, "Play again")).first().waitFor();
   assert.deepEqual(await places(page, more), before);
 }
 
-// The controls are above the picture, and Break it says what it did.
+// The picture and its player are in view together, and Break it says what it did.
 export async function breakOnPhone(page) {
-  const picture = await page.locator(".stage .fit").boundingBox();
-  assert.ok(picture.y < 560, `the picture begins at ${picture.y}`);
-  const controls = ["Compare", "Copy link", "Export", "Play", "Break it"].map((name) => button(page, name));
-  for (const control of [...controls, page.getByRole("link", { name: "Labs", exact: true })]) {
-    const { x, y, width, height } = await control.boundingBox();
-    assert.ok(x + width <= 390 && y + height <= picture.y, `${control}`);
+  const controls = ["Copy link", "Menu", "Play", "Break it"].map((name) => button(page, name));
+  for (const part of [...controls, page.locator(".stage .fit")]) {
+    const { x, y, width, height } = await part.boundingBox();
+    assert.ok(x + width <= 390 && y + height <= 844, `${part}`);
   }
   const before = await places(page);
   await button(page, "Break it").click();
@@ -100,8 +113,9 @@ export async function breakOnPhone(page) {
   assert.deepEqual(await places(page), before);
 }
 
-// Defines a test for each lab. `play` gets the page at the start of the first preset.
-export function visitEveryLab(options, play) {
+// Defines a test for each lab. A picture has the `canvas`, and at least a `share` of the window and a size of `label`.
+// `play` gets the page at the start of the first preset.
+export function visitEveryLab(options, picture, play) {
   let browser;
   before(async () => {
     browser = await launch();
@@ -111,8 +125,8 @@ export function visitEveryLab(options, play) {
     test(`${slug} at ${options.viewport.width} pixels: story, stage, controls, axe`, async (t) => {
       const { page, complaints, close } = await open(browser, { ...options, reducedMotion: "reduce" });
       t.after(close);
-      await followStory(page, slug);
-      await stepThrough(page, slug);
+      t.diagnostic(await followStory(page, slug, picture));
+      await stepThrough(page, slug, picture.canvas);
       await openRun(page, slug);
       await play(page);
       assert.deepEqual(complaints, []);

@@ -8,7 +8,7 @@ const RUN = "shards=4&keys=100&seed=7";
 export async function openMany(page, experiment, run = RUN) {
   await page.goto(`${site}#/lab/${SLUG}?many=${experiment}&${run}`);
   await started(page);
-  await page.locator(".stage .fit svg").first().waitFor();
+  await page.locator("#many-runs").waitFor();
 }
 
 export const run = (page) => page.getByRole("button", { name: /^Run / }).click();

@@ -17,9 +17,15 @@ export async function openLab(page, site, link = "", slug = SLUG) {
   await page.locator(".stage .fit svg").first().waitFor();
 }
 
-// The file that a button of the sheet “Export” saves.
+export const tab = (page, name) => page.getByRole("tab", { name, exact: true }).click();
+
+// Starts a preset, by its name or by its place in the list.
+export const preset = (page, which) =>
+  page.locator(".presets select").selectOption(typeof which === "number" ? { index: which } : { label: which });
+
+// The file that a button of the menu saves.
 export async function save(page, name) {
-  await page.getByRole("button", { name: "Export" }).click();
+  await page.getByRole("button", { name: "Menu" }).click();
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name }).click();
   return readFile(await (await coming).path());
@@ -40,7 +46,7 @@ export async function pause(page) {
   }
   await page.getByRole("button", { name: /^Play( again)?$/ }).waitFor();
   await page.waitForFunction(() => {
-    const step = document.querySelector(".headline p")?.textContent.split(" ").at(-1);
+    const step = document.querySelector(".transport .step")?.textContent.split(" ").at(-1);
     return location.hash.includes(`at=${step}.`) || step === "0";
   });
 }

@@ -9,7 +9,7 @@ lab_kit::chapter! {
     title: "Networks and messages",
     afterwards: "how a server reaches a browser, and how a message arrives exactly once",
     labs: [
-        websocket::WebSocket => "polling server-sent events sse",
-        chat::Chat => "redis idempotent at least once exactly once",
+        websocket::WebSocket => "long polling server-sent events sse push handshake round trip",
+        chat::Chat => "messaging redis pub/sub idempotent acknowledgement at least once at most once exactly once send queue",
     ],
 }

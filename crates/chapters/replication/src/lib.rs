@@ -10,10 +10,10 @@ lab_kit::chapter! {
     title: "Replication and leaders",
     afterwards: "how copies disagree, how a new leader takes over, and why a lock alone is not enough",
     labs: [
-        replicated_store::ReplicatedStore => "replication quorum cap theorem vector clocks dynamo cassandra",
-        failure_detector::FailureDetector => "heartbeat gossip swim phi accrual",
-        failover::Failover => "raft leader election consensus replication",
-        one_seat::OneSeat => "distributed lock lease redis redlock fencing token",
-        coordination::Coordination => "zookeeper kafka leader election ephemeral",
+        replicated_store::ReplicatedStore => "replica quorum cap theorem partition eventual consistency vector clocks hinted handoff dynamo cassandra",
+        failure_detector::FailureDetector => "failure detector heartbeat time-out swim phi accrual incarnation number",
+        failover::Failover => "leader election consensus paxos log jitter split brain",
+        one_seat::OneSeat => "lease redis redlock fencing token seat booking",
+        coordination::Coordination => "coordination kafka leader election ephemeral log partition",
     ],
 }

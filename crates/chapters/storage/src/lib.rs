@@ -7,7 +7,7 @@ lab_kit::chapter! {
     title: "Storage and indexes",
     afterwards: "how trees find one row, or one difference, among millions",
     labs: [
-        index_pages::IndexPages => "b-tree b+ tree database primary key uuid",
+        index_pages::IndexPages => "b-tree b+ tree database primary key secondary index uuid buffer pool write amplification",
         merkle::Merkle => "hash tree anti-entropy repair csv",
     ],
 }

@@ -7,7 +7,7 @@ lab_kit::chapter! {
     title: "Traffic and caching",
     afterwards: "how requests are spread over servers and caches, and what a failed server costs",
     labs: [
-        load_balancing::LoadBalancing => "balancer round robin least connections proxy nginx health check",
-        cdn::Cdn => "cache caching ttl lru eviction stampede http",
+        load_balancing::LoadBalancing => "balancer round robin least connections reverse proxy nginx health check sticky sessions",
+        cdn::Cdn => "cache caching edge ttl lru eviction hit ratio stale purge stampede thundering herd http",
     ],
 }

@@ -12,10 +12,10 @@ lab_kit::chapter! {
     title: "Transactions",
     afterwards: "why a transaction over several services can block, and what each way out costs",
     labs: [
-        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ transactions",
-        two_phase_commit::TwoPhaseCommit => "2pc xa blocked transactions postgresql",
-        three_phase_commit::ThreePhaseCommit => "3pc transactions partition",
-        saga::Saga => "compensation microservices transactions",
-        commit_race::CommitRace => "2pc 3pc saga transactions",
+        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ tcspec model checker counterexample refinement disjunct symmetry",
+        two_phase_commit::TwoPhaseCommit => "2pc 2 phase xa atomic blocked in doubt presumed abort forced write write-ahead log postgresql",
+        three_phase_commit::ThreePhaseCommit => "3pc 3 phase pre-commit partition",
+        saga::Saga => "compensation microservices orchestration choreography idempotency key isolation tombstone transactional outbox",
+        commit_race::CommitRace => "two-phase three-phase commit",
     ],
 }

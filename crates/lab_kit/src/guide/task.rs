@@ -205,12 +205,21 @@ impl Goal<'_> {
         match *self {
             Goal::Break(law) | Goal::See(law) | Goal::Keep(law) => {
                 let (has_happened, how) = match verdict(run, law)? {
-                    Verdict::Broken(breach) => (true, format!("is broken: {}", breach.why)),
-                    Verdict::Seen(step) => (true, format!("happens at step {step}")),
-                    Verdict::NotYet => (false, "does not happen".to_owned()),
-                    Verdict::Holds | Verdict::Waiting(_) => (false, "is not broken".to_owned()),
+                    Verdict::Broken(breach) => (
+                        true,
+                        format!("Step {} breaks the law “{law}”: {}.", breach.step, breach.why),
+                    ),
+                    Verdict::Seen(step) => {
+                        (true, format!("Step {step} shows the situation “{law}”."))
+                    }
+                    Verdict::NotYet => {
+                        (false, format!("No step of this run shows the situation “{law}”."))
+                    }
+                    Verdict::Holds | Verdict::Waiting(_) => {
+                        (false, format!("No step of this run breaks the law “{law}”."))
+                    }
                 };
-                Ok((has_happened != matches!(self, Goal::Keep(_)), format!("“{law}” {how}.")))
+                Ok((has_happened != matches!(self, Goal::Keep(_)), how))
             }
             Goal::AtMost(key, bound) | Goal::AtLeast(key, bound) => {
                 let figure = run.machine().figures().into_iter().find(|it| it.key == key);
@@ -220,14 +229,24 @@ impl Goal<'_> {
                     (_, Some(it)) => (it.label, it.unit, measure(entry, run.recipe(), key)?),
                     _ => return Err(format!("there is no figure “{key}”")),
                 };
-                let (is_met, side) = match self {
-                    Goal::AtMost(..) => (value.is_some_and(|is| is <= bound), "most"),
-                    _ => (value.is_some_and(|is| is >= bound), "least"),
+                let (is_met, side, miss) = match self {
+                    Goal::AtMost(..) => {
+                        (value.is_some_and(|is| is <= bound), "most", "too high for")
+                    }
+                    _ => (value.is_some_and(|is| is >= bound), "least", "too low for"),
                 };
                 let written =
                     |value: f64| [&significant(value, 3), " ", unit].concat().trim_end().to_owned();
-                let is = value.map_or("not measured".to_owned(), written);
-                Ok((is_met, format!("{label}: {is}. The goal is at {side} {}.", written(bound))))
+                let (goal, how) = (written(bound), if is_met { "within" } else { miss });
+                let said = match value.map(written) {
+                    Some(is) => format!(
+                        "The figure “{label}” ends at {is}. That is {how} the goal of at {side} {goal}."
+                    ),
+                    None => format!(
+                        "The figure “{label}” has no value in this run. The goal is at {side} {goal}."
+                    ),
+                };
+                Ok((is_met, said))
             }
         }
     }

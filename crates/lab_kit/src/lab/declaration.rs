@@ -60,7 +60,7 @@ pub trait Lab: Model {
     const FAMILIES: &'static [&'static [&'static str]] = &[];
     /// Closed forms that metrics are laid beside, where some are known.
     const FORMULAS: &'static [Formula] = &[];
-    /// What the lab's small picture shows, in a line: the gallery says it below a picture that is large.
+    /// What the lab's small picture shows, in a line: the gallery says it under the pointer.
     const PICTURE: &'static str = "";
 
     /// The model that these knob values (in the order of [`Lab::KNOBS`], within their ranges) and

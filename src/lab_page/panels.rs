@@ -1,0 +1,71 @@
+//! The tabs with a life of their own: *Check*, *Many runs*, *For real*, and the lesson.
+
+use super::{LabPage, PageMsg};
+use crate::session::Session;
+use crate::tabs::check::{CHECK, CheckProps};
+use crate::tabs::many::{MANY, ManyProps};
+use crate::tabs::real::RealTab;
+use crate::ui::still::Part;
+use crate::ui::tab_row::Tab;
+use lab_kit::view::lazy::later;
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+impl LabPage {
+    /// What a tab does goes on behind another, so its panel is hidden and not taken away.
+    pub(super) fn panels(&self, ctx: &Context<Self>, session: &Session) -> [Tag; 4] {
+        let (lab, chosen) = (ctx.props().lab, self.show.tab);
+        let panel = |tab: Tab, class: &'static str, shown: Option<Html>| {
+            let tried = self.guide.tried_in(tab.key());
+            tag!(div, class: class, hidden: tab != chosen)
+                .child(tag!(p, class: "tried", hidden: tried.is_none()).text(tried))
+                .maybe(shown)
+        };
+        let check = lab.card.check.map(|_| self.check_panel(ctx, session));
+        let real = (lab.real)().map(|_| {
+            let (wanted, on_want) = (ctx.props().real.clone(), self.on_want.clone());
+            html! { <RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} /> }
+        });
+        let lesson = (chosen == Tab::Lesson).then(|| self.still(Part::Lesson(lab)));
+        [
+            panel(Tab::Check, "check-panel", check),
+            panel(Tab::Many, "details many-panel", Some(self.many_panel(ctx, session))),
+            panel(Tab::Real, "wide-panel", real),
+            panel(Tab::Lesson, "wide-panel", lesson),
+        ]
+    }
+
+    fn check_panel(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let (run, is_shown) = (session.run(), self.show.tab == Tab::Check);
+        later(&CHECK, is_shown, &self.on_here, || CheckProps {
+            lab: ctx.props().lab,
+            laws: self.show.laws.clone(),
+            allowances: run.machine().allowances(),
+            knobs: run.recipe().knobs.clone(),
+            preset: self.show.reading.preset,
+            has_messages: run.machine().has_messages(),
+            interchangeable: run.machine().interchangeable(),
+            is_own_data: run.recipe().data.is_some(),
+            system: if is_shown { self.system(ctx).into() } else { Html::default() },
+            is_shown,
+            asked: self.show.asked.clone(),
+            on_ask: ctx.link().callback(PageMsg::Check),
+            on: self.on.clone(),
+        })
+    }
+
+    fn many_panel(&self, ctx: &Context<Self>, session: &Session) -> Html {
+        let recipe = session.run().recipe();
+        later(&MANY, self.show.tab == Tab::Many, &self.on_here, || ManyProps {
+            lab: ctx.props().lab,
+            deeds: recipe.cues.len(),
+            nature: recipe.nature,
+            is_own_data: recipe.data.is_some(),
+            text: self.address.many().to_owned(),
+            asked: self.show.many_asked.clone(),
+            on_wish: self.on_wish.clone(),
+            on: self.on.clone(),
+        })
+    }
+}

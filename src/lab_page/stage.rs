@@ -1,0 +1,117 @@
+//! The picture of the run, its player, and what the tab *Play* has below them.
+
+use super::{LabPage, PageMsg};
+use crate::panels::data::OwnData;
+use crate::panels::offers::event_list;
+use crate::player::timeline::{Timeline, timeline};
+use crate::player::transport::{Transport, transport};
+use crate::session::Session;
+use crate::ui::measured::measured;
+use crate::ui::still::Part;
+use crate::ui::tab_row::Tab;
+use kernel::Time;
+use lab_kit::view::space_time::Sight;
+use lab_kit::view::{Scene, legend};
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+impl LabPage {
+    /// What a picture of so many CSS pixels is drawn for.
+    fn scene(&self, now: Time, width: u32) -> Scene {
+        let (is_still, hand) = (self.show.is_still, self.hand.clone());
+        Scene { now, width, is_thumb: false, is_still, hand }
+    }
+
+    /// The picture, and above it what the session has to say.
+    pub(super) fn stage(&self, ctx: &Context<Self>, session: &Session) -> Tag {
+        let run = session.run();
+        let scene = self.scene(run.playhead().at, self.show.width);
+        // Before its width is known a picture would be laid out twice.
+        let picture = match self.show.width {
+            0 => tag!(div, class: "stage-blank").into(),
+            _ => (session.entry().picture)(run.machine(), &scene, self.guide.topic()),
+        };
+        tag!(section, class: "stage", "aria-label": "Stage")
+            .child(self.still(Part::Notices(self.show.reading.notices.clone())))
+            .child(travelling(session.journey()))
+            .child(measured(ctx.link().callback(PageMsg::Width), picture))
+            .child(tag!(div, class: "guide-ring", "aria-hidden": "true"))
+    }
+
+    /// The player, with or without *Break it*.
+    pub(super) fn transport(
+        &self,
+        ctx: &Context<Self>,
+        session: &Session,
+        may_break: bool,
+    ) -> Html {
+        let (run, task) = (session.run(), self.show.guided.task.as_ref());
+        let at = run.playhead().at;
+        let ruler = timeline(Timeline {
+            at,
+            reach: run.reach().at,
+            marks: self.show.marks.clone(),
+            ghosts: self.show.ghosts.clone(),
+            on: &self.on,
+        });
+        let may_break = may_break && task.is_none_or(|task| task.has_deeds && !task.is_guess());
+        let shown = Transport {
+            is_playing: session.is_active() && session.journey().is_none(),
+            is_at_rest: self.show.reading.is_at_rest && !self.guide.is_in_story(),
+            is_start: run.playhead().step == 0 && at == Time::ZERO,
+            speed: session.speed(),
+            has_events: true,
+            at,
+            step: Some(self.show.reading.playhead.step),
+            sabotage: may_break.then_some(("Break it", ctx.props().lab.card.sabotage)),
+            on: &self.on,
+        };
+        transport(&shown, ruler)
+    }
+
+    /// What there is to read and to use below the player. It is hidden on other tabs, so its tools keep their state.
+    pub(super) fn details(&self, ctx: &Context<Self>, session: &Session) -> Tag {
+        let (lab, reading, run) = (ctx.props().lab, &self.show.reading, session.run());
+        let (is_shown, width) = (self.show.tab == Tab::Play, self.show.below);
+        let details = tag!(div, class: "details", id: "details", hidden: !is_shown);
+        if !is_shown && width == 0 {
+            return details;
+        }
+        let (playhead, scene) = (run.playhead(), self.scene(run.playhead().at, width));
+        let below = (width > 0).then(|| (lab.below)(run.machine(), &scene)).flatten();
+        let told = lab.space_time.zip(self.show.story.clone()).filter(|_| width > 0);
+        let story = told.map(|(space_time, story)| {
+            let on = ctx.link().callback(PageMsg::Story);
+            (space_time.panel)(Sight { story, playhead, reach: run.reach(), width, on })
+        });
+        let below = tag!(div, hidden: below.is_none()).maybe(below);
+        let story = tag!(div, class: "space-time-place", hidden: story.is_none()).maybe(story);
+        let wide = tag!(div, class: "play-wide").child(below).child(story);
+        let (data, awaited) = (reading.data.clone(), reading.awaited);
+        let data = html! { <OwnData {lab} {data} {awaited} on={&self.on} /> };
+        let on_event = (!session.is_active()).then_some(&self.on);
+        let panels = tag!(div, class: "play-panel")
+            .child(self.still(Part::Log(reading.lines.clone(), reading.playhead.step)))
+            .child(event_list(&reading.events, reading.playhead.at, on_event))
+            .child(self.still(Part::Figures(reading.figures.clone())))
+            .child(tag!(div, hidden: lab.read_data.is_none()).child(data));
+        let signs = tag!(div, class: "signs")
+            .child(legend(lab.signs, &scene))
+            .child(self.still(Part::Tones))
+            .child(self.still(Part::Ghosts(self.show.ghosts.clone())));
+        details
+            .child(signs)
+            .child(measured(ctx.link().callback(PageMsg::Below), wide.into()))
+            .child(panels)
+    }
+}
+
+/// A link that is still being replayed.
+fn travelling(journey: Option<(u64, u64)>) -> Tag {
+    let (step, of) = journey.unwrap_or_default();
+    let progress = tag!(progress, max: of, value: step, "aria-label": "Opening the link");
+    tag!(div, class: "travelling", role: "status", hidden: journey.is_none())
+        .child(progress)
+        .text(format!("Opening the link: step {step} of {of}"))
+}
