@@ -145,6 +145,7 @@ fn of_run(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Par
     let note = match caption.is_home {
         true => preset.note,
         false if shown.damage.is_some() => "",
+        false if shown.was_led => "The run goes on from the stop that you saw.",
         false => "Your own run. Its link is the address of this page.",
     };
     // In a frame, no list says which preset it is.

@@ -89,7 +89,7 @@ pub struct Guide {
     reached: usize,
     /// Whether the story goes from stop to stop by itself.
     plays_on: bool,
-    /// Whether the run comes from a stop rather than from a preset.
+    /// Whether the run still is that of a stop.
     was_led: bool,
     damage: Option<Damage>,
     attempt: Option<Attempt>,
@@ -119,6 +119,7 @@ impl Guide {
     /// Follows an address: its part on the guide, and its link.
     pub fn open(&mut self, part: &str, link: &str, session: &mut Session) {
         self.leave();
+        self.was_led = false;
         let stops = self.entry.guide.story.len();
         match (part.strip_prefix(STORY), part.strip_prefix(TASK)) {
             (Some("end"), _) => self.show(Mode::Story(stops), session),
@@ -205,7 +206,7 @@ impl Guide {
     pub fn is_left_by(&self, msg: &Msg, session: &Session) -> bool {
         match msg {
             Msg::Follow(_) | Msg::Watch(_) => true,
-            _ if self.mode != Mode::Free => false,
+            _ if self.mode != Mode::Free || self.was_led => false,
             Msg::Guide(Ask::Stop(_) | Ask::Try(_) | Ask::Unshield(_) | Ask::Task(_)) => {
                 session.is_left_by(&Msg::Reset)
             }
@@ -277,6 +278,7 @@ impl Guide {
         session.apply(msg);
         if *session.run().recipe() != recipe {
             self.leave();
+            self.was_led = false;
             self.damage = is_break.then(|| damage(session));
             if was_guided {
                 session.resume();

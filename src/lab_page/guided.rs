@@ -56,7 +56,7 @@ impl LabPage {
         let named = Tab::of(&props.tab).filter(|_| props.embed.is_none());
         let tab = named.unwrap_or_else(|| Tab::implied(&props.guide, &props.many, &props.real));
         let is_shown = props.embed.is_none() && LabPage::tabs(ctx).contains(&tab);
-        match if is_shown { tab } else { Tab::Play } {
+        match if is_shown { tab } else { tab_of(&self.guide, Tab::Play) } {
             tab @ (Tab::Play | Tab::Check | Tab::Practice) if named.is_none() => {
                 self.show.tab = tab
             }

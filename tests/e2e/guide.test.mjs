@@ -108,7 +108,7 @@ test("a challenge is guessed, solved, and counted on the path", async () => {
   await press(page, "Reset");
   await page.keyboard.press("n");
   await says(page, "does not allow that move");
-  await stepUntil(page, /votes yes.*votes yes/s);
+  await stepUntil(page, /prepared.*prepared/s);
   await press(page, "Crash Coordinator");
   await press(page, "Judge");
   await says(page, "Solved.");
