@@ -174,12 +174,20 @@ impl Label {
         let halo = when(self.has_halo, " halo");
         let class = [size, self.colour.class(), self.anchor, bold, mono, halo].concat();
         let Place { x, y } = self.at;
-        let mut lines = self.lines().into_iter();
-        let first = tag!(text, class: class, x: x, y: y + 0.35 * self.size.units());
-        // The space keeps the words apart for a screen reader and for a search in the page.
-        let next =
-            |line: String| tag!(tspan, x: x, dy: self.size.line()).text([" ", &line].concat());
-        first.text(lines.next()).children(lines.map(next))
+        let mut lines = self.lines();
+        // A space keeps the lines apart for a screen reader. It stands where it moves no edge of the text.
+        for nth in 1..lines.len() {
+            if self.anchor.is_empty() {
+                lines[nth - 1].push(' ');
+            } else {
+                lines[nth].insert(0, ' ');
+            }
+        }
+        let mut lines = lines.into_iter();
+        let next = |line: String| tag!(tspan, x: x, dy: self.size.line()).text(line);
+        tag!(text, class: class, x: x, y: y + 0.35 * self.size.units())
+            .text(lines.next())
+            .children(lines.map(next))
     }
 }
 
