@@ -9,13 +9,13 @@ mod shown;
 
 pub use bar::bar;
 pub use pointer::point;
-pub use practice::{practice, tries};
-pub use shown::Shown;
+pub use practice::practice;
+pub use shown::{Shown, Tasked};
 
 use crate::player::keyboard::Intent;
 use crate::session::{BY_EVENTS, Msg, Session};
 use crate::shell::progress::{self, Progress};
-use crate::shell::route::{STORY, TASK};
+use crate::shell::route::{Route, STORY, TASK};
 use attempt::Attempt;
 use kernel::{Time, Verdict, Watch, link};
 use lab_kit::Entry;
@@ -85,9 +85,11 @@ pub struct Guide {
     mode: Mode,
     /// The step of the stop that is shown.
     last: u64,
+    /// The stop of the story that was shown last.
+    reached: usize,
     /// Whether the story goes from stop to stop by itself.
     plays_on: bool,
-    /// Whether the run comes from a stop rather than from a preset.
+    /// Whether the run still is that of a stop.
     was_led: bool,
     damage: Option<Damage>,
     attempt: Option<Attempt>,
@@ -104,6 +106,7 @@ impl Guide {
             entry,
             mode: Mode::Free,
             last: 0,
+            reached: 0,
             plays_on: false,
             was_led: false,
             damage: None,
@@ -116,6 +119,7 @@ impl Guide {
     /// Follows an address: its part on the guide, and its link.
     pub fn open(&mut self, part: &str, link: &str, session: &mut Session) {
         self.leave();
+        self.was_led = false;
         let stops = self.entry.guide.story.len();
         match (part.strip_prefix(STORY), part.strip_prefix(TASK)) {
             (Some("end"), _) => self.show(Mode::Story(stops), session),
@@ -152,6 +156,41 @@ impl Guide {
         matches!(self.mode, Mode::Story(nth) if nth < self.entry.guide.story.len())
     }
 
+    /// What it shows.
+    pub fn mode(&self) -> Mode {
+        self.mode
+    }
+
+    /// Whether the user is at a task.
+    pub fn is_in_task(&self) -> bool {
+        self.attempt.is_some()
+    }
+
+    /// The way back to the story, at the stop that was shown last.
+    pub fn resumed_story(&self) -> Ask {
+        Ask::Stop(self.reached)
+    }
+
+    /// The topic of the stop that is shown, if it has one.
+    pub fn topic(&self) -> Option<&'static str> {
+        self.stops().last()?.topic()
+    }
+
+    /// The page of the task that was made of a run last.
+    pub fn made_task(&self) -> Option<Route> {
+        let task = self.set.as_ref()?.as_ref().ok()?;
+        Some(Route::lab(self.entry.card.slug).guided([TASK, &task.code].concat()))
+    }
+
+    /// Stops the run while the user reads something else. The way to a stop is skipped.
+    pub fn hold(&mut self, session: &mut Session) {
+        self.plays_on = false;
+        if self.mode != Mode::Free && session.is_walking() {
+            session.apply(Msg::SeekStep(self.last));
+        }
+        session.pause();
+    }
+
     /// What a key asks during a story, where that differs.
     pub fn key(&self, intent: Intent) -> Option<Msg> {
         let Mode::Story(nth) = self.mode else { return None };
@@ -167,7 +206,7 @@ impl Guide {
     pub fn is_left_by(&self, msg: &Msg, session: &Session) -> bool {
         match msg {
             Msg::Follow(_) | Msg::Watch(_) => true,
-            _ if self.mode != Mode::Free => false,
+            _ if self.mode != Mode::Free || self.was_led => false,
             Msg::Guide(Ask::Stop(_) | Ask::Try(_) | Ask::Unshield(_) | Ask::Task(_)) => {
                 session.is_left_by(&Msg::Reset)
             }
@@ -239,6 +278,7 @@ impl Guide {
         session.apply(msg);
         if *session.run().recipe() != recipe {
             self.leave();
+            self.was_led = false;
             self.damage = is_break.then(|| damage(session));
             if was_guided {
                 session.resume();
@@ -302,6 +342,9 @@ impl Guide {
     /// Plays the way to a stop.
     fn show(&mut self, mode: Mode, session: &mut Session) {
         (self.mode, self.was_led) = (mode, true);
+        if let Mode::Story(nth) = mode {
+            self.reached = nth;
+        }
         let Ok((run, first)) = Stop::reach(self.entry, self.stops()) else {
             // Only a lab without a story has no way to a stop.
             self.leave();

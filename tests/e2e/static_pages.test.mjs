@@ -22,7 +22,7 @@ after(async () => {
   await host?.close();
 });
 
-const drawn = (page) => page.locator(".static-picture svg:visible");
+const drawn = (page) => page.locator("#static-page .fit svg:visible");
 const playable = (page) => started(page).then(() => page.locator("#app .fit svg").first().waitFor());
 
 // Holds back the requests whose addresses match, until the returned function is called.
@@ -63,6 +63,7 @@ test("the picture needs no other file, fits a phone, and stays until the lab is 
   assert.deepEqual(await drawn(page).first().boundingBox(), place);
   lab();
   await playable(page);
+  assert.deepEqual(await page.locator("#app .fit svg").first().boundingBox(), place, "nothing jumps");
   await close();
 });
 
@@ -96,8 +97,8 @@ test("a link to another moment does not show the first stop", async () => {
   const { page, close } = await open(browser);
   await hold(page, /\.wasm$/);
   await page.goto(`${site}${PAGE}#/lab/${SLUG}?${FRAGILE}`, { waitUntil: "domcontentloaded" });
-  assert.ok(await page.locator(".static-question").isVisible());
-  assert.equal(await page.locator(".static-sentence").isVisible(), false);
+  assert.ok(await page.locator("#static-page .question").isVisible());
+  assert.equal(await page.locator("#static-page .said").isVisible(), false);
   assert.equal(await drawn(page).count(), 0);
   await close();
 });

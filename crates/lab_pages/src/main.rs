@@ -33,7 +33,8 @@ fn page(lab: &Entry) -> Result<Value, String> {
     let opening = opening::opening(lab)
         .map_err(|why| format!("the lab {} does not reach its first stop: {why}", card.slug))?;
     let main = tag!(main).child(opening).child(lesson::lesson(lab));
-    let body = tag!(div, id: "static-page").child(opening::header(card)).child(main);
+    let body =
+        tag!(div, id: "static-page", class: "lab-page").child(opening::header(card)).child(main);
     Ok(json!({
         "slug": card.slug,
         "title": card.title,

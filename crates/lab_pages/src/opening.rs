@@ -1,4 +1,4 @@
-//! The first screen: the first stop of the story, where the app will show it.
+//! The first screen: the first stop of the story, with the classes of the app, so that nothing moves when it starts.
 
 use lab_kit::guide::Stop;
 use lab_kit::view::{Callbacks, Scene};
@@ -8,6 +8,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::Html;
 
+use crate::lesson::prose;
 use crate::render;
 
 /// The widths of the stage on a laptop and on a phone. The style sheet shows one of the two pictures.
@@ -15,10 +16,12 @@ const WIDTHS: [(&str, u32); 2] = [("static-wide", 920), ("static-narrow", 390)];
 
 /// The names of site and lab.
 pub fn header(card: &Card) -> Tag {
-    tag!(header)
-        .child(tag!(a, href: "./").text("Faultline"))
-        .child(tag!(span, "aria-hidden": "true").text("/"))
-        .child(tag!(h1).text(card.title))
+    let mark = tag!(svg, class: "mark-shape", viewBox: "0 0 32 32", "aria-hidden": "true")
+        .child(tag!(path, d: "M3 11h9M20 21h9"))
+        .child(tag!(path, class: "fault", d: "M19 4 13 28"));
+    let brand = tag!(a, class: "brand", href: "./").child(mark).child(tag!(span).text("Faultline"));
+    let title = tag!(h1, class: "title").text(card.title);
+    tag!(header, class: "masthead").child(tag!(div, class: "where").child(brand).child(title))
 }
 
 /// Question, sentence and picture.
@@ -35,13 +38,30 @@ pub fn opening(lab: &Entry) -> Result<Tag, String> {
         let picture = Html::from_html_unchecked(with_own_ids(&picture, class).into());
         tag!(div, class: class, inert: true).child(picture)
     });
-    let words = tag!(div, class: "static-words")
-        .child(tag!(p, class: "static-question").text(lab.card.question))
-        .child(coloured(tag!(p, class: "static-sentence"), stop.say, lab.colours))
+    let side = tag!(div, class: "side")
+        .child(tag!(p, class: "question").text(lab.card.question))
+        .child(guide(lab, stop))
         .child(loading());
-    let summary = lab.summary(run.machine());
-    let picture = tag!(div, class: "static-picture", role: "img", "aria-label": summary);
-    Ok(tag!(div, class: "static-opening").child(words).child(picture.children(pictures)))
+    let fit = tag!(div, class: "fit", role: "img", "aria-label": lab.summary(run.machine()));
+    let stage = tag!(div, class: "stage").child(fit.children(pictures));
+    let scenery = tag!(div, class: "scenery").child(stage);
+    Ok(tag!(div, class: "lab", "data-tab": "story").child(side).child(scenery))
+}
+
+/// The sentence, in the room of the story's longest one, and the buttons that the app will bring to life.
+fn guide(lab: &Entry, stop: &Stop) -> Tag {
+    let story = lab.guide.story;
+    let dots = tag!(span, "aria-hidden": "true").text(format!("●{}", "○".repeat(story.len() - 1)));
+    let caption = tag!(div, class: "run-caption")
+        .child(tag!(div).child(coloured(tag!(p, class: "said"), stop.say, lab.colours)))
+        .children(story.iter().map(|stop| tag!(span, "data-stop": stop.say)));
+    let keys = tag!(div, class: "guide-keys", inert: true)
+        .child(tag!(button, disabled: true).text("Back"))
+        .child(tag!(button, class: "go", disabled: true).text("Next"));
+    tag!(div, class: "guide", "data-kind": "story")
+        .child(tag!(h2).child(dots).text(format!("1 of {}", story.len())))
+        .child(caption)
+        .child(keys)
 }
 
 /// A picture whose ids differ from those of the other one in the page.
@@ -55,7 +75,8 @@ fn with_own_ids(picture: &str, prefix: &str) -> String {
 fn coloured(mut into: Tag, sentence: &'static str, colours: &[(&'static str, Colour)]) -> Tag {
     let mut done = 0;
     for (at, _) in sentence.char_indices() {
-        if at < done || sentence[..at].ends_with(char::is_alphanumeric) {
+        let is_code = sentence[..at].matches('`').count() % 2 == 1;
+        if at < done || is_code || sentence[..at].ends_with(char::is_alphanumeric) {
             continue;
         }
         let is_here = |name: &str| {
@@ -64,11 +85,12 @@ fn coloured(mut into: Tag, sentence: &'static str, colours: &[(&'static str, Col
         };
         let here = colours.iter().filter(|(name, _)| is_here(name));
         if let Some(&(name, colour)) = here.max_by_key(|(name, _)| name.len()) {
-            into = into.text(&sentence[done..at]).child(tag!(b, class: colour.class()).text(name));
+            into =
+                prose(into, &sentence[done..at]).child(tag!(b, class: colour.class()).text(name));
             done = at + name.len();
         }
     }
-    into.text(&sentence[done..])
+    prose(into, &sentence[done..])
 }
 
 /// How far the app has come, or why it does not start. `static/loader.mjs` fills it in.
