@@ -13,7 +13,11 @@ use lab_kit::view::stage;
 use serde_json::{Value, json};
 use widgets::tag;
 
-const STYLE: &str = include_str!("../../../style/static_page.css");
+/// What the page needs beside the site's style sheet. In the app, the guide's comes with its code.
+const STYLE: &str = concat!(
+    include_str!("../../../style/guide.css"),
+    include_str!("../../../style/static_page.css")
+);
 
 fn main() -> ExitCode {
     match labs::entries().map(page).collect() {
