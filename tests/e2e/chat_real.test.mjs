@@ -88,6 +88,7 @@ test("people in two browsers talk, whatever they are called", async () => {
   await sit(two.page, room, "小明 👩‍💻");
   await here(one.page, "小明 👩‍💻");
   await here(two.page, "ليلى");
+  await panel(one.page).getByText("A chat needs two people").waitFor({ state: "detached" });
   await say(one.page, "مرحبا");
   await sees(two.page, ["مرحبا"]);
   await seat(one.page).getByText("✓ stored").waitFor();

@@ -69,6 +69,8 @@ pub enum PanelMsg {
     Noted(Noted),
     /// The user looks at a room.
     Room(RoomName),
+    /// Whether the user's room has another member.
+    Company(bool),
     /// A person is added.
     Add,
     /// A person is removed.
@@ -90,6 +92,8 @@ pub struct Panel {
     wrong: Option<String>,
     room: RoomName,
     seats: Vec<u32>,
+    /// Whether the user's room has another member, on this page or elsewhere.
+    has_company: bool,
     first_name: u32,
     record: Record,
     /// When something was last recorded that is not judged yet.
@@ -116,6 +120,7 @@ impl Component for Panel {
             wrong: None,
             room: lobby(),
             seats: vec![0],
+            has_company: false,
             first_name: names::first(),
             record: Record::default(),
             noted_ms: None,
@@ -171,6 +176,7 @@ impl Component for Panel {
                 self.room = room;
                 ctx.props().ground.on_want.emit(self.wanted().write().into());
             }
+            PanelMsg::Company(has_company) => self.has_company = has_company,
             PanelMsg::Add => self.add(),
             PanelMsg::Remove(slot) => self.seats.retain(|other| *other != slot),
             PanelMsg::Save => {
@@ -190,13 +196,14 @@ impl Component for Panel {
             .place
             .iter()
             .flat_map(|place| self.seats.iter().map(|slot| self.seat(ctx, place.clone(), *slot)));
-        let is_alone = self.seats.len() == 1;
+        let is_alone = self.seats.len() == 1 && !self.has_company;
         let invitation = self.place.as_ref().filter(|_| is_alone).map(|_| self.invitation(ctx));
-        let more = (!is_alone && self.seats.len() < SEATS_MOST as usize).then(|| {
-            tag!(button, type: "button", class: "small")
-                .clicked(link.callback(|_| PanelMsg::Add))
-                .text("Add somebody")
-        });
+        let more = (self.place.is_some() && !is_alone && self.seats.len() < SEATS_MOST as usize)
+            .then(|| {
+                tag!(button, type: "button", class: "small")
+                    .clicked(link.callback(|_| PanelMsg::Add))
+                    .text("Add somebody")
+            });
         let on_save = link.callback(|_| PanelMsg::Save);
         let waits = self.choice.is_none().then(|| {
             tag!(p, class: "soft", role: "status")
@@ -289,6 +296,8 @@ impl Panel {
         let link = ctx.link();
         let on_note = link.callback(PanelMsg::Noted);
         let on_room = if slot == 0 { link.callback(PanelMsg::Room) } else { Callback::noop() };
+        let on_company =
+            if slot == 0 { link.callback(PanelMsg::Company) } else { Callback::noop() };
         let on_remove = (slot > 0).then(|| link.callback(move |()| PanelMsg::Remove(slot)));
         let key = match &place {
             Place::Server(address) => [&slot.to_string(), " ", address].concat(),
@@ -296,7 +305,9 @@ impl Panel {
         };
         let (name, room) = (names::name(self.first_name + slot), self.room.clone());
         let is_shown = ctx.props().ground.is_shown;
-        html! { <Seat {key} {slot} {place} {name} {room} {is_shown} {on_note} {on_room} {on_remove} /> }
+        html! {
+            <Seat {key} {slot} {place} {name} {room} {is_shown} {on_note} {on_room} {on_company} {on_remove} />
+        }
     }
 
     /// What one person alone can do, and how others join.

@@ -45,6 +45,8 @@ pub struct SeatProps {
     pub on_note: Callback<Noted>,
     /// Called with the room that the user looks at.
     pub on_room: Callback<RoomName>,
+    /// Called when the member gets company in the room, or is alone again.
+    pub on_company: Callback<bool>,
     /// Removes the seat, where it is not the user's own.
     pub on_remove: Option<Callback<()>>,
 }
@@ -85,6 +87,8 @@ pub struct Seat {
     pub draft: NodeRef,
     /// Whether the user saw the room at the last look.
     is_seen: bool,
+    /// Whether another member was in the room when the seat was last drawn.
+    has_company: bool,
     /// Whether its member is to be forgotten.
     is_removed: bool,
     _lock: Option<Held>,
@@ -116,6 +120,7 @@ impl Component for Seat {
             wrong: None,
             draft: NodeRef::default(),
             is_seen: true,
+            has_company: false,
             is_removed: false,
             _lock: None,
             is_dirty: true,
@@ -160,6 +165,15 @@ impl Component for Seat {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let on = ctx.link().callback(SeatMsg::Wish);
         draw::seat(self, ctx.props(), &on, now_ms())
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        // A disconnected member does not know who is there.
+        let talk = self.client.talk(&self.room).filter(|talk| talk.is_in);
+        let has_company = talk.map_or(self.has_company, |talk| talk.here.len() > 1);
+        if std::mem::replace(&mut self.has_company, has_company) != has_company || is_first {
+            ctx.props().on_company.emit(has_company);
+        }
     }
 
     fn destroy(&mut self, ctx: &Context<Self>) {
