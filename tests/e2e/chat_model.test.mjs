@@ -26,12 +26,12 @@ test("who is pressed says something, and it waits until it is stored", async () 
   await openChat(page, "people=2&servers=1&talk=0&seed=1");
   await pause(page);
   const ada = page.locator(".chat .person").first();
-  await ada.locator(".press").click();
+  await page.getByRole("button", { name: "Ada: online" }).click();
   await page.getByRole("group", { name: "Ada", exact: true })
     .getByRole("button", { name: "Ada sends a message" }).click();
-  await ada.locator(".chip.pending").waitFor();
+  await ada.locator(".bubble .f-dashed").waitFor();
   assert.match(await ada.textContent(), /not acknowledged yet/);
-  assert.equal(await page.locator(".chat .message").count(), 1);
+  assert.equal(await page.locator(".chat ~ .messages .message").count(), 1);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -42,7 +42,7 @@ test("whoever breaks it sees people come back, and no law broken", async () => {
   await page.getByRole("button", { name: "Break it" }).click();
   await page.locator(".chat .server.down").waitFor();
   await page.locator("[role=log]").getByText(/ is back and /).first().waitFor();
-  assert.equal(await page.locator(".chat [role=group] :is(.chip.again, .chip.missing)").count(), 0);
+  assert.equal(await page.locator(".chat .bubble.wrong").count(), 0);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -52,7 +52,7 @@ test("a message that is doubled is marked, and the page passes axe on a phone", 
   await page.setViewportSize({ width: 390, height: 844 });
   await openChat(page, "seed=1");
   await page.getByRole("button", { name: "Resent, seen twice" }).click();
-  await page.locator(".chat [role=group] .chip.again").first().waitFor();
+  await page.locator(".chat .bubble.wrong", { hasText: "duplicate" }).first().waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
   await close();
@@ -62,9 +62,9 @@ test("who hears something of another room has it marked", async () => {
   const { page, complaints, close } = await open(browser);
   await openChat(page, "seed=1");
   await page.getByRole("button", { name: "Broadcast to every room" }).click();
-  await page.locator(".chat [role=group] .chip.strange").waitFor();
+  await page.locator(".chat .bubble.wrong").first().waitFor();
   const bob = page.locator(".chat .person").nth(1);
-  assert.match(await bob.textContent(), /^Bob, room 2.*A1 is from another room/);
+  assert.match(await bob.textContent(), /^Bob, room 2.*A1Pizza at 7\?sent in another room/);
   assert.deepEqual(complaints, []);
   await close();
 });

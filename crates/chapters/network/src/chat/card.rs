@@ -18,7 +18,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Chat {
     const CARD: Card = Card {
         slug: "chat",
-        title: "A chat room",
+        title: "Chat: lost and duplicate messages",
         question: "Why does a chat lose, duplicate or reorder messages?",
         chapter: crate::TITLE,
         sabotage: "Crashes the server that most people are connected to",
@@ -36,6 +36,20 @@ impl Lab for Chat {
         measure: "talk",
     });
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("A chat that works", &["two-servers", "one-server", "two-rooms", "slow-reader"]),
+        ("After a broken connection", &["never-again", "new-number", "same-number"]),
+        (
+            "Mistakes of the server",
+            &["early-ack", "by-time", "no-order", "early-welcome", "every-room"],
+        ),
+        ("By hand", &["by-hand", "two-by-hand"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "exactly-once",
+        "A1 had reached the server before the connection broke, so the server stores it. Only A2 \
+         is lost, but Ada’s client cannot tell the two cases apart.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -10,6 +10,10 @@ use lab_kit::guide::{
 /// A1 has reached the server when the connection breaks, and A2 has not.
 const TWO_AND_A_CUT: &str = "never-again&cues=Ssay%201_1.jag0Ssay%201_Scut%201";
 
+/// The preset “Resent, seen once”, without Ada's second message.
+const SAME_NUMBER: &str =
+    "same-number&cues=A_.cuyoF_A2_.apswF_.cuyoF_.8kn4F_.4abkF_.8kn4F_.4abkF_.w5eoF1";
+
 const EARLY: Stop = Stop::new(
     &[From("early-ack"), Judged(NO_LOSS)],
     Look::Law(NO_LOSS),
@@ -19,61 +23,62 @@ const EARLY: Stop = Stop::new(
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("by-hand&cues="), Do("say 1"), Rest],
-        Look::Named("Server 1"),
-        "Ada sends the message A1. The server stores it and then sends it to everybody. Ada’s \
-         copy is her acknowledgement: A1 is safe.",
+        &[From("by-hand&cues="), Do("say 2"), Rest, Do("say 1"), Rest],
+        Look::Stage,
+        "Bob sends B1, and Ada answers with A1. The server stores each message in its log, then \
+         sends it to both. Two ticks are the acknowledgement: it is stored.",
     ),
     Stop::new(
         &[From("never-again"), Said("A1 is lost")],
-        Look::Named("Ada"),
-        "This time Ada’s connection breaks while A1 is on its way. Her client does not resend it, \
-         so the message is lost.",
+        Look::Stage,
+        "This time Ada’s connection breaks while A1 is on its way. Her client never resends, so A1 \
+         is lost. That is delivery at most once.",
     ),
     Stop::new(
-        &[From("new-number"), Said("Ada resends")],
-        Look::Named("Ada"),
-        "So let the client resend what was not acknowledged. But here A1 had arrived before the \
-         connection broke. Ada’s client cannot know that.",
+        &[From("new-number"), Said("Ada is disconnected")],
+        Look::Stage,
+        "Here A1 reaches the server before the connection breaks. Ada’s client sees no \
+         difference: again there is no acknowledgement. Should it resend?",
     ),
     Stop::new(
-        &[Said("Bob sees A1 twice")],
-        Look::Named("Bob"),
-        "The server takes the resent A1 for a new message and stores it again. Everybody sees it \
-         twice.",
+        &[Rest],
+        Look::Stage,
+        "The client resends A1. The server takes it for a new message and stores it again. \
+         Everybody sees a duplicate. That is delivery at least once.",
     ),
     Stop::new(
-        &[From("same-number"), Said("A1 is stored"), Skip, Said("recognises the duplicate")],
-        Look::Named("Server 1"),
-        "The cure: the client numbers each message, and resends it with the same number. The \
-         server recognises the duplicate and stores A1 only once.",
+        &[From(SAME_NUMBER), Said("Ada connects"), Skip, Rest],
+        Look::Stage,
+        "The cure: the client resends A1 with the same number. The server recognises the \
+         duplicate and drops it. Resending is now idempotent.",
     ),
     Stop::new(
         &[From("no-order"), Said("Ada sends A2"), Skip, Judged(SAME_ORDER)],
-        Look::Named("Bob"),
+        Look::Stage,
         "Order needs care too. This server sends each message separately, so A2 overtakes A1. Ada \
-         and Bob see different conversations.",
+         means 8 o’clock, but Bob reads 7 last.",
     ),
     Stop::new(
         &[
             From("by-hand&cues="),
+            Do("say 2"),
+            Rest,
+            Skip,
             Do("cut 2"),
             Do("say 1"),
             Do("say 1"),
-            Said("A1 is stored"),
-            Skip,
             Rest,
         ],
-        Look::Named("Bob"),
-        "A correct server gives each message a position, and sends in that order. Bob was \
-         disconnected. He resumes from his position and sees A1, then A2.",
+        Look::Stage,
+        "A correct server sends in the order of its log. Bob is disconnected at position 1. He \
+         resumes from that position, and gets A1, then A2.",
     ),
 ];
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("two-by-hand&cues="), Do("say 1"), Do("crash 1"), Said("Bob sees A1")],
-        Look::Named("Server 2"),
+        Look::Stage,
         "Crash Ada’s server while A1 is on its way. She reconnects to the other server and \
          resends the message.",
     ),
@@ -91,7 +96,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("slow-reader"), Said("Bob sees A1"), Skip, Said("too slowly")],
-        Look::Named("Cleo"),
+        Look::Stage,
         "Let Cleo read slowly. Her send queue fills up, and the server disconnects her to protect \
          its memory.",
     ),

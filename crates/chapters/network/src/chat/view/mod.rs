@@ -1,35 +1,82 @@
-//! The picture of the chat: what everybody sees of the conversation, the servers with what waits
-//! there, the log, and the messages between them.
+//! The picture of the chat: a window for each person, the servers below them, and the room's log.
 //!
-//! [`read`] turns a run into plain data ([`shown`]); the shared stage draws it, with [`cards`].
+//! [`conversation`] reads what a window shows. [`windows`], [`servers`] and [`log`] draw the three
+//! tiers, and the shared stage adds [`wires`], messages and menus.
 
-mod cards;
+mod conversation;
 mod layout;
-mod read;
-mod shown;
-mod signs;
-mod stage;
+mod log;
+mod servers;
 #[cfg(test)]
 mod tests;
+mod windows;
+mod wires;
 
 use super::Chat;
 use super::real::REAL;
+use super::state::{Name, Who};
 use kernel::Frame;
-use lab_kit::Chunk;
+use lab_kit::view::stage::{draw, signs};
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
+use lab_kit::{Chunk, Lab};
+use layout::Layout;
+use widgets::diagram::{Canvas, Colour, Rect};
 use widgets::legend::Sign;
+use widgets::tag;
 use yew::Html;
+
+/// What each person writes, in turn.
+const TEXTS: [[&str; 6]; 4] = [
+    ["Pizza at 7?", "No, at 8!", "My treat", "On my way", "I’m here", "See you"],
+    ["I’m hungry", "Sounds good", "Where?", "Running late", "Thanks!", "Bye"],
+    ["Hi all", "Count me in", "Nice", "Who drives?", "Ha ha", "Good night"],
+    ["Hello", "Me too", "Good idea", "One moment", "All right", "Cheers"],
+];
 
 impl View for Chat {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
+    const SIGNS: &'static [Sign] = &[
+        Sign::usual(signs::CLASS, 30, || signs::message("A1"), "Ada’s first message"),
+        Sign::rare(signs::CLASS, 16, signs::TIMER.draw, "reconnects when the clock is full"),
+    ];
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("Ada", colour(0)),
+        ("A1", colour(0)),
+        ("A2", colour(0)),
+        ("Bob", colour(1)),
+        ("B1", colour(1)),
+        ("Cleo", colour(2)),
+        ("Dan", colour(3)),
+    ];
+    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
 
     fn stage(frame: &Frame<'_, Chat>, scene: &Scene) -> Html {
-        stage::draw(read::shown(frame), scene)
+        let Frame { model, state, .. } = *frame;
+        let layout = Layout::of(model, Canvas::of(scene.width));
+        let picture = tag!(g, class: "chat")
+            .children(state.everybody().map(|who| windows::draw(frame, &layout, who)))
+            .children(state.everybody().map(|who| wires::trouble(frame, &layout, who)))
+            .children(state.server_numbers().map(|number| servers::draw(frame, &layout, number)))
+            .child(log::draw(frame, &layout));
+        let shown = wires::shown(frame, &layout);
+        let mut places = layout.places();
+        // Messages keep clear of what is written beside the servers.
+        places.sheets.push(Rect { x: 0.0, width: layout.canvas.width, ..layout.servers[0] });
+        draw::over(picture, shown, places, model.summary(state), &scene.hand)
     }
+}
+
+/// The colour of a person and of their messages.
+const fn colour(who: Who) -> Colour {
+    Colour::Owner(who as usize)
+}
+
+/// The text of a message.
+fn text((who, nth): Name) -> &'static str {
+    TEXTS[usize::from(who % 4)][nth.saturating_sub(1) as usize % 6]
 }

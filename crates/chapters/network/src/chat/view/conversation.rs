@@ -1,0 +1,176 @@
+//! What a person's window shows, line by line.
+
+use crate::chat::Chat;
+use crate::chat::fact::Fact;
+use crate::chat::message::{Ask, Event, Tell};
+use crate::chat::state::{Name, VIEW, Who, name};
+use kernel::{Frame, Told};
+
+/// A recent message is among so many of the latest stored ones.
+const RECENT: usize = 256;
+
+/// A line of a window.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Line {
+    /// A speech bubble.
+    Message(Name, Mark),
+    /// The client has opened a new connection.
+    Reconnected,
+}
+
+/// The state of a message in a window.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// It was received; for its author, that is the acknowledgement.
+    Plain,
+    /// It was received after a reconnect, with the other missed messages.
+    CaughtUp,
+    /// It was acknowledged, and a server has dropped a resent copy.
+    Deduplicated,
+    /// It is not acknowledged yet.
+    Pending,
+    /// The same, and it was sent a second time.
+    Resent,
+    /// It was never acknowledged, and its author does not resend it.
+    GivenUp,
+    /// The same, and no server has it.
+    Lost,
+    /// It was acknowledged, and no server has it.
+    Gone,
+    /// It is here a second time.
+    Duplicate,
+    /// It was skipped, and nothing will bring it.
+    Missing,
+    /// It came after a message that follows it in the log.
+    Late,
+    /// It was sent in another room.
+    Strange,
+}
+
+/// The lines of a person's window, the latest last.
+pub fn lines(frame: &Frame<'_, Chat>, who: Who) -> Vec<Line> {
+    let mut lines = received(frame, who);
+    add_events(frame, who, &mut lines);
+    add_gaps(frame, who, &mut lines);
+    for pending in frame.state.person(who).member.pending() {
+        let name = (who, pending.said.nth);
+        let is_resent = frame.recent.iter().any(|told| told.fact == Fact::SaidAgain(name));
+        if !lines.contains(&Line::Message(name, Mark::Missing)) {
+            lines.push(Line::Message(name, if is_resent { Mark::Resent } else { Mark::Pending }));
+        }
+    }
+    lines
+}
+
+/// Whether a message waits for its acknowledgement.
+pub fn is_pending(frame: &Frame<'_, Chat>, (who, nth): Name) -> bool {
+    frame.state.person(who).member.pending().any(|pending| pending.said.nth == nth)
+}
+
+/// Whether a recent message is on its way to a server, in a server's memory, or in the log.
+pub fn exists(frame: &Frame<'_, Chat>, wanted: Name) -> bool {
+    let travels = frame.agenda.iter().any(|booked| match &booked.event {
+        Event::Up(who, _, Ask::Say(say)) | Event::Late(who, _, say) => {
+            (*who, say.said.nth) == wanted
+        }
+        _ => false,
+    });
+    let mut stored = frame.state.stream(wanted.0).rev().take(RECENT);
+    travels || frame.state.waits(wanted) || stored.any(|name| name == wanted)
+}
+
+/// The received messages, in the order in which they arrived.
+fn received(frame: &Frame<'_, Chat>, who: Who) -> Vec<Line> {
+    let person = frame.state.person(who);
+    let (mut lines, mut highest) = (Vec::new(), 0);
+    for (nth, seen) in person.seen.iter().enumerate() {
+        let mark = if frame.state.person(seen.name.0).room != person.room {
+            Mark::Strange
+        } else if person.seen.iter().take(nth).any(|other| other.name == seen.name) {
+            Mark::Duplicate
+        } else if seen.seq < highest {
+            Mark::Late
+        } else {
+            highest = seen.seq;
+            let is_dropped = |told: &Told<Fact>| matches!(told.fact, Fact::Recognised(_, name) if name == seen.name);
+            let is_own = seen.name.0 == who;
+            if is_own && frame.recent.iter().any(is_dropped) {
+                Mark::Deduplicated
+            } else {
+                Mark::Plain
+            }
+        };
+        lines.push(Line::Message(seen.name, mark));
+    }
+    lines
+}
+
+/// Adds what happened between the received messages: reconnects, and messages that never came.
+fn add_events(frame: &Frame<'_, Chat>, who: Who, lines: &mut Vec<Line>) {
+    let mut at = lines.len();
+    let mut caught_up_in = None;
+    for told in frame.recent.iter().rev() {
+        let (name, mark) = match told.fact {
+            Fact::Heard { who: reader, .. } if reader == who => {
+                let Some(before) = at.checked_sub(1) else { return };
+                at = before;
+                if let Line::Message(_, mark @ Mark::Plain) = &mut lines[at]
+                    && caught_up_in == Some(told.step)
+                {
+                    *mark = Mark::CaughtUp;
+                }
+                continue;
+            }
+            Fact::Connected(other, _) if other == who => {
+                if lines.get(at) != Some(&Line::Reconnected) {
+                    lines.insert(at, Line::Reconnected);
+                }
+                continue;
+            }
+            Fact::Resumed { who: reader, lacks, .. } if reader == who => {
+                caught_up_in = Some(told.step);
+                let Some(name) = lacks else { continue };
+                lines.retain(|line| {
+                    *line != Line::Message(name, Mark::Plain) || frame.state.person(who).sees(name)
+                });
+                (name, Mark::Missing)
+            }
+            Fact::GivenUp(name) | Fact::Unknown(_, name)
+                if name.0 == who && !is_pending(frame, name) =>
+            {
+                (name, if exists(frame, name) { Mark::GivenUp } else { Mark::Lost })
+            }
+            Fact::Acknowledged(name) if name.0 == who => {
+                (name, if exists(frame, name) { Mark::Plain } else { Mark::Gone })
+            }
+            _ => continue,
+        };
+        if !frame.state.has_received(who, name) && position(lines, name).is_none() {
+            lines.insert(at, Line::Message(name, mark));
+        }
+    }
+}
+
+/// Adds the messages that were skipped between two received ones.
+fn add_gaps(frame: &Frame<'_, Chat>, who: Who, lines: &mut Vec<Line>) {
+    let person = frame.state.person(who);
+    let is_coming = |wanted: Name| {
+        frame.agenda.iter().any(|booked| {
+            matches!(&booked.event, Event::Down(to, _, Tell::Said(entry))
+                if *to == who && name(entry) == wanted)
+        })
+    };
+    let latest = frame.state.log(who).entries.iter().rev().take(VIEW);
+    for entry in latest.filter(|entry| entry.at.seq > person.since).rev() {
+        let (name, seq) = (name(entry), entry.at.seq);
+        let is_absent = position(lines, name).is_none() && !frame.state.has_received(who, name);
+        let next = person.seen.iter().find(|seen| seen.seq > seq && is_absent && !is_coming(name));
+        if let Some(at) = next.and_then(|next| position(lines, next.name)) {
+            lines.insert(at, Line::Message(name, Mark::Missing));
+        }
+    }
+}
+
+fn position(lines: &[Line], wanted: Name) -> Option<usize> {
+    lines.iter().position(|line| matches!(line, Line::Message(name, _) if *name == wanted))
+}

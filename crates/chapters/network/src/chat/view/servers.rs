@@ -1,0 +1,134 @@
+//! A server: what it does, and the messages that it has in memory only.
+
+use super::colour;
+use super::layout::Layout;
+use crate::chat::Chat;
+use crate::chat::fact::Fact;
+use crate::chat::model::{Mistake, Policy};
+use crate::chat::state::{Name, ServerNo};
+use crate::chat::telling::{person, word};
+use kernel::{Frame, Model};
+use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, cross, icon, label};
+use widgets::tag;
+use widgets::tag::Tag;
+
+/// Draws a server, with its words at its outer side and its memory at the other.
+pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout, number: ServerNo) -> Tag {
+    let Frame { model, state, .. } = *frame;
+    let (rect, canvas) = (layout.servers[usize::from(number)], layout.canvas);
+    let is_left = rect.right() < canvas.width / 2.0;
+    let (side, room) = if is_left { (-1.0, rect.x) } else { (1.0, canvas.width - rect.right()) };
+    let gap = canvas.pick(12.0, 5.0);
+    let at = |down| rect.centre().moved(side * (rect.width / 2.0 + gap), down);
+    let outwards = |label: Label| if is_left { label.end() } else { label.start() };
+    let name = label(at(-12.0), format!("Server {}", number + 1)).bold();
+    let (note, tone) = note(frame, number);
+    let note = label(at(canvas.pick(10.0, 4.0)), note).size(canvas.pick(Size::Normal, Size::Small));
+    let note = if tone == Colour::Soft { note } else { note.bold() };
+    let waiting: Vec<Name> = state.server(number).waiting().collect();
+    let standing = model.standing(state, model.node(number));
+    tag!(g, class: if state.server(number).is_up() { "server" } else { "server down" })
+        .child(icon(Icon::Server, rect.centre(), rect.width).standing(standing))
+        .child(outwards(name.size(canvas.pick(Size::Large, Size::Normal))))
+        .child(outwards(note.colour(tone).within(room - gap - 4.0, canvas.pick(2, 3))))
+        .child(
+            match dropped(frame, number).filter(|_| waiting.is_empty() && layout.servers.len() == 1)
+            {
+                Some(name) => dropped_copy(name, rect),
+                None => memory(&waiting, layout, rect, -side),
+            },
+        )
+}
+
+/// The facts since the latest message was written, the latest first.
+fn latest(frame: &Frame<'_, Chat>) -> impl Iterator<Item = Fact> {
+    frame
+        .recent
+        .iter()
+        .rev()
+        .map(|told| told.fact)
+        .take_while(|fact| !matches!(fact, Fact::Said(_)))
+}
+
+/// The duplicate that a server has just dropped.
+fn dropped(frame: &Frame<'_, Chat>, number: ServerNo) -> Option<Name> {
+    latest(frame).find_map(|fact| match fact {
+        Fact::Recognised(at, name) if at == number => Some(name),
+        _ => None,
+    })
+}
+
+/// A message that is struck out, at the left of a server.
+fn dropped_copy(name: Name, server: Rect) -> Tag {
+    let rect = Rect::around(server.at(0.0, 0.5).moved(-40.0, -6.0), 60.0, 26.0);
+    tag!(g)
+        .child(rect.draw(Fill::Dashed.class(colour(name.0)), 6.0))
+        .child(label(rect.at(0.34, 0.5), word(name)).bold().colour(colour(name.0)))
+        .child(cross(rect.at(0.78, 0.5), 11.0))
+        .child(label(rect.at(1.0, 1.0).moved(0.0, 11.0), "copy dropped").note().end())
+}
+
+/// The latest notable thing that a server did, or else how it works.
+pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
+    let server = frame.state.server(number);
+    if !server.is_up() {
+        let facts = frame.recent.iter().rev();
+        let crash = facts.clone().find(|told| told.fact == Fact::Crashed(number));
+        let mut with_it = facts.filter(|told| crash.is_some_and(|crash| crash.step == told.step));
+        let lost = with_it.find_map(|told| match told.fact {
+            Fact::Lost(name) => Some([" before it stored ", &word(name)].concat()),
+            _ => None,
+        });
+        return (["crashed", &lost.unwrap_or_default()].concat(), Colour::Lost);
+    }
+    if !server.is_linked {
+        return ("cannot reach the log".to_owned(), Colour::Lost);
+    }
+    let takes_as_new = frame.model.policy == Policy::AtLeastOnce && frame.model.servers == 1;
+    let event = latest(frame).find_map(|fact| match fact {
+        Fact::Recognised(at, name) if at == number => {
+            Some((["knows ", &word(name), " by its number"].concat(), Colour::Ok))
+        }
+        Fact::Heard { name, is_double: true, .. } if takes_as_new => {
+            Some((["took the resent ", &word(name), " for a new one"].concat(), Colour::Lost))
+        }
+        Fact::Unknown(at, name) if at == number => {
+            Some((["cannot check ", &word(name), ", refuses it"].concat(), Colour::Lost))
+        }
+        Fact::Held(who, at) if at == number && !frame.state.person(who).is_in() => {
+            Some((["is behind ", person(who), ", catches up"].concat(), Colour::Wait))
+        }
+        _ => None,
+    });
+    let (habit, tone) = match frame.model.mistake {
+        Mistake::None => ("stores, then sends", Colour::Soft),
+        Mistake::HastyAcknowledgement => ("acknowledges before it stores", Colour::Wait),
+        Mistake::ByTime => ("resumes by time, not by position", Colour::Wait),
+        Mistake::Unordered => ("sends in any order", Colour::Wait),
+        Mistake::HastyWelcome => ("resumes while behind", Colour::Wait),
+        Mistake::EveryRoom => ("sends to every room", Colour::Wait),
+    };
+    event.unwrap_or_else(|| (habit.to_owned(), tone))
+}
+
+/// The messages that wait to be stored, at one side of a server: -1 is the left.
+fn memory(waiting: &[Name], layout: &Layout, server: Rect, side: f64) -> Tag {
+    let (canvas, is_alone) = (layout.canvas, layout.servers.len() == 1);
+    let slots = if is_alone { canvas.pick(5, 4) } else { canvas.pick(2, 1) };
+    let (width, gap) = canvas.pick((36.0, 4.0), (28.0, 2.0));
+    let edge = server.centre().moved(side * (server.width / 2.0 + gap), 0.0);
+    let tile = |(nth, name): (usize, &Name)| {
+        let tile = match waiting.len() - nth {
+            rest if rest > 1 && nth + 1 == slots => Tile::new(format!("+{rest}")),
+            _ => Tile::new(word(*name)).colour(colour(name.0)),
+        };
+        let middle = edge.moved(side * (width + gap) * (nth as f64 + 0.5), -4.0);
+        tile.fill(Fill::Dashed).draw(Rect::around(middle, width, 24.0))
+    };
+    let words = if is_alone { "only in memory" } else { "in memory" };
+    let words = label(edge.moved(side * gap, 18.0), words).note();
+    let words = if side < 0.0 { words.end() } else { words.start() };
+    tag!(g)
+        .maybe((!waiting.is_empty() && slots > 1).then_some(words))
+        .children(waiting.iter().take(slots).enumerate().map(tile))
+}
