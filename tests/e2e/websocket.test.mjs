@@ -108,7 +108,7 @@ test("stage and tools are accessible in both themes and on a phone", async () =>
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
       const small = await page
-        .locator(".websocket :is(text, td, th, li), .ws-tools :is(p, code, span, small, i, b, dt, dd)")
+        .locator(".ws-lanes text, .ws-costs :is(td, th), .ws-tools :is(p, code, span, small, i, b, dt, dd)")
         .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
       assert.deepEqual(complaints, []);

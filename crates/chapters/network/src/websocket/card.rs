@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for WebSocket {
     const CARD: Card = Card {
         slug: "websocket",
-        title: "WebSockets",
+        title: "WebSockets and polling",
         question: "How does a server send a page something that it has not asked for?",
         chapter: crate::TITLE,
         sabotage: "Breaks every connection",
@@ -23,6 +23,16 @@ impl Lab for WebSocket {
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Delay and overhead", &["side-by-side", "chatty", "quiet", "new-connections"]),
+        ("Broken connections", &["cut-with-cursor", "cut-without-cursor"]),
+        ("Shortest losses", &["between-two-polls", "back-without-a-word", "sent-is-not-heard"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "lose-nothing",
+        "After each answer, the server has no request until the next one arrives. Without a \
+         cursor, that request does not ask for the news of this gap.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

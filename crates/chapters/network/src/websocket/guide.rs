@@ -1,8 +1,10 @@
 //! Story, things to try, challenges, and what comes after them.
 
 use super::laws::{LONG_POLLING, NOTHING, SERVER, SOCKET};
+use super::model::Link;
+use super::way::Way;
 use lab_kit::Source;
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Do, Fire, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
 };
@@ -14,56 +16,75 @@ const LOST: Stop = Stop::new(
      the news is lost.",
 );
 
+/// The topic whose picture has polling above long polling.
+pub(super) const WITH_LONG_POLLING: &str = "long-polling";
+/// The topic whose picture has polling above a WebSocket.
+pub(super) const WITH_SOCKET: &str = "websocket";
+
+/// A scene on a slow network with rare texts, so that each arrow can be followed.
+macro_rules! slow {
+    ($rest:literal) => {
+        From(concat!(
+            "latency=250&poll-every=1200&retry=500&news-every=20000&words-every=20000&seed=3",
+            $rest
+        ))
+    };
+}
+
+/// Before the page has reached the server, this passes its turn to send.
+const NO_INPUT: Go = Fire("the page has something to send");
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("way=polling&words-every=20000&seed=3"), Said("the server has news")],
+        &[slow!("&way=polling"), NO_INPUT, Said("the server has news"), Said("the page sends GET")],
         Look::Stage,
-        "In HTTP a server can only answer. So the page asks every two seconds: polling. The first \
-         answer is empty, and just after it the server has news.",
+        "In HTTP a server can only answer. So the page asks again and again: polling. Two answers \
+         are empty. Then the server has news, but no request to answer.",
     ),
     Stop::new(
-        &[Said("sends 204"), Skip, Said("news 1 arrived")],
-        Look::Figure("poll_mean"),
-        "The news has to wait for the next poll. It arrives after 1,520 ms, though the network \
-         needs only 120 ms.",
+        &[Said("news 1 arrived")],
+        Look::Stage,
+        "The news has to wait for the next poll. It arrives after 1,400 ms, though the network \
+         needs only 250 ms.",
     ),
     Stop::new(
-        &[From("way=long-polling&seed=3"), Said("news 1 arrived")],
-        Look::Figure("long_mean"),
-        "With long polling, the server holds the request until it has news. That takes only 120 \
-         ms, but each answer needs a new request.",
+        &[slow!(""), NO_INPUT, Said("Polling: news 1 arrived")],
+        Look::Topic(WITH_LONG_POLLING),
+        "With long polling, the server holds the request until it has news. The same news takes \
+         only 250 ms, but each answer needs a new request.",
+    ),
+    Stop::new(
+        &[slow!(""), NO_INPUT, Said("Polling: news 1 arrived")],
+        Look::Topic(WITH_SOCKET),
+        "A WebSocket begins as one request for an upgrade. The server agrees with status 101, and \
+         the connection stays open. The server sends news at once.",
+    ),
+    Stop::new(
+        &[Do("word"), Said("Polling: input 1 arrived")],
+        Look::Topic(WITH_SOCKET),
+        "The page sends its input on the same WebSocket, with 6 extra bytes. With polling, the \
+         same input needs a request with 503 bytes of HTTP headers.",
     ),
     Stop::new(
         &[
-            From("way=websocket&news-every=20000&words-every=20000&cursor=off&seed=3"),
-            Said("sends 101"),
+            slow!("&way=websocket&cursor=off&cues=F2_7.1c840Snews_.3fggScut"),
+            Said("news 1 arrived"),
+            Skip,
+            Judged(SOCKET),
+            lab_kit::until!(super::WebSocket, |state| state.of(Way::Socket).hearing == Link::Open),
         ],
         Look::Stage,
-        "A WebSocket begins as one request that asks for an upgrade. The server agrees with \
-         status 101, and the connection stays open.",
-    ),
-    Stop::new(
-        &[Said("input 1 arrived")],
-        Look::Figure("socket_mean"),
-        "Now both sides send whenever they like. The server’s news and the page’s input each take \
-         120 ms, with no request and no HTTP headers.",
-    ),
-    Stop::new(
-        &[Do("news"), Do("cut"), Judged(SOCKET)],
-        Look::Law(SOCKET),
         "The connection breaks while news 2 is on its way. The page reconnects, but a new \
          WebSocket knows nothing of the old one. The news is lost.",
     ),
     Stop::new(
         &[
-            From("way=websocket&news-every=20000&words-every=20000&seed=3"),
-            Said("input 1 arrived"),
+            slow!("&way=websocket&cues=F2_7.1c840Snews_.3fggScut"),
+            Said("news 1 arrived"),
             Skip,
-            Do("news"),
-            Do("cut"),
             Said("news 2 arrived"),
         ],
-        Look::Law(SOCKET),
+        Look::Stage,
         "This time the page reconnects with a cursor, the number of the last news that it \
          received. The server resends news 2: late, but not lost.",
     ),
@@ -83,7 +104,7 @@ pub(super) const TRIES: &[Stop] = &[
             Skip,
             Reaches("poll_bytes", 5000.0),
         ],
-        Look::Named("Polling"),
+        Look::Topic(WITH_SOCKET),
         "Poll as fast as possible. Compare the bytes of overhead with those of the WebSocket.",
     ),
     Stop::new(

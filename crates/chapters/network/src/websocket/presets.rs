@@ -2,9 +2,8 @@
 
 lab_kit::presets! { super::knobs::KNOBS;
     "side-by-side", "Side by side", "seed=3",
-        "All four lanes carry the same texts. A solid line means that this side may send at any \
-         time. A dotted line means that it has to wait for a request. Look at how long each text \
-         waits.";
+        "All four lanes carry the same texts. In a green stretch the server may send at once. \
+         Elsewhere it has to wait for a request. Look at how long each text waits.";
     "chatty", "A lively chat", "news-every=500&words-every=700&poll-every=1000&seed=5",
         "Page and server send something every few hundred milliseconds. Each text from the page \
          costs a request with all its headers, or a frame with six extra bytes.";

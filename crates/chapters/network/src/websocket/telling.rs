@@ -27,14 +27,15 @@ pub(super) fn message(resumes: bool, way: Way, message: Message) -> String {
 }
 
 /// "3", or "3–5".
-fn range(first: u32, last: u32) -> String {
+pub(super) fn range(first: u32, last: u32) -> String {
     match first == last {
         true => first.to_string(),
         false => [&first.to_string(), "–", &last.to_string()].concat(),
     }
 }
 
-fn text(party: Party) -> &'static str {
+/// What a party’s texts are called, with a space.
+pub(super) fn text(party: Party) -> &'static str {
     match party {
         Party::Page => "input ",
         Party::Server => "news ",
