@@ -86,14 +86,40 @@ impl Lab for HashRing {
     };
     const KNOBS: &'static [Knob] = KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Shards join and leave", &["eight-on-a-ring", "three-and-a-fourth", "the-report"]),
+        (
+            "Even load",
+            &[
+                "1-virtual-node",
+                "10-virtual-nodes",
+                "100-virtual-nodes",
+                "1000-virtual-nodes",
+                "luck",
+            ],
+        ),
+        ("Crashes", &["one-zone-dies"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[
+        (
+            "grow-cheaply",
+            "A key stays only if hash ÷ 100 and hash ÷ 101 leave the same remainder. That is true \
+             of about one key in 101.",
+        ),
+        (
+            "even-load",
+            "A shard’s share is the length of its arc. More keys fill the same uneven arcs, so \
+             the shares stay uneven.",
+        ),
+    ];
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FORMULAS: &'static [Formula] = formulas::FORMULAS;
-    const PICTURE: &'static str = "Each dot looks up a key. It follows the ring to the shard, the server that \
-                                   stores the key.";
+    const PICTURE: &'static str = "A dozen keys are shown by name, each in the colour of its shard. The \
+                                   shares count all keys.";
     const READ_DATA: Option<ReadData> = Some(|name, bytes| data::INTAKE.read(name, bytes, None));
     const INTAKE: Option<&'static Intake> = Some(&data::INTAKE);
 

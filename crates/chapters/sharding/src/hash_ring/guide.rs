@@ -7,70 +7,70 @@ use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
 };
 
+/// The ring alone, without the shares of the shards.
+const RING: Look = Look::Topic("ring");
+
+/// The seed gives a ring on which four shards stand apart from each other and from the named keys.
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("strategy=modulo&shards=3&lookups=0"), Do("lookup:alice"), Rest],
-        Look::Part(".shards > :nth-child(1)"),
-        "Three servers, called shards, hold 10,000 keys. A client turns the key “alice” into a \
-         number, its hash. The remainder of hash ÷ 3 picks the shard.",
+        &[From("strategy=modulo&shards=3&lookups=0"), Do("lookup:amy"), Rest],
+        Look::Stage,
+        "Three servers, called shards, share the keys. A key is turned into a number, its hash. \
+         In modulo hashing, the remainder of hash ÷ 3 picks the shard.",
     ),
     Stop::new(
         &[Do("add:1")],
-        Look::Part(".count"),
-        "A fourth shard joins, so clients divide by 4. Most remainders change: three keys in four \
+        Look::Stage,
+        "Shard s4 joins, so each hash is divided by 4. Most remainders change. Three keys in four \
          must move to another shard.",
     ),
     Stop::new(
-        &[From("shards=3&virtual-nodes=1&lookups=0"), Do("lookup:alice"), Rest],
-        Look::Part(".journey .key"),
-        "Start again with consistent hashing. Shards and keys are hashed to points on a ring. A \
-         key belongs to the next shard clockwise.",
+        &[From("shards=3&virtual-nodes=1&points=seed&seed=4c49&lookups=0"), Do("lookup:amy"), Rest],
+        RING,
+        "Consistent hashing puts shards and keys on a ring, each at its hash. A key belongs to \
+         the next shard clockwise. For “amy”, that is s2.",
     ),
     Stop::new(
         &[Do("add:1")],
-        Look::Part(".count"),
-        "The fourth shard takes 1,095 keys from its neighbour, and no other key moves. But the \
-         arcs are uneven: one shard holds 5,661 keys, another 33.",
+        RING,
+        "Shard s4 joins. It takes the keys between s1 and itself. All other keys stay where they \
+         are.",
     ),
     Stop::new(
-        &[From("shards=3&virtual-nodes=100&lookups=0"), Do("add:1")],
-        Look::Part(".distribution"),
-        "Give each shard 100 points, called virtual nodes. The fourth shard takes a little from \
-         every other shard. Each ends with about a quarter of the keys.",
+        &[From("shards=4&virtual-nodes=1&points=seed&seed=4c49&lookups=0")],
+        Look::Stage,
+        "But the hashes fall at random, so the arcs are uneven. Shard s1 holds four times as many \
+         keys as s2.",
     ),
     Stop::new(
-        &[
-            From("shards=4&virtual-nodes=100&lookups=0"),
-            Do("kill:3"),
-            Do("lookup:alice"),
-            Judged(ANSWERED),
-        ],
-        Look::Part(".shards > :nth-child(3)"),
-        "Shard s3 crashes. It holds the only copy of “alice”, so the look-up fails.",
+        &[From("shards=3&virtual-nodes=30&points=seed&seed=4c49&lookups=0"), Do("add:1")],
+        Look::Stage,
+        "Give each shard 30 points, called virtual nodes. Now s4 joins and takes a little from \
+         every shard. Each ends with about a quarter.",
     ),
     Stop::new(
         &[
-            From("shards=4&virtual-nodes=100&replicas=2&lookups=0"),
-            Do("kill:3"),
-            Do("lookup:alice"),
+            From("shards=4&replicas=2&virtual-nodes=1&points=seed&seed=4c49&lookups=0"),
+            Do("kill:4"),
+            Do("lookup:amy"),
             Judged(STANDS_IN),
         ],
-        Look::Part(".shards > :nth-child(2)"),
-        "Keep a second copy, a replica, on the next shard clockwise. Shard s3 crashes again, and \
-         s2 answers instead.",
+        RING,
+        "The ring also places copies. Keep a second copy of each key, a replica, on the next \
+         shard clockwise. When s4 crashes, s2 answers.",
     ),
 ];
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lookups=0"), Do("remove-shard:3")],
-        Look::Part(".moved-keys"),
+        Look::Figure("modulo_percent"),
         "Remove one of eight shards. Only its own keys move. Compare their number with that of \
          modulo hashing.",
     ),
     Stop::new(
         &[From("lookups=0"), Do("weight:2:3")],
-        Look::Part(".shards > :nth-child(2)"),
+        Look::Named("s2:"),
         "Give s2 three times the weight, as for a larger machine. Keys move to s2 and to no other \
          shard.",
     ),
@@ -92,7 +92,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("strategy=jump&lookups=0"), Do("remove-shard:3")],
         Look::Stage,
-        "Remove a shard from the middle under jump hashing. The log says why jump hashing refuses.",
+        "Remove a shard from the middle under jump hashing. Jump hashing refuses, and says why.",
     ),
     Stop::new(
         &[From("strategy=maglev&lookups=0"), Do("add:1"), Judged(WHEN_JOINING)],
@@ -198,7 +198,7 @@ pub(super) const SCENARIO: Scenario =
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A fourth shard moved three quarters of the keys under modulo hashing, and one quarter on the ring. So a cluster can grow without copying nearly all its data.",
+    ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow without copying nearly all its data.",
     remember: &[
         "On a ring, only the keys of the shard that joins or leaves move.",
         "Virtual nodes make the load even.",

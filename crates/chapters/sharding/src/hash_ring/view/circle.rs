@@ -1,245 +1,346 @@
-//! The picture that stays: the circle of hashes, the shards around it, the zones, and the drawn-out
-//! way of one key.
+//! The ring: shards at their points, arcs in the colour of their owners, and keys at their hashes.
 
+use std::f64::consts::TAU;
+
+use kernel::order;
 use widgets::circle::{Circle, Place};
-use widgets::node::Node;
-use widgets::path::{command, length as px, path};
-use widgets::ring::{Ring, level, level_class};
+use widgets::diagram::{Colour, Fill, Rect, Size, arrow, callout, cross, glide, label};
+use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
-use widgets::token::text_width;
-use yew::{Html, Properties, component};
+use widgets::way::Way;
 
-use super::journey::Walk;
-use super::layout::{Layout, Seat};
-use super::scenery::{Same, Scenery};
-use super::shown::{continuum, turn};
+use super::arcs::{Arc, apart, arcs, gaps};
+use super::news::Caption;
+use super::sample::{Named, sample};
+use super::shown::{LookUp, clockwise, colour, continuum, position, turn};
+use super::{Areas, Still, shares};
+use crate::hash_ring::continuum::{Continuum, Point};
 use crate::hash_ring::members::NodeId;
 use crate::hash_ring::strategy::Strategy;
-use crate::hash_ring::words;
 
-/// What a [`Backdrop`] shows.
-#[derive(Clone, PartialEq, Properties)]
-pub struct BackdropProps {
-    /// What is drawn, and where.
-    pub scenery: Same<Scenery>,
-    /// The shard that somebody picked.
-    pub picked: Option<NodeId>,
-    /// Without words.
-    pub is_thumb: bool,
+/// With more points, they have no marks of their own.
+const MARKS_MAX: usize = 400;
+/// A ring is searched for the next point of a shard over so many points at most.
+const SEARCH_MAX: usize = 2_000;
+
+/// The ring on its canvas.
+pub struct Dial<'a> {
+    still: &'a Still,
+    ring: Circle,
 }
 
-/// All of the picture that does not move.
-#[component]
-pub fn Backdrop(props: &BackdropProps) -> Html {
-    let scenery = &*props.scenery;
-    let layout = &scenery.layout;
-    let owner = scenery.journey.list.first().copied();
-    let picked = props.picked.filter(|_| props.picked != owner);
-    tag!(g)
-        .maybe((!props.is_thumb).then(|| zones(layout)))
-        .child(hashes(scenery))
-        .child(owned_arcs(scenery, owner, "owned"))
-        .child(owned_arcs(scenery, picked, "owned picked"))
-        .child(shards(scenery, props.picked))
-        .maybe((!props.is_thumb).then(|| journey(scenery)))
-        .into()
+/// How the points of the shards are shown.
+#[derive(Clone, Copy, PartialEq)]
+enum Seating {
+    /// Each is a tile on the ring.
+    On,
+    /// Tiles would cover a key or each other, so they stand outside, on stems.
+    Pinned,
+    /// They are too many for names.
+    Marks,
 }
 
-/// The zones as outer arcs with their numbers.
-fn zones(layout: &Layout) -> Tag {
-    let zones = layout.seats.zones();
-    if zones.len() < 2 {
-        return tag!(g);
+impl<'a> Dial<'a> {
+    pub fn of(still: &'a Still) -> Dial<'a> {
+        let x = if still.has_shares { 262.0 } else { 322.0 };
+        let wide = Circle { centre: Place::new(x, 260.0), radius: 196.0 };
+        let narrow = Circle { centre: Place::new(170.0, 168.0), radius: 122.0 };
+        Dial { still, ring: still.canvas.pick(wide, narrow) }
     }
-    let gap = 6.0 / (layout.zones.radius * std::f64::consts::TAU);
-    tag!(g, class: "zones").children(zones.into_iter().map(|(zone, from, to)| {
-        let label = format!("zone {zone}");
-        let middle = from.midpoint(to);
-        let Place { x, y } = layout.zones.at(middle);
-        // Along the arc, but never upside down.
-        let lean = if (0.25..0.75).contains(&middle) { middle - 0.5 } else { middle };
-        let width = text_width(&label) + 8.0;
-        let place = format!("translate({} {}) rotate({})", px(x), px(y), px(lean * 360.0));
-        let sign = tag!(g, transform: place)
-            .child(tag!(rect, x: -width / 2.0, y: "-8", width: width, height: "16"))
-            .child(tag!(text, class: "middle", y: "4").text(label));
-        let arc = tag!(path, d: layout.zones.arc(from + gap, to - gap));
-        tag!(g).key(zone).child(arc).child(sign)
-    }))
-}
 
-/// The circle of hashes, each arc with the load of its owner.
-fn hashes(scenery: &Scenery) -> Tag {
-    let layout = &scenery.layout;
-    let Some(arcs) = &scenery.arcs else { return tag!(g) };
-    let ring = Ring { circle: layout.hashes, height: layout.arc_height, slices: arcs };
-    tag!(g, class: "hashes").child(ring.draw())
-}
-
-/// The arcs of the circle that belong to one shard.
-fn owned_arcs(scenery: &Scenery, owner: Option<NodeId>, class: &'static str) -> Tag {
-    let circle = continuum(&scenery.shown.placed.strategy);
-    let (Some(owner), Some(circle)) = (owner, circle) else { return tag!(path) };
-    let inner = scenery.layout.hashes.with_radius(scenery.layout.hashes.radius - 3.5);
-    let points = circle.points();
-    let last = points.last().map_or(0.0, |point| turn(point.position)) - 1.0;
-    let starts = std::iter::once(last).chain(points.iter().map(|point| turn(point.position)));
-    let owned = starts.zip(points).filter(|(_, point)| point.owner == owner);
-    let path = owned.map(|(from, point)| inner.arc(from, turn(point.position))).collect::<String>();
-    tag!(path, class: class, d: path)
-}
-
-/// The shards: nodes while they are few, else bars.
-fn shards(scenery: &Scenery, picked: Option<NodeId>) -> Tag {
-    let layout = &scenery.layout;
-    match layout.seat {
-        Seat::Node { width, height } => {
-            let node = |(_, id): &(u32, NodeId)| node(scenery, *id, (width, height), picked);
-            tag!(g, class: "shards").children(layout.seats.order.iter().map(node))
-        }
-        Seat::Bar { height, is_named } => {
-            let ring = Ring { circle: layout.shards, height, slices: &scenery.bars };
-            let (outlines, crosses) = dead_bars(scenery, height);
-            tag!(g, class: "shards")
-                .child(ring.draw())
-                .child(tag!(path, class: "dead-bar", d: outlines))
-                .child(tag!(path, class: "dead-cross", d: crosses))
-                .child(tag!(path, class: "picked-bar", d: picked_bar(scenery, picked, height)))
-                .maybe(is_named.then(|| bar_names(scenery)))
-        }
+    /// The circle so far outside of the ring, on a laptop and on a phone.
+    fn outside(&self, wide: f64, narrow: f64) -> Circle {
+        self.ring.with_radius(self.ring.radius + self.still.canvas.pick(wide, narrow))
     }
-}
 
-fn node(scenery: &Scenery, id: NodeId, (width, height): (f64, f64), picked: Option<NodeId>) -> Tag {
-    let Some(at) = scenery.layout.place(id) else { return tag!(g).key(id) };
-    let load = scenery.load(id);
-    let members = scenery.shown.members();
-    let keys = members.index(id).map_or(0, |index| scenery.shown.placed.load.counts[index]);
-    let length = (width - 2.0) * (load / 2.0).clamp(0.0, 1.0);
-    let shade = level_class(level(load));
-    let gauge = tag!(rect, class: shade, x: "1", y: height - 4.0, width: length, height: "3");
-    let node = Node {
-        at,
-        width,
-        height,
-        name: scenery.name(id).into(),
-        note: words::count(keys).into(),
-        is_down: scenery.shown.state.cluster.dead().contains(&id),
-        is_picked: picked == Some(id),
-    };
-    node.draw().key(id).child(gauge)
-}
+    fn strategy(&self) -> &Strategy {
+        &self.still.shown.placed.strategy
+    }
 
-/// A broken outline over the bar of each dead shard, and a cross above it.
-fn dead_bars(scenery: &Scenery, height: f64) -> (String, String) {
-    let layout = &scenery.layout;
-    let foot = layout.shards;
-    let (mut outlines, mut crosses) = (String::new(), String::new());
-    for (at, (_, id)) in layout.seats.order.iter().enumerate() {
-        if scenery.shown.state.cluster.dead().contains(id) {
-            let slice = scenery.bars[at];
-            foot.sector(foot.radius + 2.0 * height, slice.from, slice.to, &mut outlines);
-            let Place { x, y } =
-                foot.with_radius(foot.radius + height).at(slice.from.midpoint(slice.to));
-            command(&mut crosses, 'M', &[x - 3.0, y - 3.0]);
-            crosses += "l6 6m0-6l-6 6";
+    fn turn_of(&self, key: &Named) -> f64 {
+        position(self.strategy(), key.digest).map_or(0.0, turn)
+    }
+
+    pub fn draw(&self) -> (Tag, Areas) {
+        let Still { shown, news, canvas, has_shares } = self.still;
+        let Some(now) = continuum(self.strategy()) else { return (tag!(g), Vec::new()) };
+        let before = news.movement(shown).map(|it| shown.model.places().of(&it.before));
+        let before = before.as_ref().and_then(|before| continuum(&before.strategy));
+        let arcs = arcs(now, before);
+        let keys = sample(self.still);
+        let keys = order::sorted(keys, |key| (order::rank(self.turn_of(key)), 0));
+        let points = self.named_points(now, before);
+        let seating = self.seating(&points, &keys);
+        let (tiles, mut areas) = self.tiles(&points, seating, &keys);
+        let room =
+            canvas.pick(Rect::new(524.0, 30.0, 166.0, 460.0), Rect::new(12.0, 334.0, 316.0, 80.0));
+        let (chart, rows) = has_shares.then(|| shares::draw(self.still, room)).unzip();
+        if areas.len() != shown.members().shards().len() {
+            areas = rows.unwrap_or_default();
+        }
+        let caption = Caption::of(self.still, &keys);
+        let caption = match (canvas.is_wide, has_shares) {
+            (true, _) => caption.draw(self.ring.centre.moved(0.0, -20.0), 210.0, 5),
+            (false, true) => caption.draw(self.ring.centre.moved(0.0, -24.0), 112.0, 5),
+            (false, false) => caption.draw(Place::new(170.0, 346.0), 328.0, 1),
+        };
+        let picture = tag!(g)
+            .child(self.band(&arcs))
+            .maybe((seating == Seating::Marks).then(|| self.marks(now)))
+            .maybe((seating != Seating::Marks).then(|| self.handovers(now, &arcs, seating)))
+            .maybe(keys.iter().find(|key| key.is_asked).map(|key| self.walk(key, seating)))
+            .child(tiles)
+            .child(self.keys(&keys, seating))
+            .child(caption)
+            .maybe(chart);
+        (picture, areas)
+    }
+
+    /// The points of the members and of shards that have just left, clockwise; none where they are many.
+    fn named_points(&self, now: &Continuum, before: Option<&Continuum>) -> Vec<Point> {
+        let has_left = |point: &&Point| self.still.shown.members().get(point.owner).is_none();
+        let gone = before.map_or(&[][..], Continuum::points).iter().filter(has_left);
+        let most = self.still.canvas.pick(24, 20);
+        let points: Vec<_> = now.points().iter().chain(gone).copied().take(most + 1).collect();
+        let points = if points.len() > most { Vec::new() } else { points };
+        order::sorted(points, |point| (point.position.into(), 0))
+    }
+
+    fn seating(&self, points: &[Point], keys: &[Named]) -> Seating {
+        let turns: Vec<_> = points.iter().map(|point| turn(point.position)).collect();
+        let is_covered = |key: &Named| {
+            let apart = |turn: &f64| (turn - self.turn_of(key)).abs();
+            turns.iter().map(apart).any(|apart| apart.min(1.0 - apart) < 0.028)
+        };
+        match points {
+            [] => Seating::Marks,
+            _ if gaps(&turns).any(|gap| gap < 0.056) || keys.iter().any(is_covered) => {
+                Seating::Pinned
+            }
+            _ => Seating::On,
         }
     }
-    (outlines, crosses)
-}
 
-/// The outline of the picked shard's bar.
-fn picked_bar(scenery: &Scenery, picked: Option<NodeId>, height: f64) -> String {
-    let layout = &scenery.layout;
-    let mut outline = String::new();
-    if let Some(turn) = picked.and_then(|id| layout.seats.turn(id)) {
-        let half = (0.5 / layout.seats.order.len() as f64).max(0.004);
-        let circle = layout.shards.with_radius(layout.shards.radius - 1.0);
-        circle.sector(
-            layout.shards.radius + 2.0 * height + 2.0,
-            turn - half,
-            turn + half,
-            &mut outline,
-        );
-    }
-    outline
-}
-
-fn bar_names(scenery: &Scenery) -> Tag {
-    let layout = &scenery.layout;
-    let circle = layout.shards.with_radius(layout.shards.radius - 10.0);
-    let name = |(_, id): &(u32, NodeId)| {
-        let Place { x, y } = layout.seats.turn(*id).map_or(circle.centre, |turn| circle.at(turn));
-        tag!(text, class: "middle soft", x: x, y: y + 4.0).key(*id).text(scenery.name(*id))
-    };
-    tag!(g).children(layout.seats.order.iter().map(name))
-}
-
-/// The way of the key in focus: round the circle to the points where it meets the shards of its
-/// list, and from there, or from the middle, out to the shards.
-fn journey(scenery: &Scenery) -> Tag {
-    let layout = &scenery.layout;
-    let journey = &scenery.journey;
-    let inner = layout.hashes.with_radius(layout.hashes.radius - 12.0);
-    let walk = journey.walk.as_ref();
-    let end = walk.map_or(0, Walk::length);
-    let (key, path) = walk.map_or((inner.centre, String::new()), |walk| {
-        let from = turn(walk.from);
-        (inner.at(from), inner.arc(from, from + turn(end)))
-    });
-    let stops = journey.list.iter().enumerate().map(|(rank, id)| (rank, *id, stop(scenery, rank)));
-    tag!(g, class: "journey")
-        .child(tag!(path, class: "walk", d: path))
-        .child(tag!(circle, class: "key", cx: key.x, cy: key.y, r: "4.5"))
-        .child(tag!(path, class: "probes", d: probes(scenery)))
-        .children(stops.map(|(rank, id, from)| spoke(layout, rank, id, from)))
-}
-
-/// A tick for each place that multi-probe hashing tries for the key.
-fn probes(scenery: &Scenery) -> String {
-    let Strategy::MultiProbe(probes) = &scenery.shown.placed.strategy else {
-        return String::new();
-    };
-    let inner = scenery.layout.hashes;
-    let tick = |position| {
-        let turn = turn(position);
-        let end = inner.with_radius(inner.radius - 8.0);
-        line(end.at(turn), end.with_radius(end.radius - 8.0).at(turn))
-    };
-    probes.positions(scenery.journey.digest).map(tick).collect()
-}
-
-/// Where the key's way leaves for the shard of this rank.
-fn stop(scenery: &Scenery, rank: usize) -> Place {
-    let hashes = scenery.layout.hashes;
-    let Some(walk) = &scenery.journey.walk else { return hashes.centre };
-    match walk.stops.iter().find(|stop| stop.rank == Some(rank)) {
-        Some(stop) => {
-            hashes.with_radius(hashes.radius - 12.0).at(turn(walk.from) + turn(stop.distance))
+    /// The arcs, as one path for each paint. Those that have a new owner are thick.
+    fn band(&self, arcs: &[Arc]) -> Tag {
+        let mut paths: Vec<((Colour, bool), String)> = Vec::new();
+        for arc in arcs {
+            let paint = (self.still.shown.colour(arc.owner), arc.was.is_some());
+            let data = self.ring.arc(arc.from, arc.to);
+            match paths.iter_mut().find(|(other, _)| *other == paint) {
+                Some((_, path)) => *path += &data,
+                None => paths.push((paint, data)),
+            }
         }
-        None => hashes.centre,
+        let width = self.still.canvas.pick(12.0, 9.0);
+        let draw = |((colour, has_moved), data): ((Colour, bool), String)| {
+            let class = [if has_moved { "arc moved " } else { "arc " }, colour.class()].concat();
+            let width = if has_moved { 2.0 * width } else { width };
+            tag!(path, class: class.clone(), d: data, "stroke-width": width).key(class)
+        };
+        tag!(g, class: if arcs.len() > MARKS_MAX { "arcs fine" } else { "arcs" })
+            .children(paths.into_iter().map(draw))
+    }
+
+    /// A mark in its shard's colour at each virtual node.
+    fn marks(&self, now: &Continuum) -> Tag {
+        let points = Some(now.points()).filter(|points| points.len() <= MARKS_MAX);
+        let (inner, outer) = (self.outside(-6.0, -4.5), self.outside(12.0, 9.0));
+        let mark = |point: &Point| {
+            let (a, b) = (inner.at(turn(point.position)), outer.at(turn(point.position)));
+            let class = ["mark ", self.still.shown.colour(point.owner).class()].concat();
+            tag!(path, class: class, d: path(&[('M', &[a.x, a.y]), ('L', &[b.x, b.y])]))
+        };
+        let named = points.filter(|_| self.still.canvas.is_wide).map(|_| {
+            let at = turn(now.successor(u32::MAX / 19 * 17).position);
+            let from = self.outside(44.0, 0.0).at(at);
+            let words = label(from.moved(-20.0, -10.0), "a tick is a virtual node");
+            callout(words, from, self.outside(15.0, 0.0).at(at), Colour::Soft)
+        });
+        tag!(g).children(points.unwrap_or_default().iter().map(mark)).maybe(named)
+    }
+
+    /// A tile for each point, and the areas of the members among them.
+    fn tiles(&self, points: &[Point], seating: Seating, keys: &[Named]) -> (Tag, Areas) {
+        let Still { shown, canvas, .. } = self.still;
+        let mut turns: Vec<_> = points.iter().map(|point| turn(point.position)).collect();
+        let (mut circle, mut size) = (self.ring, canvas.pick((54.0, 42.0), (32.0, 26.0)));
+        if seating == Seating::Pinned {
+            (circle, size) = (self.outside(36.0, 28.0), canvas.pick((36.0, 24.0), (30.0, 20.0)));
+            turns = apart(turns, (size.0 + 7.0) / (TAU * circle.radius));
+        }
+        let asked = keys.iter().find(|key| key.is_asked);
+        let (mut stems, mut tiles, mut areas) = (tag!(g), tag!(g, class: "shards"), Vec::new());
+        for (point, seat) in points.iter().zip(turns) {
+            let (id, at) = (point.owner, circle.at(seat));
+            if seating == Seating::Pinned {
+                let foot = self.outside(-7.0, -5.0).at(turn(point.position));
+                let knee = self.outside(13.0, 10.0).at(turn(point.position));
+                let data = path(&[('M', &[foot.x, foot.y]), ('L', &[knee.x, knee.y, at.x, at.y])]);
+                stems = stems.child(
+                    tag!(path, class: ["mark ", shown.colour(id).class()].concat(), d: data),
+                );
+            }
+            let is_replica = asked.is_some_and(|key| key.list[1..].contains(&id));
+            let rect = Rect::around(Place::new(0.0, 0.0), size.0, size.1);
+            let tile = shares::tile(self.still, id, rect, if is_replica { "replica" } else { "" });
+            let key = u64::from(id) << 32 | u64::from(point.position);
+            tiles = tiles.child(
+                glide(at).key(key).child(rect.inset(-2.0, -2.0).draw("rim", 8.0)).child(tile),
+            );
+            areas.extend(shown.members().get(id).map(|_| (id, Rect::around(at, size.0, size.1))));
+        }
+        (tag!(g).child(stems).child(tiles), areas)
+    }
+
+    /// The circle on which arrows run.
+    fn lane(&self, seating: Seating) -> Circle {
+        match seating {
+            Seating::On => self.outside(42.0, 27.0),
+            Seating::Pinned => self.outside(18.0, 13.0),
+            Seating::Marks => self.outside(34.0, 28.0),
+        }
+    }
+
+    /// An arrow along each arc that has a new owner, up to the point of that owner.
+    fn handovers(&self, now: &Continuum, arcs: &[Arc], seating: Seating) -> Tag {
+        // Under multi-probe hashing a key does not stay on its arc.
+        let is_plain = !matches!(self.strategy(), Strategy::MultiProbe(_));
+        let moved: Vec<_> = arcs.iter().filter(|arc| is_plain && arc.was.is_some()).collect();
+        let handover = |arc: &&Arc| {
+            let to = arc.to + turn(now.successor(arc.end).position.wrapping_sub(arc.end));
+            let name = |id| self.still.shown.name(id);
+            let was = ["were on ", &name(arc.was.unwrap_or_default()), ","].concat();
+            let is = ["now stop at ", &name(arc.owner)].concat();
+            let words =
+                self.beside(arc.from.midpoint(arc.to), was, is).filter(|_| moved.len() == 1);
+            let from = arc.from + (to - arc.from) * 0.12;
+            tag!(g).child(arrow(along(self.lane(seating), from, to)).thick()).maybe(words)
+        };
+        tag!(g, class: "handovers").children(moved.iter().map(handover))
+    }
+
+    /// Two lines beside the right half of the ring, where no chart stands.
+    fn beside(&self, turn: f64, first: String, second: String) -> Option<Tag> {
+        let at = self.outside(56.0, 0.0).at(turn);
+        let has_room =
+            self.still.canvas.is_wide && !self.still.has_shares && (0.1..0.4).contains(&turn);
+        has_room.then(|| {
+            tag!(g)
+                .child(label(at.moved(0.0, -9.0), first).start().within(690.0 - at.x, 1))
+                .child(label(at.moved(0.0, 9.0), second).start().bold().within(690.0 - at.x, 1))
+        })
+    }
+
+    /// The turn of a key, and that at which it meets a shard clockwise.
+    fn way_to(&self, digest: u64, id: NodeId) -> Option<(f64, f64)> {
+        let from = position(self.strategy(), digest)?;
+        let mut ahead = clockwise(continuum(self.strategy())?, from).take(SEARCH_MAX);
+        let met = ahead.find(|point| point.owner == id)?;
+        Some((turn(from), turn(from) + turn(met.position.wrapping_sub(from))))
+    }
+
+    /// The way of the key that is looked up, to the shard that answers.
+    fn walk(&self, key: &Named, seating: Seating) -> Tag {
+        let by = key.answers.unwrap_or(key.owner());
+        let Some((from, to)) = self.way_to(key.digest, by) else { return tag!(g) };
+        let lane = self.lane(seating);
+        let ink = if key.answers.is_some() { Colour::Ink } else { Colour::Lost };
+        let way = along(lane, from, to.max(from + 0.001));
+        let stem = Way::straight(self.outside(12.0, 9.0).at(from), lane.at(from));
+        let name = |id| self.still.shown.name(id);
+        let words = match by == key.owner() {
+            true => self.beside(
+                from + (to - from) * 0.3,
+                "clockwise,".to_owned(),
+                ["up to ", &name(by)].concat(),
+            ),
+            false => {
+                let past = ["past ", &name(key.owner()), ","].concat();
+                self.beside(from + (to - from) * 0.3, past, ["on to ", &name(by)].concat())
+            }
+        };
+        // A way that is too short for an arrow gets a pointer to its key.
+        let way = if way.length() < 16.0 { stem.reversed() } else { stem.then(way) };
+        let probe = |position| {
+            let at = self.outside(-11.0, -8.0).at(turn(position));
+            tag!(circle, class: Fill::Solid.class(Colour::Ink), cx: at.x, cy: at.y, r: "2")
+        };
+        let probes = match self.strategy() {
+            Strategy::MultiProbe(probes) => probes.positions(key.digest).map(probe).collect(),
+            _ => Vec::new(),
+        };
+        tag!(g, class: "journey")
+            .child(arrow(way).thick().colour(ink))
+            .maybe(words)
+            .children(probes)
+    }
+
+    /// The keys on the ring, with their names inside.
+    fn keys(&self, keys: &[Named], seating: Seating) -> Tag {
+        let Still { shown, canvas, .. } = self.still;
+        let turns = keys.iter().map(|key| self.turn_of(key)).collect();
+        let draw = |(key, seat): (&Named, f64)| {
+            let at = self.ring.at(self.turn_of(key));
+            let is_strong = key.is_asked || key.was.is_some();
+            let radius = canvas.pick(7.5, 5.5) + if is_strong { 1.5 } else { 0.0 };
+            let owner = key.answers.unwrap_or(key.owner());
+            let class = ["dot ", colour(owner).class()].concat();
+            let name = |at| {
+                let name = label(at, key.name.clone()).size(canvas.pick(Size::Normal, Size::Small));
+                (if is_strong { name.bold() } else { name })
+                    .within(canvas.pick(66.0, 42.0), 1)
+                    .halo()
+            };
+            // Among many points, the place of a key does not show whose it is.
+            let note = (seating == Seating::Marks && canvas.is_wide).then(|| match key.was {
+                Some(was) => [&shown.name(was), " → ", &shown.name(owner)].concat(),
+                None => shown.name(owner),
+            });
+            let high = if note.is_some() { 26.0 } else { 10.0 };
+            let wide =
+                name(at).width().max(if key.was.is_some() && note.is_some() { 52.0 } else { 0.0 });
+            let wide = wide.min(canvas.pick(66.0, 42.0));
+            let edge = self.outside(-20.0, -13.0);
+            let inwards = Circle { centre: Place::new(0.0, 0.0), radius: -0.5 }.at(seat);
+            let middle = edge.at(seat).moved(inwards.x * wide, inwards.y * high);
+            let is_shifted = (seat - self.turn_of(key)).abs() > 0.012;
+            let stem = is_shifted
+                .then(|| arrow(Way::straight(at, edge.at(seat))).headless().colour(Colour::Soft));
+            let note = note.map(|note| {
+                label(middle.moved(0.0, 7.0), note)
+                    .note()
+                    .bold()
+                    .colour(colour(owner))
+                    .within(90.0, 1)
+            });
+            tag!(g, class: if key.was.is_some() { "key moved" } else { "key" })
+                .maybe(stem)
+                .child(match key.answers {
+                    Some(_) => tag!(circle, class: class, cx: at.x, cy: at.y, r: radius),
+                    None => cross(at, 1.5 * radius),
+                })
+                .child(name(middle.moved(0.0, 5.0 - high / 2.0)))
+                .maybe(note)
+        };
+        tag!(g, class: "keys")
+            .children(keys.iter().zip(apart(turns, canvas.pick(0.046, 0.05))).map(draw))
+    }
+
+    /// The place of a look-up: it comes in from outside, and follows the ring to its shard.
+    pub fn look_up(&self, look_up: &LookUp) -> Option<Place> {
+        let (from, to) = self.way_to(look_up.digest, look_up.to)?;
+        let start = self.outside(48.0, 34.0).at(from);
+        let way = Way::straight(start, self.ring.at(from)).then(along(self.ring, from, to));
+        Some(way.at(look_up.part).0)
     }
 }
 
-fn spoke(layout: &Layout, rank: usize, id: NodeId, from: Place) -> Tag {
-    let Some(door) = layout.door(id) else { return tag!(g).key(rank) };
-    let class = if rank == 0 { "spoke owner" } else { "spoke" };
-    let number = tag!(text, class: "middle", x: door.x, y: door.y + 4.0).text(rank + 1);
-    tag!(g, class: "stop")
-        .key(rank)
-        .child(tag!(path, class: class, d: line(from, door)))
-        .child(tag!(circle, class: "badge", cx: door.x, cy: door.y, r: "8"))
-        .child(number)
-}
-
-/// A straight line.
-pub fn line(from: Place, to: Place) -> String {
-    path(&[('M', &[from.x, from.y]), ('L', &[to.x, to.y])])
-}
-
-/// A curve from one place to another that bends towards the middle of a circle.
-pub fn bow(from: Place, to: Place, circle: Circle) -> String {
-    let bend = from.towards(to, 0.5).towards(circle.centre, 0.6);
-    path(&[('M', &[from.x, from.y]), ('Q', &[bend.x, bend.y, to.x, to.y])])
+/// The way along a circle from one turn to a later one.
+fn along(circle: Circle, from: f64, to: f64) -> Way {
+    let pieces = ((to - from) * 120.0) as u32 + 1;
+    let at = |nth: u32| circle.at(from + (to - from) * f64::from(nth) / f64::from(pieces));
+    (1..pieces)
+        .fold(Way::straight(at(0), at(1)), |way, nth| way.then(Way::straight(at(nth), at(nth + 1))))
 }

@@ -1,5 +1,7 @@
 //! What a person may do here: look a key up, add and remove shards, and do something to one.
 
+use std::rc::Rc;
+
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -8,7 +10,7 @@ use yew::{
     use_node_ref, use_state,
 };
 
-use super::scenery::{Same, Scenery};
+use super::scenery::Scenery;
 use crate::hash_ring::action::{Action, TYPED_KEY_BYTES_MAX};
 use crate::hash_ring::members::{NodeId, Shard, WEIGHT_MAX};
 
@@ -16,11 +18,7 @@ use crate::hash_ring::members::{NodeId, Shard, WEIGHT_MAX};
 #[derive(Clone, PartialEq, Properties)]
 pub struct ControlsProps {
     /// What is shown.
-    pub scenery: Same<Scenery>,
-    /// The shard that somebody picked.
-    pub picked: Option<NodeId>,
-    /// Picks a shard, or none.
-    pub on_pick: Callback<Option<NodeId>>,
+    pub scenery: Rc<Scenery>,
     /// Does an action, given in text form.
     pub act: Callback<String>,
 }
@@ -29,11 +27,11 @@ pub struct ControlsProps {
 #[component]
 pub fn Controls(props: &ControlsProps) -> Html {
     let (key, count, weight) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let is_wrong = use_state(|| false);
+    let (is_wrong, picked) = (use_state(|| false), use_state(|| None));
     tag!(div, class: "controls")
         .child(look_up_form(&props.act, key, is_wrong))
         .child(count_form(&props.act, count))
-        .child(shard_form(props, weight))
+        .child(shard_form(props, &picked, weight))
         .into()
 }
 
@@ -79,11 +77,15 @@ fn count_form(act: &Callback<String>, field: NodeRef) -> Tag {
 }
 
 /// Does something to the shard that was picked.
-fn shard_form(props: &ControlsProps, weight: NodeRef) -> Tag {
+fn shard_form(
+    props: &ControlsProps,
+    picked: &UseStateHandle<Option<NodeId>>,
+    weight: NodeRef,
+) -> Tag {
     let cluster = &props.scenery.shown.state.cluster;
-    let label = tag!(label).child(tag!(span).text("One shard")).child(picker(props));
+    let label = tag!(label).child(tag!(span).text("One shard")).child(picker(props, picked));
     let form = tag!(div, class: "group").child(label);
-    let Some(shard) = props.picked.and_then(|id| cluster.members().get(id)) else { return form };
+    let Some(shard) = picked.and_then(|id| cluster.members().get(id)) else { return form };
     let say = |name: &'static str, action: Action| {
         let (act, text) = (props.act.clone(), action.to_string());
         let say = move |_| act.emit(text.clone());
@@ -111,18 +113,18 @@ fn shard_form(props: &ControlsProps, weight: NodeRef) -> Tag {
 }
 
 /// The list of shards to pick from.
-fn picker(props: &ControlsProps) -> Tag {
-    let on_pick = props.on_pick.clone();
+fn picker(props: &ControlsProps, picked: &UseStateHandle<Option<NodeId>>) -> Tag {
+    let on_pick = picked.setter();
     let option = |shard: &Shard| {
-        tag!(option, value: shard.id, selected: props.picked == Some(shard.id))
+        tag!(option, value: shard.id, selected: **picked == Some(shard.id))
             .key(shard.id)
             .text(shard.name.to_string())
     };
-    let none = tag!(option, value: "", selected: props.picked.is_none()).text("pick one");
+    let none = tag!(option, value: "", selected: picked.is_none()).text("pick one");
     tag!(select)
         .on_change(move |event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
-            on_pick.emit(select.value().parse().ok());
+            on_pick.set(select.value().parse().ok());
         })
         .child(none)
         .children(props.scenery.shown.members().shards().iter().map(option))

@@ -1,7 +1,8 @@
-//! The numbers beside the picture: what moved, how the keys are spread, and what others measured.
+//! The numbers below the picture: what moved, how the keys are spread, and what others measured.
+
+use std::rc::Rc;
 
 use kernel::decimal::fixed;
-use kernel::order;
 use widgets::bars::{Bar, Histogram};
 use widgets::meter::Meter;
 use widgets::tag;
@@ -9,7 +10,7 @@ use widgets::tag::Tag;
 use yew::{Html, Properties, component, use_state};
 
 use super::deciding::deciding;
-use super::scenery::{Same, Scenery};
+use super::scenery::Scenery;
 use super::shown::Shown;
 use crate::hash_ring::comparison::{self, Spreading};
 use crate::hash_ring::export::{HEADER, Reader, to_csv};
@@ -21,29 +22,18 @@ use crate::hash_ring::strategy::Kind;
 use crate::hash_ring::words;
 use lab_kit::web::download;
 
-/// At most so many shards have a bar each; more are counted by their number of keys.
-const BARS_MAX: usize = 32;
+/// With more shards than this, a histogram counts them by their number of keys.
+const FEW: u32 = 16;
 
 /// Into how many bars the numbers of keys are sorted.
 const BINS: u32 = 24;
 
-/// What the figures are drawn from.
-#[derive(Clone, PartialEq, Properties)]
-pub struct FiguresProps {
-    /// What is drawn.
-    pub scenery: Same<Scenery>,
-    /// The width of a plot in pixels.
-    pub width: u32,
-}
-
 /// The plots: how the key in focus finds its shards, what moved, and how the keys are spread.
-#[component]
-pub fn Figures(props: &FiguresProps) -> Html {
+pub fn plots(scenery: &Scenery, width: u32) -> Tag {
     tag!(div, class: "figures")
-        .child(deciding(&props.scenery, props.width.into()))
-        .child(moved(&props.scenery, props.width))
-        .child(distribution(&props.scenery, props.width))
-        .into()
+        .child(deciding(scenery, width.into()))
+        .child(moved(scenery, width))
+        .maybe((scenery.shown.members().count() > FEW).then(|| distribution(scenery, width)))
 }
 
 /// What the latest change moved, beside modulo hashing on the same keys.
@@ -79,7 +69,7 @@ fn moved(scenery: &Scenery, width: u32) -> Tag {
 }
 
 /// Who came or went: "s9 joined."
-fn headline(movement: &Movement) -> String {
+pub fn headline(movement: &Movement) -> String {
     let verb = match movement.cause() {
         Cause::Joined => "joined",
         Cause::Left => "left",
@@ -92,12 +82,10 @@ fn headline(movement: &Movement) -> String {
     format!("{names} {verb}.")
 }
 
-/// How many keys each shard has, or how many shards have how many keys, before and after.
+/// How many shards have how many keys, before and after.
 fn distribution(scenery: &Scenery, width: u32) -> Tag {
-    let members = scenery.shown.members();
     let after = &scenery.shown.placed.load;
     let before = scenery.shown.movement().map(|movement| &movement.load_before);
-    let each = members.shards().len() <= BARS_MAX;
     let spread = after.spread;
     let summary = format!(
         "Keys a shard: from {} to {}, {} on average, standard deviation {}",
@@ -106,43 +94,17 @@ fn distribution(scenery: &Scenery, width: u32) -> Tag {
         one_decimal(spread.mean),
         one_decimal(spread.standard_deviation),
     );
-    let (x_label, y_label) = if each { ("", "keys a shard") } else { ("keys a shard", "shards") };
     let plot = Histogram {
-        bars: if each { bar_each(scenery) } else { bar_bins(after, before) },
-        x_label: x_label.into(),
-        y_label: y_label.into(),
-        is_numeric: !each,
+        bars: bar_bins(after, before),
+        x_label: "keys a shard".into(),
+        y_label: "shards".into(),
+        is_numeric: true,
         mean: Some(spread.mean),
         summary: summary.into(),
         width,
         height: 150,
     };
     tag!(figure, class: "distribution").child(plot.draw())
-}
-
-/// A bar for each shard that is or was there.
-fn bar_each(scenery: &Scenery) -> Vec<Bar> {
-    let now = scenery.shown.members();
-    let movement = scenery.shown.movement();
-    let then = movement.map(|movement| movement.before.members());
-    let mut ids = now.ids();
-    ids.extend(then.iter().flat_map(|then| then.ids()));
-    ids = order::sorted(ids, |id| (u64::from(*id), 0));
-    ids.dedup();
-    let bar = |(at, id): (usize, u32)| {
-        let after = now.index(id).map(|index| scenery.shown.placed.load.counts[index]);
-        let index = then.and_then(|then| then.index(id));
-        let before =
-            movement.zip(index).map(|(movement, index)| movement.load_before.counts[index]);
-        Bar {
-            from: at as f64,
-            to: at as f64 + 0.85,
-            before: before.map(f64::from),
-            after: after.map(f64::from),
-            name: scenery.name(id).into(),
-        }
-    };
-    ids.into_iter().enumerate().map(bar).collect()
 }
 
 /// How many shards have a number of keys: the same bins before and after.
@@ -173,7 +135,7 @@ fn bar_bins(after: &Load, before: Option<&Load>) -> Vec<Bar> {
 #[derive(Clone, PartialEq, Properties)]
 pub struct TablesProps {
     /// What is drawn.
-    pub scenery: Same<Scenery>,
+    pub scenery: Rc<Scenery>,
 }
 
 /// How evenly the keys are spread, now and before the latest change.
@@ -254,13 +216,11 @@ fn table(caption: &str, columns: &[&'static str], rows: Vec<(String, Vec<String>
         .child(tag!(tbody).children(rows.into_iter().enumerate().map(row)))
 }
 
-/// What the changes moved, where an earlier experiment made the same. It grows with each change, so it
-/// stands below the stage.
-pub fn earlier(state: &State) -> Option<Html> {
+/// What the changes moved, where an earlier experiment made the same.
+pub fn earlier(state: &State) -> Option<Tag> {
     let rows = comparison::moved(state);
     let has_earlier = rows.iter().any(|row| row.earlier.is_some());
-    let table = has_earlier.then(|| tag!(div, class: "published").child(moved_table(&rows)))?;
-    Some(tag!(div, class: "hash-ring").child(table).into())
+    has_earlier.then(|| tag!(div, class: "published").child(moved_table(&rows)))
 }
 
 fn moved_table(rows: &[comparison::MovedRow]) -> Tag {

@@ -1,180 +1,171 @@
-//! The face of the lab: the ring, how a key finds its shard, what moved, and how the load is spread.
+//! The picture of the lab: a dozen named keys on the ring or in buckets, and the shares of the shards.
+//! Tools, plots and tables stand below it.
 
+mod arcs;
+mod buckets;
 mod circle;
 mod controls;
 mod deciding;
 mod figures;
 mod journey;
-mod layout;
-mod moving;
+mod news;
+mod sample;
 mod scenery;
+mod shares;
 mod shown;
-mod signs;
+#[cfg(test)]
+mod tests;
+
+use std::rc::Rc;
 
 use kernel::Frame;
-use wasm_bindgen::JsCast;
-use web_sys::Element;
-use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Fill, Rect};
 use widgets::legend::Sign;
-use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::{Callback, Html, MouseEvent, Properties, component, html, use_memo, use_state};
+use yew::{Callback, Html, Properties, component, html, use_memo};
 
-use self::circle::Backdrop;
+use self::buckets::Buckets;
+use self::circle::Dial;
 use self::controls::Controls;
-use self::figures::{Figures, Tables};
-use self::scenery::{Same, Scenery};
-use self::shown::{Live, Shown};
+use self::figures::Tables;
+use self::news::News;
+use self::scenery::Scenery;
+use self::shown::{LookUp, Shown, colour, continuum};
 use crate::hash_ring::HashRing;
+use crate::hash_ring::action::Action;
 use crate::hash_ring::members::NodeId;
 use lab_kit::Lab;
-use lab_kit::view::{Scene, View, legend};
+use lab_kit::view::stage::layout::Places;
+use lab_kit::view::stage::{self, Node};
+use lab_kit::view::{Callbacks, Scene, View};
 
-/// From this width on the plots stand beside the ring.
-const WIDE: u32 = 820;
-
-/// From this width on there is room for two columns of plots below the ring.
-const MIDDLE: u32 = 520;
-
-/// The ring grows no wider, in pixels.
-const SIDE_MAX: u32 = 440;
-
-/// The ring shrinks no further.
-const SIDE_MIN: u32 = 240;
-
-/// A plot grows no wider.
-const PLOT_MAX: u32 = 480;
-
-/// The space between the parts, as in the style sheet.
-const GAP: u32 = 24;
-
-/// The space around the parts, as in the style sheet.
-const MARGIN: u32 = 20;
-
-/// The space around the parts on a phone, as in the style sheet.
-const MARGIN_NARROW: u32 = 8;
+/// A plot below the picture grows no wider, in pixels.
+const PLOT_MAX: u32 = 400;
 
 impl View for HashRing {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
-    const PLACES_LEGEND: bool = true;
-
-    fn below(frame: &Frame<'_, HashRing>, _: &Scene) -> Option<Html> {
-        figures::earlier(frame.state)
-    }
+    const SIGNS: &'static [Sign] = &[
+        Sign::usual("", 16, key_sign, "a key, in the colour of its shard"),
+        Sign::usual("", 16, look_up_sign, "a look-up on its way to a shard"),
+    ];
+    const COLOURS: &'static [(&'static str, Colour)] =
+        &[("s1", colour(1)), ("s2", colour(2)), ("s3", colour(3)), ("s4", colour(4))];
+    const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, HashRing>, scene: &Scene) -> Html {
-        let shown = Shown::of(frame);
-        let live = Live::of(frame);
-        if scene.is_thumb {
-            return html!(<Thumb {shown} {live} scene={scene.clone()} />);
-        }
-        html!(<Stage {shown} {live} scene={scene.clone()} />)
+        picture(frame, scene, true)
+    }
+
+    /// The only topic is the ring alone.
+    fn topic(frame: &Frame<'_, HashRing>, scene: &Scene, _topic: &str) -> Html {
+        picture(frame, scene, false)
+    }
+
+    fn below(frame: &Frame<'_, HashRing>, scene: &Scene) -> Option<Html> {
+        Some(
+            html!(<Below shown={Shown::of(frame)} width={scene.width} act={scene.hand.act.clone()} />),
+        )
     }
 }
 
-/// What the whole picture is drawn from.
-#[derive(Clone, PartialEq, Properties)]
-struct StageProps {
+fn key_sign() -> Tag {
+    tag!(circle, class: Fill::Solid.class(colour(1)), r: "7")
+}
+
+fn look_up_sign() -> Tag {
+    tag!(circle, class: Fill::Outline.class(colour(1)), r: "4.5")
+}
+
+fn picture(frame: &Frame<'_, HashRing>, scene: &Scene, has_shares: bool) -> Html {
+    let canvas = Canvas::of(scene.width);
+    let still = Still { shown: Shown::of(frame), news: News::of(frame), canvas, has_shares };
+    html!(<Stage {still} look_ups={LookUp::all(frame)} hand={scene.hand.clone()} />)
+}
+
+/// All that a picture is drawn from, but for the look-ups on their way.
+#[derive(Clone, PartialEq)]
+struct Still {
     shown: Shown,
-    live: Live,
-    scene: Scene,
+    news: News,
+    canvas: Canvas,
+    has_shares: bool,
 }
 
-/// The small picture of the gallery.
-#[component]
-fn Thumb(props: &StageProps) -> Html {
-    let deps = (props.shown.clone(), props.scene.width);
-    let scenery = use_memo(deps, |(shown, width)| Scenery::of(shown, f64::from(*width), true));
-    picture(&Same::new(scenery), props, None, &Callback::noop()).into()
+/// The areas of a picture that open the menu of a shard.
+type Areas = Vec<(NodeId, Rect)>;
+
+#[derive(PartialEq, Properties)]
+struct StageProps {
+    still: Still,
+    look_ups: Vec<LookUp>,
+    hand: Callbacks,
 }
 
-/// The stage: the ring and, beside or below it, everything else.
 #[component]
-fn Stage(props: &StageProps) -> Html {
-    let picked = use_state(|| None::<NodeId>);
-    let on_pick = {
-        let picked = picked.clone();
-        Callback::from(move |id| picked.set(id))
+fn Stage(StageProps { still, look_ups, hand }: &StageProps) -> Html {
+    let has_circle = continuum(&still.shown.placed.strategy).is_some();
+    let drawn = use_memo(still.clone(), |still| {
+        let (ground, areas) =
+            if has_circle { Dial::of(still).draw() } else { Buckets::of(still).draw() };
+        let nodes: Vec<_> = areas.iter().map(|(id, _)| node(&still.shown, *id)).collect();
+        let rects: Vec<_> = areas.into_iter().map(|(_, rect)| rect).collect();
+        (Html::from(ground), nodes, rects, still.shown.model.summary(&still.shown.state))
+    });
+    let (ground, nodes, rects, summary) = (*drawn).clone();
+    let dot = |look_up: &LookUp| {
+        let at = match has_circle {
+            true => Dial::of(still).look_up(look_up),
+            false => Buckets::of(still).look_up(look_up),
+        }?;
+        let class = Fill::Outline.class(still.shown.colour(look_up.to));
+        Some(tag!(circle, class: class, cx: at.x, cy: at.y, r: "4.5").key(look_up.number))
     };
-    let measures = Measures::of(props.scene.width);
-    let deps = (props.shown.clone(), measures.side);
-    let scenery = use_memo(deps, |(shown, side)| Scenery::of(shown, f64::from(*side), false));
-    let scenery = Same::new(scenery);
-    let ring = tag!(div, class: "ring-part")
-        .child(picture(&scenery, props, *picked, &on_pick))
-        .child(legend(signs::SIGNS, &props.scene));
-    let act = props.scene.hand.act.clone();
-    tag!(div, class: measures.class)
-        .child(ring)
-        .child(html!(<Figures scenery={scenery.clone()} width={measures.plot} />))
-        .child(html!(<Controls scenery={scenery.clone()} picked={*picked} {on_pick} {act} />))
-        .child(html!(<Tables {scenery} />))
-        .into()
+    let picture = tag!(g, class: "hash-ring-picture")
+        .child(ground)
+        .child(tag!(g, class: "look-ups").children(look_ups.iter().filter_map(dot)));
+    let Canvas { width, height, is_wide, .. } = still.canvas;
+    let places = Places::new((width, height), is_wide, rects);
+    let shown = stage::Shown { nodes, ..stage::Shown::default() };
+    stage::draw::over(picture, shown, places, summary, hand)
 }
 
-/// How wide each part is.
-struct Measures {
-    class: &'static str,
-    side: u32,
-    plot: u32,
-}
-
-impl Measures {
-    fn of(width: u32) -> Measures {
-        let inner = width.saturating_sub(2 * MARGIN);
-        if width >= WIDE {
-            let side = (inner * 11 / 20).min(SIDE_MAX);
-            Measures { class: "hash-ring wide", side, plot: (inner - side - GAP).min(PLOT_MAX) }
-        } else if width >= MIDDLE {
-            let plot = (inner - GAP) / 2;
-            Measures { class: "hash-ring middle", side: inner.min(SIDE_MAX), plot }
-        } else {
-            // On a phone the ring takes the whole width but for the finest of margins.
-            let side = width.saturating_sub(2 * MARGIN_NARROW).max(SIDE_MIN);
-            Measures { class: "hash-ring narrow", side, plot: side }
-        }
+/// A shard with its menu.
+fn node(shown: &Shown, id: NodeId) -> Node {
+    let life = match shown.is_dead(id) {
+        true => (Action::Revive(id), "Revive"),
+        false => (Action::Kill(id), "Kill"),
+    };
+    let weight = match shown.members().get(id).map(|shard| shard.weight) {
+        Some(1) => (Action::Weight(id, 2), "Set the weight to 2"),
+        _ => (Action::Weight(id, 1), "Set the weight to 1"),
+    };
+    let weight = shown.model.places().kind().takes_weights().then_some(weight);
+    let choices = [life, (Action::RemoveShard(id), "Remove")].into_iter().chain(weight);
+    let keys = crate::hash_ring::words::things(shown.keys_of(id), "key", "keys");
+    let status = if shown.is_dead(id) { ["crashed, ", &keys].concat() } else { keys };
+    Node {
+        name: shown.name(id),
+        status: (kernel::Tone::Plain, status),
+        menu: choices.map(|(action, name)| (action.to_string(), name.to_owned())).collect(),
+        ..Node::default()
     }
 }
 
-/// The ring itself, with all that moves on it.
-fn picture(
-    scenery: &Same<Scenery>,
-    props: &StageProps,
-    picked: Option<NodeId>,
-    on_pick: &Callback<Option<NodeId>>,
-) -> Tag {
-    let Scene { is_thumb, is_still, .. } = props.scene;
-    let layout = &scenery.layout;
-    let onclick = {
-        let (scenery, on_pick) = (scenery.clone(), on_pick.clone());
-        move |event: MouseEvent| {
-            if let Some(id) = place(&event).and_then(|place| scenery.layout.shard_at(place)) {
-                on_pick.emit(Some(id));
-            }
-        }
-    };
-    let summary = props.shown.model.summary(&props.shown.state);
-    let (width, height) = (layout.width, layout.height);
-    let backdrop = html!(<Backdrop scenery={scenery.clone()} {picked} {is_thumb} />);
-    let view_box = format!("0 0 {} {}", length(width), length(height));
-    tag!(svg, class: "picture hash-ring-picture", role: "img", "aria-label": summary,
-        width: width, height: height, viewBox: view_box)
-    .on_click(onclick)
-    .child(backdrop)
-    .child(moving::flash(scenery, &props.live, is_still))
-    .maybe((!is_thumb).then(|| moving::count(scenery, &props.live)))
-    .child(moving::look_ups(scenery, &props.live, is_thumb))
+#[derive(PartialEq, Properties)]
+struct BelowProps {
+    shown: Shown,
+    width: u32,
+    act: Callback<String>,
 }
 
-/// Where a click fell within the picture.
-fn place(event: &MouseEvent) -> Option<Place> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    let picture = target.closest(".hash-ring-picture").ok()??;
-    let edge = picture.get_bounding_client_rect();
-    Some(Place {
-        x: f64::from(event.client_x()) - edge.left(),
-        y: f64::from(event.client_y()) - edge.top(),
-    })
+#[component]
+fn Below(BelowProps { shown, width, act }: &BelowProps) -> Html {
+    let scenery = Rc::new(Scenery::of(shown));
+    tag!(div, class: "hash-ring")
+        .child(html!(<Controls scenery={scenery.clone()} act={act.clone()} />))
+        .child(figures::plots(&scenery, width.saturating_sub(48).min(PLOT_MAX)))
+        .child(html!(<Tables {scenery} />))
+        .maybe(figures::earlier(&shown.state))
+        .into()
 }

@@ -2,16 +2,18 @@
 
 use std::rc::Rc;
 
-use kernel::{Frame, Span, order};
+use kernel::decimal::fixed;
+use kernel::{Frame, order};
+use widgets::diagram::Colour;
 
 use crate::hash_ring::continuum::{Continuum, Point};
 use crate::hash_ring::hash;
 use crate::hash_ring::members::{Members, NodeId};
-use crate::hash_ring::model::{Event, Fact, HashRing, Key, State};
+use crate::hash_ring::model::{Event, HashRing, Key, State};
 use crate::hash_ring::movement::Movement;
 use crate::hash_ring::placed::Placed;
-
 use crate::hash_ring::strategy::Strategy;
+use crate::hash_ring::words;
 
 /// A state with what follows from it. Equal ones draw equal pictures, and comparing them costs
 /// nothing in proportion to the keys: they share their parts.
@@ -48,6 +50,35 @@ impl Shown {
         self.state.cluster.members()
     }
 
+    /// The name of a shard that is or was a member.
+    pub fn name(&self, id: NodeId) -> String {
+        self.model.shard_name(id)
+    }
+
+    /// The names of shards, as a sentence lists them.
+    pub fn names(&self, ids: &[NodeId]) -> String {
+        words::list(&ids.iter().map(|id| self.name(*id)).collect::<Vec<_>>())
+    }
+
+    pub fn is_dead(&self, id: NodeId) -> bool {
+        self.state.cluster.dead().contains(&id)
+    }
+
+    /// The colour of a shard, which is grey while it is dead.
+    pub fn colour(&self, id: NodeId) -> Colour {
+        if self.is_dead(id) { Colour::Soft } else { colour(id) }
+    }
+
+    /// How many keys a shard owns.
+    pub fn keys_of(&self, id: NodeId) -> u32 {
+        self.members().index(id).map_or(0, |index| self.placed.load.counts[index])
+    }
+
+    /// A shard's part of all keys.
+    pub fn share(&self, id: NodeId) -> f64 {
+        words::share(self.keys_of(id), self.placed.load.spread.keys)
+    }
+
     /// What the latest change moved.
     pub fn movement(&self) -> Option<&Rc<Movement>> {
         self.state.movements.last()
@@ -62,23 +93,12 @@ impl Shown {
     }
 }
 
-/// What happens at this instant.
-#[derive(Clone, PartialEq)]
-pub struct Live {
-    /// The look-ups on their way.
-    pub look_ups: Vec<LookUp>,
-    /// How long ago the members changed, if that is among the latest facts.
-    pub since_change: Option<Span>,
-}
-
 /// A look-up on its way.
 #[derive(Clone, PartialEq)]
 pub struct LookUp {
     /// A number that no other booking has.
     pub number: u64,
-    /// The key.
-    pub key: Key,
-    /// Its digest.
+    /// The digest of its key.
     pub digest: u64,
     /// The shard that it goes to.
     pub to: NodeId,
@@ -86,11 +106,9 @@ pub struct LookUp {
     pub part: f64,
 }
 
-impl Live {
-    /// What happens in a frame.
-    pub fn of(frame: &Frame<'_, HashRing>) -> Live {
-        let is_change = |fact: &&kernel::Told<Fact>| matches!(fact.fact, Fact::Changed(_));
-        let changed = frame.recent.iter().rev().find(is_change);
+impl LookUp {
+    /// All that are on their way in a frame.
+    pub fn all(frame: &Frame<'_, HashRing>) -> Vec<LookUp> {
         let look_ups = (frame.agenda.iter())
             .filter_map(|booked| match &booked.event {
                 Event::Ask => None,
@@ -99,7 +117,6 @@ impl Live {
                     let gone = frame.now.since(booked.born).as_micros();
                     Some(LookUp {
                         number: booked.number(),
-                        key: key.clone(),
                         digest: frame.model.digest(frame.state, key),
                         to: *to,
                         part: (gone as f64 / whole as f64).min(1.0),
@@ -107,9 +124,19 @@ impl Live {
                 }
             })
             .collect();
-        let look_ups = order::sorted(look_ups, |look_up: &LookUp| (look_up.number, 0));
-        Live { look_ups, since_change: changed.map(|fact| frame.now.since(fact.at)) }
+        order::sorted(look_ups, |look_up: &LookUp| (look_up.number, 0))
     }
+}
+
+/// The colour of a living shard.
+pub const fn colour(id: NodeId) -> Colour {
+    Colour::Owner(id.saturating_sub(1) as usize)
+}
+
+/// A part of a whole, with decimals only where it is small: “25 %”, “0.14 %”.
+pub fn percent(share: f64) -> String {
+    let places = [0.03, 0.003].iter().filter(|small| share < **small).count();
+    fixed(share * 100.0, places as u32) + " %"
 }
 
 /// The circle of a strategy that has one.

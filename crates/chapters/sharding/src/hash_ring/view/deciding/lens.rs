@@ -3,7 +3,6 @@
 use kernel::decimal::{fixed, significant};
 use widgets::axis::{Scale, Spacing};
 use widgets::path::path;
-use widgets::ring::{level, level_class};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -16,8 +15,8 @@ use crate::hash_ring::words;
 /// Where the arcs stand; the names are below.
 const LINE: f64 = HEIGHT - 40.0;
 
-/// The height of an arc whose owner has its fair share of the keys.
-const ARC_HEIGHT: f64 = 12.0;
+/// The height of an arc.
+const ARC_HEIGHT: f64 = 16.0;
 
 /// Where the key stands on the circle, and whose points come after it.
 pub fn draw(scenery: &Scenery, width: f64) -> (String, Tag) {
@@ -48,17 +47,16 @@ pub fn draw(scenery: &Scenery, width: f64) -> (String, Tag) {
     (sentence, drawing)
 }
 
-/// The arcs between the points, shaded and raised by load as on the circle; the first begins
+/// The arcs between the points, in the colours of their owners; the first begins
 /// before the key.
 fn arcs(scenery: &Scenery, walk: &Walk, scale: Scale) -> Vec<Tag> {
     let mut from = scale.start - 12.0;
     let arc = |(at, stop): (usize, &Stop)| {
-        let load = scenery.load(stop.owner);
         let (start, end) = (from, scale.at(f64::from(stop.distance)));
         from = end;
-        let height = ARC_HEIGHT * load.clamp(0.1, 2.0);
-        let (shade, breadth) = (level_class(level(load)), (end - start - 1.0).max(0.5));
-        tag!(rect, class: shade, x: start + 0.5, y: LINE - height, width: breadth, height: height)
+        let class = ["share ", scenery.shown.colour(stop.owner).class()].concat();
+        let breadth = (end - start - 1.0).max(0.5);
+        tag!(rect, class: class, x: start + 0.5, y: LINE - ARC_HEIGHT, width: breadth, height: ARC_HEIGHT)
             .key(at)
     };
     walk.stops.iter().enumerate().map(arc).collect()

@@ -1,0 +1,70 @@
+//! The few keys that the picture shows by name.
+
+use super::Still;
+use super::news::News;
+use super::shown::Shown;
+use crate::hash_ring::keys::Keys;
+use crate::hash_ring::members::NodeId;
+use crate::hash_ring::model::Key;
+use crate::hash_ring::placement::Placement;
+
+/// Examples for the generated keys. They are placed like any key that is typed. Their hashes lie apart on the
+/// ring, and are as typical as twelve can be: from three shards to four, modulo hashing moves nine.
+const NAMES: [&str; 12] =
+    ["amy", "bea", "earl", "fred", "gus", "jane", "luke", "ned", "rosa", "ruth", "seth", "zara"];
+
+/// A key that is shown by name.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Named {
+    pub name: String,
+    pub digest: u64,
+    /// The shards that hold it, the owner first.
+    pub list: Vec<NodeId>,
+    /// Its owner before the change that is shown, if it has moved.
+    pub was: Option<NodeId>,
+    /// The first living shard on its list.
+    pub answers: Option<NodeId>,
+    /// Whether its look-up is shown.
+    pub is_asked: bool,
+}
+
+impl Named {
+    pub fn owner(&self) -> NodeId {
+        self.list.first().copied().unwrap_or_default()
+    }
+}
+
+/// The examples, or a dozen of the loaded keys; and the key that is looked up.
+pub fn sample(Still { shown, news, .. }: &Still) -> Vec<Named> {
+    let Shown { model, state, .. } = shown;
+    let mut keys: Vec<Key> = match model.places().keys() {
+        Keys::Generated { .. } => NAMES.iter().map(|name| Key::Typed((*name).into())).collect(),
+        loaded @ Keys::Loaded(_) => {
+            let count = loaded.count().min(NAMES.len() as u32);
+            (0..count).map(|nth| Key::Nth(nth * (loaded.count() / count))).collect()
+        }
+    };
+    let mut asked = None;
+    if let News::Asked(key) = news {
+        let name = model.key_name(key);
+        if keys.iter().all(|key| model.key_name(key) != name) {
+            keys.push(key.clone());
+        }
+        asked = Some(name);
+    }
+    let before = news.movement(shown).map(|movement| model.places().of(&movement.before));
+    let named = |key: &Key| {
+        let (name, digest) = (model.key_name(key), model.digest(state, key));
+        let list = model.preference(state, key);
+        let was = before.as_ref().map(|before| before.strategy.locate(digest));
+        Named {
+            was: was.filter(|was| Some(was) != list.first()),
+            answers: list.iter().copied().find(|id| !shown.is_dead(*id)),
+            is_asked: asked.as_ref() == Some(&name),
+            name,
+            digest,
+            list,
+        }
+    };
+    keys.iter().map(named).collect()
+}
