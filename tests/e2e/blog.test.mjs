@@ -30,7 +30,7 @@ async function openLab(page, link) {
 }
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
-const status = (page) => page.locator(".reading .status");
+const status = (page) => page.locator(".reading .outcome");
 
 // Steps on until something is said on the reader's page.
 async function until(page, said) {
@@ -44,13 +44,11 @@ async function until(page, said) {
   assert.fail(`${said} does not come: ${await status(page).textContent()}`);
 }
 
-// Posts as Ada and steps on until her shard has one post more.
+// Posts as Ada and steps on until her shard has stored the post.
 async function post(page) {
-  const rows = () => page.locator(".blog .shard .post").count();
-  const before = await rows();
   await press(page, "Post as Ada");
   await page.locator("h1").click();
-  for (let step = 0; (await rows()) === before; step += 1) {
+  for (let step = 0; (await page.locator(".blog .stored").count()) === 0; step += 1) {
     assert.ok(step < 30, "the post does not come");
     await page.keyboard.press("ArrowRight");
   }
@@ -64,10 +62,10 @@ test("what is posted in the picture is on top of a follower's timeline, from its
   await until(page, /✓ complete/);
   const first = page.locator(".reading .line.post").first();
   assert.match(await first.textContent(), /Ada/);
-  // It stands in the lane of the shard that has it, and that shard has it on top.
-  const from = (await first.getAttribute("title")).match(/from shard (\d+), id (\d+)/);
+  // It names the shard that has it, and that shard has it on top.
+  const from = (await first.locator("title").textContent()).match(/from shard (\d+), id (\d+)/);
   const shard = page.locator(".blog .shard", { hasText: `shard ${from[1]}` });
-  assert.match(await shard.locator(".post .id").first().textContent(), new RegExp(`^${from[2]}`));
+  assert.equal(await shard.locator(".post .piece").first().textContent(), from[2]);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -79,7 +77,7 @@ test("by offset a post in between doubles a row, and by cursor it does not", asy
     await press(page, "Read the home timeline of Eve");
     await until(page, /✓ complete/);
     await post(page);
-    await press(page, "Next page");
+    await press(page, "Next page of Eve");
     await until(page, said);
     assert.equal(await page.locator(".reading .line.again").count(), twice, paging);
     assert.equal(await page.locator(".reading .line.page").count(), 2);
@@ -92,21 +90,21 @@ test("a request is delivered by the keyboard, a crashed shard's page is waited f
   const { page, complaints, close } = await open(browser);
   await openLab(page, CALM);
   await press(page, "Read the home timeline of Eve");
-  const messages = page.locator(".blog .message .press");
+  const messages = page.locator(".stage .message .press");
   const count = await messages.count();
   assert.ok(count > 0);
   await messages.first().focus();
   await page.keyboard.press("Enter");
-  const drop = page.locator(".blog .pick").getByRole("button", { name: "Drop" });
+  const drop = page.locator(".stage .pick").getByRole("button", { name: "Drop" });
   await drop.press("Enter");
   await page.waitForFunction(
-    (count) => document.querySelectorAll(".blog .message").length === count - 1,
+    (count) => document.querySelectorAll(".stage .message").length === count - 1,
     count,
   );
-  await page.locator('.blog .press[aria-label^="Shard 3: up"]').focus();
+  await page.locator('.stage .press[aria-label^="Shard 3: up"]').focus();
   await page.keyboard.press("Enter");
-  await page.locator(".blog .pick").getByRole("button", { name: "Crash" }).press("Enter");
-  await page.locator('.blog .press[aria-label^="Shard 3: crashed"]').waitFor();
+  await page.locator(".stage .pick").getByRole("button", { name: "Crash" }).press("Enter");
+  await page.locator('.stage .press[aria-label^="Shard 3: crashed"]').waitFor();
   assert.equal(await page.locator(".blog .shard.down").count(), 1);
   assert.match(await status(page).textContent(), /waits for/);
   assert.deepEqual(complaints, []);
@@ -174,16 +172,16 @@ test("the picture is accessible in both themes, with a menu, and on a phone", as
       await openLab(page, `${CALM}&keys=auto-increment`);
       await press(page, "Read the home timeline of Eve");
       await until(page, /page 1|complete|✕/);
-      await page.locator('.blog .press[aria-label^="Shard 1"]').focus();
+      await page.locator('.stage .press[aria-label^="Shard 1"]').focus();
       await page.keyboard.press("Enter");
-      await page.locator(".blog .pick").getByRole("button", { name: "Crash" }).waitFor();
+      await page.locator(".stage .pick").getByRole("button", { name: "Crash" }).waitFor();
       const what = `${colorScheme}, ${viewport.width} pixels`;
       assert.deepEqual(await violations(page, ".stage"), [], what);
       assert.deepEqual(await violations(page, ".blog-below"), [], `${what}, below`);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
       const small = await page
-        .locator(".blog text, .blog .line, .blog button, .blog-below button")
+        .locator(".stage text, .stage button, .blog-below button")
         .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
       assert.deepEqual(complaints, []);

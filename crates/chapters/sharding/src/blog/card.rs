@@ -18,7 +18,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, ReadData};
 impl Lab for Blog {
     const CARD: Card = Card {
         slug: "blog",
-        title: "A sharded blog",
+        title: "Sharding a blog",
         question: "How does a blog on many machines keep every timeline in order, when nobody \
                    numbers all posts?",
         chapter: crate::TITLE,
@@ -37,6 +37,17 @@ impl Lab for Blog {
         measure: "writes",
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("The whole blog", &["at-work", "shard-down", "by-hand"]),
+        ("Pages", &["busy-offset", "busy-cursor", "offset-repeats", "offset-skips", "cursor"]),
+        ("Ids", &["counting", "collision", "stride"]),
+        ("Moving a user", &["hasty", "skew", "floor"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "keep-the-order",
+        "An id begins with the time on its shard’s clock. The new shard’s clock is behind, so \
+         Bob’s newest post gets a smaller id.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -21,19 +21,19 @@ const STORY: &[Stop] = &[
             Do("post 0"),
             Said("acknowledged"),
         ],
-        Look::Named("Shard 2"),
-        "Each user’s posts live on one server, their shard. Ada writes a post. Her shard makes an \
-         id from the time and its own number. Here the id is 32.",
+        Look::Stage,
+        "Sharding splits the users over databases, called shards. Ada writes a post on shard 2. \
+         The shard makes an id from the time and its own number.",
     ),
     Stop::new(
         &[Do("post 1"), Said("acknowledged"), Do("post 0"), Said("acknowledged")],
-        Look::Named("Shard 1"),
-        "Bob writes on the other shard and gets 272. Then Ada gets 800. The shards never ask each \
+        Look::Stage,
+        "Bob writes on shard 1 and gets 272. Then Ada gets 800. The shards never ask each \
          other, yet later posts have greater ids.",
     ),
     Stop::new(
         &[Do("home 0"), Said("gets page 1")],
-        Look::Named("Ada"),
+        Look::Stage,
         "Ada reads her timeline. The application asks both shards and sorts their posts by id: \
          800, 272, 32. That is newest first.",
     ),
@@ -51,22 +51,22 @@ const STORY: &[Stop] = &[
          takes them for one post, and Ada’s is missing.",
     ),
     Stop::new(
-        &[From("offset-repeats"), Judged(NO_REPEAT)],
+        &[From("offset-repeats"), Judged(NO_REPEAT), Said("acknowledged")],
         Look::Law(NO_REPEAT),
         "Back to ids by time. Page 2 is fetched by offset: “skip two rows”. A new post has pushed \
          all rows down, so Ada reads post 800 twice.",
     ),
     Stop::new(
-        &[From("cursor"), Said("gets page 2")],
-        Look::Named("Ada"),
+        &[From("cursor"), Said("gets page 2"), Said("acknowledged")],
+        Look::Stage,
         "Fetch page 2 by cursor instead: “posts with ids below 800”. A new post cannot change \
          that answer, so no row comes twice.",
     ),
     Stop::new(
-        &[From("by-hand&cues=&jitter=0"), Do("add"), Said("has moved")],
-        Look::Named("Shard 3"),
-        "A third shard joins. Bob’s posts are copied to it, and only then are readers sent there. \
-         The posts keep their ids, and so their order.",
+        &[From("by-hand&jitter=0&rows=3"), Said("gets page 1"), Skip, Do("add"), Said("has moved")],
+        Look::Stage,
+        "The blog grows, and shard 3 joins. Bob’s posts are copied to it, and only then are readers sent there. \
+         The posts keep their ids.",
     ),
 ];
 

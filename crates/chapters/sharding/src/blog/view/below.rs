@@ -1,7 +1,9 @@
-//! Below the stage: how users and posts are spread over the shards, what they hold as a file, and who
+//! Below the picture: what each user can do, how users and posts are spread over the shards, what they hold as a file, and who
 //! follows whom.
 
-use super::shards::sign;
+use super::shards::colour;
+use super::shown::People;
+use super::{people, read};
 use crate::blog::Blog;
 use crate::blog::action::Action;
 use crate::blog::export;
@@ -14,7 +16,6 @@ use std::rc::Rc;
 use tables::write::Reader;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
-use widgets::circle::Place;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, KeyboardEvent, Properties, TargetCast, component, html, use_state};
@@ -22,7 +23,7 @@ use yew::{Callback, Html, KeyboardEvent, Properties, TargetCast, component, html
 /// Draws it.
 pub fn draw(frame: &Frame<'_, Blog>, scene: &Scene) -> Html {
     let (blog, state) = (frame.model.clone(), frame.state.clone());
-    html!(<Below {blog} {state} hand={scene.hand.clone()} />)
+    html!(<Below {blog} {state} people={read::people(frame)} hand={scene.hand.clone()} />)
 }
 
 /// What it is drawn from.
@@ -30,6 +31,7 @@ pub fn draw(frame: &Frame<'_, Blog>, scene: &Scene) -> Html {
 struct BelowProps {
     blog: Blog,
     state: State,
+    people: People,
     hand: Callbacks,
 }
 
@@ -38,6 +40,7 @@ impl PartialEq for BelowProps {
     fn eq(&self, other: &BelowProps) -> bool {
         Rc::ptr_eq(&self.blog.placing, &other.blog.placing)
             && self.state == other.state
+            && self.people == other.people
             && self.hand == other.hand
     }
 }
@@ -51,6 +54,7 @@ fn Below(props: &BelowProps) -> Html {
         Callback::from(move |to| at.set(to))
     };
     tag!(div, class: "blog-below")
+        .child(people::people(&props.people, &props.hand.act))
         .child(held(props))
         .child(
             tag!(div)
@@ -78,9 +82,7 @@ fn held(props: &BelowProps) -> Tag {
             Power::Down => " ✕ crashed",
             Power::Drained => " has left",
         };
-        let picture = tag!(svg, class: "picture", width: "12", height: "12", "aria-hidden": "true")
-            .child(sign(number.into(), Place { x: 6.0, y: 6.0 }));
-        let name = tag!(span, class: "shard-name").child(picture).text(format!("{number}{how}"));
+        let name = tag!(span, class: colour(number.into()).class()).text(format!("{number}{how}"));
         let share = fixed(100.0 * posts as f64 / all.max(1) as f64, 0);
         tag!(tr)
             .key(u32::from(number))

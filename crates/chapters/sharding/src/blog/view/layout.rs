@@ -1,132 +1,108 @@
-//! Where shards and wires stand. On a wide stage the shards are a column on the right of the reader's
-//! page, with the wires between them; on a narrow one they are columns below it.
+//! The places of the picture: the timeline at the left, the shards at the right, and the application between.
 
 use super::shown::{Number, Shown};
-use lab_kit::view::stage::layout::{Places, Sheet};
+use lab_kit::view::stage::layout::Places;
 use widgets::circle::Place;
+use widgets::diagram::{Canvas, Rect};
+use widgets::way::Way;
 
-/// From this width on the reader's page stands beside the shards.
-const WIDE: u32 = 700;
-/// The reader's page is as wide, in parts of the stage, as in the style sheet.
-const PAGE_PART: f64 = 0.38;
-/// Its least and its greatest width.
-const PAGE: (f64, f64) = (280.0, 348.0);
-/// Above and below the shards.
-const MARGIN: f64 = 16.0;
-/// Between two shards of a column.
-const GAP: f64 = 14.0;
-/// Between two shards of a row.
-const GAP_NARROW: f64 = 6.0;
-/// Room on the right for what ties two rows.
-const RIGHT: f64 = 40.0;
-/// Room for the wires, in parts of what the page leaves.
-const WIRES_PART: f64 = 0.36;
-/// The wires leave the reader's page within as much of its edge.
-const WIRES_SPAN: f64 = 320.0;
-/// Room for the wires on a narrow stage, and between two rows of shards.
-const WIRES_NARROW: f64 = 104.0;
-/// Room below the shards of a narrow stage for what ties two of them.
-const HANG: f64 = 44.0;
-/// At most so many shards beside each other on a narrow stage.
-const ROW_MAX: usize = 4;
-/// Above the rows of a shard: its name, and what makes its next id.
-pub const HEAD: f64 = 44.0;
-/// A row.
-pub const ROW: f64 = 17.0;
-/// Within a shard, at its edges.
-pub const PAD: f64 = 8.0;
+/// With more shards, their posts are small tiles side by side.
+const LISTS_MAX: usize = 3;
 
-/// The measures of the picture.
-#[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    /// Whether the reader's page stands beside the shards.
-    pub is_wide: bool,
-    /// The picture's width.
-    pub width: f64,
-    /// Its height.
-    pub height: f64,
-    /// The shards, in the order of [`Shown::shards`].
-    pub shards: Vec<Sheet>,
-    /// Rows of a shard.
-    pub rows: usize,
+    pub canvas: Canvas,
+    pub window: Rect,
+    pub app: Rect,
+    /// In the order of [`Shown::shards`].
+    pub shards: Vec<Rect>,
 }
 
 impl Layout {
-    /// Lays it out for a stage of a width.
-    pub fn of(shown: &Shown, width: u32) -> Layout {
-        if width >= WIDE { beside(shown, f64::from(width)) } else { below(shown, f64::from(width)) }
+    pub fn of(shards: usize, canvas: Canvas) -> Layout {
+        let column =
+            canvas.pick(Rect::new(456.0, 12.0, 216.0, 496.0), Rect::new(214.0, 6.0, 112.0, 366.0));
+        let gap = if shards > LISTS_MAX { 5.0 } else { canvas.pick(14.0, 8.0) };
+        Layout {
+            canvas,
+            window: canvas
+                .pick(Rect::new(12.0, 12.0, 256.0, 496.0), Rect::new(6.0, 6.0, 158.0, 366.0)),
+            app: canvas.pick(Rect::new(338.0, 12.0, 48.0, 44.0), Rect::new(175.0, 6.0, 28.0, 28.0)),
+            shards: (0..shards).map(|nth| column.row(nth, shards.max(2), gap)).collect(),
+        }
     }
 
-    /// The rectangle of a shard.
-    pub fn shard(&self, shown: &Shown, number: Number) -> Option<Sheet> {
-        let nth = shown.shards.iter().position(|shard| shard.number == number)?;
-        self.shards.get(nth).copied()
+    /// Whether the posts of a shard stand one below the other.
+    pub fn has_lists(&self) -> bool {
+        self.shards.len() <= LISTS_MAX
     }
 
-    /// Where the middle of a shard's row is, at its right edge.
-    pub fn row(&self, rect: Sheet, nth: usize) -> Place {
-        Place { x: rect.x + rect.width, y: rect.y + HEAD + ROW * (nth as f64 + 0.5) }
+    /// The height of a shard's lid, and that of all above its posts.
+    pub fn head(&self) -> (f64, f64) {
+        match self.shards.len() {
+            ..=LISTS_MAX => self.canvas.pick((22.0, 50.0), (16.0, 38.0)),
+            4 => (16.0, 38.0),
+            _ => (8.0, 28.0),
+        }
     }
 
-    /// The same for the stage. Node 0 is the edge of the reader's page, which does not grow with the shards.
-    pub fn places(&self) -> Places {
-        let page = match self.is_wide {
-            true => Sheet {
-                y: MARGIN,
-                height: WIRES_SPAN.min(self.height - 2.0 * MARGIN),
-                ..Sheet::default()
-            },
-            false => Sheet { width: self.width, ..Sheet::default() },
+    /// The places for the posts of a shard.
+    pub fn slots(&self, shard: Rect) -> Vec<Rect> {
+        let (columns, pitch) = match self.shards.len() {
+            ..=2 => (1, self.canvas.pick(36.0, 27.0)),
+            LISTS_MAX => (1, self.canvas.pick(25.0, 24.0)),
+            _ => (self.canvas.pick(4, 2), 21.0),
         };
-        Places::new((self.width, self.height), self.is_wide, [&[page], &self.shards[..]].concat())
+        let (top, inner) = (shard.y + self.head().1, shard.inset(self.canvas.pick(10.0, 6.0), 0.0));
+        let rows = ((shard.bottom() - 5.0 - top) / pitch) as usize;
+        let slot = |nth: usize| {
+            let row = Rect {
+                y: top + (nth / columns) as f64 * pitch,
+                height: pitch - (pitch / 6.0).floor(),
+                ..inner
+            };
+            row.column(nth % columns, columns, 3.0)
+        };
+        (0..rows * columns).map(slot).collect()
     }
-}
 
-fn beside(shown: &Shown, width: f64) -> Layout {
-    let width = (width - (width * PAGE_PART).clamp(PAGE.0, PAGE.1)).floor();
-    let x = (width * WIRES_PART).round();
-    let count = shown.shards.len();
-    let rows = match count {
-        0..=3 => 6,
-        4 => 4,
-        5 => 3,
-        _ => 2,
-    };
-    let high = height(rows);
-    let rect = |nth: usize| Sheet {
-        x,
-        y: MARGIN + nth as f64 * (high + GAP),
-        width: width - x - RIGHT,
-        height: high,
-    };
-    let height = 2.0 * MARGIN + count as f64 * (high + GAP) - GAP;
-    let shards = (0..count).map(rect).collect();
-    Layout { is_wide: true, width, height, shards, rows }
-}
+    pub fn shard(&self, shown: &Shown, number: Number) -> Option<Rect> {
+        self.shards.get(shown.shards.iter().position(|shard| shard.number == number)?).copied()
+    }
 
-fn below(shown: &Shown, width: f64) -> Layout {
-    let count = shown.shards.len();
-    let columns = match count {
-        0..=ROW_MAX => count.max(1),
-        5..=6 => 3,
-        _ => ROW_MAX,
-    };
-    let rows = if count <= ROW_MAX { 6 } else { 4 };
-    let high = height(rows);
-    let wide = (width - 2.0 * PAD - (columns as f64 - 1.0) * GAP_NARROW) / columns as f64;
-    let rect = |nth: usize| Sheet {
-        x: PAD + (nth % columns) as f64 * (wide + GAP_NARROW),
-        y: WIRES_NARROW + (nth / columns) as f64 * (high + WIRES_NARROW),
-        width: wide,
-        height: high,
-    };
-    let lines = count.div_ceil(columns) as f64;
-    let height = lines * (high + WIRES_NARROW) + HANG;
-    let shards = (0..count).map(rect).collect();
-    Layout { is_wide: false, width, height, shards, rows }
-}
+    /// The place of a post on a shard, or that of the count of older posts.
+    pub fn post(&self, shown: &Shown, number: Number, key: u64) -> Option<Rect> {
+        let shard = shown.shards.iter().find(|shard| shard.number == number)?;
+        let nth = shard.posts.iter().position(|post| post.key == key)?;
+        let slots = self.slots(self.shard(shown, number)?);
+        slots.get(nth).or(slots.last()).copied()
+    }
 
-/// How high a shard with so many rows is.
-fn height(rows: usize) -> f64 {
-    HEAD + rows as f64 * ROW + PAD
+    /// The way from one shard to another.
+    pub fn across(&self, from: Rect, to: Rect) -> Way {
+        let out = (self.canvas.pick(-70.0, -44.0), 0.0);
+        Way::bent(from.at(0.0, 0.6).moved(-3.0, 0.0), out, to.at(0.0, 0.6).moved(-3.0, 0.0), out)
+    }
+
+    /// The application as node 0, the shards after it, and the window for messages to keep clear of.
+    pub fn places(&self) -> Places {
+        let Canvas { width, height, is_wide, .. } = self.canvas;
+        let app = Rect {
+            height: self.app.height + 20.0,
+            ..self.app.inset(self.canvas.pick(-20.0, 0.0), 0.0)
+        };
+        let sheets =
+            std::iter::once(app).chain(self.shards.iter().copied()).chain([self.window]).collect();
+        let mut places = Places::new((width, height), is_wide, sheets);
+        let start = app.at(0.5, 1.0);
+        for (node, shard) in (1..).zip(&self.shards) {
+            let end = Place::new(shard.x, shard.centre().y.max(start.y));
+            let way = Way::bent(start, (0.0, (end.y - start.y) * 0.8), end, (start.x - end.x, 0.0));
+            places.routes.push((0, node, way));
+            let others = (1..node).zip(&self.shards);
+            places
+                .routes
+                .extend(others.map(|(other, from)| (other, node, self.across(*from, *shard))));
+        }
+        places
+    }
 }

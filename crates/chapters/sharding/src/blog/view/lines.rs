@@ -2,16 +2,16 @@
 //! have been among them.
 
 use super::read::{is_out_of_order, post};
-use super::shown::{Lane, Line, Mark, Reading, Said};
+use super::shown::{Line, Mark, Reading};
 use crate::blog::Blog;
 use crate::blog::few::Few;
 use crate::blog::model::Paging;
-use crate::blog::state::{self, Account, Ask, Power, Scope, State, User};
+use crate::blog::state::{self, Account, Ask, Scope, State, User};
 use crate::blog::timeline::{self, Start};
-use kernel::order;
+use kernel::{Tone, order};
 
-/// Lines that have room; one of them says how many have not.
-const LINES: usize = 12;
+/// A page of so many rows is short.
+const SHORT: u8 = 3;
 
 /// A line that is yet to be written.
 enum Draft {
@@ -28,50 +28,52 @@ pub fn reading(blog: &Blog, state: &State, reader: User, same: &[u32]) -> Readin
     let scope = account.ask.as_ref().map(|ask| ask.scope).or(read.map(|read| read.scope));
     let name = blog.user_name(reader);
     let title = match scope {
-        None | Some(Scope::Home) => format!("{name}’s home timeline"),
+        None | Some(Scope::Home) => format!("{name}’s timeline"),
         Some(Scope::User(author)) => format!("{}’s posts, read by {name}", blog.user_name(author)),
     };
-    let (role, status) = status(account);
+    let (tone, status) = status(account);
     let mut drafts = Vec::new();
     // A reader who begins again has nothing yet.
     let is_new = account.ask.as_ref().is_some_and(|ask| ask.nth == 0);
     if let Some(read) = read.filter(|_| !is_new) {
+        drafts.extend(newer(state, account, read).map(|post| Draft::Post(post, Mark::Newer)));
         pages(blog, state, read, same, &mut drafts);
     }
     if let Some(ask) = &account.ask {
         coming(blog, ask, &mut drafts);
     }
-    let hidden = if drafts.len() > LINES { drafts.len() + 1 - LINES } else { 0 };
-    Reading {
-        title,
-        status,
-        role,
-        lanes: lanes(state, account),
-        hidden,
-        lines: drafts[hidden..].iter().map(|draft| line(blog, state, draft)).collect(),
-        next: next(blog, account),
-    }
+    let lines = drafts.iter().map(|draft| line(blog, state, draft)).collect();
+    Reading { title, status, tone, is_short: blog.rows <= SHORT, lines }
+}
+
+/// The newest post that was written between the first page and a later one.
+fn newer(state: &State, account: &Account, read: &state::Reading) -> Option<state::Post> {
+    let top = read.rows.first().filter(|_| read.pages.len() > 1 || account.ask.is_some())?;
+    let is_new = |post: &&state::Post| {
+        read.users.has(post.author) && post.id > top.id && !read.stood.contains(&post.number)
+    };
+    state.standing().filter(is_new).max_by_key(|post| post.id).copied()
 }
 
 /// How far it is: its role, and in words.
-fn status(account: &Account) -> (&'static str, String) {
+fn status(account: &Account) -> (Tone, String) {
     if let Some(ask) = &account.ask {
         let shards: Few = ask.waiting.iter().map(|(shard, _)| *shard).collect();
-        return ("wait", format!("◷ page {}: waits for {}", ask.nth + 1, named(shards)));
+        return (Tone::Wait, format!("◷ page {}: waits for {}", ask.nth + 1, named(shards)));
     }
     let Some(read) = &account.reading else {
-        return ("none", "nothing read yet".to_owned());
+        return (Tone::Plain, "nothing read yet".to_owned());
     };
     let rows = |count: usize, one: &str, many: &str| match count {
         1 => format!("1 {one}"),
         _ => format!("{count} {many}"),
     };
     if !read.silent.is_empty() {
-        return ("lost", format!("✕ incomplete: no answer from {}", named(read.silent)));
+        return (Tone::Lost, format!("✕ incomplete: no answer from {}", named(read.silent)));
     }
     if !read.missing.is_empty() {
         let missing = rows(read.missing.len(), "post is missing", "posts are missing");
-        return ("lost", format!("✕ called complete, but {missing}"));
+        return (Tone::Lost, format!("✕ called complete, but {missing}"));
     }
     let mut wrong = Vec::new();
     if !read.repeated.is_empty() {
@@ -81,11 +83,11 @@ fn status(account: &Account) -> (&'static str, String) {
         wrong.push(rows(read.skipped.len(), "post skipped", "posts skipped"));
     }
     if !wrong.is_empty() {
-        return ("lost", ["✕ ", &wrong.join(", ")].concat());
+        return (Tone::Lost, ["✕ ", &wrong.join(", ")].concat());
     }
     let what = if read.is_over { ", to the end" } else { "" };
     let pages = rows(read.pages.len(), "page", "pages");
-    ("ok", format!("✓ complete{what}: {} on {pages}", rows(read.rows.len(), "post", "posts")))
+    (Tone::Ok, format!("✓ complete{what}: {} on {pages}", rows(read.rows.len(), "post", "posts")))
 }
 
 /// Shards by their names.
@@ -96,21 +98,6 @@ fn named(shards: Few) -> String {
         [one] => format!("shard {one}"),
         [first @ .., last] => format!("shards {} and {last}", first.join(", ")),
     }
-}
-
-/// What each shard has said to the latest page.
-fn lanes(state: &State, account: &Account) -> Vec<Lane> {
-    let asked = |shard| match (&account.ask, &account.reading) {
-        (Some(ask), _) if ask.waiting.iter().any(|(waits, _)| *waits == shard) => Said::Asked,
-        (Some(ask), _) if ask.asked.has(shard) => Said::Answered,
-        (None, Some(read)) if read.silent.has(shard) => Said::Missing,
-        (None, Some(read)) if read.users.iter().any(|user| state.account(user).home == shard) => {
-            Said::Answered
-        }
-        _ => Said::Nothing,
-    };
-    let shards = state.shard_numbers().filter(|shard| state.shard(*shard).power != Power::Drained);
-    shards.map(|shard| Lane { shard: shard.into(), said: asked(shard) }).collect()
 }
 
 /// The pages that were read, and what is not on them.
@@ -133,7 +120,7 @@ fn pages(blog: &Blog, state: &State, read: &state::Reading, same: &[u32], drafts
                 }
                 !is_here
             });
-            drafts.push(Draft::Post(*row, mark(read, place, same)));
+            drafts.push(Draft::Post(*row, mark(state, read, place, same)));
         }
     }
     drafts.extend(absent.into_iter().map(|(ghost, mark)| Draft::Post(ghost, mark)));
@@ -153,7 +140,7 @@ fn absent(state: &State, read: &state::Reading) -> Vec<(state::Post, Mark)> {
 }
 
 /// What is remarkable about a row.
-fn mark(read: &state::Reading, place: usize, same: &[u32]) -> Mark {
+fn mark(state: &State, read: &state::Reading, place: usize, same: &[u32]) -> Mark {
     let row = &read.rows[place];
     if read.repeated.iter().any(|repeated| usize::from(*repeated) == place) {
         return Mark::Again;
@@ -163,6 +150,7 @@ fn mark(read: &state::Reading, place: usize, same: &[u32]) -> Mark {
     }
     match is_out_of_order(row, &read.rows[..place]) {
         true => Mark::OutOfOrder,
+        false if state.post(row.number).is_none() => Mark::Gone,
         false => Mark::None,
     }
 }
@@ -180,8 +168,8 @@ fn head(nth: usize, start: Start) -> String {
     let page = nth + 1;
     match start {
         Start::Cursor(None) | Start::Offset(0) => format!("page {page}: the newest"),
-        Start::Cursor(Some(before)) => format!("page {page}: older than {}", before),
-        Start::Offset(skipped) => format!("page {page}: skips the first {skipped}"),
+        Start::Cursor(Some(before)) => format!("page {page}: ids below {before}"),
+        Start::Offset(skipped) => format!("page {page}: skip {skipped} rows"),
     }
 }
 
@@ -192,17 +180,4 @@ fn line(blog: &Blog, state: &State, draft: &Draft) -> Line {
             Line::Post(post(blog, of, *mark), state.account(of.author).home.into())
         }
     }
-}
-
-/// What the reader would ask for next.
-fn next(blog: &Blog, account: &Account) -> Option<String> {
-    let read = account.reading.as_ref().filter(|_| account.ask.is_none())?;
-    if !read.can_go_on() {
-        return Some("That is the end.".to_owned());
-    }
-    let last = read.rows.last()?;
-    Some(match blog.paging {
-        Paging::Cursor => format!("▸ cursor: older than {}", last.id),
-        Paging::Offset => format!("▸ offset: skip the first {}", read.rows.len()),
-    })
 }

@@ -1,107 +1,93 @@
-//! What the reader sees: a timeline merged from what the shards answered. Beside each row stands from
-//! which of them it came: one lane a shard, and the rows take the highest id first.
+//! The reader's window: a timeline that is merged from the answers of the shards.
 
-use super::people::{Desk, button};
-use super::shards::shade;
-use super::shown::{Lane, Line, Mark, Number, Post, Reading, Said};
+use super::layout::Layout;
+use super::shards::{colour, id};
+use super::shown::{Line, Mark, News, Number, Post, Reading, Shown};
+use kernel::Tone;
+use widgets::diagram::{Colour, Fill, Rect, Size, label, window};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
 
-/// How high a line is, as in the style sheet.
-const LINE: f64 = 20.0;
-/// How wide a lane is.
-const LANE: f64 = 16.0;
+/// The window of the latest writer, which takes the place of a timeline that no user reads.
+pub fn written(shown: &Shown, reading: &Reading) -> Option<Reading> {
+    let Some(News::Stored(post, shard)) = &shown.news else { return None };
+    (reading.lines.is_empty() && !shown.has_readers).then(|| Reading {
+        title: [&post.user, " writes"].concat(),
+        status: format!("✓ stored on shard {shard}"),
+        tone: Tone::Ok,
+        is_short: true,
+        lines: vec![Line::Page("a new post".to_owned()), Line::Post(post.clone(), *shard)],
+    })
+}
 
-/// Draws it. `is_pinned`: it stays when another user reads.
-pub fn page(reading: &Reading, next: Option<String>, is_pinned: bool, desk: &Desk<'_>) -> Tag {
-    let hidden = reading.hidden;
-    let above = (hidden > 0)
-        .then(|| tag!(li, class: "line over").key("over").text(format!("… {hidden} lines above")));
-    let lines = (hidden..).zip(&reading.lines).map(|(nth, line)| match line {
-        Line::Page(text) => tag!(li, class: "line page").key(nth).text(text.clone()),
-        Line::Post(post, shard) => row(post, *shard, &reading.lanes).key(nth),
-    });
-    let status = ["status of-", reading.role].concat();
-    let read_as = desk.read_as.clone();
-    let unpin = is_pinned.then(|| {
-        tag!(button, "type": "button", class: "plain")
-            .on_click(move |_| read_as.emit(None))
-            .text("show latest reader")
-    });
-    tag!(section, class: "reading", "aria-label": reading.title.clone())
+/// The latest lines that have room, each with its place.
+pub fn lines<'a>(layout: &Layout, reading: &'a Reading) -> Vec<(&'a Line, Rect)> {
+    let (canvas, inner) = (layout.canvas, layout.window.inset(layout.canvas.pick(10.0, 6.0), 0.0));
+    let post = if reading.is_short { canvas.pick(58.0, 42.0) } else { canvas.pick(37.0, 31.0) };
+    let height =
+        |line: &Line| if matches!(line, Line::Page(_)) { canvas.pick(26.0, 22.0) } else { post };
+    let mut room = inner.height - 34.0 - canvas.pick(48.0, 46.0);
+    let fits = |line: &&Line| {
+        room -= height(line);
+        room >= 0.0
+    };
+    let hidden = reading.lines.len() - reading.lines.iter().rev().take_while(fits).count();
+    let mut top = inner.y + 34.0;
+    let place = |line: &'a Line| {
+        top += height(line);
+        (line, Rect { y: top - height(line), height: height(line) - (post / 8.0).floor(), ..inner })
+    };
+    reading.lines[hidden..].iter().map(place).collect()
+}
+
+pub fn draw(layout: &Layout, reading: &Reading) -> Tag {
+    let (canvas, rect) = (layout.canvas, layout.window);
+    let line = |(line, place): (&Line, Rect)| match line {
+        Line::Page(text) => {
+            let size = canvas.pick(Size::Normal, Size::Small);
+            let text = label(place.at(0.0, 0.5), text.clone()).size(size).colour(Colour::Soft);
+            tag!(g, class: "line page").child(text.start().within(place.width + 4.0, 1))
+        }
+        Line::Post(post, shard) => row(post, *shard, place),
+    };
+    let foot = rect.bottom() - 46.0;
+    let status = label(rect.at(0.0, 1.0).moved(8.0, -31.0), reading.status.clone()).start();
+    let status = status.size(canvas.pick(Size::Normal, Size::Small)).colour(reading.tone.into());
+    tag!(g, class: "reading", role: "group", "aria-label": reading.title.clone())
+        .child(window(rect, reading.title.clone(), Colour::Ink))
+        .children(lines(layout, reading).into_iter().map(line))
         .child(
-            tag!(div, class: "head")
-                .child(tag!(b).text(reading.title.clone()))
-                .maybe(unpin)
-                .child(tag!(p, class: status, role: "status").text(reading.status.clone())),
+            tag!(path, class: "hairline", d: path(&[('M', &[rect.x, foot]), ('h', &[rect.width])])),
         )
-        .child(heads(&reading.lanes))
-        .child(tag!(ol, class: "lines").maybe(above).children(lines))
-        .child(tag!(div, class: "next").child(tag!(p).text(reading.next.clone())).child(button(
-            "Next page",
-            "Next page",
-            next,
-            desk,
-            None,
-        )))
+        .child(tag!(g, class: "outcome", role: "status").child(status.within(rect.width - 14.0, 2)))
 }
 
-/// The lanes' heads: each shard's number, and what it has said.
-fn heads(lanes: &[Lane]) -> Tag {
-    let head = |lane: &Lane| {
-        let (class, sign, what) = match lane.said {
-            Said::Nothing => ("idle", "–", "not asked"),
-            Said::Asked => ("asked", "◷", "asked"),
-            Said::Answered => ("answered", "✓", "answered"),
-            Said::Missing => ("missing", "✕", "no answer"),
-        };
-        let title = format!("shard {}: {what}", lane.shard);
-        tag!(li, class: class, title: title)
-            .key(lane.shard)
-            .child(tag!(span).text(lane.shard))
-            .child(tag!(span, class: "sign").text(sign))
+/// A post: its id in the colour of its shard, its author, and its text or what is wrong with it.
+fn row(post: &Post, shard: Number, place: Rect) -> Tag {
+    let (is_roomy, is_high) = (place.width > 200.0, place.height > 44.0);
+    let word = post.mark.word();
+    let ground = match post.mark {
+        Mark::Skipped | Mark::Missing => Fill::Dashed.class(Colour::Lost),
+        Mark::Newer => Fill::Dashed.class(Colour::Soft),
+        Mark::Again => Fill::Tint.class(Colour::Lost),
+        _ => Fill::Wash.class(Colour::Soft),
     };
-    let list =
-        tag!(ul, "aria-label": "What each shard has answered").children(lanes.iter().map(head));
-    tag!(div, class: "lanes").child(list).child(tag!(span).text("shards asked"))
-}
-
-fn row(post: &Post, shard: Number, lanes: &[Lane]) -> Tag {
-    let (class, word) = match post.mark {
-        Mark::Again => ("line post again", "↺ again"),
-        Mark::Skipped => ("line post skipped", "skipped"),
-        Mark::SameId => ("line post same", "✕ same id"),
-        Mark::OutOfOrder => ("line post same", "✕ out of order"),
-        Mark::Missing => ("line post skipped", "missing"),
-        Mark::Coming => ("line post coming", "so far"),
-        Mark::None | Mark::Leaving => ("line post", ""),
+    let pad = (place.height / 6.0).floor();
+    let tile = Rect { width: if is_roomy { 56.0 } else { 42.0 }, ..place.inset(pad.min(6.0), pad) };
+    let size = if is_high && post.id.whole.len() <= 4 { Size::Large } else { Size::Normal };
+    let (at, apart) = (tile.at(1.0, 0.5).moved(7.0, 0.0), if is_high { 9.0 } else { 7.0 });
+    let room = place.right() - at.x - 2.0;
+    let user = label(at.moved(0.0, -apart), post.user.clone()).start().bold().within(room, 1);
+    let text = match word {
+        Some((word, tone)) => label(at.moved(0.0, apart), word).colour(tone).bold(),
+        None => label(at.moved(0.0, apart), post.text.clone()).colour(Colour::Soft),
     };
-    let from = format!("from shard {shard}, id {}", post.id.say());
-    tag!(li, class: class, title: from)
-        .child(merged(shard, lanes, matches!(post.mark, Mark::Skipped | Mark::Missing)))
-        .child(tag!(span, class: "id").text(post.id.whole.clone()))
-        .child(tag!(b).text(post.user.clone()))
-        .child(tag!(span, class: "text").text(post.text.clone()))
-        .child(tag!(span, class: "word").text(word))
-}
-
-/// The lanes beside a row: a line for each shard, and the shard's sign where it came from.
-fn merged(shard: Number, lanes: &[Lane], is_ghost: bool) -> Tag {
-    let width = lanes.len() as f64 * LANE;
-    let lane = |(nth, lane): (usize, &Lane)| {
-        let x = (nth as f64 + 0.5) * LANE;
-        let class = if lane.said == Said::Missing { "lane missing" } else { "lane" };
-        let line = tag!(path, class: class, d: path(&[('M', &[x, 0.0]), ('V', &[LINE])]));
-        let is_here = lane.shard == shard;
-        let class = if is_ghost { "sign ghost" } else { shade(shard) };
-        let sign = is_here.then(|| {
-            tag!(rect, class: class, x: x - 5.0, y: LINE / 2.0 - 5.0, width: "10", height: "10",
-                rx: "3")
-        });
-        tag!(g).key(lane.shard).child(line).maybe(sign)
-    };
-    tag!(svg, class: "picture", width: width, height: LINE, role: "img",
-        "aria-label": format!("from shard {shard}"))
-    .children(lanes.iter().enumerate().map(lane))
+    let text = text.size(if is_high { Size::Normal } else { Size::Small }).start().within(room, 1);
+    tag!(g, class: if post.mark == Mark::Again { "line post again" } else { "line post" })
+        .child(tag!(title).text(format!("from shard {shard}, id {}", post.id.say())))
+        .child(place.draw(ground, 7.0))
+        .child(id(post, colour(shard)).size(size).draw(tile))
+        .child(user)
+        .child(text)
 }

@@ -1,83 +1,46 @@
-//! The users: on which shard each is, and what a person does most as one of them.
+//! The users: on which shard each is, and what a person can do as one of them.
 
-use super::shards::sign;
-use super::shown::{Moved, Shown, User};
-use lab_kit::view::Callbacks;
-use widgets::circle::Place;
+use super::shards::colour;
+use super::shown::{Moved, People, User};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
 
-/// What the buttons need: whose page is shown, what chooses another, and what does an action.
-pub struct Desk<'a> {
-    /// Whose page is shown.
-    pub reader: usize,
-    /// Shows the page of one, or of the latest reader.
-    pub read_as: &'a Callback<Option<usize>>,
-    /// Does an action.
-    pub hand: &'a Callbacks,
-}
-
-/// A row a user, what a change of the ring moves, and the button that adds a shard.
-pub fn people(shown: &Shown, desk: &Desk<'_>) -> Tag {
-    let moved = shown.moved.as_ref().map(|moved| {
-        let Moved { users, of, done, expected } = moved;
+/// A row for each user, what a change of the ring moves, and the button that adds a shard.
+pub fn people(people: &People, act: &Callback<String>) -> Tag {
+    let moved = people.moved.as_ref().map(|Moved { users, of, done, expected }| {
         format!("{done} of {users} have moved. On average {expected} of {of} users move.")
     });
-    let add = button("Add a shard", "Add a shard", shown.add.clone(), desk, None);
+    let rows = people.users.iter().enumerate().map(|(nth, user)| row(people, nth, user, act));
     tag!(div, class: "people")
-        .child(tag!(table).child(tag!(tbody).children(
-            shown.users.iter().enumerate().map(|(nth, user)| row(shown, nth, user, desk).key(nth)),
-        )))
-        .child(add)
-        .child(tag!(p).text(moved))
+        .child(tag!(h2).text("Use the blog"))
+        .child(tag!(table).child(tag!(tbody).children(rows)))
+        .child(button("Add a shard", "Add a shard".to_owned(), people.add.clone(), act))
+        .child(tag!(p, class: "soft").text(moved))
 }
 
-fn row(shown: &Shown, nth: usize, user: &User, desk: &Desk<'_>) -> Tag {
-    let name = &user.name;
-    let picture = tag!(svg, class: "picture", width: "12", height: "12", "aria-hidden": "true")
-        .child(sign(user.shard, Place { x: 6.0, y: 6.0 }));
-    let goes = user.to.map(|to| tag!(span, class: "goes").text(format!("→{to}")));
-    let home = tag!(span, class: "home").child(picture).text(user.shard).maybe(goes);
-    let reader = shown.users.get(desk.reader);
-    let posts = reader.and_then(|reader| reader.deeds.posts.get(nth).cloned().flatten());
-    let as_reader = reader.map_or("", |reader| &reader.name);
-    let label = format!("Read the posts of {name} as {as_reader}");
-    let whose = plain(button(name, &label, posts, desk, Some(desk.reader)));
-    let write = button("post", &format!("Post as {name}"), user.deeds.post.clone(), desk, None);
-    let label = format!("Read the home timeline of {name}");
-    let read = button("read", &label, user.deeds.home.clone(), desk, Some(nth));
-    tag!(tr, class: if nth == desk.reader { "here" } else { "" })
-        .child(tag!(th, scope: "row").child(whose))
-        .child(tag!(td).child(home))
-        .child(tag!(td).child(write))
-        .child(tag!(td).child(read))
+fn row(people: &People, nth: usize, user: &User, act: &Callback<String>) -> Tag {
+    let (name, reader) = (&user.name, &people.users[people.reader]);
+    let goes = user.to.map(|to| format!(" → {to}")).unwrap_or_default();
+    let deeds = [
+        ("Post", format!("Post as {name}"), &user.deeds.post),
+        ("Read", format!("Read the home timeline of {name}"), &user.deeds.home),
+        ("Next page", format!("Next page of {name}"), &user.deeds.next),
+        ("Posts", format!("Read the posts of {name} as {}", reader.name), &reader.deeds.posts[nth]),
+    ];
+    let buttons = deeds.map(|(text, label, deed)| button(text, label, deed.clone(), act));
+    tag!(tr)
+        .child(tag!(th, scope: "row").text(name.clone()))
+        .child(
+            tag!(td, class: colour(user.shard).class()).text(format!("shard {}{goes}", user.shard)),
+        )
+        .child(tag!(td).children(buttons))
 }
 
-/// As a name rather than as a button of its own.
-fn plain(tag: Tag) -> Tag {
-    tag!(span, class: "whose-name").child(tag)
-}
-
-/// A button that does an action where it can be done. One that reads shows whose page it is either
-/// way, so it is never off.
-pub fn button(
-    text: &str,
-    label: &str,
-    act: Option<String>,
-    desk: &Desk<'_>,
-    reads: Option<usize>,
-) -> Tag {
-    let (hand, read_as) = (desk.hand.act.clone(), desk.read_as.clone());
-    let is_off = act.is_none() && reads.is_none();
-    tag!(button, "type": "button", class: "small", "aria-label": label.to_owned(), disabled: is_off)
-        .on_click(move |_| {
-            if reads.is_some() {
-                read_as.emit(reads);
-            }
-            if let Some(act) = &act {
-                hand.emit(act.clone());
-            }
-        })
-        .text(text.to_owned())
+/// A button that is off where its action cannot be done.
+fn button(text: &'static str, label: String, deed: Option<String>, act: &Callback<String>) -> Tag {
+    let act = act.clone();
+    tag!(button, "type": "button", class: "small", "aria-label": label, disabled: deed.is_none())
+        .on_click(move |_| deed.iter().for_each(|deed| act.emit(deed.clone())))
+        .text(text)
 }

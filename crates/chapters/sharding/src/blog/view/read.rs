@@ -1,13 +1,12 @@
 //! Reads a run into plain data: the one part of the picture that knows the model.
 
-use super::ground::Ground;
 use super::lines;
-use super::shown::{Clash, Deeds, Id, Mark, Moved, Post, Shard, Shown, User};
+use super::shown::{Clash, Deeds, Id, Mark, Moved, News, People, Post, Shard, Shown, User};
 use crate::blog::Blog;
 use crate::blog::action::Action;
 use crate::blog::fact::Fact;
 use crate::blog::keys::{self, Scheme};
-use crate::blog::state::{self, Duty, Power, ShardNo, State};
+use crate::blog::state::{self, APP, Duty, Power, ShardNo, State};
 use kernel::decimal::fixed;
 use kernel::{Frame, Model, Span, order};
 use lab_kit::Lab;
@@ -26,16 +25,66 @@ pub fn shown(frame: &Frame<'_, Blog>) -> Shown {
     let numbers = state.shard_numbers().filter(|shard| state.shard(*shard).power != Power::Drained);
     Shown {
         shards: numbers.map(|number| shard(blog, state, number, &same)).collect(),
-        users: state.users().map(|user| person(blog, state, user)).collect(),
-        ground: Ground::new(blog.placing.clone(), state.members),
         readings: state.users().map(|user| lines::reading(blog, state, user, &same)).collect(),
         latest: latest(frame),
-        messages: stage::Shown::booked(frame, |event| frame.model.place(event)).messages,
+        messages: messages(frame),
         clashes: clashes(blog, state),
-        moved: moved(frame),
+        news: news(frame, &same),
+        has_readers: blog.reads_per_10_s > 0,
         summary: blog.summary(state),
+    }
+}
+
+/// The users of a frame.
+pub fn people(frame: &Frame<'_, Blog>) -> People {
+    let (blog, state) = (frame.model, frame.state);
+    People {
+        users: state.users().map(|user| person(blog, state, user)).collect(),
+        reader: latest(frame),
+        moved: moved(frame),
         add: offer(blog, state, Action::AddShard),
     }
+}
+
+/// The messages between the nodes that are shown. Shards that have left are no nodes.
+fn messages(frame: &Frame<'_, Blog>) -> Vec<stage::Message> {
+    let is_shown = |shard: &ShardNo| frame.state.shard(*shard).power != Power::Drained;
+    let node = |number: ShardNo| {
+        (number == APP || is_shown(&number)).then(|| (1..=number).filter(is_shown).count() as u8)
+    };
+    let messages = stage::Shown::booked(frame, |event| frame.model.place(event)).messages;
+    let renumbered = |message: stage::Message| {
+        // Simulated readers send too many requests for words.
+        let is_quiet = frame.model.reads_per_10_s > 0 && message.from.min(message.to) == APP;
+        Some(stage::Message {
+            from: node(message.from)?,
+            to: node(message.to)?,
+            is_quiet,
+            ..message
+        })
+    };
+    messages.into_iter().filter_map(renumbered).collect()
+}
+
+/// The latest new post or move, unless a page was asked for or read after it.
+fn news(frame: &Frame<'_, Blog>, same: &[u32]) -> Option<News> {
+    let blog = frame.model;
+    frame.recent.iter().rev().find_map(|told| match &told.fact {
+        Fact::Stored { shard, post: stored, after, .. } => {
+            let mark = match after {
+                _ if same.contains(&stored.number) => Mark::SameId,
+                Some(after) if *after > stored.id => Mark::OutOfOrder,
+                _ => Mark::None,
+            };
+            Some(Some(News::Stored(post(blog, stored, mark), (*shard).into())))
+        }
+        Fact::Moved { user, from, to, .. } => {
+            let (user, from, to) = (blog.user_name(*user).to_owned(), (*from).into(), (*to).into());
+            Some(Some(News::Moved { user, from, to }))
+        }
+        Fact::Asked { .. } | Fact::Read(_) => Some(None),
+        _ => None,
+    })?
 }
 
 /// Whose page is shown unless somebody was chosen: who has just got one, or else who has waited
@@ -130,12 +179,10 @@ fn shard(blog: &Blog, state: &State, number: ShardNo, same: &[u32]) -> Shard {
     };
     let is_here = |user: &state::User| state.account(*user).home == number;
     let name = |user: state::User| blog.user_name(user).to_owned();
-    let (keys, keys_short) = keys_of(blog, state, number);
     Shard {
         number: number.into(),
         is_down: shard.power == Power::Down,
-        keys,
-        keys_short,
+        keys: keys_of(blog, state, number),
         users: state.users().filter(is_here).map(name).collect(),
         posts: posts.iter().enumerate().map(row).collect(),
         menu: menu(blog, state, number),
@@ -147,29 +194,14 @@ pub fn is_out_of_order(post: &state::Post, above: &[state::Post]) -> bool {
     above.iter().any(|other| other.author == post.author && other.number < post.number)
 }
 
-/// What makes a shard's next id, in words and in a few letters.
-fn keys_of(blog: &Blog, state: &State, number: ShardNo) -> (String, String) {
-    let worker = state.shard(number).worker;
+/// What makes a shard's next id.
+fn keys_of(blog: &Blog, state: &State, number: ShardNo) -> String {
+    let state::Shard { mut worker, ahead, .. } = *state.shard(number);
     match blog.scheme {
-        Scheme::Snowflake => {
-            let clock = blog.clock(state, number);
-            let ahead = state.shard(number).ahead;
-            let skew = if ahead > 0 { format!(" (+{ahead})") } else { String::new() };
-            let last = match worker.last {
-                Some(last) => format!(" · last id {}·{number}·{}", last.ticks, last.sequence),
-                None => String::new(),
-            };
-            (format!("clock {clock}{skew}{last}"), format!("clock {clock}"))
-        }
-        Scheme::AutoIncrement => {
-            let next = worker.counted + 1;
-            (format!("next id {next}"), format!("next {next}"))
-        }
-        Scheme::Stride => {
-            let mut ahead = worker;
-            let next = blog.scheme.next(&mut ahead, number, 0, 0).unwrap_or_default();
-            let stride = worker.stride.max(1);
-            (format!("next id {next}, in steps of {stride}"), format!("next {next}"))
+        Scheme::Snowflake if ahead > 0 => format!("clock {} (+{ahead})", blog.clock(state, number)),
+        Scheme::Snowflake => format!("clock {}", blog.clock(state, number)),
+        Scheme::AutoIncrement | Scheme::Stride => {
+            format!("next id {}", blog.scheme.next(&mut worker, number, 0, 0).unwrap_or_default())
         }
     }
 }

@@ -1,8 +1,9 @@
 //! What the picture shows of one instant, as plain data: everything but [`super::read`] is drawn
 //! from it.
 
-use super::ground::Ground;
+use kernel::Tone;
 use lab_kit::view::stage::Message;
+use widgets::diagram::Colour;
 
 /// A shard by its number.
 pub type Number = u32;
@@ -12,10 +13,6 @@ pub type Number = u32;
 pub struct Shown {
     /// In the order of their numbers.
     pub shards: Vec<Shard>,
-    /// In the order of their names.
-    pub users: Vec<User>,
-    /// What makes the ring.
-    pub ground: Ground,
     /// What each user reads, in their order.
     pub readings: Vec<Reading>,
     /// Whose is shown unless somebody was chosen.
@@ -24,10 +21,31 @@ pub struct Shown {
     pub messages: Vec<Message>,
     /// Two posts with one id, wherever they stand.
     pub clashes: Vec<Clash>,
-    /// Users that a change of the ring moves.
-    pub moved: Option<Moved>,
+    /// The latest event, unless that is the reading of a page.
+    pub news: Option<News>,
+    /// Whether simulated users read, so that the window changes by itself.
+    pub has_readers: bool,
     /// The picture in words.
     pub summary: String,
+}
+
+/// An event that the picture points out.
+#[derive(Clone, Debug, PartialEq)]
+pub enum News {
+    /// A shard has stored a post.
+    Stored(Post, Number),
+    /// A user has a new shard.
+    Moved { user: String, from: Number, to: Number },
+}
+
+/// The users, and what can be done as each.
+#[derive(Clone, Debug, PartialEq)]
+pub struct People {
+    pub users: Vec<User>,
+    /// The latest reader.
+    pub reader: usize,
+    /// Users that a change of the ring moves.
+    pub moved: Option<Moved>,
     /// What adds a shard, where one can be added, in text form.
     pub add: Option<String>,
 }
@@ -39,10 +57,8 @@ pub struct Shard {
     pub number: Number,
     /// It crashed.
     pub is_down: bool,
-    /// What makes its next id: a clock and a sequence, or a counter.
+    /// What makes its next id: a clock or a counter.
     pub keys: String,
-    /// The same in a few letters.
-    pub keys_short: String,
     /// The names of its users.
     pub users: Vec<String>,
     /// Its posts, the highest id first.
@@ -85,6 +101,27 @@ pub enum Mark {
     Missing,
     /// Its author wrote it after one that stands above it.
     OutOfOrder,
+    /// It was written after the first page was read, and belongs above that page.
+    Newer,
+    /// It was deleted or archived after it was read.
+    Gone,
+}
+
+impl Mark {
+    /// Its words in the picture, and their colour.
+    pub fn word(self) -> Option<(&'static str, Colour)> {
+        match self {
+            Mark::None | Mark::Coming => None,
+            Mark::SameId => Some(("same id", Colour::Lost)),
+            Mark::Leaving => Some(("handed over", Colour::Soft)),
+            Mark::Again => Some(("shown twice", Colour::Lost)),
+            Mark::Skipped => Some(("skipped", Colour::Lost)),
+            Mark::Missing => Some(("missing", Colour::Lost)),
+            Mark::OutOfOrder => Some(("out of order", Colour::Lost)),
+            Mark::Gone => Some(("removed later", Colour::Wait)),
+            Mark::Newer => Some(("written later", Colour::Wait)),
+        }
+    }
 }
 
 /// An id.
@@ -122,17 +159,6 @@ pub struct Deeds {
     pub next: Option<String>,
 }
 
-/// An arc of the ring, clockwise.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Arc {
-    /// The turn at which it starts.
-    pub from: f64,
-    /// The turn at which it ends.
-    pub to: f64,
-    /// Who owns it.
-    pub shard: Number,
-}
-
 /// A timeline, as far as it has been read.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reading {
@@ -140,38 +166,12 @@ pub struct Reading {
     pub title: String,
     /// How far it is, with a sign before it.
     pub status: String,
-    /// The role of that: "ok", "wait", "lost", "none".
-    pub role: &'static str,
-    /// One for each shard.
-    pub lanes: Vec<Lane>,
-    /// How many lines have no room above the others.
-    pub hidden: usize,
-    /// From top to bottom, as many as there is room for.
+    /// The role of that.
+    pub tone: Tone,
+    /// Whether its pages are so short that their rows can be large.
+    pub is_short: bool,
+    /// From top to bottom.
     pub lines: Vec<Line>,
-    /// What the reader would ask for next.
-    pub next: Option<String>,
-}
-
-/// A shard as one of those whose answers are merged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Lane {
-    /// The shard.
-    pub shard: Number,
-    /// What it has said to the latest page.
-    pub said: Said,
-}
-
-/// What a shard has said to a page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Said {
-    /// It was not asked.
-    Nothing,
-    /// It has not answered yet.
-    Asked,
-    /// It has answered.
-    Answered,
-    /// It did not answer in time.
-    Missing,
 }
 
 /// A line of the reader's page.

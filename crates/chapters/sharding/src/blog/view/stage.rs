@@ -1,112 +1,85 @@
-//! The stage: the reader's page, and below it the ring and the users, on the left; shards and wires on
-//! the right.
+//! The whole picture, with the messages and menus of the shared stage over it.
 
-use super::clashes::clashes;
 use super::layout::Layout;
-use super::people::{self, Desk};
-use super::shown::Shown;
-use super::{circle, page, shards, thumb};
+use super::shown::{Shard, Shown};
+use super::{links, page, shards};
+use kernel::Tone;
+use lab_kit::view::pick::{Hear, press};
 use lab_kit::view::stage::{self, Node};
 use lab_kit::view::{Callbacks, Scene};
-use std::rc::Rc;
+use widgets::diagram::{Canvas, Colour, Icon, Rect, Size, icon, label};
 use widgets::tag;
-use yew::{Callback, Html, Properties, component, html, use_callback, use_state};
+use widgets::tag::Tag;
+use yew::{Html, Properties, UseStateHandle, component, html, use_state};
 
-/// Draws what is shown.
 pub fn draw(shown: Shown, scene: &Scene) -> Html {
-    if scene.is_thumb {
-        return thumb::thumb(&shown, scene.width).into();
-    }
-    html!(<Stage shown={Rc::new(shown)} width={scene.width} hand={scene.hand.clone()} />)
+    html!(<Stage {shown} canvas={Canvas::of(scene.width)} hand={scene.hand.clone()} />)
 }
 
 #[derive(PartialEq, Properties)]
 struct StageProps {
-    shown: Rc<Shown>,
-    width: u32,
+    shown: Shown,
+    canvas: Canvas,
     hand: Callbacks,
 }
 
 #[component]
-fn Stage(props: &StageProps) -> Html {
-    let StageProps { shown, width, hand } = props;
-    let reader = use_state(|| None::<usize>);
-    let setter = reader.setter();
-    let read_as = use_callback((), move |now, ()| setter.set(now));
-    let layout = Layout::of(shown, *width);
-    // The chosen reader may be gone when knobs are turned.
-    let reader = reader.filter(|reader| *reader < shown.readings.len());
-    let still = StillProps { shown: shown.clone(), reader, read_as, hand: hand.clone() };
-    tag!(div, class: if layout.is_wide { "blog wide" } else { "blog narrow" })
-        .child(tag!(div, class: "paper").child(html!(<Page ..still.clone() />)))
-        .child(picture(shown, &layout, hand))
-        .child(tag!(div, class: "whose").child(html!(<Whose ..still />)))
-        .into()
+fn Stage(StageProps { shown, canvas, hand }: &StageProps) -> Html {
+    let pinned = use_state(|| None::<usize>);
+    let layout = Layout::of(shown.shards.len(), *canvas);
+    // The pinned reader may be gone when knobs are turned.
+    let reader = pinned.filter(|reader| shown.has_readers && *reader < shown.readings.len());
+    let reading = &shown.readings[reader.unwrap_or(shown.latest)];
+    let written = page::written(shown, reading);
+    let links = match &written {
+        Some(written) => links::write(&layout, shown, written),
+        None => links::draw(&layout, shown, reading),
+    };
+    let shard = |(shard, rect): (&Shard, &Rect)| shards::draw(&layout, shard, *rect);
+    let name = label(layout.app.at(0.5, 1.0).moved(0.0, 11.0), canvas.pick("application", "app"));
+    let picture = tag!(g, class: "blog")
+        .child(page::draw(&layout, written.as_ref().unwrap_or(reading)))
+        .child(icon(Icon::Server, layout.app.centre(), layout.app.height))
+        .child(tag!(g).children(shown.shards.iter().zip(&layout.shards).map(shard)))
+        .child(links)
+        .child(name.size(canvas.pick(Size::Normal, Size::Small)).bold().halo())
+        .children(shown.clashes.iter().filter_map(|clash| links::tie(&layout, shown, clash)))
+        .maybe(shown.has_readers.then(|| pin(&layout, reader, shown.readings.len(), &pinned)));
+    let app = Node { name: "Application".to_owned(), ..Node::default() };
+    let nodes = std::iter::once(app).chain(shown.shards.iter().map(node)).collect();
+    let staged =
+        stage::Shown { nodes, messages: shown.messages.clone(), ..stage::Shown::default() };
+    stage::draw::over(picture, staged, layout.places(), shown.summary.clone(), hand)
 }
 
-/// The shards on the shared stage. A wire goes from the reader to each, and from shard to shard while
-/// something is on its way between them.
-fn picture(shown: &Shown, layout: &Layout, hand: &Callbacks) -> Html {
-    let mut staged = stage::Shown { messages: shown.messages.clone(), ..stage::Shown::default() };
-    staged.nodes.push(Node { name: "the reader's page".to_owned(), ..Node::default() });
-    for ((node, shard), sheet) in (1..).zip(&shown.shards).zip(&layout.shards) {
-        staged.nodes.push(shards::node(layout, shard, *sheet));
-        staged.wire(0, node).class = if shard.is_down { "dead" } else { "" };
+fn node(shard: &Shard) -> Node {
+    Node {
+        name: format!("Shard {}", shard.number),
+        status: (Tone::Plain, if shard.is_down { "crashed" } else { "up" }.to_owned()),
+        menu: shard.menu.clone(),
+        ..Node::default()
     }
-    for message in shown.messages.iter().filter(|message| message.from.min(message.to) > 0) {
-        staged.wire(message.from, message.to).class = "across";
-    }
-    let layer = tag!(g, class: "clashes").children(clashes(shown, layout));
-    stage::draw::placed(staged, layout.places(), shown.summary.clone(), layer.into(), hand)
 }
 
-/// What stands still between steps, so that frames are for what moves.
-#[derive(Clone, Properties)]
-struct StillProps {
-    shown: Rc<Shown>,
+/// A button that keeps the window with one user after the other, and then with the latest reader again.
+fn pin(
+    layout: &Layout,
     reader: Option<usize>,
-    read_as: Callback<Option<usize>>,
-    hand: Callbacks,
-}
-
-impl StillProps {
-    fn desk(&self) -> Desk<'_> {
-        let reader = self.reader.unwrap_or(self.shown.latest);
-        Desk { reader, read_as: &self.read_as, hand: &self.hand }
-    }
-}
-
-impl PartialEq for StillProps {
-    fn eq(&self, other: &StillProps) -> bool {
-        let (shown, before) = (&self.shown, &other.shown);
-        self.reader == other.reader
-            && self.hand == other.hand
-            && shown.latest == before.latest
-            && shown.shards == before.shards
-            && shown.users == before.users
-            && shown.readings == before.readings
-            && shown.moved == before.moved
-            && shown.ground == before.ground
-            && shown.add == before.add
-    }
-}
-
-/// The reader's page.
-#[component]
-fn Page(props: &StillProps) -> Html {
-    let desk = props.desk();
-    let reading = props.shown.readings.get(desk.reader);
-    let next = props.shown.users.get(desk.reader).and_then(|user| user.deeds.next.clone());
-    let page = |reading| page::page(reading, next, props.reader.is_some(), &desk);
-    tag!(div).maybe(reading.map(page)).into()
-}
-
-/// Who is where, and what is done as whom.
-#[component]
-fn Whose(props: &StillProps) -> Html {
-    let shown = &props.shown;
-    tag!(div, class: "users-part")
-        .child(circle::circle(shown))
-        .child(people::people(shown, &props.desk()))
-        .into()
+    users: usize,
+    pinned: &UseStateHandle<Option<usize>>,
+) -> Tag {
+    let next = Some(reader.map_or(0, |reader| reader + 1)).filter(|next| *next < users);
+    let text = match (reader, next) {
+        (None, _) => "pin a reader ›",
+        (_, Some(_)) => "next reader ›",
+        (_, None) => "unpin ›",
+    };
+    let corner = layout.window.at(1.0, 0.0).moved(-48.0, 13.0);
+    let at = layout.canvas.pick(corner, layout.window.at(0.0, 1.0).moved(44.0, 36.0));
+    let button = tag!(rect, class: "press", role: "button", tabindex: "0", "aria-label": text,
+        x: at.x - 46.0, y: at.y - 12.0, width: "92", height: "24", rx: "6");
+    let pinned = pinned.setter();
+    tag!(g)
+        .child(label(at, text).note().colour(Colour::Lock))
+        .child(press(button, Hear::new(move |_| pinned.set(next))))
 }

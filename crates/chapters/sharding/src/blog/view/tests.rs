@@ -4,10 +4,9 @@ use super::layout::Layout;
 use super::read;
 use super::shown::{Line, Mark, Reading, Shown};
 use crate::blog::Blog;
-use kernel::{Model, Run, World};
+use kernel::{Frame, Model, Run, Tone, World};
 use lab_kit::testing::assert_apart;
-
-const WIDTHS: [u32; 5] = [304, 356, 700, 880, 1_200];
+use widgets::diagram::Canvas;
 
 /// Steps of a preset, each as a picture has it, until one is what is looked for.
 fn find(preset: &str, is_it: impl Fn(&Shown) -> bool) -> Shown {
@@ -29,9 +28,12 @@ fn run(preset: &str) -> Run {
     Run::new(entry.machine(&recipe, None).expect("a preset makes a model"), recipe)
 }
 
+fn frame(run: &Run) -> Frame<'_, Blog> {
+    World::<Blog>::frame(run.machine(), run.playhead().at).expect("it is a run of this lab")
+}
+
 fn shown(run: &Run) -> Shown {
-    let frame = World::<Blog>::frame(run.machine(), run.playhead().at);
-    read::shown(&frame.expect("it is a run of this lab"))
+    read::shown(&frame(run))
 }
 
 /// Whether somebody's page has a row that is remarkable like this.
@@ -63,7 +65,8 @@ fn each_mistake_is_marked_on_the_page_where_it_is() {
     let skipped = find("offset-skips", |shown| has(shown, Mark::Skipped));
     assert_eq!(page(&skipped, Mark::Skipped).status, "✕ 1 post skipped");
     let missing = find("hasty", |shown| has(shown, Mark::Missing));
-    assert_eq!(page(&missing, Mark::Missing).role, "lost");
+    assert_eq!(page(&missing, Mark::Missing).tone, Tone::Lost);
+    assert!(has(&twice, Mark::Newer), "the post that has pushed the rows down");
 }
 
 #[test]
@@ -121,7 +124,11 @@ fn a_page_without_a_shard_says_which() {
 
 #[test]
 fn who_moves_is_counted_until_all_have_moved() {
-    let shown = find("at-work", |shown| shown.users.iter().any(|user| user.to.is_some()));
+    let mut run = run("at-work");
+    while read::people(&frame(&run)).users.iter().all(|user| user.to.is_none()) {
+        assert!(run.step() && run.playhead().step < 400, "no user moves");
+    }
+    let shown = read::people(&frame(&run));
     let moved = shown.moved.expect("a shard has joined");
     let on_the_way = shown.users.iter().filter(|user| user.to.is_some()).count() as u32;
     assert_eq!(moved.users, on_the_way + moved.done);
@@ -134,14 +141,14 @@ fn all_that_is_offered_is_accepted() {
         let mut run = run(preset);
         for _ in 0..120 {
             let shown = shown(&run);
-            let frame = World::<Blog>::frame(run.machine(), run.playhead().at);
-            let frame = frame.expect("it is a run of this lab");
+            let frame = frame(&run);
+            let people = read::people(&frame);
             let menus = shown.shards.iter().flat_map(|shard| &shard.menu).map(|(text, _)| text);
-            let deeds = shown.users.iter().flat_map(|user| {
+            let deeds = people.users.iter().flat_map(|user| {
                 let deeds = &user.deeds;
                 [&deeds.post, &deeds.home, &deeds.next].into_iter().chain(&deeds.posts).flatten()
             });
-            for text in menus.chain(deeds).chain(&shown.add) {
+            for text in menus.chain(deeds).chain(&people.add) {
                 let action = frame.model.read_action(frame.state, text).expect(text);
                 assert!(frame.model.accepts(frame.state, &action), "{preset}: {text}");
             }
@@ -152,13 +159,9 @@ fn all_that_is_offered_is_accepted() {
 
 #[test]
 fn shards_keep_apart_and_messages_within_the_picture() {
-    let mut shown = find("at-work", |shown| shown.shards.len() == 4);
     for count in 1..=8 {
-        let last = shown.shards[shown.shards.len() - 1].clone();
-        shown.shards.resize(count, last);
-        (1..).zip(&mut shown.shards).for_each(|(number, shard)| shard.number = number);
-        for width in WIDTHS {
-            let layout = Layout::of(&shown, width).places();
+        for canvas in [Canvas::WIDE, Canvas::NARROW] {
+            let (layout, width) = (Layout::of(count, canvas).places(), canvas.width);
             assert_apart(&layout.sheets, &layout, &format!("{count} shards at {width}"));
             for (from, to) in (1..=count as u8).flat_map(|from| (0..from).map(move |to| (from, to)))
             {
