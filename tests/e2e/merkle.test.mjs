@@ -19,6 +19,8 @@ test("two CSV files are compared, whatever their order and encoding", async (t) 
   await load("B", "\ufeffItem;ID\r\n<b>screw;2\r\nécrou;1\r\n", "utf16le");
   await panel.getByText("1 changed, 1 only in A, 0 only in B").waitFor();
   await panel.getByRole("cell", { name: "line 2: item “<b>screw”" }).waitFor();
+  const below = await panel.getByRole("img", { name: "The tree of hashes" }).locator(":scope > text").allTextContents();
+  assert.equal(below.reduce((sum, rows) => sum + Number(rows), 0), 2, "the tree counts both rows that differ");
   assert.deepEqual(await violations(page), []);
   await panel.getByLabel("Match rows by").selectOption("item");
   await panel.getByText("0 changed, 2 only in A, 1 only in B").waitFor();

@@ -157,7 +157,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Merkle {
     const CARD: Card = Card {
         slug: "merkle",
-        title: "One key in a million",
+        title: "Merkle trees",
         question: "How do two copies find what differs without sending everything?",
         chapter: crate::TITLE,
         sabotage: "Flips a bit on the disk of replica B",
@@ -166,6 +166,11 @@ impl Lab for Merkle {
     const PICTURE: &'static str = "A Merkle tree halves the range until one key is left.";
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "few-hashes",
+        "Twice the keys need one more level, and a level costs two hashes. A thousand times the keys \
+         need ten more levels: 41 hashes in all.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -14,6 +14,9 @@ const COLUMNS_MAX: usize = 1_000;
 /// So many differences are listed. All are counted.
 const LISTED: usize = 1_000;
 
+/// The depth to which the trees are reported.
+const TOP: u32 = 4;
+
 const WANTED: Wanted = Wanted { kind: Kind::Named, columns: &[Column::optional("ids", "id key")] };
 
 /// The user's settings for a comparison. Columns are places in [`Report::columns`].
@@ -47,6 +50,10 @@ pub struct Report {
     pub notes: Vec<String>,
     /// The first differences: the key, what A has, and what B has.
     pub listed: Vec<[String; 3]>,
+    /// The nodes that differ on the first levels of the trees, from the root down.
+    pub(super) top: Vec<Vec<u32>>,
+    /// How many rows differ below each node of the last of these levels.
+    pub(super) below: Vec<u32>,
 }
 
 /// A row: the hash of its key, the hash of its cells, and its line.
@@ -168,7 +175,15 @@ fn descend(rows: &[Vec<Hashed>; 2], report: &mut Report) -> Vec<[u32; 2]> {
     let open = rows.each_ref().map(|rows| rows.iter().copied().filter(is_open).collect());
     // Equal rows go first, so that rows with the same key are paired only with what is left.
     let (_, rest) = pair(open, |row| (row.0, row.1));
+    let top = depth.min(TOP);
+    let mut below = vec![0; 1 << top];
+    let mut count =
+        |rows: &[Hashed]| rows.iter().for_each(|row| below[(row.0 >> (64 - top)) as usize] += 1);
+    count(&rest[0]);
     let (mut pairs, [a, b]) = pair(rest, |row| (row.0, 0));
+    count(&b);
+    report.top = descent.levels.iter().take(top as usize + 1).cloned().collect();
+    report.below = below;
     report.counts = [pairs.len(), a.len(), b.len()].map(|count| count as u32);
     report.duplicates = [(&a, &rows[1]), (&b, &rows[0])].map(|(unpaired, other)| {
         unpaired.iter().filter(|row| !with_key(other, row.0).is_empty()).count() as u32

@@ -4,7 +4,7 @@ use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
 use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
-use lab_kit::guide::Look::{Figure, Law, Part, Stage};
+use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{
     Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
 };
@@ -17,32 +17,32 @@ pub const CASSANDRA: Source = Source {
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("small"), Said("misses")],
-        Part(".value.differs"),
+        Stage,
         "Two replicas, A and B, hold copies of 16 keys. B misses one write. You can see which key differs, but they cannot.",
     ),
     Stop::new(
         &[Said("level 0")],
-        Part(".hash"),
+        Stage,
         "Each replica computes a hash, a short fingerprint, of every key. It hashes these in pairs, up to one root: a Merkle tree. The roots differ, so some key differs.",
     ),
     Stop::new(
         &[Said("level 1")],
-        Part(".hash.equal"),
+        Stage,
         "B asks for the two hashes below the root. One is equal on both replicas. That rules out eight keys, and none of them was sent.",
     ),
     Stop::new(
         &[Rest],
-        Part(".leaf.differs"),
+        Stage,
         "B follows the hashes that differ down to one leaf. A sends that one key, and the replicas are equal again. The tree still shows the way that B took.",
     ),
     Stop::new(
         &[From("million"), Rest],
-        Part(".leaf.differs"),
+        Stage,
         "Now a million keys. Each row zooms into the half that differs. The root and two hashes on each of 20 levels find the key: 41 hashes.",
     ),
     Stop::new(
         &[From("big-leaves"), Said("level 12"), Skip, Rest],
-        Part(".leaf.differs"),
+        Stage,
         "That tree has two million nodes. A smaller tree saves memory, but each leaf covers more keys. Here A sends 32 keys to repair one.",
     ),
     Stop::new(

@@ -101,10 +101,10 @@ pub struct State {
     pub descent: Descent,
     pub sent: u32,
     pub is_idle: bool,
-    /// The keys that differed when the repair began. Only laws read them.
-    wanted: Vec<u32>,
+    /// The keys that differed when the repair began. Only laws and the picture read them.
+    pub wanted: Vec<u32>,
     /// A key has changed since then, so another repair follows.
-    is_dirty: bool,
+    pub is_dirty: bool,
 }
 
 impl State {
@@ -136,7 +136,7 @@ impl Merkle {
         first(node)..first(node + 1)
     }
 
-    fn node(&self, level: usize, key: u32) -> u32 {
+    pub(super) fn node(&self, level: usize, key: u32) -> u32 {
         (u64::from(key) * u64::from(self.shape.nodes(level)) / u64::from(self.knobs.keys)) as u32
     }
 

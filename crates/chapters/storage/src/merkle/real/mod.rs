@@ -1,13 +1,16 @@
 //! *For real*: two files of the reader's own. A worker compares them, so the page stays responsive.
 
 use super::files::{BYTES_MAX, Options, Report, compare_with};
-use super::view::number;
+use super::tree::Shape;
+use super::view::nodes::Nodes;
 use gloo::file::callbacks::{FileReader, read_as_bytes};
 use js_sys::Uint8Array;
+use lab_kit::measure::numbers::count as number;
 use lab_kit::web::real::{Heard, Hire, Hired, PanelContext, Post, Real};
 use lab_kit::{Chunk, chunk};
 use wasm_bindgen::JsValue;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
+use widgets::diagram::{Colour, Rect, label};
 use widgets::{tag, tag::Tag};
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 
@@ -239,6 +242,28 @@ fn settings(report: &Report, options: &Options, ctx: &Context<Panel>) -> Tag {
         .child(ignored)
 }
 
+/// The top of the trees, with the number of rows that differ below each node.
+fn tree(report: &Report) -> Tag {
+    let shape = Shape { depth: report.below.len().max(2).ilog2(), stride: 1 };
+    let room = Rect::new(4.0, 4.0, 332.0, 162.0);
+    let rows = |(nth, rows): (usize, &u32)| {
+        let at = room.column(nth, report.below.len(), 0.0).at(0.5, 1.0);
+        // Long numbers take turns on two lines, and the longest are left to the table.
+        let down = if *rows > 99 && nth % 2 == 1 { 26.0 } else { 13.0 };
+        let text = if *rows > 999 { "1k+".to_owned() } else { rows.to_string() };
+        (*rows > 0).then(|| label(at.moved(0.0, down), text).note().bold().colour(Colour::Lost))
+    };
+    let levels = (report.hashes[1] + 1).ilog2();
+    let caption = format!(
+        "The top {} of the tree’s {levels} levels. The numbers count the rows that differ below each node.",
+        shape.levels()
+    );
+    let picture = tag!(svg, class: "picture merkle", role: "img", "aria-label": "The tree of hashes", viewBox: "0 0 340 200")
+        .child(Nodes { shape, levels: &report.top, trees: None }.tree(room, 20.0))
+        .children(report.below.iter().enumerate().filter_map(rows));
+    tag!(figure).child(picture).child(tag!(figcaption).text(caption))
+}
+
 fn details(report: &Report) -> Tag {
     let row =
         |cells: &[String; 3]| tag!(tr).children(cells.clone().map(|cell| tag!(td).text(cell)));
@@ -252,6 +277,7 @@ fn details(report: &Report) -> Tag {
         .child(tag!(tbody).children(report.listed.iter().map(row)));
     let table = tag!(div, role: "region", tabindex: "0", "aria-label": "Differences").child(table);
     tag!(div, class: "found")
+        .child(tree(report))
         .child(tag!(ul).children(report.notes.iter().map(|note| tag!(li).text(note.clone()))))
         .maybe((!report.listed.is_empty()).then_some(table))
 }

@@ -1,0 +1,97 @@
+//! The descent. A small tree is drawn whole. Of a large one, each row zooms into a node of the row above.
+
+pub(super) mod nodes;
+mod whole;
+mod zoomed;
+
+use super::model::{Merkle, State};
+use kernel::Frame;
+use lab_kit::measure::numbers::{count, things};
+use lab_kit::view::{Scene, View};
+use lab_kit::web::real::Real;
+use lab_kit::{Chunk, Lab};
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Size, label};
+use widgets::{tag, tag::Tag};
+use yew::Html;
+
+/// The tree of so many keys is drawn whole.
+const WHOLE_MAX: u32 = 16;
+
+impl View for Merkle {
+    const STYLE: &'static str = include_str!("../style.css");
+    const POSTER: usize = 4;
+
+    fn real() -> Option<&'static Chunk<Real>> {
+        Some(&super::real::REAL)
+    }
+
+    fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        let (lab, state, canvas) = (frame.model, frame.state, Canvas::of(scene.width));
+        let drawn = match lab.knobs.keys {
+            ..=WHOLE_MAX => whole::draw(lab, state, canvas, &scene.hand.act),
+            _ => zoomed::draw(lab, state, canvas),
+        };
+        let picture = tag!(g, class: "merkle").child(header(lab, state, canvas)).child(drawn);
+        canvas.svg(lab.summary(state)).child(picture).into()
+    }
+}
+
+/// How the repair stands, and what it has cost.
+fn header(lab: &Merkle, state: &State, canvas: Canvas) -> Tag {
+    let ((words, colour), middle) = (headline(lab, state), canvas.width / 2.0);
+    let words = label(Place::new(middle, canvas.pick(22.0, 14.0)), words).bold().colour(colour);
+    // A large tree on a laptop has these numbers beside it.
+    let is_alone = lab.knobs.keys <= WHOLE_MAX || !canvas.is_wide;
+    let hashes = things(state.descent.compared, "hash", "hashes");
+    let cost = format!("{hashes} compared, {} sent", things(state.sent, "key", "keys"));
+    let cost = label(Place::new(middle, canvas.pick(44.0, 32.0)), cost).colour(Colour::Soft);
+    tag!(g)
+        .child(words.size(canvas.pick(Size::Large, Size::Normal)).within(canvas.width - 12.0, 1))
+        .maybe(is_alone.then(|| cost.size(canvas.pick(Size::Normal, Size::Small))))
+}
+
+fn headline(lab: &Merkle, state: &State) -> (String, Colour) {
+    let (left, descent) = (state.differing().count() as u32, &state.descent);
+    let differ = things(left, "key differs", "keys differ");
+    let is_over = state.sent > 0 || descent.differing().is_empty();
+    if descent.levels.is_empty() || is_over && state.is_dirty {
+        return match left {
+            0 => ("The replicas are equal".to_owned(), Colour::Ink),
+            _ => (differ + ", and B does not know", Colour::Lost),
+        };
+    }
+    let (sent, needed) = (things(state.sent, "key", "keys"), state.wanted.len() as u32);
+    let level = descent.levels.len() - 1;
+    let open: u32 =
+        descent.differing().iter().map(|node| lab.range(level, *node).len() as u32).sum();
+    match state.sent {
+        _ if is_over && left > 0 => (differ + " below equal hashes", Colour::Lost),
+        0 if is_over => ("The roots are equal: nothing to send".to_owned(), Colour::Ok),
+        0 if level == 0 => ("The roots differ, so some key differs".to_owned(), Colour::Ink),
+        0 => (format!("{} of {} keys may differ", count(open), count(lab.knobs.keys)), Colour::Ink),
+        all if all > needed => {
+            (format!("A sends {sent} to repair {}", count(needed)), Colour::Wait)
+        }
+        _ => (format!("Repaired: A sends {sent}"), Colour::Ok),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at_rest(scene: &str) -> String {
+        let mut run = lab_kit::testing::entry::<Merkle>().run(scene).unwrap();
+        run.advance(kernel::Time::END, 200);
+        let frame = kernel::World::<Merkle>::frame(run.machine(), run.playhead().at).unwrap();
+        headline(frame.model, frame.state).0
+    }
+
+    #[test]
+    fn the_headline_says_how_a_repair_has_ended() {
+        assert_eq!(at_rest("million"), "Repaired: A sends 1 key");
+        assert_eq!(at_rest("big-leaves"), "A sends 32 keys to repair 1");
+        assert_eq!(at_rest("xor"), "2 keys differ below equal hashes");
+    }
+}

@@ -1,0 +1,116 @@
+//! A small tree, above the values of both replicas.
+
+use super::nodes::Nodes;
+use crate::merkle::model::{Action, Merkle, State};
+use lab_kit::measure::numbers::things;
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon, label};
+use widgets::way::Way;
+use widgets::{tag, tag::Tag};
+use yew::Callback;
+
+pub fn draw(lab: &Merkle, state: &State, canvas: Canvas, act: &Callback<String>) -> Tag {
+    let room =
+        canvas.pick(Rect::new(62.0, 66.0, 628.0, 302.0), Rect::new(22.0, 48.0, 314.0, 246.0));
+    let store = canvas
+        .pick(Rect { y: 404.0, height: 104.0, ..room }, Rect { y: 330.0, height: 82.0, ..room });
+    let rows = [0, 1].map(|side| store.row(side, 2, canvas.pick(24.0, 22.0)));
+    let nodes =
+        Nodes { shape: lab.shape, levels: &state.descent.levels, trees: state.trees.as_deref() };
+    let high = canvas.pick(42.0, 36.0);
+    let (keys, last) = (lab.knobs.keys, lab.shape.levels() - 1);
+    let key =
+        |key: u32| {
+            let entry = state.entries.iter().find(|it| it.key == key).copied().unwrap_or_default();
+            // A key stands below its leaf.
+            let leaf = lab.node(last, key);
+            let (leaves, shared) = (lab.shape.nodes(last) as usize, lab.range(last, leaf));
+            let [a, b] = rows.map(|row| {
+                let span = row.column(leaf as usize, leaves, 0.0);
+                span.column((key - shared.start) as usize, shared.len(), 0.0)
+                    .inset(canvas.pick(2.0, 1.0), 0.0)
+            });
+            let is_sent =
+                state.sent > 0 && !entry.differs() && state.descent.differing().contains(&leaf);
+            let cell = |(side, rect, action): (usize, Rect, Action)| {
+                let tile = Tile::new(entry.values()[side].to_string())
+                    .size(canvas.pick(Size::Large, Size::Normal));
+                let tile = match (entry.differs(), is_sent) {
+                    (true, _) => tile.colour(Colour::Lost).fill(Fill::Solid),
+                    (_, true) => tile.colour(Colour::Ok).fill(Fill::Solid),
+                    _ => tile.fill(Fill::Wash),
+                };
+                let act = act.clone();
+                tile.draw(rect)
+                    .child(tag!(title).text(action.words()))
+                    .on_click(move |_| act.emit(action.text()))
+            };
+            let way = Way::straight(a.at(0.5, 1.0), b.at(0.5, 0.0));
+            tag!(g, class: if entry.differs() { "value differs" } else { "value" })
+                .child(label(a.at(0.5, 0.0).moved(0.0, -11.0), key.to_string()).note())
+                .children([(0, a, Action::Write { key }), (1, b, Action::Flip { key })].map(cell))
+                .maybe(entry.differs().then(|| {
+                    label(way.at(0.5).0, "≠").size(Size::Large).bold().colour(Colour::Lost)
+                }))
+                .maybe(is_sent.then(|| arrow(way).thick().colour(Colour::Ok)))
+        };
+    let replica = |(row, name): (Rect, &str)| {
+        let at = row.at(0.0, 0.5);
+        tag!(g)
+            .maybe(canvas.is_wide.then(|| icon(Icon::Database, at.moved(-38.0, 0.0), 30.0)))
+            .child(label(at.moved(-12.0, 0.0), name).size(Size::Large).bold())
+    };
+    let note = |at: Place, text: &str| label(at, text).colour(Colour::Soft).end();
+    let notes = canvas.is_wide.then(|| {
+        tag!(g)
+            .child(note(room.at(0.0, 1.0).moved(-4.0, -high / 2.0), "leaves"))
+            .child(note(store.at(0.0, 0.0).moved(-4.0, -11.0), "key"))
+    });
+    tag!(g)
+        .child(nodes.tree(room, high))
+        .child(note(room.at(0.5, 0.0).moved(-58.0, high / 2.0), "root hash"))
+        .children(notes_of(lab, &nodes, room, high))
+        .maybe(notes)
+        .children([(rows[0], "A"), (rows[1], "B")].map(replica))
+        .children((0..keys).map(key))
+}
+
+/// The keys of each hash that was not compared, and words below each equal hash, as far as there is room.
+fn notes_of(lab: &Merkle, nodes: &Nodes, room: Rect, high: f64) -> Vec<Tag> {
+    let (shape, last) = (lab.shape, lab.shape.levels() - 1);
+    let pitch = (room.height - high) / last as f64;
+    let words = |(level, node): (usize, u32)| {
+        let span = room.column(node as usize, shape.nodes(level) as usize, 0.0);
+        let (at, keys) = (
+            Place::new(span.centre().x, room.y + pitch * level as f64 + high / 2.0),
+            lab.range(level, node),
+        );
+        let words = match nodes.differs(level, node) {
+            Some(false) if level < last => {
+                let words = label(
+                    at.moved(0.0, pitch / 2.0),
+                    things(keys.len() as u32, "key", "keys") + " ruled out",
+                );
+                words.bold().colour(Colour::Ok).halo()
+            }
+            None if nodes.trees.is_some() && keys.len() > 1 => {
+                let range = format!("{}–{}", keys.start, keys.end - 1);
+                match span.width > 70.0 {
+                    true => label(at.moved(0.0, -7.0), ["hash of ", &range].concat())
+                        .note()
+                        .within(44.0, 2),
+                    false => label(at, range).note(),
+                }
+            }
+            None if nodes.trees.is_some() && keys.len() == 1 && span.width > 36.0 => {
+                label(at, "hash").note()
+            }
+            _ => return None,
+        };
+        (words.lines().len() > 1 || words.width() <= span.width).then(|| words.draw())
+    };
+    (0..=last)
+        .flat_map(|at| (0..shape.nodes(at)).map(move |node| (at, node)))
+        .filter_map(words)
+        .collect()
+}
