@@ -45,6 +45,17 @@ impl Lab for Snowflake {
         measure: "worker-bits",
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Clocks", &["stepped-back", "wait", "borrow", "slewed", "k-sorted"]),
+        ("Duplicates", &["same-number", "reset", "forgotten", "waited-a-tick"]),
+        ("Limits", &["exhausted", "runs-out", "field"]),
+        ("Real layouts", &["prototype", "twitter", "sonyflake"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "eighty-a-second",
+        "Three workers make at most 48 ids a second, and clients request 80. So a queue of any \
+         length fills up.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

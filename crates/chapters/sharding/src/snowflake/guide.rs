@@ -2,54 +2,74 @@
 
 use super::laws::UNIQUE;
 use lab_kit::Source;
-use lab_kit::guide::Go::{From, Judged, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
 };
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("stepped-back"), Said("made 65")],
-        Look::Named("Id 65:"),
-        "A server that makes ids is a worker. The id 4.0.1 packs three numbers: tick 4 of its \
-         clock, worker number 0, and sequence 1, a count within the tick.",
+        &[
+            From("layout=prototype&load=1&seed=3"),
+            Said("made"),
+            Do("ask:1"),
+            Do("ask:1"),
+            Skip,
+            Do("ask:1"),
+        ],
+        Look::Topic("bits"),
+        "A server, the worker, builds a Snowflake id alone. Its clock gives 41 bits of time. Its \
+         number takes 5 bits. Its counter gives 12 bits of sequence.",
     ),
     Stop::new(
-        &[Said("made 84")],
-        Look::Named("Id 84:"),
-        "Three workers use the same tick, but their numbers keep the ids apart. The tick comes \
-         first in an id, so a later tick gives a greater id.",
+        &[Do("ask:1"), Do("ask:2"), Said("made")],
+        Look::Topic("ids"),
+        "Within one millisecond, the sequence or the number keeps two ids apart. The time comes \
+         first, so a later id is greater.",
+    ),
+    Stop::new(
+        &[From("stepped-back"), Said("made 72")],
+        Look::Stage,
+        "From here on ids are short, and clocks count slow ticks. Three workers make ids in \
+         tick 4 without a message. Their numbers, 0 to 2, keep the ids apart.",
     ),
     Stop::new(
         &[Said("made 117"), Skip, Said("behind an earlier id")],
-        Look::Named("Id 128:"),
-        "The clock of worker 2 runs fast. It makes the id 9.1.0, and afterwards worker 1 makes \
-         the smaller 8.0.0. The order is only as good as the clocks.",
+        Look::Stage,
+        "The clock of worker 2 runs fast. Worker 2 makes the id 148, and afterwards worker 1 makes \
+         the smaller 128. The order is only as good as the clocks.",
     ),
     Stop::new(
         &[Said("made 260"), Skip, Said("refused")],
-        Look::Named("Worker 2"),
+        Look::Stage,
         "The fast clock is corrected, so it jumps back to ticks that worker 2 has used. The \
-         worker remembers its last id and refuses the request.",
+         worker remembers its last id, 292, and refuses the request.",
     ),
     Stop::new(
         &[Said("made 265"), Skip, Said("worker 2 made")],
         Look::Law(UNIQUE),
-        "The clock catches up, and worker 2 continues after its last id. Four requests failed, \
-         but no id was made twice.",
+        "The clock catches up, and worker 2 continues after 292. Four requests failed, but no id \
+         was made twice.",
     ),
     Stop::new(
         &[From("same-number"), Said("made 137"), Skip, Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Workers must agree on one thing: their numbers. Here worker 2 gets the number of worker \
-         1 by mistake, and both make the id 11.0.0.",
+        "Workers must agree on one thing: their numbers. Here two workers have the same number by \
+         mistake. In tick 11 both make the id 176: a duplicate.",
     ),
 ];
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("wait"), Said("made 292"), Skip, Said("continues after")],
-        Look::Named("Worker 2"),
+        &[
+            From("wait"),
+            Said("made 292"),
+            Skip,
+            Said("waits at worker 2"),
+            Said("waits at worker 2"),
+            Said("waits at worker 2"),
+        ],
+        Look::Stage,
         "Let requests wait while the clock is behind. None fails, but worker 2 stalls for a \
          second.",
     ),

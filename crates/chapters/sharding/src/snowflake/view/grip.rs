@@ -3,7 +3,8 @@
 
 use std::rc::Rc;
 
-use super::layout::{HANDLE, IDS, Layout};
+use super::anatomy::TIME;
+use super::layout::{HANDLE, Layout};
 use super::shown::{Lane, Shown};
 use crate::snowflake::action::Action;
 use crate::snowflake::clock::Pace;
@@ -12,15 +13,17 @@ use kernel::decimal::fixed;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
+use widgets::circle::Place;
+use widgets::diagram::{Colour, Size, arrow, label};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
-use widgets::token::text_width;
+use widgets::way::Way;
 use yew::html::{onpointercancel, onpointerdown, onpointermove, onpointerup};
 use yew::{Callback, KeyboardEvent, PointerEvent};
 
 /// The dial's radius.
-const RADIUS: f64 = 9.0;
+const RADIUS: f64 = 10.0;
 /// How many ticks a page key moves a clock.
 const PAGE: i64 = 4;
 /// A pointer that moved by less has not dragged anything.
@@ -36,6 +39,8 @@ pub struct Drag {
     /// How many ticks are seen on either side meanwhile.
     pub half: i64,
     from_x: f64,
+    /// CSS pixels a microsecond.
+    scale: f64,
     from_us: i64,
     is_stirred: bool,
 }
@@ -52,7 +57,7 @@ pub struct Grips {
 }
 
 /// How far a clock is off, or would be where it is being dragged, in microseconds.
-pub fn error_us(shown: &Shown, place: usize, drag: Option<&Drag>) -> i64 {
+fn error_us(shown: &Shown, place: usize, drag: Option<&Drag>) -> i64 {
     match drag.filter(|drag| drag.place == place) {
         Some(drag) => drag.error_us,
         None => shown.lanes[place].error_us,
@@ -65,23 +70,23 @@ pub fn grip(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Tag 
     let is_held = grips.drag.as_ref().is_some_and(|drag| drag.place == place);
     let error_us = error_us(shown, place, grips.drag.as_ref());
     let reading_us = shown.right_us + error_us;
-    let x = layout
-        .within(reading_us)
-        .max(layout.strip.0 + RADIUS + 1.0)
-        .min(layout.strip.1 - RADIUS - 1.0);
-    let top = layout.strips[place];
-    let y = top + RADIUS + 2.0;
-    let line = path(&[('M', &[x, y]), ('V', &[top + HANDLE + IDS + 4.0])]);
-    let off = path(&[('M', &[layout.middle(), top + HANDLE - 2.5]), ('H', &[x])]);
-    let words = words(lane, error_us, is_held);
-    // The words stand on the side away from true time, or where there is room.
-    let room = text_width(&words) + RADIUS + 8.0;
-    let is_left = match error_us < 0 {
-        true => x - room >= layout.strip.0,
-        false => x + room > layout.strip.1,
+    let strip = layout.strip(place);
+    let (x, y) = (layout.within(reading_us), strip.y - HANDLE / 2.0);
+    let line = path(&[('M', &[x, y]), ('V', &[strip.bottom()])]);
+    let jump = (lane.jump_us != 0 && !is_held).then(|| jump(layout, lane, reading_us, y));
+    let size = layout.canvas.pick(Size::Normal, Size::Small);
+    let said = words(lane, error_us, is_held);
+    let said = match layout.canvas.is_wide {
+        _ if is_held => said,
+        true if said.contains(", ") => said,
+        true => ["clock ", &said].concat(),
+        false => said.split(", ").next().unwrap_or_default().to_owned(),
     };
-    let (class, text_x) =
-        if is_left { ("off end", x - RADIUS - 5.0) } else { ("off", x + RADIUS + 5.0) };
+    let words = |by: f64| label(Place::new(x + by, y), said.clone()).size(size);
+    // The words keep clear of the arrow of a jump, and of the edges.
+    let room = words(0.0).width() + RADIUS + 5.0;
+    let is_left = x + room > layout.canvas.width || lane.jump_us < 0 && x - room > strip.x + 24.0;
+    let words = if is_left { words(-RADIUS - 5.0).end() } else { words(RADIUS + 5.0).start() };
     let state = match (is_held, lane.is_up) {
         (true, _) => "watch held",
         (_, false) => "watch down",
@@ -89,11 +94,29 @@ pub fn grip(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Tag 
     };
     tag!(g, class: state)
         .key(place)
-        .child(tag!(path, class: "error", d: off))
+        .maybe(jump)
         .child(tag!(path, class: "line", d: line))
-        .child(tag!(text, class: class, x: text_x, y: y + 4.0).text(words))
+        .child(words.colour(TIME).halo())
         .child(dial(shown, lane, (x, y), reading_us))
         .child(handle(shown, layout, place, (x, y), grips))
+}
+
+/// An arrow from where a clock was before it jumped.
+fn jump(layout: &Layout, lane: &Lane, reading_us: i64, y: f64) -> Tag {
+    let side = (RADIUS + 3.0) * lane.jump_us.signum() as f64;
+    let from = Place::new(layout.within(reading_us - lane.jump_us), y);
+    let to = Place::new(layout.within(reading_us) - side, y);
+    let (colour, way) = match lane.jump_us {
+        ..0 => (Colour::Lost, "set back"),
+        _ => (Colour::Wait, "set ahead"),
+    };
+    let words = layout.canvas.pick([way, " ", &ms(lane.jump_us.abs())].concat(), way.to_owned());
+    let words = label(from.towards(to, 0.47).moved(0.0, -10.0), words).colour(colour).bold();
+    let words = words.size(layout.canvas.pick(Size::Normal, Size::Small));
+    let (long, from, to) = (from.distance(to), from.moved(0.0, 3.0), to.moved(0.0, 3.0));
+    tag!(g)
+        .maybe((long > 2.0 * RADIUS).then(|| arrow(Way::straight(from, to)).colour(colour).thick()))
+        .maybe((long > words.width()).then_some(words))
 }
 
 /// The face: its hand goes round once a tick, and a stopped one shows two bars.
@@ -125,7 +148,7 @@ fn words(lane: &Lane, error_us: i64, is_held: bool) -> String {
         size => size,
     };
     let off = match error_us {
-        -500..=500 => "right".to_owned(),
+        -500..=500 => "on time".to_owned(),
         501.. => [&ms(size), " ahead"].concat(),
         _ => [&ms(size), " behind"].concat(),
     };
@@ -157,7 +180,7 @@ fn handle(shown: &Shown, layout: &Layout, place: usize, (x, y): (f64, f64), grip
         "aria-valuenow": now_ms, "aria-valuetext": said)
     .pressed(by_key(shown, place, grips))
     .on(Rc::new(onpointerdown::Wrapper::new(take(shown, layout, place, grips))))
-    .on(Rc::new(onpointermove::Wrapper::new(drag(shown, layout, grips))))
+    .on(Rc::new(onpointermove::Wrapper::new(drag(shown, grips))))
     .on(Rc::new(onpointerup::Wrapper::new(let_go(place, grips))))
     .on(Rc::new(onpointercancel::Wrapper::new(grips.hold.reform(|_| None))))
 }
@@ -185,25 +208,28 @@ fn by_key(shown: &Shown, place: usize, grips: &Grips) -> Callback<KeyboardEvent>
 
 fn take(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Callback<PointerEvent> {
     let (from_us, hold) = (shown.lanes[place].error_us, grips.hold.clone());
-    let half = layout.half;
+    let Layout { half, canvas, scale, .. } = *layout;
     Callback::from(move |event: PointerEvent| {
-        if let Some(handle) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) {
-            // The pointer may be gone already; then nothing is dragged.
-            let _ = handle.set_pointer_capture(event.pointer_id());
-        }
-        let from_x = f64::from(event.client_x());
-        let drag = Drag { place, error_us: from_us, half, from_x, from_us, is_stirred: false };
+        let handle = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let Some(handle) = handle else { return };
+        let Ok(Some(picture)) = handle.closest("svg") else { return };
+        // The pointer may be gone already; then nothing is dragged.
+        let _ = handle.set_pointer_capture(event.pointer_id());
+        let edge = picture.get_bounding_client_rect();
+        let scale = scale * (edge.width() / canvas.width).min(edge.height() / canvas.height);
+        let (from_x, error_us) = (f64::from(event.client_x()), from_us);
+        let drag = Drag { place, error_us, half, from_x, scale, from_us, is_stirred: false };
         hold.emit(Some(drag));
     })
 }
 
-fn drag(shown: &Shown, layout: &Layout, grips: &Grips) -> Callback<PointerEvent> {
+fn drag(shown: &Shown, grips: &Grips) -> Callback<PointerEvent> {
     let (hold, held) = (grips.hold.clone(), grips.drag.clone());
-    let (bound_us, scale) = (shown.bound_us, layout.scale);
+    let bound_us = shown.bound_us;
     Callback::from(move |event: PointerEvent| {
         let Some(drag) = &held else { return };
         let by = f64::from(event.client_x()) - drag.from_x;
-        let error_us = (drag.from_us + (by / scale) as i64).clamp(-bound_us, bound_us);
+        let error_us = (drag.from_us + (by / drag.scale) as i64).clamp(-bound_us, bound_us);
         let is_stirred = drag.is_stirred || by.abs() > STIRRED;
         hold.emit(Some(Drag { error_us, is_stirred, ..drag.clone() }));
     })

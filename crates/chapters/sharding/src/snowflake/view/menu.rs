@@ -1,10 +1,14 @@
-//! What a person may do with a worker and its clock.
+//! What a person may do with a worker, its clock, and the load.
 
 use crate::snowflake::Snowflake;
 use crate::snowflake::action::Action;
-use crate::snowflake::model::State;
+use crate::snowflake::model::{LOAD_MAX, State};
 use kernel::Model;
+use lab_kit::check::words::whole;
+use lab_kit::view::Callbacks;
 use lab_kit::view::pick::Row;
+use widgets::tag;
+use widgets::tag::Tag;
 
 /// Something to do: what it is about, the action as text, and what its button says.
 pub type Choice = (&'static str, String, String);
@@ -59,4 +63,19 @@ pub fn rows(choices: &[Choice]) -> Vec<Row> {
         rows.push(Row::Act(text.clone(), label.clone()));
     }
     rows
+}
+
+/// How many ids are requested, with buttons for less and more.
+pub fn load(now: u32, hand: &Callbacks) -> Tag {
+    let button = |label: &'static str, load: u32| {
+        let (act, text) = (hand.act.clone(), Action::Load(load).to_string());
+        tag!(button, type: "button", class: "small", disabled: load == now)
+            .on_click(move |_| act.emit(text.clone()))
+            .text(label)
+    };
+    tag!(div, class: "row load")
+        .child(button("Half", (now / 2).max(1)))
+        .child(button("Double", (now * 2).min(LOAD_MAX)))
+        .child(button("Ten times", (now * 10).min(LOAD_MAX)))
+        .child(tag!(span).text([&whole(now.into()), " ids a second are requested"].concat()))
 }

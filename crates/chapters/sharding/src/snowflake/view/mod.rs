@@ -1,6 +1,8 @@
-//! The face of the lab: workers on strips of time, ids as they are made, and their bits.
+//! The picture of the lab: an id as it is built from its bits, and the workers with their clocks.
 
+mod anatomy;
 mod bits;
+mod callout;
 mod dates;
 mod decoder;
 mod explorer;
@@ -8,20 +10,20 @@ mod grip;
 mod lanes;
 mod layout;
 mod menu;
-mod order;
 mod shown;
-mod signs;
 mod stage;
 #[cfg(test)]
 mod tests;
-mod thumb;
 mod tools;
+mod topics;
 mod words;
 
 use kernel::Frame;
-use widgets::legend::Sign;
+use widgets::diagram::{Canvas, Colour};
+use widgets::tag;
 use yew::{Html, html};
 
+use self::anatomy::{NUMBER, SEQUENCE, TIME};
 use self::shown::Shown;
 use self::tools::{Tools, ToolsProps};
 use super::Snowflake;
@@ -30,21 +32,31 @@ use lab_kit::view::{Scene, View};
 
 impl View for Snowflake {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
-    const PLACES_LEGEND: bool = true;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("time", TIME),
+        ("tick", TIME),
+        ("number", NUMBER),
+        ("numbers", NUMBER),
+        ("sequence", SEQUENCE),
+    ];
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let shown = Shown::of(frame);
-        if scene.is_thumb {
-            return thumb::thumb(&shown, scene.width).into();
-        }
-        stage::draw(shown, scene)
+        stage::draw(Shown::of(frame), scene)
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let (shown, canvas) = (Shown::of(frame), Canvas::of(scene.width));
+        let draw = if topic == "bits" { topics::one_id } else { topics::latest_ids };
+        canvas.svg(shown.summary.clone()).child(draw(&shown, canvas)).into()
     }
 
     fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
         let latest = frame.state.past.0.disorder.recent().next_back();
         let (layout, width) = (frame.model.layout, scene.width);
         let props = ToolsProps { layout, latest, width };
-        Some(apart!(page_tools_snowflake, props, |props: ToolsProps| html!(<Tools ..props />)))
+        let tools =
+            apart!(page_tools_snowflake, props, |props: ToolsProps| html!(<Tools ..props />));
+        let load = menu::load(frame.state.load, &scene.hand);
+        Some(tag!(div, class: "flake-below").child(load).child(tools).into())
     }
 }

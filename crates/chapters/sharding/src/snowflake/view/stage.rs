@@ -1,158 +1,81 @@
-//! The stage: the picture, the menu of a worker that is picked, the load, and the bits of an id.
+//! The stage: an id above the lanes of the workers, and the menu of a worker that is picked.
 
 use std::rc::Rc;
 
 use super::grip::{self, Drag, Grips};
 use super::layout::Layout;
-use super::shown::Shown;
-use super::{bits, decoder, lanes, order, signs};
-use crate::snowflake::action::Action;
-use crate::snowflake::layout::Layout as IdLayout;
-use lab_kit::check::words::whole;
-use lab_kit::view::pick::{Picked, use_picking};
-use lab_kit::view::{Callbacks, Legend, Scene};
-use widgets::path::length;
+use super::shown::{Id, Shown};
+use super::{anatomy, callout, decoder, lanes, menu};
+use lab_kit::view::pick::{Hear, press, use_picking};
+use lab_kit::view::{Callbacks, Scene};
+use widgets::diagram::Canvas;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state};
 
-/// The space around the picture, as in the style sheet.
-const MARGIN: u32 = 16;
-/// And on a phone.
-const MARGIN_NARROW: u32 = 10;
-/// From this width on there is the wider margin.
-const ROOMY: u32 = 640;
-/// The narrowest picture.
-const LEAST: u32 = 260;
-
-/// What the stage is drawn from.
 #[derive(Clone, PartialEq, Properties)]
-pub struct StageProps {
-    /// What is shown.
-    pub shown: Rc<Shown>,
-    /// The width of the stage in pixels.
-    pub width: u32,
-    /// Nothing moves between frames.
-    pub is_still: bool,
-    /// What a person may do.
-    pub hand: Callbacks,
+struct StageProps {
+    shown: Rc<Shown>,
+    canvas: Canvas,
+    hand: Callbacks,
 }
 
 /// Draws what is shown.
 pub fn draw(shown: Shown, scene: &Scene) -> Html {
-    html!(<Stage shown={Rc::new(shown)} width={scene.width} is_still={scene.is_still}
-        hand={scene.hand.clone()} />)
+    html!(<Stage shown={Rc::new(shown)} canvas={Canvas::of(scene.width)} hand={scene.hand.clone()} />)
 }
 
 #[component]
 fn Stage(props: &StageProps) -> Html {
+    let (shown, canvas) = (&*props.shown, props.canvas);
     let picking = use_picking::<usize>();
     let held = use_state(|| None::<Drag>);
-    let chosen = use_state(|| None::<u64>);
-    {
-        // Under another layout the bits of the chosen id would be nobody's.
-        let chosen = chosen.setter();
-        use_effect_with(props.shown.layout, move |_| chosen.set(None));
-    }
-    let shown = &*props.shown;
-    let margin = if props.width >= ROOMY { MARGIN } else { MARGIN_NARROW };
-    let width = f64::from(props.width.saturating_sub(2 * margin).max(LEAST));
-    let layout = Layout::of(shown, width, held.as_ref().map(|held| held.half));
-    let rows = picking.what().and_then(|lane| shown.lanes.get(lane)).map(lanes::menu_of);
-    let menu = picking.menu(rows, (layout.width, layout.height), &props.hand);
-    let grips = Grips {
-        hold: Callback::from({
-            let setter = held.setter();
-            move |drag| setter.set(drag)
-        }),
-        drag: (*held).clone(),
-        act: props.hand.act.clone(),
-    };
-    let choose = {
-        let (setter, layout) = (chosen.setter(), shown.layout);
-        Callback::from(move |id: Option<u64>| {
-            setter.set(id);
-            if let Some(id) = id {
-                decoder::show(id, layout);
-            }
-        })
-    };
-    let picture = picture(props, &layout, (&grips, &picking.pick), (*chosen, &choose));
-    tag!(div, class: if layout.is_wide { "flake wide" } else { "flake narrow" })
-        .child(tag!(div, class: "scene").child(picture).child(menu))
-        .child(html!(<Legend signs={signs::SIGNS} />))
-        .child(load(shown, &props.hand))
-        .child(bits_of(shown, *chosen, width, &choose))
+    let chosen = use_state(|| None::<Id>);
+    // Under another layout the chosen id would have other parts.
+    let forget = chosen.setter();
+    use_effect_with(shown.layout, move |_| forget.set(None));
+    let layout = Layout::of(shown, canvas, held.as_ref().map(|held| held.half));
+    let hold = held.setter();
+    let hold = Callback::from(move |drag| hold.set(drag));
+    let grips = Grips { hold, drag: (*held).clone(), act: props.hand.act.clone() };
+    let (keep, fields) = (chosen.setter(), shown.layout);
+    let choose = Callback::from(move |id: Option<Id>| {
+        keep.set(id);
+        if let Some(id) = id {
+            decoder::show(id.id, fields);
+        }
+    });
+    let (places, slots) = (|| 0..shown.lanes.len(), lanes::slots(shown, &layout));
+    let workers = places().map(|place| lanes::worker(shown, &layout, place, &picking.pick));
+    let picture = tag!(g, class: "flake-picture")
+        .child(head(shown, canvas, chosen.filter(|id| id.by < shown.lanes.len()), &choose))
+        .child(lanes::ground(shown, &layout))
+        .child(tag!(g).children(places().map(|place| lanes::trouble(shown, &layout, place))))
+        .child(tag!(g).children(places().map(|place| grip::grip(shown, &layout, place, &grips))))
+        .child(lanes::ids(shown, &layout, slots, &choose))
+        .child(tag!(g).children(workers))
+        .child(tag!(g).children(places().filter_map(|at| callout::status(shown, &layout, at))))
+        .maybe(shown.callout.as_ref().map(|callout| callout.draw(&layout, slots)));
+    let picked = picking.what().and_then(|place| shown.lanes.get(place));
+    let rows = picked.map(|lane| (lane.name.clone(), menu::rows(&lane.menu)));
+    tag!(div, class: "scene flake")
+        .child(canvas.svg(shown.summary.clone()).child(picture))
+        .child(picking.menu(rows, (canvas.width, canvas.height), &props.hand))
         .into()
 }
 
-fn picture(
-    props: &StageProps,
-    layout: &Layout,
-    (grips, pick): (&Grips, &Callback<Option<Picked<usize>>>),
-    (chosen, choose): (Option<u64>, &Callback<Option<u64>>),
-) -> Tag {
-    let shown = &*props.shown;
-    let places = 0..shown.lanes.len();
-    let clock_us = |place| shown.right_us + grip::error_us(shown, place, grips.drag.as_ref());
-    let ids = places.clone().map(|place| lanes::ids(shown, layout, place, clock_us(place), false));
-    let cards = places.clone().map(|place| lanes::card(shown, layout, place, pick));
-    let clocks = places.map(|place| grip::grip(shown, layout, place, grips));
-    let view = ["0 0 ", &length(layout.width), " ", &length(layout.height)].concat();
-    tag!(svg, class: "picture flake-picture", role: "group", "aria-label": shown.summary.clone(),
-        width: layout.width, height: layout.height, viewBox: view)
-    .child(lanes::ground(shown, layout))
-    .child(tag!(g).children(ids))
-    .child(tag!(g).children(cards))
-    .child(tag!(g).children(clocks))
-    .child(order::order(shown, layout, chosen, props.is_still, choose))
-}
-
-/// How many ids are asked for, with buttons for half and double.
-fn load(shown: &Shown, hand: &Callbacks) -> Tag {
-    let button = |label: &'static str, load: u32| {
-        let (act, text) = (hand.act.clone(), Action::Load(load).to_string());
-        tag!(button, type: "button", class: "small", disabled: load == shown.load)
-            .key(label)
-            .on_click(move |_| act.emit(text.clone()))
-            .text(label)
+/// The chosen id, or the latest. It is a button that keeps the id there, or lets it go.
+fn head(shown: &Shown, canvas: Canvas, chosen: Option<Id>, choose: &Callback<Option<Id>>) -> Tag {
+    let id = chosen.or(shown.focus);
+    let button = |id: Id| {
+        let deed = if chosen.is_some() { "Follow the latest id" } else { "Keep it, and decode it" };
+        let area = tag!(rect, class: "press", role: "button", tabindex: "0", rx: "8", x: "6", y: "6",
+            width: canvas.width - 12.0, height: canvas.pick(126.0, 88.0),
+            "aria-label": format!("Id {}. {deed}", id.id));
+        let (choose, next) = (choose.clone(), chosen.is_none().then_some(id));
+        press(area, Hear::new(move |_| choose.emit(next)))
     };
-    let most = crate::snowflake::model::LOAD_MAX;
-    tag!(div, class: "row load")
-        .child(button("Half", (shown.load / 2).max(1)))
-        .child(button("Double", (shown.load * 2).min(most)))
-        .child(button("Ten times", (shown.load * 10).min(most)))
-        .child(tag!(span).text([&whole(shown.load.into()), " ids a second are requested"].concat()))
-}
-
-/// The bits of the chosen id, or of the latest.
-fn bits_of(shown: &Shown, chosen: Option<u64>, width: f64, choose: &Callback<Option<u64>>) -> Tag {
-    let latest = shown.ids.last().map(|id| id.id);
-    let (id, what) = match chosen {
-        Some(id) => (id, "The id that was chosen"),
-        None => latest.map_or((0, "No id has been made yet"), |id| {
-            (id, "The latest id, as it is put together")
-        }),
-    };
-    let back = choose.reform(|_| None);
-    let follow = chosen.map(|_| {
-        tag!(button, type: "button", class: "small").clicked(back).text("Follow the latest")
-    });
-    let row = html!(<Bits layout={shown.layout} {id} {width} />);
-    tag!(div, class: "of-id")
-        .child(tag!(div, class: "row").child(tag!(span).text(what)).maybe(follow))
-        .child(tag!(div).child(row))
-}
-
-/// What a row of bits is drawn from: it is drawn anew for another id, and not as time goes on.
-#[derive(Clone, PartialEq, Properties)]
-struct BitsProps {
-    layout: IdLayout,
-    id: u64,
-    width: f64,
-}
-
-#[component]
-fn Bits(props: &BitsProps) -> Html {
-    bits::row(&props.layout, props.id, props.width).into()
+    tag!(g, class: if chosen.is_some() { "kept" } else { "latest" })
+        .child(anatomy::head(shown, id.as_ref(), chosen.is_some(), canvas))
+        .maybe(id.map(button))
 }

@@ -1,12 +1,13 @@
 //! What the picture shows of a run, and how it is laid out.
 
-use super::layout::{Layout, ORDER, STRIP};
-use super::shown::{Note, Shown};
+use super::anatomy::Part;
+use super::layout::Layout;
+use super::shown::Shown;
 use crate::snowflake::Snowflake;
+use crate::snowflake::layout::{LAYOUTS, Parts, Role};
 use kernel::{Cue, Machine, Model, Recipe, Time, World};
 use lab_kit::Lab;
-
-const WIDTHS: [f64; 4] = [280.0, 370.0, 846.0, 1_200.0];
+use widgets::diagram::{Canvas, Colour};
 
 fn world(turned: &[(&str, i64)]) -> World<Snowflake> {
     let value = |knob: &kernel::Knob| {
@@ -46,17 +47,20 @@ fn every_choice_that_is_offered_is_accepted() {
 }
 
 #[test]
-fn a_clock_behind_its_last_id_is_said_and_so_is_a_number_that_two_have() {
+fn a_clock_behind_its_last_id_is_said() {
     let mut world = world(&[("workers", 1), ("load", 10)]);
     world.advance(Time::END, 6, None);
-    assert_eq!((shown(&world).lanes[0].role, shown(&world).ids.len()), ("ok", 6));
+    assert_eq!((&shown(&world).lanes[0].status, shown(&world).ids.len()), (&None, 6));
     act(&mut world, "jump:0:-2");
     let lane = shown(&world).lanes.remove(0);
-    assert_eq!((lane.role, lane.error_us), ("lost", -500_000));
-    assert!(lane.status.contains("2 ticks behind"), "{}", lane.status);
+    assert_eq!((lane.error_us, lane.jump_us), (-500_000, -500_000));
+    assert_eq!(lane.status.unwrap().1, "would refuse: 2 ticks behind its last id");
+    act(&mut world, "ask:0");
+    let lane = shown(&world).lanes.remove(0);
+    assert_eq!(lane.refused, [lane.last_us.unwrap() - 500_000]);
     act(&mut world, "sync:0");
     act(&mut world, "crash:0");
-    assert_eq!(shown(&world).lanes[0].status, "✕ crashed");
+    assert_eq!(shown(&world).lanes[0].status, Some((Colour::Lost, "crashed".to_owned())));
 }
 
 #[test]
@@ -66,44 +70,38 @@ fn twins_are_marked_once_and_both_workers_say_why() {
     let shown = shown(&world);
     let alike: Vec<bool> = shown.lanes.iter().map(|lane| lane.is_alike).collect();
     assert_eq!(alike, [true, true, false]);
-    let twins = shown.ids.iter().filter(|id| id.note == Note::Twin).count();
+    let twins = shown.ids.iter().filter(|id| id.is_twin).count();
     let mut ids: Vec<u64> = shown.ids.iter().map(|id| id.id).collect();
     ids.sort_unstable();
     let made = ids.len();
     ids.dedup();
     assert!(twins > 0);
     assert_eq!(twins, made - ids.len());
-}
-
-/// A layout with thousands of ids a tick shows bars and a curve, and they are bounded.
-#[test]
-fn a_crowd_is_bounded() {
-    let mut world = world(&[("layout", 2), ("load", 100_000)]);
-    world.advance(Time::END, 4_000, None);
-    let shown = shown(&world);
-    assert!(shown.is_crowd());
-    assert!((100..=240).contains(&shown.crowd.len()), "{}", shown.crowd.len());
-    assert!(shown.lanes.iter().all(|lane| !lane.bars.is_empty() && lane.bars.len() <= 2_100));
+    let callout = shown.callout.expect("a duplicate is pointed out");
+    let other = callout.other.expect("with the id that it repeats");
+    assert_eq!((other.id, other.by + callout.id.by), (callout.id.id, 1));
 }
 
 #[test]
-fn nothing_overlaps_and_every_clock_is_in_sight() {
-    for workers in 1..=4 {
-        for skew in [0, 40, -300] {
-            let mut world = world(&[("workers", workers), ("skew", skew), ("layout", 2)]);
-            world.advance(Time::END, 20, None);
-            let shown = shown(&world);
-            for width in WIDTHS {
-                let layout = Layout::of(&shown, width, None);
-                let tops = layout.strips.iter().chain([&layout.order]);
-                let tops: Vec<f64> = tops.copied().collect();
-                assert!(tops.windows(2).all(|pair| pair[1] - pair[0] >= STRIP), "{tops:?}");
-                assert!(layout.order + ORDER <= layout.height);
-                for lane in &shown.lanes {
-                    let x = layout.x(shown.right_us + lane.error_us);
-                    assert!((layout.strip.0..=layout.strip.1).contains(&x), "{x} at {width}");
-                }
-            }
+fn the_parts_fill_64_bits_and_hold_what_was_packed() {
+    for layout in LAYOUTS {
+        let id = layout.pack(Parts { ticks: 77, worker: 19, sequence: 5 }).unwrap();
+        let parts = Part::all(layout);
+        assert_eq!(parts.iter().map(|part| part.bits).sum::<u32>(), 64);
+        let value = |role| parts.iter().find(|part| part.role == role).unwrap().value(id);
+        assert_eq!([Role::Time, Role::Worker, Role::Sequence].map(value), [77, 19, 5]);
+    }
+}
+
+#[test]
+fn every_clock_is_in_sight() {
+    for skew in [0, 40, -300] {
+        let mut world = world(&[("workers", 4), ("skew", skew), ("layout", 2)]);
+        world.advance(Time::END, 20, None);
+        let shown = shown(&world);
+        let layout = Layout::of(&shown, Canvas::NARROW, None);
+        for clock_us in shown.lanes.iter().map(|lane| shown.right_us + lane.error_us) {
+            assert_eq!(layout.x(clock_us), layout.within(clock_us));
         }
     }
 }
