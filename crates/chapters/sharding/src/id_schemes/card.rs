@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for IdSchemes {
     const CARD: Card = Card {
         slug: "id-schemes",
-        title: "Id schemes",
+        title: "UUIDs and other id schemes",
         question: "What do a counter, ranges, strides, UUIDs and Snowflake ids each pay for the \
                    same requests?",
         chapter: crate::TITLE,
@@ -32,6 +32,19 @@ impl Lab for IdSchemes {
         measure: "request-every",
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Waits and outages", &["fair-weather", "overload", "centre-crashes", "cut-off", "gaps"]),
+        ("Clocks and chance", &["clock-back", "eight-random-bits", "two-random-bits"]),
+        (
+            "Duplicates",
+            &["shard-in-a-hurry", "hurried-shard", "forgetful-counter", "forgetful-worker"],
+        ),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "outlast-the-crash",
+        "A writer holds fewer than ten numbers, and needs about one a second. Its numbers run out \
+         long before the central server is back.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

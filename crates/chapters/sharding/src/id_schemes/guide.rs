@@ -13,42 +13,57 @@ const FORGETS: Stop = Stop::new(
     "The counter gives the number 1, crashes and forgets it. After the restart it gives 1 again.",
 );
 
+/// No request comes by itself, and a round trip takes 600 ms.
+const BY_HAND: &str = "request-every=0&repair=0&network=270&seed=3";
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("request-every=0&repair=0&network=270&seed=3"), Do("request 1"), Rest],
-        Look::Named("Central counter"),
-        "A server, the writer, needs an id for a new row. Each lane is one way to get it. Asking \
-         a central counter gives a tidy 1, but takes 600 ms here.",
+        &[
+            From("request-every=0&repair=0&network=220&seed=3"),
+            Do("request 1"),
+            Rest,
+            Do("request 2"),
+            Rest,
+            Do("request 3"),
+            Rest,
+            Do("request 1"),
+            Rest,
+            Skip,
+            Do("request 2"),
+        ],
+        Look::Topic("made"),
+        "Five requests each need an id for a new row. A UUIDv4 is random. A UUIDv7 and a Snowflake \
+         id begin with the time. A server, the writer, makes them alone.",
     ),
     Stop::new(
-        &[Do("request 1"), Rest],
-        Look::Named("Leased ranges"),
-        "With leased ranges, the first request fetched the numbers 1 to 5. So the second request \
-         gets its number at once.",
+        &[Rest],
+        Look::Topic("sorted"),
+        "A database index sorts rows by id. Random ids end up shuffled. Ids that begin with the \
+         time keep the order of the requests.",
     ),
     Stop::new(
-        &[Do("request 3"), Rest],
-        Look::Named("UUIDv4"),
-        "The last three lanes ask no server. A UUIDv4 is 16 mostly random bytes, in no order. \
-         UUIDv7 and Snowflake ids begin with the time, so they sort.",
+        &[Do("set-back 2"), Do("request 2"), Said("Snowflake*after")],
+        Look::Topic("sorted"),
+        "That order depends on clocks. A writer’s clock is set back, so its next UUIDv7 sorts \
+         before older ones. Its Snowflake id waits for the clock.",
+    ),
+    Stop::new(
+        &[From(BY_HAND), Do("request 1"), Rest, Do("request 1"), Rest, Do("request 1"), Rest],
+        Look::Topic("servers"),
+        "Short numbers need a server. A central counter makes every request wait. With leased \
+         ranges, writer 1 fetches five numbers at once, and waits only once.",
     ),
     Stop::new(
         &[Do("add-shard in-a-hurry"), Do("request 2"), Judged(STRIDE)],
-        Look::Named("Stride by shard"),
-        "With a stride, one database gives odd numbers and another even ones. A third database \
-         joins in a hurry, and gives the number 3 again.",
+        Look::Topic("servers"),
+        "Shards are databases that count with a stride: one odd, one even. A third \
+         shard joins in a hurry, and gives the number 3 again.",
     ),
     Stop::new(
         &[Do("crash centre"), Do("request 1"), Said("Central counter*no id")],
-        Look::Named("Central counter"),
-        "The central server crashes. The counter gives no id, so the request fails. The leased \
-         range still has numbers, and the other lanes do not notice.",
-    ),
-    Stop::new(
-        &[Do("request 2"), Do("set-back 2"), Do("request 2"), Said("Snowflake*after")],
-        Look::Named("Snowflake"),
-        "Ids by time depend on clocks. A writer’s clock is set back. Its next UUIDv7 is out of \
-         order, and its Snowflake id waits a second for the clock.",
+        Look::Stage,
+        "The central server crashes, so the counter gives request 5 no id. The range of writer 1 \
+         still has numbers. The other four schemes do not need that server.",
     ),
 ];
 

@@ -56,7 +56,7 @@ impl IdSchemes {
         let request_every = set.request_every;
         if (1..REQUEST_EVERY_LEAST).contains(&request_every) {
             return Err(format!(
-                "A request every {request_every} ms is more than the lanes can show: choose \
+                "A request every {request_every} ms is more than the picture can show: choose \
                  {REQUEST_EVERY_LEAST} ms or more, or 0 for none."
             ));
         }

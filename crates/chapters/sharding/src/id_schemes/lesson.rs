@@ -30,7 +30,7 @@ pub(super) const LESSON: Lesson = Lesson {
         "A counter, where its crash must not stop all writes.",
         "Stride by shard, where shards come and go. Each one changes the stride of all.",
         "UUIDv4, as the clustered key of a table that does not fit in memory. Rows are stored by \
-         this key, so each insert falls on another page. The lab “Index pages” shows it.",
+         this key, so each insert falls on another page. The lab “B+ tree indexes” shows it.",
         "Numbers that count, in an address that strangers see. From a few serial numbers the \
          Allies estimated how many tanks Germany built, better than their spies did.",
         "Snowflake, where you do not monitor the clocks.",

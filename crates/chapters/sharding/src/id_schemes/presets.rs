@@ -14,7 +14,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          numbers. Such gaps do no harm if the ids do not count anything.",
         &[(45, 1_000_000, "crash writer 1")];
     "shard-in-a-hurry", "A third shard, in a hurry", "seed=3",
-        "Two shards count by twos. Then a third one is added, and it begins at 3. Look at the lane \
+        "Two shards count by twos. Then a third one is added, and it begins at 3. Look at the column \
          “Stride by shard”: numbers are given twice.",
         &[(72, 2_000_000, "add-shard in-a-hurry")];
     "eight-random-bits", "Eight random bits", "random-bits=eight&request-every=600&seed=81",
@@ -26,7 +26,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         &[(49, 1_000_000, "set-back 2")];
     "overload", "The counter is overloaded", "request-every=150&range=20&seed=4",
         "Twenty requests a second reach a counter that can serve only sixteen. Its queue grows \
-         until requests fail. In the lane “Stride by shard”, two shards share the same load.";
+         until requests fail. In the column “Stride by shard”, two shards share the same load.";
     "cut-off", "A writer is disconnected", "range=8&request-every=700&seed=36",
         "One writer loses its network. It goes on with the ids that it makes itself, and with the \
          numbers that it has leased. The other writers do not notice.",

@@ -1,73 +1,81 @@
-//! The face of the lab: six lanes over the same requests, their figures, and below them what is so of
-//! each scheme and how likely random ids are to come twice.
+//! The picture of the lab: the ids that six schemes give to the same requests. Below it stand their figures,
+//! their properties, and the odds that a random id comes twice.
 
 mod birthday;
-mod lanes;
-mod layout;
-mod names;
+mod local;
 mod odds;
-mod past;
 mod properties;
-mod signs;
+mod remote;
+mod rows;
+mod scores;
 mod words;
 
 use kernel::Frame;
-use widgets::legend::Sign;
-use widgets::path::length;
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Rect, label};
+use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Html, html};
 
-use self::layout::Layout;
 use self::odds::Odds;
 use super::IdSchemes;
 use lab_kit::view::{Scene, View};
 use lab_kit::{Lab, apart};
 
-/// The space around the picture, as in the style sheet.
-const MARGIN: u32 = 20;
-/// And on a phone.
-const MARGIN_NARROW: u32 = 10;
-/// A stage of at least so many pixels has the wider one.
-const ROOMY: u32 = 660;
+/// So many requests are shown; a phone has fewer where it shows all schemes.
+const ROWS: usize = 5;
 
 impl View for IdSchemes {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
+    const COLOURS: &'static [(&'static str, Colour)] =
+        &[("time", local::TIME), ("writer 1", rows::colour(0)), ("writer 2", rows::colour(1))];
+    const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, IdSchemes>, scene: &Scene) -> Html {
-        if scene.is_thumb {
-            let small = picture(frame, scene.width.saturating_sub(2 * MARGIN_NARROW), true);
-            return tag!(div, class: "id-schemes narrow").child(small).into();
-        }
-        let is_roomy = scene.width >= ROOMY;
-        let margin = if is_roomy { MARGIN } else { MARGIN_NARROW };
-        let width = scene.width.saturating_sub(2 * margin).max(240);
-        tag!(div, class: if is_roomy { "id-schemes" } else { "id-schemes narrow" })
-            .child(picture(frame, width, false))
-            .into()
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, IdSchemes>, scene: &Scene, topic: &str) -> Html {
+        let canvas = Canvas::of(scene.width);
+        let area = canvas.rect().inset(canvas.pick(12.0, 6.0), 10.0);
+        let picture = match topic {
+            "made" | "sorted" => {
+                local::large(frame, &rows::latest(frame, ROWS), topic == "sorted", canvas)
+            }
+            "servers" => {
+                remote::columns(frame, (&rows::latest(frame, ROWS - 1), ROWS - 1), area, canvas)
+            }
+            _ => all(frame, area, canvas),
+        };
+        canvas.svg(frame.model.summary(frame.state)).child(picture).into()
     }
 
     fn below(frame: &Frame<'_, IdSchemes>, scene: &Scene) -> Option<Html> {
         let width = scene.width;
         let below = tag!(div, class: "id-schemes-below")
+            .child(scores::table(frame))
             .child(properties::table(frame.model.indexes))
             .child(apart!(page_tools_id_schemes, width, |width: u32| html!(<Odds {width} />)));
         Some(below.into())
     }
 }
 
-/// The lanes with all that is written beside them.
-fn picture(frame: &Frame<'_, IdSchemes>, width: u32, is_bare: bool) -> Tag {
-    let Frame { model, state, .. } = frame;
-    let layout = Layout::of(width.into(), model.writers, is_bare);
-    let height = layout.height();
-    let view = format!("0 0 {width} {}", length(height));
-    let class = if is_bare { "picture id-lanes bare" } else { "picture id-lanes" };
-    tag!(svg, class: class, role: "img", "aria-label": model.summary(state), width: width,
-        height: height, viewBox: view)
-    .child(lanes::rules(&layout))
-    .child(lanes::lanes(frame, &layout))
-    .maybe((!is_bare).then(|| lanes::writers(frame, &layout)))
-    .maybe((!is_bare).then(|| names::names(frame, &layout)))
+/// All six schemes: above those that ask a server, below those that do not.
+fn all(frame: &Frame<'_, IdSchemes>, area: Rect, canvas: Canvas) -> Tag {
+    let count = canvas.pick(ROWS, 3);
+    let rows = rows::latest(frame, count);
+    let upper = Rect { height: canvas.pick(276.0, 160.0), ..area };
+    let top = upper.bottom() + canvas.pick(24.0, 6.0);
+    let lower = Rect { y: top, height: area.bottom() - top, ..area };
+    let y = upper.bottom().midpoint(top);
+    let words =
+        label(Place::new(area.centre().x, y), "↑ from a server · made by the writer alone ↓");
+    tag!(g)
+        .child(remote::columns(frame, (&rows, count), upper, canvas))
+        .child(
+            tag!(path, class: "hairline", d: path(&[('M', &[area.x, y]), ('H', &[area.right()])])),
+        )
+        .maybe(canvas.is_wide.then(|| words.note().halo()))
+        .child(local::small(frame, (&rows, count), lower, canvas))
 }
