@@ -22,7 +22,7 @@ const BROKEN_POOL: u32 = 6;
 impl Lab for IndexPages {
     const CARD: Card = Card {
         slug: "index-pages",
-        title: "Index pages",
+        title: "B+ tree indexes",
         question: "Why does a random key make an index slow, and when does it not?",
         chapter: crate::TITLE,
         sabotage: "Shrinks each pool to six pages, so that random keys wait for the disk; then \
@@ -41,6 +41,16 @@ impl Lab for IndexPages {
         measure: "rows",
     });
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Memory", &["four-keys", "everything-fits", "an-index-beside-it"]),
+        ("Splits", &["always-in-the-middle", "neighbours-share", "a-little-late"]),
+        ("Small and large", &["every-order", "a-busy-table", "a-hundred-thousand"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "no-disk",
+        "Counted keys use only the path from the root to the last leaf. These few pages stay in \
+         memory, even in a pool of eight.",
+    )];
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;

@@ -9,42 +9,52 @@ use lab_kit::guide::{
 
 const THOUSAND: &str = "four-keys&rows=1000&batch=20";
 
+/// Pages of three or four rows, whose keys can be read.
+const SMALL_PAGES: &str = "page=128&row=16&batch=1&rate=1&rows=60&seed=7";
+const SMALL_POOL: &str = "page=128&row=16&batch=1&rate=1&rows=60&pool=8&seed=7";
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("four-keys"), Reaches("auto_pages", 4.0)],
-        Look::Named("auto-increment"),
-        "A database keeps rows sorted by key, in blocks called pages. Keys that count 1, 2, 3 \
-         always go to the last page, and leave full pages behind.",
+        &[From(SMALL_PAGES), Said("UUIDv4: row 36,"), Skip, Said("UUIDv4: row 38,")],
+        Look::Topic("counted"),
+        "A database index is a B+ tree of pages. Its leaves hold the rows, sorted by key. The root \
+         and the inner pages lead a new key to its leaf.",
     ),
     Stop::new(
-        &[Reaches("uuid4_pages", 9.0)],
-        Look::Named("UUIDv4"),
-        "The same rows with random keys, UUIDv4, go to any page. When that page is full, it is \
-         split into two half-empty pages.",
+        &[Said("auto-increment*added at the end")],
+        Look::Topic("counted"),
+        "Keys that count up always go to the last leaf. When that leaf is full, a new one begins. \
+         The leaves before it stay full.",
     ),
     Stop::new(
-        &[Reaches("uuid4_pages", 39.0), Skip, Said("UUIDv4*read")],
-        Look::Named("UUIDv4"),
-        "Memory, the pool, holds 40 pages of each table. The random table outgrows it. A new \
-         row’s page may now have to be read from disk first.",
+        &[From(SMALL_PAGES), Said("UUIDv4: row 17,"), Skip, Said("UUIDv4*1 page split")],
+        Look::Topic("random"),
+        "A random key, a UUIDv4, may belong in any leaf. When that leaf is full, it is split into \
+         two half-empty leaves.",
     ),
     Stop::new(
-        &[Reaches("auto_pages", 187.0), Skip, Rest],
-        Look::Figure("uuid4_reads"),
-        "After 2,000 rows, random keys have cost about 1,500 reads from disk. Counted keys have \
-         cost none: their last page is always in memory.",
+        &[From(SMALL_POOL), Said("UUIDv4: row 32,"), Skip, Said("UUIDv4*row*, 1 page read")],
+        Look::Topic("pool"),
+        "Memory, the pool, holds only 8 pages of each tree here. The last leaf is always in \
+         memory. The leaf of a random key must often be read from disk first.",
+    ),
+    Stop::new(
+        &[From("four-keys"), Reaches("auto_pages", 187.0), Skip, Rest],
+        Look::Stage,
+        "After 2,000 rows, random keys have cost about 1,500 reads from disk. Counted keys, and \
+         ids that begin with the time, have cost none.",
     ),
     Stop::new(
         &[Do("look-up:recent")],
-        Look::Named("UUIDv7"),
-        "UUIDv7 and Snowflake ids begin with the time, so they behave like the counter. The 100 \
-         newest rows lie together, and are found in memory.",
+        Look::Stage,
+        "Now the 100 newest rows are looked up. Under ascending keys they lie together, in memory. \
+         Under random keys they are scattered over the whole tree.",
     ),
     Stop::new(
         &[From("everything-fits"), Reaches("auto_pages", 187.0), Skip, Rest],
-        Look::Named("UUIDv4"),
+        Look::Stage,
         "With memory for every page, random keys read nothing from disk either. They only waste \
-         space: their pages are 72 % full.",
+         space: their leaves are 72 % full.",
     ),
 ];
 

@@ -1,4 +1,4 @@
-//! Index pages: what the order of ids does to the index that holds them.
+//! B+ tree indexes: what the order of ids does to the index that holds them.
 //!
 //! A table keeps its rows in a B+ tree, in the order of their keys, in pages of a fixed size. Keys that
 //! ascend go to the last page, fill it and begin the next. Random keys go anywhere: pages are split in

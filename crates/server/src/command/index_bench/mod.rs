@@ -29,7 +29,7 @@ use super::{folder, interrupt};
 use machine::Machine;
 
 /// Fill SQLite and redb with rows under several kinds of keys, and compare them with the model of
-/// the lab “Index pages”.
+/// the lab “B+ tree indexes”.
 ///
 /// Each store gets a file of its own for each kind of key, one after the other. The file is removed
 /// when it has been measured. A store may cache as much of its file as --cache says. The page cache

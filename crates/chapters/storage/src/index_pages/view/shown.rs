@@ -1,145 +1,183 @@
-//! A tree as its picture has it: each level a row of columns, a page to a column or more where they do
-//! not all fit.
+//! A tree as its picture has it: its pages level by level, and what the last step did to them.
 
+use crate::index_pages::action::Which;
 use crate::index_pages::keys::KeyKind;
-use crate::index_pages::model::{IndexPages, State};
-use crate::index_pages::table::Table;
-use crate::index_pages::telling::{pages, percent};
+use crate::index_pages::model::{Fact, IndexPages};
+use crate::index_pages::table::{Table, Work};
+use crate::index_pages::telling::pages;
 use crate::index_pages::tree::{Page, PageId, Tree};
+use kernel::Frame;
+use widgets::diagram::Colour;
 
-/// The least width of a column with the space behind it, in pixels.
-const COLUMN: u32 = 4;
-/// The greatest, where a level has few pages.
-const COLUMN_MAX: f64 = 22.0;
+/// Of so many rows of a step the leaves are marked.
+const MARKED: usize = 100;
 
 /// A tree as its picture has it.
-pub(super) struct Shown {
-    /// What its keys are.
-    pub name: &'static str,
-    /// Bytes of a key.
-    pub key_bytes: u32,
-    /// The width of the picture.
-    pub width: u32,
-    /// From the root down; the leaves are the last.
-    pub levels: Vec<Level>,
-    /// What it comes to, in a line.
-    pub words: String,
+pub(super) struct Shown<'a> {
+    /// The kind of its keys.
+    pub kind: KeyKind,
+    /// Its table.
+    pub table: &'a Table,
+    /// From the root down to the leaves.
+    pub levels: Vec<Vec<Node>>,
+    /// The key that the last step inserted last.
+    pub key: Option<u128>,
+    /// The pages on the path to that key, from the root down, each by its place in its level.
+    pub path: Vec<usize>,
+    /// The leaves that the last step used.
+    pub used: Vec<PageId>,
+    /// The rows that it used them for.
+    pub rows: String,
+    /// What the last step's inserts cost.
+    pub work: Work,
+    /// What the last step did, in a few words.
+    pub event: Option<(Colour, String)>,
 }
 
-/// A level of a tree.
-pub(super) struct Level {
-    /// The width of a column with the space behind it, in pixels.
-    pub pitch: f64,
-    /// Where the first begins.
-    pub left: f64,
-    /// From left to right.
-    pub columns: Vec<Column>,
-    /// The column on the way to the newest row.
-    pub way: Option<usize>,
+/// A page within its tree.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Node {
+    /// The page.
+    pub id: PageId,
+    /// The first leaf below it, and the one after its last.
+    pub leaves: (usize, usize),
+    /// The place of its parent in the level above.
+    pub parent: usize,
+    /// Its place among the children of that parent, from 0 to 1.
+    pub rank: f64,
 }
 
-/// Pages that stand beside each other, added up.
-#[derive(Default)]
-pub(super) struct Column {
-    /// How many pages.
-    pub pages: u32,
-    /// How many keys they have.
-    pub keys: u32,
-    /// How many they could have.
-    pub room: u32,
-    /// How many of them are in memory.
-    pub present: u32,
-    /// How many of those have been changed there.
-    pub dirty: u32,
-    /// Whether one was begun by the last step.
-    pub is_new: bool,
-}
-
-impl Shown {
-    /// The four trees, each in a picture of this width.
-    pub fn all(model: &IndexPages, state: &State, width: u32) -> Vec<Shown> {
-        let tables = state.tables.iter().zip(KeyKind::ALL);
-        tables.map(|(table, kind)| Shown::of(model, state, (table, kind), width)).collect()
-    }
-
-    /// Leaves out what stands above the leaves.
-    pub fn keep_leaves(&mut self) {
-        let above = self.levels.len().saturating_sub(1);
-        self.levels.drain(..above);
-    }
-
-    fn of(
-        model: &IndexPages,
-        state: &State,
-        (table, kind): (&Table, KeyKind),
-        width: u32,
-    ) -> Shown {
-        let key = table.latest.0.row.map(|row| model.key(state, kind, row));
-        let mut ids = vec![table.tree.root()];
-        let mut levels = Vec::new();
-        let mut on_way = key.map(|_| table.tree.root());
-        while !ids.is_empty() {
-            let way = on_way.and_then(|page| ids.iter().position(|id| *id == page));
-            levels.push(level(table, &ids, way, width));
-            on_way = on_way.and_then(|page| below(&table.tree, page, key));
-            ids = ids.iter().flat_map(|id| children(&table.tree, *id)).copied().collect();
-        }
-        let (tree, height) = (&table.tree, table.tree.height());
-        let a_column = levels.last().and_then(|level| level.columns.first());
-        let each = a_column.map_or(1, |column| column.pages);
-        let each = match each {
-            1 => String::new(),
-            each => format!("; {each} pages to a column"),
+impl<'a> Shown<'a> {
+    /// Reads the tree of a kind of key from a frame.
+    pub fn of(frame: &Frame<'a, IndexPages>, kind: KeyKind) -> Shown<'a> {
+        let Frame { model, state, .. } = *frame;
+        let table = &state.tables[kind as usize];
+        let (levels, path, used) = (levels(&table.tree), Vec::new(), Vec::new());
+        let work = Work::default();
+        let mut shown = Shown {
+            kind,
+            table,
+            levels,
+            key: None,
+            path,
+            used,
+            rows: String::new(),
+            work,
+            event: None,
         };
-        let words = format!(
-            "{}, {height} {}, leaves {} % full{each}",
-            pages(tree.pages()),
-            if height == 1 { "level" } else { "levels" },
-            percent(tree.fill_ppm()),
-        );
-        Shown { name: kind.label(), key_bytes: kind.bytes(), width, levels, words }
+        let key = |row: u32| model.key(state, kind, row);
+        let leaf = |row: u32| table.tree.leaf_of(key(row));
+        for told in frame.recent.iter().rev().take_while(|told| told.step == frame.step) {
+            match &told.fact {
+                Fact::Inserted(of, rows, work) if *of == kind => {
+                    shown.used = rows.iter().rev().take(MARKED).map(|row| leaf(*row)).collect();
+                    (shown.key, shown.work) = (rows.last().map(|row| key(*row)), *work);
+                    shown.event = inserted(work);
+                    shown.rows = if rows.len() == 1 { "new row" } else { "new rows" }.to_owned();
+                }
+                Fact::LookedUp(of, which, [found, _], work) if *of == kind => {
+                    if *which == Which::Recent && state.waiting.is_empty() {
+                        shown.used = (0..state.rows()).rev().take(MARKED).map(leaf).collect();
+                        shown.rows = format!("{found} newest rows");
+                    }
+                    let colour = if work.read > found / 4 { Colour::Lost } else { Colour::Ok };
+                    let words = format!("look-ups: {} read", work.read);
+                    shown.event = Some((colour, words));
+                }
+                Fact::Rebuilt(of, before, _) if *of == kind => {
+                    shown.event = Some((Colour::Ok, ["rebuilt from ", &pages(*before)].concat()));
+                }
+                _ => {}
+            }
+        }
+        shown.path = shown
+            .used
+            .first()
+            .filter(|_| shown.key.is_some())
+            .map_or_else(Vec::new, |leaf| path_to(&shown.levels, *leaf));
+        shown
+    }
+
+    /// The leaves, from left to right.
+    pub fn leaves(&self) -> &[Node] {
+        self.levels.last().map_or(&[], Vec::as_slice)
+    }
+
+    /// A key in a few digits: those that its order depends on.
+    pub fn short(&self, key: u128) -> String {
+        match self.kind {
+            KeyKind::Auto => key.to_string(),
+            KeyKind::UuidV4 => format!("{:03x}", key >> 116),
+            KeyKind::UuidV7 => format!("{:04x}", key >> 80 & 0xffff),
+            KeyKind::Snowflake => format!("{:04x}", key >> 22 & 0xffff),
+        }
     }
 }
 
-fn children(tree: &Tree, id: PageId) -> &[PageId] {
-    match tree.page(id) {
-        Some(Page::Inner(inner)) => &inner.children,
-        _ => &[],
+fn inserted(work: &Work) -> Option<(Colour, String)> {
+    Some(match *work {
+        Work { read: read @ 1.., .. } => (Colour::Lost, pages(read) + " read from disk"),
+        Work { inner_splits: 1, .. } => (Colour::Lost, "a full page is split in two".to_owned()),
+        Work { inner_splits: 2.., .. } => (Colour::Lost, "full pages are split in two".to_owned()),
+        Work { edge_splits: 1.., .. } => (Colour::Ok, "a new page at the end".to_owned()),
+        _ => return None,
+    })
+}
+
+/// The pages of each level, each with the leaves below it and with its parent.
+fn levels(tree: &Tree) -> Vec<Vec<Node>> {
+    let node = |(nth, id)| Node { id, leaves: (nth, nth + 1), parent: 0, rank: 0.5 };
+    let level = |ids: Vec<PageId>| ids.into_iter().enumerate().map(node).collect();
+    let mut levels: Vec<Vec<Node>> = tree.levels().into_iter().map(level).collect();
+    for depth in (1..levels.len()).rev() {
+        let (above, below) = levels.split_at_mut(depth);
+        let mut children = below[0].iter_mut();
+        for (place, parent) in above[depth - 1].iter_mut().enumerate() {
+            let count = tree.page(parent.id).map_or(0, |page: &Page| page.keys().len()) + 1;
+            for (nth, child) in children.by_ref().take(count).enumerate() {
+                child.parent = place;
+                child.rank = if count == 1 { 0.5 } else { nth as f64 / (count - 1) as f64 };
+                let first = if nth == 0 { child.leaves.0 } else { parent.leaves.0 };
+                parent.leaves = (first, child.leaves.1);
+            }
+        }
     }
+    levels
 }
 
-/// The page below a page on the way to a key.
-fn below(tree: &Tree, id: PageId, key: Option<u128>) -> Option<PageId> {
-    let Some(Page::Inner(inner)) = tree.page(id) else { return None };
-    let place = inner.keys.partition_point(|between| Some(*between) <= key);
-    inner.children.get(place).copied()
+fn path_to(levels: &[Vec<Node>], leaf: PageId) -> Vec<usize> {
+    let place = levels.last().and_then(|leaves| leaves.iter().position(|node| node.id == leaf));
+    let mut place = place.unwrap_or(0);
+    let mut path = vec![0; levels.len()];
+    for (step, level) in path.iter_mut().zip(levels).rev() {
+        (*step, place) = (place, level[place].parent);
+    }
+    path
 }
 
-/// Pages of a level in as many columns as there is room for.
-fn level(table: &Table, ids: &[PageId], way: Option<usize>, width: u32) -> Level {
-    let most = (width / COLUMN).max(1) as usize;
-    let a_column = ids.len().div_ceil(most);
-    let column = |ids: &[PageId]| {
-        let mut column = Column::default();
-        ids.iter().for_each(|id| column.add(table, *id));
-        column
-    };
-    let columns: Vec<Column> = ids.chunks(a_column).map(column).collect();
-    let pitch = (f64::from(width) / columns.len() as f64).min(COLUMN_MAX);
-    let left = (f64::from(width) - pitch * columns.len() as f64) / 2.0;
-    Level { pitch, left, columns, way: way.map(|page| page / a_column) }
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::{Machine, Recipe, Time, World};
+    use lab_kit::Lab;
 
-impl Column {
-    fn add(&mut self, table: &Table, id: PageId) {
-        let Some(page) = table.tree.page(id) else { return };
-        let shape = table.tree.shape();
-        let dirty = table.is_dirty(id);
-        self.pages += 1;
-        self.keys += page.keys().len() as u32;
-        self.room += if page.is_leaf() { shape.leaf_rows() } else { shape.inner_keys() };
-        self.present += u32::from(dirty.is_some());
-        self.dirty += u32::from(dirty == Some(true));
-        self.is_new |= table.latest.0.new.contains(&id);
+    #[test]
+    fn the_path_leads_from_the_root_to_the_newest_key_through_pages_above_it() {
+        let knobs: Vec<i64> = IndexPages::KNOBS.iter().map(|knob| knob.default).collect();
+        let model = IndexPages::build(&knobs, None).unwrap();
+        let mut world = World::new(model, 7, Recipe::default().nature);
+        world.advance(Time::END, 200, None);
+        let frame = World::<IndexPages>::frame(&world, world.now()).unwrap();
+        for shown in KeyKind::ALL.map(|kind| Shown::of(&frame, kind)) {
+            assert_eq!(shown.levels[0][0].leaves, (0, shown.leaves().len()));
+            assert_eq!(shown.path.len(), 3);
+            let leaf = shown.path[2];
+            for (level, place) in shown.levels.iter().zip(&shown.path) {
+                let (first, end) = level[*place].leaves;
+                assert!((first..end).contains(&leaf));
+            }
+            let page = shown.table.tree.page(shown.leaves()[leaf].id).unwrap();
+            assert!(page.keys().contains(&shown.key.unwrap()));
+        }
     }
 }
