@@ -21,7 +21,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Cdn {
     const CARD: Card = Card {
         slug: "cdn",
-        title: "A content delivery network",
+        title: "CDN: a content delivery network",
         question: "Why is the second visitor so much faster?",
         chapter: crate::TITLE,
         sabotage: "Stops the edge that serves most people",
@@ -47,6 +47,32 @@ impl Lab for Cdn {
         measure: "requests",
     });
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Edges and the origin", &["six-edges", "no-edge", "shield", "by-hand"]),
+        ("Crowds and failures", &["flash-crowd", "stampede", "scan", "modulo", "origin-down"]),
+        (
+            "Lifetimes and purges",
+            &[
+                "short-lifetime",
+                "stale-while-revalidate",
+                "refresh",
+                "from-arrival",
+                "purge-race",
+                "edges-first",
+            ],
+        ),
+        (
+            "Another visitor’s copy",
+            &["vary-ignored", "authorization-ignored", "waiters", "fallback"],
+        ),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "spare-the-origin",
+        "Most of these requests are an edge’s first for an object. An empty edge must fetch each \
+         object once, however much room it has.",
+    )];
+    const PICTURE: &'static str =
+        "An edge near the visitors answers from its copy, far from the origin";
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

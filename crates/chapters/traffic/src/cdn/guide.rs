@@ -17,33 +17,33 @@ const WRONG_COPY: Stop = Stop::new(
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("edges=2&requests=0&objects=1&seed=1"), Do("ask 4 1"), Said("Raj gets*273 ms")],
-        Look::Named("The origin"),
-        "Raj asks a nearby cache in Singapore, an edge, for a picture. The edge has no copy: a \
-         miss. Fetching it from the origin server in Virginia takes 273 ms.",
+        Look::Stage,
+        "A CDN puts caches, its edges, near the visitors. Raj asks his edge for a picture. The edge \
+         has no copy: a miss. The trip to the origin server takes 273 ms.",
     ),
     Stop::new(
         &[Do("ask 3 1"), Said("Mei gets*32 ms")],
-        Look::Named("Singapore"),
-        "The edge has kept a copy. Raj’s neighbour Mei asks for the same picture and gets it in \
-         32 ms: a hit. Nothing crosses the ocean.",
+        Look::Stage,
+        "The edge has kept a copy. Mei asks for the same picture and gets it in 32 ms: a hit. \
+         Nothing crosses the ocean.",
     ),
     Stop::new(
         &[Do("publish 1"), Do("ask 4 1"), Said("Raj gets*hit")],
-        Look::Named("Singapore"),
-        "The origin publishes a new version. The edge may use its copy for 60 seconds without \
-         asking, so Raj still gets the old picture.",
+        Look::Stage,
+        "The origin publishes version 2. The edge may use its copy for 60 seconds without asking, \
+         so Raj still gets version 1.",
     ),
     Stop::new(
         &[Do("purge 1"), Said("has removed")],
-        Look::Named("Singapore"),
+        Look::Stage,
         "The site cannot wait that long. It sends a purge, which tells every edge to remove its \
          copy.",
     ),
     Stop::new(
         &[Do("ask 4 1"), Do("ask 3 1"), Rest],
-        Look::Named("The origin"),
-        "Raj and Mei ask at once, and both must wait again. The edge fetches the new version only \
-         once for both, which protects the origin.",
+        Look::Stage,
+        "Raj and Mei ask at once, and both must wait. The edge fetches version 2 only once for \
+         both, which protects the origin.",
     ),
     Stop::new(
         &[
@@ -56,6 +56,12 @@ const STORY: &[Stop] = &[
         Look::Law(PRIVATE),
         "Not every answer may be shared. This edge wrongly keeps Raj’s account page. Mei asks for \
          her own account and sees his.",
+    ),
+    Stop::new(
+        &[From("six-edges"), Reaches("loads", 120.0), Skip, Reaches("loads", 135.0)],
+        Look::Stage,
+        "A real CDN has edges all over the world, each with the popular objects. Most requests are \
+         hits, and fast everywhere. Only misses travel to the origin.",
     ),
 ];
 
@@ -70,12 +76,12 @@ pub(super) const TRIES: &[Stop] = &[
             Do("ask 1 1"),
             Said("Ada gets*hit"),
         ],
-        Look::Named("Singapore"),
+        Look::Stage,
         "Stop the edge in Frankfurt. Ada’s request goes to Singapore, which has a copy already.",
     ),
     Stop::new(
         &[From("stampede"), Said("Everybody wants"), Skip, Reaches("loads", 40.0)],
-        Look::Named("The origin"),
+        Look::Stage,
         "Send a crowd to edges that pass every miss on. Requests for one picture pile up at the \
          origin.",
     ),
@@ -93,7 +99,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("origin-down&cues="), Said("revalidated"), Skip, Do("down"), Said(": stale")],
-        Look::Named("The origin"),
+        Look::Stage,
         "Stop the origin. The edges keep the site partly alive with stale copies.",
     ),
     Stop::new(

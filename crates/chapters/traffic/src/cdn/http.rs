@@ -151,6 +151,13 @@ impl Stored {
         self.terms().reuse(&Wishes::default(), calendar_ms(now))
     }
 
+    /// What is left of its lifetime, and all of that, in milliseconds.
+    #[cfg(feature = "view")]
+    pub(super) fn lifetime_ms(&self, now: Time) -> (i64, i64) {
+        let Terms { born_ms, fresh_ms, .. } = self.terms();
+        ((born_ms + fresh_ms - calendar_ms(now)).max(0), fresh_ms)
+    }
+
     /// Whether each request needs a validation of its own.
     pub(super) fn is_never_fresh(&self) -> bool {
         self.terms.is_never_fresh()

@@ -121,7 +121,7 @@ impl Cdn {
     }
 
     /// Whom somebody asks, or a site for what it does not have.
-    fn upstream(&self, state: &State, from: End) -> End {
+    pub(super) fn upstream(&self, state: &State, from: End) -> End {
         match (from, self.shield()) {
             (End::Person(who), _) => self.nearest(state, who / 2),
             (End::Site(site), Some(shield)) if shield != site && state.site(shield).is_up => {

@@ -1,8 +1,10 @@
 //! What a person can pick on the map, and what may be done with it.
 
-use super::shown::{Book, Cache, End, Language, Shown};
+use super::copies::name;
+use super::shown::{Cache, Content, Held, Shown};
 use crate::cdn::action::Action;
-use crate::cdn::catalogue::Object;
+use crate::cdn::catalogue::kilobytes;
+use crate::cdn::message::{End, SiteNo};
 use crate::cdn::telling;
 use lab_kit::view::pick::{Hear, Picked, Row, deeds, press};
 use widgets::tag::Tag;
@@ -11,10 +13,10 @@ use yew::Callback;
 /// Something on the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {
-    /// The people of a region, a cache, or the origin.
+    /// Visitors, a cache, or the origin.
     End(End),
-    /// What a cache holds.
-    Book(End, Object, Option<Language>),
+    /// A copy in a cache.
+    Copy(SiteNo, Content),
     /// A message, by its number.
     Message(u64),
 }
@@ -30,24 +32,24 @@ pub fn picks(button: Tag, what: What, pick: &Pick) -> Tag {
 
 /// The title and the rows of the menu of what is picked; `None` where it is gone.
 pub fn rows(shown: &Shown, what: What) -> Option<(String, Vec<Row>)> {
+    let cache = |site: SiteNo| shown.caches.get(usize::from(site));
     match what {
         What::End(end) => {
-            let (title, menu) = match end {
-                End::People(at) => (shown.regions.get(at)?.name.clone(), &shown.regions[at].menu),
-                End::Origin => ("The origin".to_owned(), &shown.origin.menu),
-                End::Edge(_) | End::Shield => {
-                    let cache = cache(shown, end)?;
-                    (cache.name.clone(), &cache.menu)
+            let (title, menu, notes) = match end {
+                End::Person(who) => {
+                    let visitor = shown.visitors.iter().find(|it| it.who == who)?;
+                    (&*visitor.name, &visitor.menu, Vec::new())
                 }
+                End::Site(site) => cache(site).map(|it| (&*it.name, &it.menu, queues(it)))?,
+                End::Origin => ("The origin", &shown.origin.menu, Vec::new()),
             };
             let rows = menu.iter().map(|(text, label)| Row::Act(text.clone(), label.clone()));
-            Some((title, rows.collect()))
+            Some((title.to_owned(), rows.chain(notes).collect()))
         }
-        What::Book(end, object, language) => {
-            let parts = cache(shown, end)?.shelves.iter().flatten().flatten();
-            let mut books = parts.flat_map(|part| &part.books);
-            let book = books.find(|book| (book.object, book.language) == (object, language))?;
-            Some((name(book), of_book(book, shown.purged.contains(&object))))
+        What::Copy(site, content) => {
+            let mut copies = cache(site)?.machines.iter().flatten().flatten();
+            let copy = copies.find(|copy| name(copy.content) == name(content))?;
+            Some((name(content), of_copy(copy, shown.purged.contains(&content.object))))
         }
         What::Message(number) => {
             let token = shown.tokens.iter().find(|token| token.number == number)?;
@@ -63,33 +65,22 @@ pub fn rows(shown: &Shown, what: What) -> Option<(String, Vec<Row>)> {
     }
 }
 
-/// A cache by where it stands.
-fn cache(shown: &Shown, end: End) -> Option<&Cache> {
-    match end {
-        End::Edge(at) => shown.edges.get(at),
-        End::Shield => shown.shield.as_ref(),
-        End::People(_) | End::Origin => None,
-    }
-}
-
-/// What a book is called.
-pub fn name(book: &Book) -> String {
-    let object = telling::object(book.object);
-    match book.language {
-        Some(language) => [&object, " in ", language.name()].concat(),
-        None => object,
-    }
-}
-
-fn of_book(book: &Book, is_purged: bool) -> Vec<Row> {
-    let act = |action: Action, label| Row::Act(action.write(), label);
-    let purge = act(Action::Purge(book.object), telling::purge(book.object));
-    let publish = act(Action::Publish(book.object), telling::publish(book.object));
-    let note = match (book.is_outdated, book.is_stale) {
-        (true, _) => "The origin has a newer version.",
-        (false, true) => "Its lifetime is over.",
-        (false, false) => "It is fresh.",
+/// The objects in each queue of the eviction policy, with the next to be evicted last.
+fn queues(cache: &Cache) -> Vec<Row> {
+    let machines = cache.machines.iter().flatten();
+    let queue = |copies: &[Held]| {
+        let numbers: Vec<_> = copies.iter().map(|it| (it.content.object + 1).to_string()).collect();
+        Row::Note(["Queue “", copies[0].queue, "”: ", &numbers.join(", ")].concat())
     };
-    let rows = (!is_purged).then_some(purge).into_iter().chain([publish]);
-    rows.chain([Row::Note(note.to_owned())]).collect()
+    machines.flat_map(|copies| copies.chunk_by(|a, b| a.queue == b.queue)).map(queue).collect()
+}
+
+fn of_copy(copy: &Held, is_purged: bool) -> Vec<Row> {
+    let Content { object, version, .. } = copy.content;
+    let act = |action: Action, label| Row::Act(action.write(), label);
+    let purge = act(Action::Purge(object), telling::purge(object));
+    let publish = act(Action::Publish(object), telling::publish(object));
+    let state = if copy.lifetime.0 > 0 { "It is fresh." } else { "Its lifetime is over." };
+    let note = format!("Version {}, {} kB. {state}", version + 1, kilobytes(object));
+    (!is_purged).then_some(purge).into_iter().chain([publish, Row::Note(note)]).collect()
 }

@@ -1,21 +1,23 @@
-//! The face of the lab: a map with what travels on it, the caches with what they hold, and below them how
-//! long each region waits.
+//! The picture of the lab: a map with visitors, caches and the origin, and below it how long answers take.
 //!
-//! [`read`] turns a run into plain data ([`shown`]); everything else is drawn from that.
+//! [`read`] and [`trace`] turn a run into plain data ([`shown`]); everything else is drawn from that. A run with a
+//! few requests by hand is shown close up, with each copy as a tile. A run with many shows all regions.
 
-mod caches;
-mod figures;
+mod copies;
 mod land;
 mod layout;
 mod map;
 mod menu;
+mod parties;
 mod read;
 mod shown;
 mod signs;
 mod stage;
 #[cfg(test)]
 mod tests;
-mod thumb;
+mod totals;
+mod trace;
+mod waits;
 
 use super::Cdn;
 use super::real::REAL;
@@ -23,10 +25,23 @@ use kernel::Frame;
 use lab_kit::Chunk;
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
+use widgets::diagram::Colour;
+use widgets::legend::Sign;
 use yew::Html;
 
 impl View for Cdn {
     const STYLE: &'static str = include_str!("../style.css");
+    const SIGNS: &'static [Sign] = signs::SIGNS;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("Ada", signs::person(0)),
+        ("Mei", signs::person(2)),
+        ("Raj", signs::person(3)),
+        ("hit", Colour::Ok),
+        ("hits", Colour::Ok),
+        ("miss", Colour::Wait),
+        ("misses", Colour::Wait),
+    ];
+    const POSTER: usize = 1;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
@@ -34,5 +49,9 @@ impl View for Cdn {
 
     fn stage(frame: &Frame<'_, Cdn>, scene: &Scene) -> Html {
         stage::draw(read::shown(frame), scene)
+    }
+
+    fn below(frame: &Frame<'_, Cdn>, _: &Scene) -> Option<Html> {
+        Some(totals::totals(frame).into())
     }
 }

@@ -1,179 +1,208 @@
 //! From a frame of a run to what the picture shows.
 
-use kernel::decimal::{fixed, thousands};
-use kernel::{Frame, Model, Time};
-
-use super::shown::{
-    BARS, Book, Cache, End, Language, Origin, Part, Region, Shown, Sign, Token, Total,
-};
-use crate::cdn::Cdn;
+use super::shown::{Answer, Cache, Content, Flaw, Held, Menu, Origin, Shown, Sign, Token, Visitor};
+use super::trace;
 use crate::cdn::action::{Action, HANDS};
-use crate::cdn::catalogue::Kind;
+use crate::cdn::catalogue::{Kind, Object};
 use crate::cdn::fact::Fact;
 use crate::cdn::globe::REGIONS;
 use crate::cdn::http::Stored;
-use crate::cdn::message::{self, Event, Reply, SiteNo, Who};
-use crate::cdn::notes::{Answer, Served};
-use crate::cdn::policy::Reuse;
-use crate::cdn::shelf::{self, Shelf};
-use crate::cdn::showing::dollars;
-use crate::cdn::state::{Health, State};
-use crate::cdn::telling;
+use crate::cdn::message::{End, Event, How, Reply, SiteNo, Version, Who};
+use crate::cdn::shelf::{Shelf, language};
+use crate::cdn::{Cdn, telling};
+use kernel::{Frame, Model, Span};
 use lab_kit::Lab;
+
+/// A close-up has room for so many edges.
+const CLOSE: SiteNo = 2;
+/// A close-up compares so many answers.
+pub const ANSWERS: usize = 3;
+/// A region's medians are those of so many answers.
+const LATEST: usize = 60;
+/// So many messages are drawn: those that arrive first.
+const TOKENS: usize = 120;
 
 /// Reads a frame.
 pub fn shown(frame: &Frame<'_, Cdn>) -> Shown {
-    let Frame { model, state, now, .. } = frame;
-    let mut menu = Vec::new();
-    model.actions(state, &mut menu);
-    let menu = |is: &dyn Fn(&Action) -> bool| {
-        let of = menu.iter().filter(|action| is(action));
+    let Frame { model, state, .. } = *frame;
+    let is_close_up = model.visits_per_s == 0 && model.edges <= CLOSE;
+    let mut actions = Vec::new();
+    model.actions(state, &mut actions);
+    let menu = |is: &dyn Fn(Action) -> bool| -> Menu {
+        let of = actions.iter().filter(|action| is(**action));
         of.map(|action| (model.write_action(action), model.name_action(action))).collect()
     };
-    let is_of = |action: &Action, site: SiteNo| {
-        matches!(action, Action::Kill(of) | Action::Revive(of) | Action::Stop(of) | Action::Start(of)
-            if *of == site)
-    };
-    let region = |number: usize| {
-        let latest = &state.notes.0.answers[number];
-        let bars = latest.iter().skip(latest.len().saturating_sub(BARS));
-        Region {
-            name: name(model, number),
-            is_asking: model.visits_per_s > 0 || hand(number).is_some(),
-            sees: hand(number).filter(|_| model.visits_per_s == 0).and_then(|who| sees(frame, who)),
-            asks: end(model, model.nearest(state, number as u8)),
-            bars: bars.map(|answer| (ms(answer.took_us), sign(answer))).collect(),
-            median: median(latest.iter().map(|answer| answer.took_us)),
-            is_clogged: state.is_clogged(number as u8),
-            menu: menu(&|action| match action {
-                Action::Ask(who, _) => usize::from(who / 2) == number,
-                Action::Clog(of) | Action::Free(of) => usize::from(*of) == number,
-                _ => false,
-            }),
+    let mut answers: Vec<Answer> =
+        frame.recent.iter().filter_map(|told| answer(&told.fact)).collect();
+    let is_shown = |who: &Who| match is_close_up {
+        true => {
+            let has_asked = answers.iter().any(|it| it.who == *who) || is_waiting(frame, *who);
+            HANDS.contains(who) || has_asked
         }
+        false => who.is_multiple_of(2),
     };
-    let site = |number| cache(model, state, (number, *now), menu(&|action| is_of(action, number)));
+    let visitor = |who: Who| {
+        let menu = menu(&|action| match action {
+            Action::Ask(by, _) => by == who || !is_close_up && by / 2 == who / 2,
+            Action::Clog(region) | Action::Free(region) => region == who / 2,
+            _ => false,
+        });
+        visitor(frame, (who, is_close_up), &answers, menu)
+    };
+    let visitors: Vec<_> = (0..2 * REGIONS.len() as Who).filter(is_shown).map(visitor).collect();
+    let cache = |site: SiteNo| {
+        use Action::{Kill, Revive, Start, Stop};
+        let own = [Kill(site), Revive(site), Stop(site), Start(site)];
+        cache(frame, site, menu(&|action| own.contains(&action)))
+    };
+    let object = trace::subject(frame);
     let origin = Origin {
-        trouble: match state.origin {
-            Health::Well => None,
-            Health::Slow => Some("slow"),
-            Health::Down => Some("down"),
-        },
-        load: state.notes.0.load_per_s(*now),
+        health: state.origin,
+        load: state.notes.0.load_per_s(frame.now),
+        waiting: state.queue.len(),
+        content: Content { object, version: state.version(object), made_for: None },
         menu: menu(&|action| {
-            matches!(
-                action,
-                Action::Publish(_) | Action::Purge(_) | Action::Down | Action::Slow | Action::Mend
-            )
+            use Action::{Down, Mend, Publish, Purge, Slow};
+            matches!(action, Publish(_) | Purge(_) | Down | Slow | Mend)
         }),
     };
+    answers.drain(..answers.len().saturating_sub(ANSWERS));
     Shown {
         summary: model.summary(state),
-        regions: std::array::from_fn(region),
-        edges: (0..model.edges).map(site).collect(),
-        shield: model.shield().map(site),
-        purged: state.purges.iter().map(|purge| purge.object).collect(),
-        tokens: tokens(frame),
-        totals: totals(model, state, &origin),
+        is_close_up,
+        edges: model.edges,
+        caches: (0..state.sites.len() as SiteNo).map(cache).collect(),
         origin,
+        links: links(frame, &visitors),
+        visitors,
+        trace: if is_close_up { trace::latest(frame) } else { None },
+        tokens: tokens(frame),
+        purged: state.purges.iter().map(|purge| purge.object).collect(),
+        answers,
+        percent: state.notes.0.percent(None),
     }
 }
 
-/// Whom a person can make ask in a region.
-fn hand(region: usize) -> Option<Who> {
-    HANDS.into_iter().find(|who| usize::from(who / 2) == region)
+fn content(object: Object, version: Version, made_for: Who) -> Content {
+    Content { object, version, made_for: (Kind::of(object) != Kind::Picture).then_some(made_for) }
 }
 
-/// A region; where a person makes the requests, with the name of the reader there.
-fn name(model: &Cdn, region: usize) -> String {
-    match hand(region).filter(|_| model.visits_per_s == 0) {
-        Some(who) => [telling::person(who), ", ", REGIONS[region].name].concat(),
-        None => REGIONS[region].name.to_owned(),
-    }
+/// The answer that a fact tells of.
+pub fn answer(fact: &Fact) -> Option<Answer> {
+    let got = match *fact {
+        Fact::Got(got) => got,
+        Fact::Failed(who, _) => {
+            return Some(Answer { who, got: None, took: Span::ZERO, flaw: Some(Flaw::Failed) });
+        }
+        _ => return None,
+    };
+    let flaw = match Kind::of(got.object) {
+        Kind::Account if got.made_for != got.who => Some(Flaw::Leaked),
+        Kind::Page if language(got.made_for) != language(got.who) => Some(Flaw::Language),
+        _ if got.version < got.floor => Some(Flaw::Purged),
+        _ if got.is_old => Some(Flaw::Expired),
+        _ => (got.behind > Span::ZERO).then_some(Flaw::Outdated),
+    };
+    let content = content(got.object, got.version, got.made_for);
+    Some(Answer { who: got.who, got: Some((content, got.how)), took: got.took, flaw })
 }
 
-/// What somebody has got last, and whether a cache should not have given it to them.
-fn sees(frame: &Frame<'_, Cdn>, who: Who) -> Option<(String, bool)> {
-    let got = frame.recent.iter().rev().find_map(|told| match &told.fact {
-        Fact::Got(got) if got.who == who => Some(got),
+fn is_waiting(frame: &Frame<'_, Cdn>, who: Who) -> bool {
+    let sent = frame.agenda.iter().filter_map(|booked| match &booked.event {
+        Event::Asked(_, guest) | Event::Told(_, guest, _) => Some(guest),
         _ => None,
-    })?;
-    let object = telling::object(got.object);
-    let (text, is_theirs) = match Kind::of(got.object) {
-        Kind::Picture => ([&object, ", v", &(got.version + 1).to_string()].concat(), true),
-        Kind::Page => {
-            let language = language(got.made_for);
-            ([&object, " in ", language.name()].concat(), language == self::language(who))
-        }
-        Kind::Account => {
-            (["the account of ", telling::person(got.made_for)].concat(), got.made_for == who)
-        }
+    });
+    let fetches = frame.state.sites.iter().flat_map(|site| &site.fetches);
+    sent.chain(fetches.flat_map(|fetch| &fetch.guests)).any(|it| it.from == End::Person(who))
+}
+
+fn visitor(
+    frame: &Frame<'_, Cdn>,
+    (who, is_single): (Who, bool),
+    answers: &[Answer],
+    menu: Menu,
+) -> Visitor {
+    let Frame { model, state, .. } = *frame;
+    let region = who / 2;
+    let place = REGIONS[usize::from(region)].name;
+    let hand = HANDS.into_iter().find(|hand| hand / 2 == region && model.visits_per_s == 0);
+    let name = match if is_single { Some(who) } else { hand } {
+        Some(who) => [telling::person(who), ", ", place].concat(),
+        None => place.to_owned(),
     };
-    Some((text, !is_theirs || got.is_old || got.version < got.floor))
-}
-
-fn ms(us: u32) -> f64 {
-    f64::from(us) / 1e3
-}
-
-fn sign(answer: &Answer) -> Sign {
-    answer.how.map_or(Sign::Failed, Sign::Told)
-}
-
-/// Half of the latest answers took no longer, in milliseconds.
-fn median(took: impl Iterator<Item = u32>) -> Option<f64> {
-    let mut took: Vec<u64> = took.map(u64::from).collect();
-    kernel::order::numbers(&mut took);
-    Some(*took.get(took.len().div_ceil(2).checked_sub(1)?)? as f64 / 1e3)
-}
-
-fn cache(
-    model: &Cdn,
-    state: &State,
-    (number, now): (SiteNo, Time),
-    menu: Vec<(String, String)>,
-) -> Cache {
-    let site = state.site(number);
-    let book = |stored: &Stored| Book {
-        object: stored.copy.object,
-        language: (Kind::of(stored.copy.object) == Kind::Page)
-            .then(|| language(stored.copy.made_for)),
-        size: f64::from(crate::cdn::catalogue::kilobytes(stored.copy.object)),
-        is_stale: stored.reuse(now) != Reuse::Fresh,
-        is_outdated: stored.copy.version < state.version(stored.copy.object),
+    let mut latest = answers.iter().rev();
+    let is_odd = |it: &&Answer| it.flaw.is_some() || matches!(it.got, Some((_, How::Stale)));
+    let answer = match is_single {
+        true => latest.find(|it| it.who == who),
+        false => latest.filter(|it| it.who / 2 == region).take(ANSWERS).find(is_odd),
     };
-    let shelf = |shelf: &Shelf| {
-        let part = |(name, held): (&'static str, Vec<&Stored>)| Part {
-            name,
-            books: held.into_iter().map(book).collect(),
-        };
-        shelf.parts().map(part).collect::<Vec<_>>()
+    let median = |is_hit: bool| {
+        let latest = state.notes.0.answers[usize::from(region)].iter().rev().take(LATEST);
+        let alike = latest.filter(|it| it.how.map(How::is_hit) == Some(is_hit));
+        let mut took: Vec<u64> = alike.map(|it| it.took_us.into()).collect();
+        kernel::order::numbers(&mut took);
+        Some(*took.get(took.len() / 2)? as f64 / 1e3)
     };
-    let is_edge = number < model.edges;
-    let times = if is_edge { 1 } else { model.machines.into() };
-    let served: &Served = &state.notes.0.served[usize::from(number)];
-    Cache {
-        name: if is_edge { telling::site(model, number) } else { "Shield".to_owned() },
-        is_up: site.is_up,
-        percent: if is_edge { state.notes.0.percent(Some(number)) } else { served.percent() },
-        shelves: site.machines.iter().map(|machine| machine.as_ref().map(shelf)).collect(),
-        room: f64::from(model.room.kilobytes) * f64::from(times),
+    let detour = match model.nearest(state, region) {
+        End::Site(site) if site != region => Some(telling::site(model, site)),
+        _ => None,
+    };
+    Visitor {
+        who,
+        name,
+        answer: answer.copied(),
+        is_waiting: is_single && is_waiting(frame, who),
+        detour,
+        medians: [median(true), median(false)],
         menu,
     }
 }
 
-/// The language of somebody.
-fn language(who: Who) -> Language {
-    if shelf::language(who) == 0 { Language::English } else { Language::French }
+fn cache(frame: &Frame<'_, Cdn>, number: SiteNo, menu: Menu) -> Cache {
+    let Frame { model, state, now, .. } = *frame;
+    let held = |queue: &'static str, stored: &Stored| {
+        let (copy, lifetime) = (stored.copy, stored.lifetime_ms(now));
+        let flaw = match Kind::of(copy.object) {
+            Kind::Account if lifetime.0 > 0 => Some(Flaw::Leaked),
+            _ if copy.version < state.floor(copy.object) => Some(Flaw::Purged),
+            _ => (copy.version < state.version(copy.object)).then_some(Flaw::Outdated),
+        };
+        Held { content: content(copy.object, copy.version, copy.made_for), queue, lifetime, flaw }
+    };
+    let machine = |shelf: &Shelf| {
+        let mut copies = Vec::new();
+        for (queue, stored) in shelf.parts() {
+            copies.extend(stored.into_iter().map(|stored| held(queue, stored)));
+        }
+        copies
+    };
+    let (site, notes, is_edge) = (state.site(number), &state.notes.0, number < model.edges);
+    Cache {
+        name: if is_edge { telling::site(model, number) } else { "Shield".to_owned() },
+        is_up: site.is_up,
+        percent: match is_edge {
+            true => notes.percent(Some(number)),
+            false => notes.served[usize::from(number)].percent(),
+        },
+        machines: site.machines.iter().map(|shelf| shelf.as_ref().map(machine)).collect(),
+        menu,
+    }
 }
 
-fn end(model: &Cdn, end: message::End) -> End {
-    match end {
-        message::End::Person(who) => End::People(usize::from(who / 2)),
-        message::End::Site(site) if site < model.edges => End::Edge(site.into()),
-        message::End::Site(_) => End::Shield,
-        message::End::Origin => End::Origin,
-    }
+fn links(frame: &Frame<'_, Cdn>, visitors: &[Visitor]) -> Vec<(End, End, bool)> {
+    let Frame { model, state, .. } = *frame;
+    let sites = (0..).zip(&state.sites).filter(|(_, site)| site.is_up);
+    let link = |from: End| {
+        let to = model.upstream(state, from);
+        let is_slow = match from {
+            End::Person(who) => to != End::Site(who / 2) && state.is_clogged(who / 2),
+            End::Site(site) => site < model.edges && state.is_clogged(site),
+            End::Origin => false,
+        };
+        (from, to, is_slow)
+    };
+    let people = visitors.iter().map(|visitor| End::Person(visitor.who));
+    people.chain(sites.map(|(site, _)| End::Site(site))).map(link).collect()
 }
 
 fn tokens(frame: &Frame<'_, Cdn>) -> Vec<Token> {
@@ -181,81 +210,29 @@ fn tokens(frame: &Frame<'_, Cdn>) -> Vec<Token> {
     let mut offers = (0..).zip(frame.agenda.offers()).peekable();
     let token = |booked: &kernel::Booked<Event>| {
         let offer = offers.next_if(|(_, offered)| offered.number() == booked.number());
-        let end = |of: message::End| end(frame.model, of);
-        let site = |site: &SiteNo| end(message::End::Site(*site));
-        let (from, to, sign) = match &booked.event {
+        let (from, to, sign) = match booked.event {
             Event::Visit | Event::Change | Event::Wave(_) | Event::Done => return None,
-            Event::Asked(to, guest) => (end(guest.from), end(*to), Sign::Ask),
-            Event::Told(from, guest, reply) => {
-                let to = end(guest.from);
-                let sign = match reply {
-                    Reply::Failed => Sign::Failed,
-                    Reply::Same(_) => Sign::Same,
-                    Reply::Whole(_, how, _) if matches!(to, End::People(_)) => Sign::Told(*how),
-                    Reply::Whole(..) => Sign::Body,
-                };
-                (end(*from), to, sign)
+            Event::Asked(to, guest) => (guest.from, to, Sign::Request),
+            Event::Told(from, guest, Reply::Failed) => (from, guest.from, Sign::Failed),
+            Event::Told(from, guest, Reply::Whole(_, how, _)) if how.is_hit() => {
+                (from, guest.from, Sign::Hit)
             }
-            Event::Purge(to, _) => (End::Origin, site(to), Sign::Purge),
-            Event::Purged(from, _) => (site(from), End::Origin, Sign::Purge),
+            Event::Told(from, guest, _) => (from, guest.from, Sign::Miss),
+            Event::Purge(to, _) => (End::Origin, End::Site(to), Sign::Purge),
+            Event::Purged(from, _) => (End::Site(from), End::Origin, Sign::Purge),
         };
         let (gone, all) = (frame.now.since(booked.born), booked.due.since(booked.born));
-        let part = gone.as_micros() as f64 / all.as_micros().max(1) as f64;
-        let caption = (frame.model.visits_per_s == 0).then(|| telling::caption(&booked.event));
         Some(Token {
             number: booked.number(),
             from,
             to,
-            part: part.min(1.0),
+            part: (gone.as_micros() as f64 / all.as_micros().max(1) as f64).min(1.0),
             sign,
-            caption,
+            caption: (frame.model.visits_per_s == 0).then(|| telling::caption(&booked.event)),
             name: telling::name_event(frame.model, &booked.event),
             offer: offer.map(|(at, _)| at),
             left: booked.due.since(frame.now),
         })
     };
-    frame.agenda.in_order().filter_map(token).collect()
-}
-
-fn totals(model: &Cdn, state: &State, origin: &Origin) -> Vec<Total> {
-    let notes = &state.notes.0;
-    let percent = |value: Option<f64>| match value {
-        Some(value) => fixed(value, 0) + " %",
-        None => "–".to_owned(),
-    };
-    let room = u64::from(model.room.kilobytes) * u64::from(model.machines);
-    let money =
-        dollars(state).map_or("–".to_owned(), |dollars| "$ ".to_owned() + &fixed(dollars, 2));
-    let outdated = (notes.got > 0).then(|| notes.outdated as f64 * 100.0 / notes.got as f64);
-    let behind = notes.behind.as_secs_f64() / notes.outdated.max(1) as f64;
-    let total = |label, value, note| Total { label, value, note };
-    vec![
-        total(
-            "Hit ratio",
-            percent(notes.percent(None)),
-            ["at best ", &percent(notes.percent_at_best(room, model.room.keys()))].concat(),
-        ),
-        total(
-            "Hit ratio by bytes",
-            percent(notes.by_edges(model.edges).percent_of_bytes()),
-            "since the start".to_owned(),
-        ),
-        total(
-            "Requests at the origin",
-            fixed(origin.load, 0) + " a second",
-            match state.queue.len() {
-                0 => [&thousands(&notes.loaded.to_string()), " in all"].concat(),
-                waits => [&waits.to_string(), " wait for their turn"].concat(),
-            },
-        ),
-        total(
-            "Out of date",
-            percent(outdated),
-            match notes.outdated {
-                0 => "nobody saw an old version".to_owned(),
-                _ => ["for ", &fixed(behind, 1), " s on average"].concat(),
-            },
-        ),
-        total("A million requests", money, "for data from the origin".to_owned()),
-    ]
+    frame.agenda.in_order().filter_map(token).take(TOKENS).collect()
 }

@@ -1,172 +1,161 @@
 //! What the picture shows, as plain data.
 
 use crate::cdn::catalogue::Object;
-use crate::cdn::globe::REGIONS;
-use crate::cdn::message::How;
+use crate::cdn::message::{End, How, SiteNo, Version, Who};
+use crate::cdn::state::Health;
 use kernel::Span;
+use widgets::diagram::Colour;
 
-/// So many of a region's latest answers are drawn.
-pub const BARS: usize = 20;
+/// Actions, each in text form and in words.
+pub type Menu = Vec<(String, String)>;
 
 /// All of it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shown {
     /// The picture in a sentence or two.
     pub summary: String,
-    /// The people of each region.
-    pub regions: [Region; REGIONS.len()],
-    /// The edges in the order of their regions.
-    pub edges: Vec<Cache>,
-    /// The cache before the origin, where there is one.
-    pub shield: Option<Cache>,
-    /// Where everything comes from.
+    /// Whether single visitors and copies are shown, instead of all regions.
+    pub is_close_up: bool,
+    /// Single people in a close-up, and otherwise one for each region.
+    pub visitors: Vec<Visitor>,
+    /// How many of the caches are edges. The shield stands behind them.
+    pub edges: SiteNo,
+    pub caches: Vec<Cache>,
     pub origin: Origin,
+    /// Who asks whom, and whether that link is slowed down.
+    pub links: Vec<(End, End, bool)>,
+    /// The latest event of a close-up.
+    pub trace: Option<Trace>,
+    /// Messages on their way.
+    pub tokens: Vec<Token>,
     /// What is being purged, and cannot be purged again meanwhile.
     pub purged: Vec<Object>,
-    /// What is on its way.
-    pub tokens: Vec<Token>,
-    /// What it all comes to.
-    pub totals: Vec<Total>,
+    /// The latest answers of a close-up, the newest last.
+    pub answers: Vec<Answer>,
+    /// The edges' hits among a hundred of the latest requests.
+    pub percent: Option<f64>,
 }
 
 impl Shown {
-    /// Whom the people of a region ask, where that is not their own edge.
-    pub fn asks_elsewhere(&self, region: usize) -> Option<String> {
-        match self.regions[region].asks {
-            End::Edge(edge) if edge == region => None,
-            End::Edge(edge) => Some(["asks ", &self.edges[edge].name].concat()),
-            _ => Some("asks the origin".to_owned()),
-        }
-    }
-
-    /// The queues of the policy that says what a cache gives up first.
-    pub fn queues(&self) -> Vec<&'static str> {
-        let shelves = self.edges.iter().flat_map(|edge| &edge.shelves);
-        shelves.flatten().next().into_iter().flatten().map(|part| part.name).collect()
+    /// Whether the latest event is an answer to this person.
+    pub fn is_served(&self, who: Who) -> bool {
+        self.trace.iter().flat_map(|trace| &trace.legs).any(|leg| leg.1 == End::Person(who))
     }
 }
 
-/// The people of a region.
+/// A person, or the people of a region.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Region {
-    /// What it is called; where a person makes the requests, with the name of the reader there.
+pub struct Visitor {
+    pub who: Who,
+    /// The region; where requests are made by hand, with the name of the person.
     pub name: String,
-    /// Whom they ask: a cache, or the origin.
-    pub asks: End,
-    /// Whether anybody here ever asks.
-    pub is_asking: bool,
-    /// Where a person makes the requests, what the reader sees, and whether that is wrong.
-    pub sees: Option<(String, bool)>,
-    /// How long their latest answers took, in milliseconds, the newest last.
-    pub bars: Vec<(f64, Sign)>,
-    /// Half of their answers took no longer, in milliseconds.
-    pub median: Option<f64>,
-    /// Whether their links to the rest of the world are slow.
-    pub is_clogged: bool,
-    /// What can be done, in text form and in words.
-    pub menu: Vec<(String, String)>,
+    /// The latest answer; for a region, a recent one that is worth a remark.
+    pub answer: Option<Answer>,
+    /// Whether a request of this person is open.
+    pub is_waiting: bool,
+    /// The edge of another region that is asked instead.
+    pub detour: Option<String>,
+    /// The median time of the region's latest hits, and of its other answers, in milliseconds.
+    pub medians: [Option<f64>; 2],
+    pub menu: Menu,
 }
 
-/// A place with machines that hold something.
+/// An answer that a visitor has got.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Answer {
+    pub who: Who,
+    /// What it held and how it was served; nothing for an error.
+    pub got: Option<(Content, How)>,
+    pub took: Span,
+    pub flaw: Option<Flaw>,
+}
+
+/// What is wrong with an answer or a copy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flaw {
+    /// The origin has a newer version.
+    Outdated,
+    /// It is older than its policy allows.
+    Expired,
+    Purged,
+    Language,
+    /// It is an account, and others can get it.
+    Leaked,
+    Failed,
+}
+
+/// One version of an object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Content {
+    pub object: Object,
+    pub version: Version,
+    /// The reader that a page or an account was made for.
+    pub made_for: Option<Who>,
+}
+
+/// An edge, or the shield.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cache {
-    /// The city, or what it is.
+    /// The city, or “Shield”.
     pub name: String,
-    /// Whether it is up.
     pub is_up: bool,
-    /// Of a hundred requests, how many it has answered at once.
+    /// Its hits among a hundred requests.
     pub percent: Option<f64>,
-    /// What each machine holds, part by part as its policy keeps it; nothing where one is down.
-    pub shelves: Vec<Option<Vec<Part>>>,
-    /// How much a machine holds, in kilobytes.
-    pub room: f64,
-    /// What can be done, in text form and in words.
-    pub menu: Vec<(String, String)>,
+    /// The copies of each machine, with the next to be evicted last; nothing where one is down.
+    pub machines: Vec<Option<Vec<Held>>>,
+    pub menu: Menu,
 }
 
-/// A queue of the policy that says what goes first.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Part {
-    /// What the policy calls it.
-    pub name: &'static str,
-    /// What is in it: what would go first stands last.
-    pub books: Vec<Book>,
+/// A copy in a cache.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Held {
+    pub content: Content,
+    /// The queue of the eviction policy that it is in.
+    pub queue: &'static str,
+    /// What is left of its lifetime, and all of that, in milliseconds.
+    pub lifetime: (i64, i64),
+    pub flaw: Option<Flaw>,
 }
 
-/// An answer on a shelf.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Book {
-    /// Of which object.
-    pub object: Object,
-    /// Its language, where the object has several.
-    pub language: Option<Language>,
-    /// In kilobytes.
-    pub size: f64,
-    /// Whether its lifetime is over.
-    pub is_stale: bool,
-    /// Whether the origin has another version.
-    pub is_outdated: bool,
-}
-
-/// The language of a page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Language {
-    /// That of the first of two people.
-    English,
-    /// That of the second.
-    French,
-}
-
-impl Language {
-    /// What it is called.
-    pub fn name(self) -> &'static str {
-        match self {
-            Language::English => "English",
-            Language::French => "French",
-        }
-    }
-}
-
-/// Where everything comes from.
+/// The origin.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Origin {
-    /// How it is, in a word or two, where it is not well.
-    pub trouble: Option<&'static str>,
-    /// How often it is asked in a second.
+    pub health: Health,
+    /// Requests a second.
     pub load: f64,
-    /// What can be done, in text form and in words.
-    pub menu: Vec<(String, String)>,
+    /// Requests that wait for their turn.
+    pub waiting: usize,
+    /// Its version of the object that was last spoken of.
+    pub content: Content,
+    pub menu: Menu,
 }
 
-/// One end of a way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
-    /// The people of a region.
-    People(usize),
-    /// An edge, by its region.
-    Edge(usize),
-    /// The cache before the origin.
-    Shield,
-    /// The origin.
-    Origin,
+/// An event: the links that it used, and what it was.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Trace {
+    /// From where to where.
+    pub legs: Vec<(End, End)>,
+    pub words: String,
+    pub colour: Colour,
+    /// The cache or origin whose link the words stand at.
+    pub at: End,
+    /// The caches whose copy a purge has removed, with that object.
+    pub emptied: Vec<(SiteNo, Object)>,
 }
 
-/// What is on its way.
+/// A message on its way.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Token {
-    /// Its number among all that was ever booked.
+    /// Its booking number.
     pub number: u64,
-    /// From where.
     pub from: End,
-    /// To where.
     pub to: End,
-    /// Which part of its way it has behind it.
+    /// The part of its way that it has behind it.
     pub part: f64,
-    /// What it is.
     pub sign: Sign,
-    /// What it says, where there is little enough on its way to read it.
+    /// What it says, where there are few enough messages to read it.
     pub caption: Option<String>,
-    /// What it is, from whom and to whom.
+    /// Its caption, sender and receiver.
     pub name: String,
     /// Its index among the offers; none where another of its connection is before it.
     pub offer: Option<u32>,
@@ -174,30 +163,15 @@ pub struct Token {
     pub left: Span,
 }
 
-/// What a token or a bar is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+/// The kind of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// A request.
-    Ask,
-    /// An answer to a person, or one that took a person so long.
-    Told(How),
-    /// An answer to a cache.
-    Body,
-    /// 304: what the cache has is right.
-    Same,
-    /// No answer.
+    Request,
+    /// An answer from a copy.
+    Hit,
+    /// An answer that had to be fetched or confirmed.
+    Miss,
     Failed,
-    /// A purge, or its answer.
+    /// A purge, or its acknowledgement.
     Purge,
-}
-
-/// A number that the run comes to.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Total {
-    /// What it is.
-    pub label: &'static str,
-    /// With its unit.
-    pub value: String,
-    /// What to hold it against.
-    pub note: String,
 }

@@ -1,103 +1,71 @@
-//! The signs of what travels: each has a shape and a colour.
+//! Colours, marks and words that several parts of the picture share, and the legend.
 
-use super::shown::Sign;
-use crate::cdn::message::How;
+use super::copies;
+use super::shown::{Flaw, Sign};
+use crate::cdn::message::{How, Who};
+use widgets::circle::Place;
+use widgets::diagram::{Colour, Fill, Rect, cross};
+use widgets::legend::Sign as Key;
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::AttrValue;
 
-/// What travels: a request, answers in the order of how fast they are, and the rest.
-const KEYS: [(Sign, &str); 8] = [
-    (Sign::Ask, "request"),
-    (Sign::Told(How::Hit), "hit"),
-    (Sign::Told(How::Stale), "stale hit"),
-    (Sign::Told(How::Collapsed), "waited with others"),
-    (Sign::Told(How::Revalidated), "revalidated"),
-    (Sign::Told(How::Miss), "miss"),
-    (Sign::Failed, "failed"),
-    (Sign::Purge, "purge"),
+pub const SIGNS: &[Key] = &[
+    Key::usual("cdn", 12, || mark(Sign::Request, 6.0), "a request"),
+    Key::usual("cdn", 16, || mark(Sign::Hit, 6.0), "an answer from a copy: a hit"),
+    Key::usual("cdn", 16, || mark(Sign::Miss, 6.0), "an answer that was fetched: a miss"),
+    Key::usual("cdn", 20, || sample(false, None), "a fresh copy, with its object’s number"),
+    Key::usual("cdn", 20, || sample(true, None), "a stale copy: its lifetime is over"),
+    Key::usual("cdn", 20, || sample(false, Some(Flaw::Outdated)), "an old version, or an account"),
+    Key::rare("cdn", 16, || mark(Sign::Purge, 6.0), "a purge"),
+    Key::rare("cdn", 16, || mark(Sign::Failed, 6.0), "an error"),
 ];
 
-/// How a book looks, and what that says.
-const BOOKS: [(&str, &str); 3] =
-    [("book", "fresh"), ("book stale", "stale"), ("book outdated", "old version")];
+fn sample(is_stale: bool, flaw: Option<Flaw>) -> Tag {
+    Rect::around(Place::new(0.0, 0.0), 16.0, 16.0).draw(copies::paint(is_stale, flaw), 3.0)
+}
 
-/// Short texts of the picture, and what they say.
-const TEXTS: [(&str, &str); 2] = [("2f", "page 2 in French"), ("49 %", "answered at once")];
+/// The colour of a person, and of their account.
+pub const fn person(who: Who) -> Colour {
+    Colour::Owner([6, 7, 4, 5][who as usize % 4])
+}
 
-/// The class that gives a sign its colour.
-pub fn class(sign: Sign) -> &'static str {
+/// The colour of an answer.
+pub fn colour(how: How) -> Colour {
+    if how.is_hit() { Colour::Ok } else { Colour::Wait }
+}
+
+/// How an answer was served, in a word or two.
+pub fn served(how: How) -> &'static str {
+    match how {
+        How::Hit => "hit",
+        How::Stale => "stale hit",
+        How::Miss => "miss",
+        How::Revalidated => "revalidated",
+        How::Collapsed => "same fetch",
+    }
+}
+
+/// What is wrong with an answer.
+pub fn flaw(flaw: Flaw) -> &'static str {
+    match flaw {
+        Flaw::Outdated => "old version",
+        Flaw::Expired => "too old",
+        Flaw::Purged => "was purged",
+        Flaw::Language => "wrong language",
+        Flaw::Leaked => "leaked",
+        Flaw::Failed => "error",
+    }
+}
+
+/// A message of a radius, around the origin. Each kind has a shape and a colour.
+pub fn mark(sign: Sign, radius: f64) -> Tag {
+    let middle = Place::new(0.0, 0.0);
+    let square = Rect::around(middle, 1.7 * radius, 1.7 * radius);
     match sign {
-        Sign::Ask => "ask",
-        Sign::Told(How::Hit) => "hit",
-        Sign::Told(How::Stale) => "stale",
-        Sign::Told(How::Collapsed) => "collapsed",
-        Sign::Told(How::Revalidated) | Sign::Same => "same",
-        Sign::Told(How::Miss) | Sign::Body => "miss",
-        Sign::Failed => "failed",
-        Sign::Purge => "purge",
+        Sign::Request => tag!(circle, class: Fill::Solid.class(Colour::Ink), r: radius / 2.0),
+        Sign::Hit => tag!(circle, class: Fill::Solid.class(Colour::Ok), r: radius),
+        Sign::Miss => square.draw(Fill::Solid.class(Colour::Wait), 1.5),
+        Sign::Purge => tag!(circle, class: Fill::Outline.class(Colour::Lost), r: radius),
+        Sign::Failed => cross(middle, 1.5 * radius),
     }
-}
-
-/// The shape, around the origin; a request has none.
-fn shape(sign: Sign) -> &'static str {
-    match sign {
-        Sign::Ask => "",
-        Sign::Told(How::Hit) => "M-3 .2L-.9 2.4L3-2.2",
-        Sign::Told(How::Stale) => "M0-3V.4L2.2 1.8",
-        Sign::Told(How::Collapsed) => "M-2.8-2.8L0 0V3M2.8-2.8L0 0",
-        Sign::Told(How::Revalidated) | Sign::Same => "M-2.8-1.4H2.8M-2.8 1.4H2.8",
-        Sign::Told(How::Miss) | Sign::Body => "M0-3V3M-2.4 .8L0 3.2L2.4 .8",
-        Sign::Failed => "M-2.5-2.5L2.5 2.5M2.5-2.5L-2.5 2.5",
-        Sign::Purge => "M-3 0H3",
-    }
-}
-
-/// A sign as it travels; small, on a small map.
-pub fn mark(sign: Sign, is_small: bool) -> Tag {
-    let group = tag!(g, class: ["token ", class(sign)].concat());
-    match (sign, is_small) {
-        (Sign::Ask, _) => group.child(tag!(circle, r: if is_small { "2" } else { "2.8" })),
-        (_, true) => group
-            .child(tag!(circle, r: "5"))
-            .child(tag!(path, transform: "scale(.72)", d: shape(sign))),
-        _ => group.child(tag!(circle, r: "7")).child(tag!(path, d: shape(sign))),
-    }
-}
-
-/// What travels, by its signs.
-pub fn travelling() -> Tag {
-    let key = |(sign, meaning)| key("-8 -8 16 16", mark(sign, false), meaning);
-    tag!(ul, class: "signs", "aria-label": "What travels")
-        .child(tag!(li, class: "hint").key("hint").text("Press anything to change it."))
-        .children(KEYS.map(key))
-}
-
-/// What the cards of the caches show. `queues` are those of the policy that says what goes first.
-pub fn holding(queues: &[&str]) -> Tag {
-    let book = |(class, meaning): (&'static str, &'static str)| {
-        let book = tag!(rect, class: class, x: "1", y: "1", width: "14", height: "14");
-        key("0 0 16 16", book, meaning)
-    };
-    let sizes = tag!(path, class: "book", d: "M0 1h4v14h-4zM6 1h10v14h-10z");
-    let text = |(text, meaning): (&'static str, &'static str)| {
-        tag!(li).key(meaning).child(tag!(b).text(text)).text(meaning)
-    };
-    let seam = (queues.len() > 1).then(|| {
-        let seam = tag!(path, class: "seam", d: "M8 0v16");
-        key("0 0 16 16", seam, ["queues: ", &queues.join(", ")].concat())
-    });
-    tag!(ul, class: "signs", "aria-label": "What caches hold")
-        .children(BOOKS.map(book))
-        .child(key("0 0 16 16", sizes, "small, large"))
-        .children(seam)
-        .children(TEXTS.map(text))
-}
-
-/// A sample with what it means.
-fn key(view: &'static str, sample: Tag, meaning: impl Into<AttrValue>) -> Tag {
-    let meaning = meaning.into();
-    let picture = tag!(svg, class: "picture", width: "16", height: "16", viewBox: view,
-        "aria-hidden": "true");
-    tag!(li).key(&*meaning).child(picture.child(sample)).text(meaning)
 }

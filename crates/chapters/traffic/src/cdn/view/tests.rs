@@ -1,70 +1,67 @@
-//! What the picture shows of the lab's own presets, and how it is laid out.
+//! What the picture shows of the lab's own presets and story.
 
-use super::layout::{CARD, Layout};
 use super::menu::{self, What};
 use super::read;
-use super::shown::{End, Shown, Sign};
-use crate::cdn::Cdn;
-use crate::cdn::globe::REGIONS;
-use crate::cdn::message::How;
-use crate::cdn::telling;
+use super::shown::{Flaw, Shown};
+use crate::cdn::message::End;
+use crate::cdn::{Cdn, telling};
 use kernel::{Run, Time, World};
+use lab_kit::guide::Stop;
+use lab_kit::testing::entry;
 use lab_kit::view::pick::Row;
-use widgets::circle::Place;
 
-fn shown(preset: &str, at_ms: u64) -> Shown {
-    let entry = lab_kit::testing::entry::<Cdn>();
-    let preset = entry.presets.iter().find(|other| other.key == preset);
-    let recipe = entry.recipe(preset.expect("the preset is in the list"));
-    let mut run = Run::new(entry.machine(&recipe, None).expect("a preset makes a model"), recipe);
-    run.advance(Time::from_micros(at_ms * 1_000), 100_000);
+fn of(run: &Run) -> Shown {
     let frame = World::<Cdn>::frame(run.machine(), run.playhead().at);
     read::shown(&frame.expect("it is a run of this lab"))
 }
 
-#[test]
-fn cards_lie_on_the_map_and_never_on_each_other_or_on_a_city() {
-    for width in [840, 880, 1_000, 1_200] {
-        let layout = Layout::of(width);
-        let edges = (0..REGIONS.len()).map(End::Edge);
-        let ends: Vec<End> = edges.chain([End::Shield, End::Origin]).collect();
-        for (nth, end) in ends.iter().enumerate() {
-            let Place { x, y } = layout.card(*end);
-            assert!(x >= 0.0 && x + CARD.0 <= layout.width, "{width}: {end:?}");
-            assert!(y >= 0.0 && y + CARD.1 <= layout.height, "{width}: {end:?}");
-            for other in &ends[nth + 1..] {
-                let there = layout.card(*other);
-                let is_apart = (there.x - x).abs() >= CARD.0 || (there.y - y).abs() >= CARD.1;
-                assert!(is_apart, "{width}: {end:?} lies on {other:?}");
-            }
-            for other in &ends {
-                let city = layout.end(*other);
-                let is_in = (x..x + CARD.0).contains(&city.x) && (y..y + CARD.1).contains(&city.y);
-                assert!(!is_in, "{width}: {end:?} hides {other:?}");
-            }
-        }
-    }
+fn shown(preset: &str, at_ms: u64) -> Shown {
+    let mut run = entry::<Cdn>().run(preset).expect("the preset is in the list");
+    run.advance(Time::from_micros(at_ms * 1_000), 100_000);
+    of(&run)
+}
+
+fn at_stop(stop: usize) -> Shown {
+    let entry = entry::<Cdn>();
+    of(&Stop::reach(&entry, &entry.guide.story[..stop]).expect("the stop is reached").0)
 }
 
 #[test]
-fn who_asks_later_waits_less() {
-    let (early, late) = (shown("six-edges", 800), shown("six-edges", 20_000));
-    for (early, late) in early.regions.iter().zip(&late.regions) {
-        assert!(late.median < early.median, "{}: {late:?} {early:?}", late.name);
-        assert!(late.bars.iter().any(|(_, sign)| *sign == Sign::Told(How::Hit)), "{}", late.name);
+fn a_miss_is_traced_from_the_origin_and_a_hit_from_the_edge() {
+    let (singapore, [mei, raj]) = (End::Site(1), [2, 3].map(End::Person));
+    let legs = |stop| at_stop(stop).trace.expect("an answer has arrived").legs;
+    assert_eq!(legs(1), [(singapore, raj), (End::Origin, singapore)]);
+    assert_eq!(legs(2), [(singapore, mei)]);
+    assert_eq!(at_stop(4).trace.expect("the purge is done").emptied, [(1, 0)]);
+    assert_eq!(at_stop(5).trace.expect("both have answers").words, "one fetch for 2 visitors");
+}
+
+#[test]
+fn a_wrong_answer_names_its_flaw() {
+    let flaw = |shown: Shown| shown.answers.last().and_then(|answer| answer.flaw);
+    assert_eq!(flaw(at_stop(2)), None);
+    assert_eq!(flaw(at_stop(3)), Some(Flaw::Outdated));
+    assert_eq!(flaw(at_stop(6)), Some(Flaw::Leaked));
+}
+
+#[test]
+fn hits_are_faster_than_misses_in_every_region() {
+    for visitor in shown("six-edges", 4_000).visitors {
+        let [hit, miss] = visitor.medians;
+        assert!(hit.is_some() && hit < miss, "{visitor:?}");
     }
 }
 
 #[test]
 fn what_is_stale_or_replaced_is_marked_on_its_shelf() {
-    let books = |preset, at_ms| {
-        let shown = shown(preset, at_ms);
-        let shelves = shown.edges.into_iter().flat_map(|edge| edge.shelves);
-        shelves.flatten().flatten().flat_map(|part| part.books).collect::<Vec<_>>()
+    let copies = |preset, at_ms| {
+        let machines = shown(preset, at_ms).caches.into_iter().flat_map(|cache| cache.machines);
+        machines.flatten().flatten().collect::<Vec<_>>()
     };
-    assert!(books("six-edges", 4_000).iter().all(|book| !book.is_stale && !book.is_outdated));
-    let old = books("stale-while-revalidate", 20_000);
-    assert!(old.iter().any(|book| book.is_stale) && old.iter().any(|book| book.is_outdated));
+    assert!(copies("six-edges", 4_000).iter().all(|it| it.lifetime.0 > 0 && it.flaw.is_none()));
+    let old = copies("stale-while-revalidate", 20_000);
+    assert!(old.iter().any(|it| it.lifetime.0 == 0));
+    assert!(old.iter().any(|it| it.flaw == Some(Flaw::Outdated)));
 }
 
 #[test]
@@ -79,14 +76,13 @@ fn what_is_picked_offers_what_can_be_done_with_it() {
         rows.iter().filter_map(label).collect::<Vec<_>>()
     };
     let shown = shown("shield", 800);
-    assert_eq!(labels(&shown, What::End(End::People(5))), ["Slow the links of Africa"]);
-    assert_eq!(labels(&shown, What::End(End::Shield)), ["Stop the shield"]);
-    let parts = shown.edges[0].shelves.iter().flatten().flatten();
-    let book = parts.flat_map(|part| &part.books).next().expect("Frankfurt holds something");
-    let object = telling::object(book.object);
-    let what = What::Book(End::Edge(0), book.object, book.language);
+    assert_eq!(labels(&shown, What::End(End::Person(10))), ["Slow the links of Africa"]);
+    assert_eq!(labels(&shown, What::End(End::Site(6))), ["Stop the shield"]);
+    let mut copies = shown.caches[0].machines.iter().flatten().flatten();
+    let content = copies.next().expect("Frankfurt holds something").content;
+    let object = telling::object(content.object);
     let changes = ["Purge ", "Publish a new "].map(|change| change.to_owned() + &object);
-    assert_eq!(labels(&shown, what), changes);
+    assert_eq!(labels(&shown, What::Copy(0, content)), changes);
     for token in &shown.tokens {
         let deeds = if token.offer.is_some() { vec!["Deliver now", "Delay"] } else { vec![] };
         assert_eq!(labels(&shown, What::Message(token.number)), deeds, "{}", token.name);

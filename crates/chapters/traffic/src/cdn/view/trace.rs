@@ -1,0 +1,100 @@
+//! The latest event of a close-up: the path that an answer or a purge took.
+
+use super::read;
+use super::shown::{Flaw, Trace};
+use crate::cdn::catalogue::Object;
+use crate::cdn::fact::{Fact, Got};
+use crate::cdn::message::{End, Event, How, SiteNo};
+use crate::cdn::{Cdn, telling};
+use kernel::{Frame, Time};
+use widgets::diagram::Colour;
+
+/// The object that was last spoken of.
+pub fn subject(frame: &Frame<'_, Cdn>) -> Object {
+    let object = |fact: &Fact| match *fact {
+        Fact::Got(Got { object, .. })
+        | Fact::Fetched { object, .. }
+        | Fact::Loaded(object, _)
+        | Fact::Published(object, _)
+        | Fact::PurgeBegan(object) => Some(object),
+        _ => None,
+    };
+    frame.recent.iter().rev().find_map(|told| object(&told.fact)).unwrap_or(0)
+}
+
+/// The latest event, unless a new request is under way.
+pub fn latest(frame: &Frame<'_, Cdn>) -> Option<Trace> {
+    let told = frame.recent.back()?;
+    let is_asking = frame.agenda.iter().any(|booked| {
+        matches!(booked.event, Event::Asked(..) | Event::Told(..)) && booked.born >= told.at
+    });
+    match told.fact {
+        _ if is_asking => None,
+        Fact::Got(got) => Some(answer(frame, got, told.at)),
+        Fact::PurgeDone(object) => Some(purge(frame, object)),
+        _ => None,
+    }
+}
+
+fn answer(frame: &Frame<'_, Cdn>, got: Got, at: Time) -> Trace {
+    let Frame { model, state, .. } = *frame;
+    let source = model.nearest(state, got.who / 2);
+    let (mut legs, mut served, mut fetches) = (Vec::new(), 0, 0);
+    for told in frame.recent.iter().rev().take_while(|told| at.since(told.at) <= got.took) {
+        match told.fact {
+            Fact::Got(other) if other.object == got.object && told.at == at => {
+                served += 1;
+                legs.push((model.nearest(state, other.who / 2), End::Person(other.who)));
+            }
+            Fact::Fetched { site, object } if object == got.object && !got.how.is_hit() => {
+                fetches += usize::from(End::Site(site) == source);
+                legs.push((model.upstream(state, End::Site(site)), End::Site(site)));
+            }
+            _ => {}
+        }
+    }
+    if got.how == How::Collapsed && fetches == 0 {
+        legs.push((model.upstream(state, source), source));
+    }
+    let giver = if legs.iter().any(|leg| leg.0 == End::Origin) { "origin" } else { "shield" };
+    let words = match got.how {
+        _ if source == End::Origin => "no edge: the origin answers".to_owned(),
+        How::Hit => "hit: the origin is not asked".to_owned(),
+        How::Stale => "hit on a stale copy".to_owned(),
+        How::Revalidated => ["stale: confirmed by the ", giver].concat(),
+        How::Collapsed => format!("one fetch for {} visitors", served.max(2)),
+        How::Miss => ["miss: fetched from the ", giver].concat(),
+    };
+    let colour = if got.how.is_hit() { Colour::Ok } else { Colour::Wait };
+    let (words, colour) = wrong(got).map_or((words, colour), |words| (words, Colour::Lost));
+    Trace { legs, words, colour, at: source, emptied: Vec::new() }
+}
+
+/// What is wrong with an answer, as a sentence.
+fn wrong(got: Got) -> Option<String> {
+    let what = match read::answer(&Fact::Got(got))?.flaw? {
+        Flaw::Leaked => [telling::person(got.made_for), "’s account"].concat(),
+        Flaw::Language => "the wrong language".to_owned(),
+        Flaw::Purged => "the purged copy".to_owned(),
+        Flaw::Expired => "an expired copy".to_owned(),
+        Flaw::Outdated | Flaw::Failed => "the old copy".to_owned(),
+    };
+    Some([telling::person(got.who), " gets ", &what].concat())
+}
+
+fn purge(frame: &Frame<'_, Cdn>, object: Object) -> Trace {
+    let sites = (0..).zip(&frame.state.sites).filter(|(_, site)| site.is_up).map(|(at, _)| at);
+    let since = frame.recent.iter().rev().skip(1).map(|told| told.fact);
+    let since = since.take_while(|fact| *fact != Fact::PurgeDone(object));
+    let has_fetched = |site: &SiteNo| {
+        let fetching = frame.state.site(*site).fetches.iter().any(|it| it.object == object);
+        !fetching && since.clone().any(|fact| fact == Fact::Fetched { site: *site, object })
+    };
+    Trace {
+        legs: sites.clone().map(|site| (End::Origin, End::Site(site))).collect(),
+        words: "purge: remove your copy".to_owned(),
+        colour: Colour::Lost,
+        at: End::Site(frame.model.edges.saturating_sub(1)),
+        emptied: sites.filter(has_fetched).map(|site| (site, object)).collect(),
+    }
+}
