@@ -177,6 +177,16 @@ impl Lab for LoadBalancing {
     };
     const KNOBS: &'static [Knob] = LoadBalancing::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Policies", &["slow", "weights", "office", "hundred"]),
+        ("Counts that mislead", &["sleeping", "fails-fast", "old-counts"]),
+        ("Crashes", &["crash", "unused", "by-hand"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "stop-the-errors",
+        "An error takes almost no time, so the broken server has the fewest open connections. \
+         The balancer sends it about half of all requests.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

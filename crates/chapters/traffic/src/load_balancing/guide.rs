@@ -1,53 +1,54 @@
 //! Story, things to try, challenges, and what comes next.
 
+use super::LoadBalancing;
 use super::laws::{ANSWERED, BUSIEST, ONCE, SAVED, STICKY, UNSURE};
 use super::metrics::NGINX;
-use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
 };
+use lab_kit::{Source, until};
 
 const FIRST: Look = Look::Named("server 1");
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("slow"), Said("sends GET 4 ")],
-        Look::Named("balancer"),
-        "Clients send every request to one balancer. The balancer passes them to four servers in turn. \
+        &[From("slow"), until!(LoadBalancing, |state| !state.servers[3].queue.is_empty())],
+        Look::Stage,
+        "Clients send every request to one load balancer. The balancer passes them to four servers in turn. \
          This policy is called round robin.",
     ),
     Stop::new(
         &[Said("sends GET 60 "), Skip, Said("GET 61 waits")],
-        FIRST,
+        Look::Stage,
         "Server 1 is slow, but it still gets every fourth request. After 60 requests, it has a long queue.",
     ),
     Stop::new(
         &[
             From("slow&policy=least-connections"),
-            Said("sends GET 59 "),
+            Said("sends GET 58 "),
             Skip,
-            Said("sends GET 61 "),
+            Said("sends GET 60 "),
         ],
-        FIRST,
+        Look::Stage,
         "The same requests again. Now the balancer picks the server with the fewest open connections. \
          The slow server gets less, and its queue stays short.",
     ),
     Stop::new(
         &[From("fails-fast"), Reaches("failed", 29.0), Skip, Reaches("failed", 30.0)],
-        FIRST,
+        Look::Stage,
         "Counting has a trap. Here server 1 is broken and answers errors at once. It looks idle, so it gets \
          the most requests.",
     ),
     Stop::new(
         &[From("fails-fast&probe=request"), Said("sends GET 24 "), Skip, Said("1 out")],
-        FIRST,
+        Look::Stage,
         "The cure is a health check that sends each server a real test request. After three failed checks, \
          server 1 is taken out. Until then, its requests failed.",
     ),
     Stop::new(
         &[From("old-counts"), Reaches("longest", 22.0), Skip, Reaches("longest", 26.0)],
-        Look::Part(".longest"),
+        Look::Stage,
         "Another trap: with these ten servers, the counts refresh only every 5 seconds. Requests pile up at \
          a server that was the emptiest at the last refresh.",
     ),

@@ -80,6 +80,12 @@ impl State {
         self.open.partition_point(|request| request.id.number < number)
     }
 
+    /// When an open request came to the balancer.
+    #[cfg(feature = "view")]
+    pub(super) fn admitted(&self, id: Id) -> Time {
+        self.open[self.find(id.number)].since.0
+    }
+
     /// The percentage of all requests for which a server was the first choice.
     pub fn shares(&self) -> impl Iterator<Item = u64> {
         let chosen = self.servers.iter().map(|server| u64::from(server.chosen.0));

@@ -1,0 +1,42 @@
+//! The picture of the lab. A few servers are rows, each with its queue, its share and its wait.
+//! Many are columns, with one block for each request.
+
+mod columns;
+mod proxies;
+mod record;
+mod rows;
+
+use super::knobs::LoadBalancing;
+use super::model::FEW;
+use kernel::Frame;
+use lab_kit::view::stage::signs;
+use lab_kit::view::{Scene, View};
+use lab_kit::web::real::Real;
+use lab_kit::{Chunk, Lab};
+use proxies::Proxies;
+use widgets::diagram::Canvas;
+use widgets::legend::Sign;
+use yew::Html;
+
+impl View for LoadBalancing {
+    const STYLE: &'static str = include_str!("../style.css");
+    const SIGNS: &'static [Sign] = &[signs::DOT, signs::TIMER];
+    const POSTER: usize = 2;
+
+    fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        let (canvas, summary) = (Canvas::of(scene.width), frame.model.summary(frame.state));
+        if frame.model.servers > FEW {
+            canvas.svg(summary).child(columns::columns(frame, canvas)).into()
+        } else {
+            rows::rows(frame, canvas, summary, &scene.hand)
+        }
+    }
+
+    fn real() -> Option<&'static Chunk<Real>> {
+        Some(lab_kit::worker_job!(real_load_balancing, super::drill::DRILL))
+    }
+
+    fn below(_: &Frame<'_, Self>, _: &Scene) -> Option<Html> {
+        Some(yew::html!(<Proxies />))
+    }
+}
