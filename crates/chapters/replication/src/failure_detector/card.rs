@@ -152,7 +152,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for FailureDetector {
     const CARD: Card = Card {
         slug: "failure-detector",
-        title: "Who is dead?",
+        title: "Gossip and failure detection",
         question: "How do a thousand servers learn that one is dead, when silence may be slowness?",
         chapter: crate::TITLE,
         sabotage: "Freezes s1 for ten seconds",
@@ -161,6 +161,23 @@ impl Lab for FailureDetector {
     const PICTURE: &'static str = "Suspicion spreads by gossip, until the server refutes it.";
     const KNOBS: &'static [Knob] = FailureDetector::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Heartbeats", &["heartbeats", "bad-link", "majority", "phi"]),
+        ("SWIM", &["slow", "helpers", "swim", "any-time"]),
+        ("Gossip", &["rumour", "dies-out"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[
+        (
+            "false-verdict",
+            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat \
+             arrives just before the time-out of 3 s is over.",
+        ),
+        (
+            "cheap-gossip",
+            "Once most servers know, a sender soon meets one of them and stops. The rumour dies \
+             out before it reaches about a sixth of the servers.",
+        ),
+    ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

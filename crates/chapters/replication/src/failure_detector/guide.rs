@@ -1,43 +1,55 @@
 //! Story, things to try, challenges, and what comes next.
 
+use super::FailureDetector;
 use super::model::{ACCURATE, CLEARED, KNOWN};
-use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
-use lab_kit::guide::Look::{Figure, Law, Named, Part, Stage};
+use lab_kit::guide::Look::{Figure, Law, Named, Stage};
 use lab_kit::guide::{
     Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
 };
+use lab_kit::{Source, until};
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("heartbeats"), Said("heartbeat"), Said("heartbeat"), Said("heartbeat")],
-        Named("s1"),
-        "Every second, server s1 sends the others a heartbeat: “I am alive.” They will declare s1 dead after three seconds of silence.",
+        &[
+            From("heartbeats"),
+            Said("heartbeat"),
+            Said("heartbeat"),
+            Said("heartbeat"),
+            Said("heartbeat"),
+        ],
+        Stage,
+        "Every second, server s1 sends the others a heartbeat: “I am alive.” Each of them has a failure detector, which measures the silence between heartbeats.",
     ),
     Stop::new(
-        &[Do("freeze"), Judged(ACCURATE)],
-        Named("s1"),
-        "Now s1 freezes, as in a long garbage collection. It is alive, but all declare it dead. From outside, slow and dead look the same.",
+        &[Do("freeze"), until!(FailureDetector, |state| state.servers[1].waited >= 17)],
+        Stage,
+        "Now s1 freezes, as in a long garbage collection. No heartbeat comes, and the silence runs towards the time-out of three seconds.",
+    ),
+    Stop::new(
+        &[Judged(ACCURATE)],
+        Stage,
+        "The time-out is over, and all declare s1 dead. But s1 is alive. From outside, slow and dead look the same.",
     ),
     Stop::new(
         &[From("swim&fault=pauses&timeout=5000"), Said("suspects s1")],
-        Part(".watched"),
-        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one other. A silent s1 is at first only suspected.",
+        Stage,
+        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one other. Without an answer, it only suspects s1.",
     ),
     Stop::new(
-        &[Said("runs again")],
-        Part(".beliefs"),
+        &[until!(FailureDetector, |state| state.counts.suspect >= 200)],
+        Stage,
         "The suspicion spreads by gossip. In each round, every server that knows tells one random server. Their number nearly doubles.",
     ),
     Stop::new(
-        &[Judged(CLEARED)],
+        &[Said("refutes"), until!(FailureDetector, |state| state.counts.alive >= 400)],
         Stage,
-        "But s1 was only paused. It answers “alive” with a higher version, its incarnation number. The newer rumour replaces the older one everywhere.",
+        "But s1 was only paused. It answers “alive” with a higher version, its incarnation number. This newer rumour spreads too, and replaces the suspicion.",
     ),
     Stop::new(
-        &[Do("crash"), Judged(KNOWN)],
-        Part(".beliefs"),
+        &[Judged(CLEARED), Do("crash"), Judged(KNOWN)],
+        Stage,
         "Now s1 really crashes, and cannot answer. After five seconds of suspicion it is declared dead. That wait is the price of surviving pauses.",
     ),
 ];
@@ -50,7 +62,7 @@ pub const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("helpers"), Said("s2 has no ack"), Skip, Said("s2 has its ack")],
-        Named("s2"),
+        Stage,
         "Cut the same link in SWIM. Follow the ping through a helper, and the ack back to s2.",
     ),
     Stop::new(
