@@ -20,7 +20,7 @@ after(() => browser?.close());
 async function openLab(page, link = "") {
   await page.goto(`${site}#/lab/cdn?${link || "story=off"}`);
   await started(page);
-  await page.locator(".cdn .map .land").waitFor();
+  await page.locator(".cdn .land").waitFor();
 }
 
 const faster = (page) => page.getByLabel("Speed").selectOption({ label: "1×" });
@@ -30,10 +30,10 @@ test("caches fill by themselves, and who loses their edge asks the next", async 
   await openLab(page);
   await faster(page);
   // Half of Europe is answered from Frankfurt.
-  const europe = page.locator(".cdn .regions li").first();
-  await europe.getByText(/^[2-4]\d ms$/).waitFor();
+  await page.locator(".cdn .cache", { hasText: "Frankfurt" }).getByText(/^[5-9]\d % hits$/).waitFor();
+  await page.locator(".cdn .regions > g", { hasText: "Europe" }).getByText(/^hit [2-4]\d ms$/).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();
-  await page.locator(".cdn .card.down").getByText("✕ down").waitFor();
+  await page.locator(".cdn .cache.down").getByText("down").waitFor();
   await page.locator(".cdn .people").getByText(/^asks /).waitFor();
   await pause(page);
   assert.deepEqual(complaints, []);
@@ -49,7 +49,7 @@ test("what stands on the map is picked by keys, and does what its menu says", as
   await page.locator("[role=log]").getByText("The origin publishes version 2 of picture 1").waitFor();
   await page.getByRole("button", { name: "Frankfurt. What can be done" }).press("Enter");
   await page.getByRole("group", { name: "Frankfurt" }).getByRole("button", { name: "Stop Frankfurt" }).click();
-  await page.locator(".cdn .pin.down").waitFor();
+  await page.locator(".cdn .cache.down").waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -98,17 +98,17 @@ test("the stage is accessible in both themes and on a phone", async () => {
     await openLab(page, "shield=on&lifetime=1&stale=5&changes=1");
     await faster(page);
     await page.getByRole("button", { name: "Break it" }).click();
-    await page.locator(".cdn .pin.down").waitFor();
+    await page.locator(".cdn .cache.down").waitFor();
     await pause(page);
     for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
       await page.setViewportSize(viewport);
-      await page.locator(viewport === PHONE ? ".cdn.narrow" : ".cdn:not(.narrow)").waitFor();
+      await page.locator(`.cdn > svg[viewBox^="0 0 ${viewport === PHONE ? 340 : 700} "]`).waitFor();
       const what = `${colorScheme}, ${viewport.width} pixels`;
       assert.deepEqual(await violations(page, ".stage"), [], what);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
       const small = await page
-        .locator(".cdn :is(text, li, p, dt, dd, small, b, span)")
+        .locator(".cdn text, .cdn-totals :is(dt, dd)")
         .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
     }
