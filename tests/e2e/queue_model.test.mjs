@@ -32,7 +32,7 @@ test("a thread that is pressed takes its next line, by mouse and by keyboard", a
   await pause(page);
   const before = await step(page);
   const steppable = page.locator(".blocking-queue .thread.can").first();
-  const name = await steppable.locator(".name").textContent();
+  const [name] = (await steppable.locator(".press").getAttribute("aria-label")).split(":");
   await steppable.locator(".press").click();
   await page.waitForFunction(
     (last) => document.querySelector(".headline p").textContent.endsWith(`step ${last}`),
@@ -70,8 +70,8 @@ for (const colorScheme of ["light", "dark"]) {
         await pause(page);
         assert.deepEqual(await violations(page), [], link);
         const over = await page.evaluate(() => {
-          const edge = document.querySelector(".blocking-queue .scene").getBoundingClientRect();
-          const parts = [...document.querySelectorAll(".blocking-queue .scene :is(text, rect)")];
+          const edge = document.querySelector(".blocking-queue").closest("svg").getBoundingClientRect();
+          const parts = [...document.querySelectorAll(".blocking-queue :is(text, rect, circle)")];
           const isOut = (box) => box.right > edge.right + 1 || box.left < edge.left - 1;
           return parts.filter((part) => isOut(part.getBoundingClientRect())).length;
         });

@@ -27,6 +27,17 @@ impl Lab for BlockingQueue {
     };
     const KNOBS: &'static [Knob] = KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("How it works", &["full-queue", "two-and-two", "pipeline", "offer-and-poll"]),
+        ("Mistakes", &["one-condition", "if-instead-of-while", "no-bound"]),
+        ("Under load", &["slow-consumer", "m-m-1", "m-m-1-k"]),
+        ("Shutting down", &["close", "poison-pill"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "short-wait",
+        "The consumer is slower than the producers, so the larger queue fills up too. Each new item \
+         then waits behind more items than before.",
+    )];
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;

@@ -12,39 +12,46 @@ const ONE_AND_ONE: &str =
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From(ONE_AND_ONE), Said("fell asleep"), Skip, Said("works on a1")],
-        Look::Named("consumer 1"),
-        "One thread, the producer, puts an item into a queue. Another, the consumer, takes it out \
-         and works on it. A lock lets in one thread at a time.",
+        &[
+            From(ONE_AND_ONE),
+            Said("fell asleep"),
+            Skip,
+            Said("producer 1 put a2"),
+            Said("producer 1 took the lock"),
+        ],
+        Look::Stage,
+        "A producer thread puts items into a queue. A consumer thread gets them and works on them. \
+         A lock lets in one thread at a time.",
     ),
     Stop::new(
         &[Judged(IS_FULL)],
-        Look::Part(".scene .buffer"),
-        "The producer is faster than the consumer. It puts two more items, and the queue is full.",
+        Look::Stage,
+        "The producer is faster than the consumer. The queue is bounded: it has two slots, and now \
+         both are full.",
     ),
     Stop::new(
         &[Said("fell asleep")],
-        Look::Part(".scene g:has(> .name)"),
-        "The next item does not fit, so the producer releases the lock and sleeps. Without this \
-         bound, items would pile up until memory runs out.",
+        Look::Stage,
+        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps. Its \
+         waiting room is called a condition variable.",
     ),
     Stop::new(
-        &[Said("put a4")],
-        Look::Named("producer 1"),
-        "The consumer takes an item and sends a signal, which wakes the producer. The fast side \
-         now runs at the slow side’s pace: backpressure.",
+        &[Said("producer 1 was woken")],
+        Look::Stage,
+        "The consumer gets an item, which frees a slot. Its signal wakes the producer. The fast \
+         side now runs at the slow side’s pace: backpressure.",
     ),
     Stop::new(
         &[From("one-condition"), Said("took a3"), Skip, Said("was woken")],
-        Look::Part(".scene .buffer"),
-        "A mistake: here two producers and a consumer sleep in one list, a condition variable. A \
-         signal meant for the consumer wakes producer 1.",
+        Look::Stage,
+        "A mistake: all threads share one waiting room. P2 puts an item, and its signal is meant \
+         for C1. But it wakes P1, which cannot use an item.",
     ),
     Stop::new(
         &[Judged(NO_DEADLOCK)],
         Look::Law(NO_DEADLOCK),
-        "Both producers find the queue full and sleep. The consumer was never woken. All three \
-         wait for ever: a deadlock.",
+        "Both producers find the queue full and sleep. C1 was never woken. All three wait for \
+         ever: a deadlock.",
     ),
     Stop::new(
         &[
@@ -53,9 +60,9 @@ const STORY: &[Stop] = &[
             Skip,
             Said("consumer 1 was woken"),
         ],
-        Look::Part(".scene .buffer"),
-        "The cure is two lists: producers wait for “not full”, consumers for “not empty”. The same \
-         signal now wakes the consumer, and work goes on.",
+        Look::Stage,
+        "The cure is two waiting rooms, one for producers and one for consumers. The signal after \
+         a put can only wake a consumer, and work goes on.",
     ),
 ];
 
@@ -63,7 +70,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("if-instead-of-while"), Said("took a4"), Skip, Judged(NOTHING_TWICE)],
         Look::Law(NOTHING_TWICE),
-        "Test with “if” instead of “while”. Consumer 2 is woken, but consumer 1 is faster. Both \
+        "Test with “if” instead of “while”. C2 is woken, but C1 is faster. Both \
          take the same item.",
     ),
     Stop::new(
@@ -74,7 +81,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("no-bound&memory=10&service=200"), Judged(MEMORY_LASTS)],
-        Look::Part(".scene .buffer"),
+        Look::Stage,
         "Remove the bound. No producer waits, so the queue grows until the process dies.",
     ),
     Stop::new(

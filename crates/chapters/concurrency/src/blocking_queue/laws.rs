@@ -17,7 +17,7 @@ pub(super) const IS_FULL: &str = "A buffer is full";
 pub(super) const PRODUCER_WAITS: &str = "A producer waits";
 
 pub(super) const LAWS: &[Law<BlockingQueue>] = &[
-    Law::at_rest(NO_DEADLOCK, no_deadlock),
+    Law::at_rest(NO_DEADLOCK, |model, state, _| may_rest(model, state)),
     Law::always(WITHIN_CAPACITY, within_capacity),
     Law::always("No item is lost", nothing_lost),
     Law::always_told(NOTHING_TWICE, nothing_twice),
@@ -37,7 +37,7 @@ type Booked<'a> = Bag<'a, Event>;
 
 /// At rest no thread will ever take another step, so a thread that has not ended never will. That
 /// is right where only consumers wait, every buffer is empty, and no queue was closed or poisoned.
-fn no_deadlock(model: &BlockingQueue, state: &State, _: &Booked<'_>) -> Holds {
+pub(super) fn may_rest(model: &BlockingQueue, state: &State) -> Holds {
     let there: Vec<Thread> = still_there(model, state).collect();
     if state.is_dead || there.is_empty() {
         return Ok(());

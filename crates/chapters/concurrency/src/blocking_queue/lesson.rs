@@ -88,7 +88,8 @@ pub(super) const LESSON: Lesson = Lesson {
          order, and the model relies on that.",
         "Starvation: a waiting thread may be passed over for ever. To prove that this cannot \
          happen, one has to assume fairness, and a search here does not.",
-        "Processor cores: every thread can run at any time. The lab “Threads” has cores.",
+        "Processor cores: every thread can run at any time. The lab “Threads, races and \
+         deadlock” has cores.",
         "How a lock is recovered when its holder has died. The tab For real shows it.",
     ],
     sources: &[

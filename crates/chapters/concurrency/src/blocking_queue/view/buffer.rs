@@ -1,158 +1,133 @@
-//! A buffer: its lock on its edge, its cells, and the threads that wait for it.
+//! What stays in its place in a stage: the slots under their lock, and the waiting rooms.
 
-use kernel::Frame as Shot;
+use kernel::Frame;
 use widgets::circle::Place;
+use widgets::diagram::{Colour, Fill, Rect, Size, arrow, label};
 use widgets::lock::Lock;
-use widgets::path::{length, path};
+use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
-use widgets::token::{Token, text_width};
+use widgets::way::Way;
 
-use super::layout::{BUFFER_HEAD, CELL, Frame, Layout, cells, is_roomy, row_height};
-use super::threads::moved;
-use super::words::{condition, thread_sign};
+use super::layout::{Layout, Row};
+use super::{CONSUMER, PRODUCER};
 use crate::blocking_queue::BlockingQueue;
-use crate::blocking_queue::parameters::{Conditions, Lock as Passing, Thread, WhenFull};
-use crate::blocking_queue::state::{Buffer, Doing};
-use crate::blocking_queue::telling::thread_name;
+use crate::blocking_queue::parameters::{Conditions, WhenFull};
+use crate::blocking_queue::state::Buffer;
 
-/// The buffer of a stage.
-pub fn buffer(shot: &Shot<'_, BlockingQueue>, layout: &Layout, stage: usize) -> Tag {
-    let (model, state) = (shot.model, shot.state);
-    let (frame, shown) = (layout.buffers[stage], &state.buffers[stage]);
-    let class = match (state.is_dead, shown.is_closed) {
-        (true, _) => "buffer dead",
-        (false, true) => "buffer closed",
-        (false, false) => "buffer",
+/// A stage without its threads and items.
+pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Tag {
+    let (model, nth) = (frame.model, usize::from(stage));
+    let (row, buffer) = (&layout.rows[nth], &frame.state.buffers[nth]);
+    let paint = match buffer.holder {
+        Some(_) => Fill::Tint.class(Colour::Lock),
+        None => Fill::Outline.class(Colour::Soft),
     };
-    let rows = cells(model).div_ceil(layout.columns) as f64;
-    let below = BUFFER_HEAD + rows * CELL + 6.0;
-    let at_the_door: Vec<Thread> = match model.lock {
-        Passing::HandOver => shown.entry.clone(),
-        Passing::Barging => {
-            let is_here = |thread: &Thread| usize::from(state.thread(*thread).at) == stage;
-            state.all(Doing::Enter).filter(is_here).collect()
-        }
+    let slot = |behind| match row.slot(behind) {
+        slot if slot.height < 20.0 => slot.draw("hairline", 2.0),
+        slot => slot.draw(Fill::Dashed.class(Colour::Soft), 5.0),
     };
-    let door = if model.lock == Passing::HandOver { "queue for lock" } else { "want the lock" };
-    let mut waiting = vec![(door, at_the_door, "door")];
-    waiting.push((condition(model, true), shown.not_full.clone(), "asleep"));
-    if model.conditions == Conditions::Two {
-        waiting.push((condition(model, false), shown.not_empty.clone(), "asleep"));
-    }
-    let wide = is_roomy(frame.width);
-    let rows = waiting.into_iter().enumerate().map(|(at, (name, threads, class))| {
-        let y = below + at as f64 * row_height(frame.width);
-        queue(model, name, &threads, class, Place { x: 10.0, y }, frame.width - 20.0, wide)
-    });
-    tag!(g, class: class, transform: moved(frame))
-        .key(stage)
-        .child(tag!(rect, class: "sheet", width: frame.width, height: frame.height, rx: "10"))
-        .child(head(model, shown, stage, frame, state.is_dead))
-        .child(slots(model, layout, stage))
-        .child(tag!(g).children(rows))
+    let taken = (buffer.ring.count.max(0) as usize).min(row.slots);
+    let is_vacant = layout.is_roomy && buffer.holder.is_none();
+    let rule = label(row.holder.at, "one thread at a time").colour(Colour::Soft);
+    tag!(g, class: "buffer")
+        .child(row.monitor.draw(paint, 12.0))
+        .maybe(is_vacant.then_some(rule))
+        .child(lock(layout, row, buffer.holder.is_some()))
+        .child(tag!(g).children((taken..row.slots).map(slot)))
+        .maybe(layout.is_roomy.then(|| level(model, layout, buffer)))
+        .children([0, 1].map(|side| column(model, layout, stage, side)))
+        .maybe(layout.rows.get(nth + 1).map(|next| onward(row, next)))
+        .child(rooms(model, layout, row))
 }
 
-/// The lock, its holder, and how full the buffer is.
-fn head(model: &BlockingQueue, shown: &Buffer, stage: usize, frame: Frame, is_dead: bool) -> Tag {
-    let holder = match shown.holder {
-        None => "free".to_owned(),
-        Some(thread) if is_roomy(frame.width) => thread_name(model, thread),
-        Some(thread) => thread_sign(model, thread),
-    };
-    let pill = i32::from(shown.ring.pill.is_some());
-    let count = shown.ring.count - pill;
-    let full = match model.when_full {
-        WhenFull::Unbounded if !is_roomy(frame.width) => format!("{count}"),
-        WhenFull::Unbounded => format!("{count}, memory for {}", model.memory),
-        _ if is_roomy(frame.width) => format!("{count} of {}", model.capacity),
-        _ => format!("{count}/{}", model.capacity),
-    };
-    let state = match (is_dead, shown.is_closed) {
-        (true, _) if is_roomy(frame.width) => "✕ the process died".to_owned(),
-        (true, _) => "✕ dead".to_owned(),
-        (false, true) if is_roomy(frame.width) => format!("closed · {full}"),
-        (false, true) => "closed".to_owned(),
-        (false, false) if model.stages > 1 && is_roomy(frame.width) => {
-            format!("stage {} · {full}", stage + 1)
-        }
-        (false, false) => full,
-    };
-    let lock = Lock { at: Place { x: 20.0, y: 22.0 }, is_held: shown.holder.is_some() };
-    let class = if shown.holder.is_some() { "holder held" } else { "holder" };
-    tag!(g, class: "head")
-        .child(lock.draw())
-        .child(tag!(text, class: class, x: "34", y: "26").text(holder))
-        .child(tag!(text, class: "count end", x: frame.width - 10.0, y: "26").text(state))
+fn lock(layout: &Layout, row: &Row, is_held: bool) -> Tag {
+    let scale = if layout.is_roomy { layout.canvas.pick(1.9, 1.4) } else { 1.0 };
+    let [x, y, times] = [row.lock.x, row.lock.y, scale].map(length);
+    let glyph = tag!(g, transform: ["translate(", &x, " ", &y, ")scale(", &times, ")"].concat())
+        .child(Lock { at: Place::new(0.0, -2.0), is_held }.draw());
+    let (words, colour) =
+        if is_held { ("locked", Colour::Lock) } else { ("unlocked", Colour::Soft) };
+    let words = label(row.lock.moved(11.0 * scale, -11.0), words).start().bold().colour(colour);
+    tag!(g).child(glyph).maybe(layout.is_roomy.then_some(words))
 }
 
-/// The empty cells, by rows from the right, and the way through them.
-fn slots(model: &BlockingQueue, layout: &Layout, stage: usize) -> Tag {
-    let frame = layout.buffers[stage];
-    let (width, height) = (layout.cell - 4.0, CELL - 4.0);
-    let slot = |at: usize| {
-        let place = layout.cell(stage, at);
-        tag!(rect, class: "slot", x: place.x - frame.x - width / 2.0,
-            y: place.y - frame.y - height / 2.0, width: width, height: height, rx: "4")
-        .key(at)
+/// How full the queue is, under its slots.
+fn level(model: &BlockingQueue, layout: &Layout, buffer: &Buffer) -> Tag {
+    let count = buffer.ring.count;
+    let words = match model.when_full {
+        WhenFull::Unbounded => format!("{count} queued, no bound"),
+        _ if buffer.is_closed => format!("Queue closed: {count} left"),
+        _ if count < 0 => "Queue was empty".to_owned(),
+        _ if count == 0 => "Queue is empty".to_owned(),
+        _ if count == i32::from(model.capacity) => "Queue is full".to_owned(),
+        _ => format!("Queue: {count} of {}", model.capacity),
     };
-    let y = BUFFER_HEAD + CELL / 2.0;
-    let way = path(&[
-        ('M', &[0.0, y]),
-        ('H', &[frame.width]),
-        ('M', &[frame.width - 7.0, y - 4.0]),
-        ('l', &[6.0, 4.0]),
-        ('l', &[-6.0, 4.0]),
-    ]);
+    let is_wrong = count < 0 || !model.has_room(count - 1);
+    let words = label(layout.rows[0].queue.at(0.5, 1.0).moved(0.0, 19.0), words).bold();
+    let colour = if is_wrong { Colour::Lost } else { Colour::Ink };
+    words.size(layout.canvas.pick(Size::Large, Size::Normal)).colour(colour).draw()
+}
+
+/// The heading of the threads that put (0) or get (1), and the arrow of their items.
+fn column(model: &BlockingQueue, layout: &Layout, stage: u8, side: usize) -> Tag {
+    let (row, canvas) = (&layout.rows[usize::from(stage)], layout.canvas);
+    let (name, colour) = match stage + side as u8 {
+        0 => ("Producers".to_owned(), PRODUCER),
+        nth if nth == model.stages => ("Consumers".to_owned(), CONSUMER),
+        nth => (format!("Workers {nth}"), CONSUMER),
+    };
+    let size = canvas.pick(if layout.is_roomy { Size::Large } else { Size::Normal }, Size::Small);
+    let above = row.sides[side].at(0.5, 0.0).moved(0.0, if layout.is_roomy { -22.0 } else { -8.0 });
+    let (head, y) = (row.slot(0).right(), row.queue.centre().y);
+    let tail = 2.0 * row.queue.centre().x - head;
+    let (long, gap) = canvas.pick((34.0, 5.0), (13.0, 2.0));
+    let from = match layout.is_roomy {
+        true => [tail - gap - long, head + gap][side],
+        false => [row.monitor.x - long, row.monitor.right()][side],
+    };
+    let way = Way::straight(Place::new(from, y), Place::new(from + long, y));
+    let verb = label(Place::new(from + long / 2.0, y - 16.0), ["put", "get"][side]).colour(colour);
     tag!(g)
-        .child(tag!(path, class: "way", d: way))
-        .child(tag!(g).children((0..cells(model)).map(slot)))
+        .child(label(above, name).size(size).bold().colour(colour))
+        .child(arrow(way).colour(colour).thick())
+        .maybe((canvas.is_wide && layout.is_roomy).then_some(verb))
 }
 
-/// A queue of threads: its name, and a token for each.
-fn queue(
-    model: &BlockingQueue,
-    name: &'static str,
-    threads: &[Thread],
-    class: &'static str,
-    at: Place,
-    width: f64,
-    is_wide: bool,
-) -> Tag {
-    let sign = if class == "asleep" { "☾ " } else { "" };
-    let row = tag!(g, class: "queue", transform: translated(at))
-        .key(name)
-        .child(tag!(text, class: "soft", y: "14").text([sign, name].concat()));
-    if !is_wide {
-        // There is no room for tokens: signs alone, on a line of their own.
-        let signs: Vec<String> = threads.iter().map(|t| thread_sign(model, *t)).collect();
-        let most = ((width / text_width("w1.1 ")) as usize).max(1);
-        let text = match signs.len() {
-            0 => "–".to_owned(),
-            n if n > most => format!("{} +{}", signs[..most - 1].join(" "), n - (most - 1)),
-            _ => signs.join(" "),
+/// The way of the workers of a stage to the next queue.
+fn onward(row: &Row, next: &Row) -> Tag {
+    let (from, to) = (row.sides[1].at(0.5, 1.0), next.sides[0].at(1.0, 0.0).moved(4.0, -10.0));
+    let turn = Place::new(from.x - 30.0, from.y + 7.0);
+    let end = Place::new(to.x + 30.0, turn.y);
+    let way = Way::bent(from.moved(0.0, -6.0), (0.0, 10.0), turn, (16.0, 0.0))
+        .then(Way::straight(turn, end))
+        .then(Way::bent(end, (-14.0, 0.0), to, (12.0, -6.0)));
+    arrow(way).colour(CONSUMER).dashed().draw()
+}
+
+fn rooms(model: &BlockingQueue, layout: &Layout, row: &Row) -> Tag {
+    let canvas = layout.canvas;
+    let rooms: &[(&str, &str)] = match model.conditions {
+        Conditions::One => &[("One waiting room for all", "all wait here")],
+        Conditions::Two => &canvas.pick(
+            [
+                ("Waiting room: for a free slot", "wait for a slot"),
+                ("Waiting room: for an item", "wait for an item"),
+            ],
+            [("Wait for a free slot", "for a slot"), ("Wait for an item", "for an item")],
+        ),
+    };
+    let room = |(rect, (long, short)): (&Rect, &(&str, &str))| {
+        let foot = rect.at(0.5, 1.0);
+        let title = match layout.is_roomy {
+            true => label(foot.moved(0.0, 9.0 - layout.room_title()), *long).bold(),
+            false => label(foot.moved(0.0, -9.0), *short).note(),
         };
-        return row.child(tag!(text, class: class, x: "12", y: "28").text(text));
-    }
-    let first = 96.0;
-    let mut x = first;
-    let mut tokens = Vec::new();
-    for (rank, thread) in threads.iter().enumerate() {
-        let text = thread_sign(model, *thread);
-        let half = (text_width(&text) + 16.0) / 2.0;
-        if x + 2.0 * half > width && rank + 1 < threads.len() {
-            let more = format!("+{}", threads.len() - rank);
-            tokens.push(tag!(text, class: "soft", x: x, y: "14").key("more").text(more));
-            break;
-        }
-        let token = Token { at: Place { x: x + half, y: 10.0 }, text, is_lost: false };
-        tokens.push(tag!(g, class: class).key(u64::from(*thread)).child(token.draw()));
-        x += 2.0 * half + 4.0;
-    }
-    let none = threads.is_empty().then(|| tag!(text, class: "soft", x: first, y: "14").text("–"));
-    row.child(tag!(g).children(tokens)).maybe(none)
-}
-
-fn translated(at: Place) -> String {
-    ["translate(", &length(at.x), " ", &length(at.y), ")"].concat()
+        let term = label(foot.moved(0.0, canvas.pick(-13.0, -9.0)), "a condition variable");
+        tag!(g, class: "room")
+            .child(rect.draw("vacant", 12.0))
+            .child(title)
+            .maybe(layout.is_roomy.then(|| term.note()))
+    };
+    tag!(g).children(row.rooms.iter().zip(rooms).map(room))
 }

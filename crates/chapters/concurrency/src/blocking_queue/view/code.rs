@@ -1,21 +1,23 @@
 //! The code that threads run, as lines, and the line on which each of them stands.
 
 use widgets::listing::{Counter, Listing};
+use widgets::tag;
+use widgets::tag::Tag;
 use yew::AttrValue;
 
+use super::plots::PAIR;
 use super::words::{class, thread_sign};
 use crate::blocking_queue::parameters::{
     BlockingQueue, Conditions, Guard, Notify, Pace, Thread, WhenFull,
 };
-use crate::blocking_queue::state::{Doing, State};
+use crate::blocking_queue::state::{Doing, State, Task};
 use widgets::circle::Place;
 
 /// A line, and what a thread is doing that stands on it.
 type Line = (Doing, String);
 
 /// The code of threads that put, or that get.
-#[must_use]
-pub fn lines(model: &BlockingQueue, puts: bool) -> Vec<Line> {
+fn lines(model: &BlockingQueue, puts: bool) -> Vec<Line> {
     let (waits_for, tells) = match (model.conditions, puts) {
         (Conditions::One, _) => ("changed", "changed"),
         (Conditions::Two, true) => ("not_full", "not_empty"),
@@ -54,32 +56,34 @@ pub fn lines(model: &BlockingQueue, puts: bool) -> Vec<Line> {
     lines
 }
 
-/// The listing of some threads that run the same code. A single thread's own has no names in it.
-#[must_use]
-pub fn listing(
-    model: &BlockingQueue,
-    state: &State,
-    puts: bool,
-    threads: &[Thread],
-    at: Place,
-    width: f64,
-) -> Listing {
+/// The code of both sides, beside each other where the page is wide enough.
+pub fn listings(model: &BlockingQueue, state: &State, page: u32) -> Tag {
+    let inner = f64::from(page.max(200) - 32);
+    let width = if page >= PAIR { (inner - 16.0) / 2.0 } else { inner };
+    let figure = |(caption, puts): (&'static str, bool)| {
+        let listing = listing(model, state, puts, width);
+        let svg = tag!(svg, class: "picture", width: width, height: listing.height());
+        tag!(figure).child(tag!(figcaption).text(caption)).child(svg.child(listing.draw()))
+    };
+    tag!(div, class: if page >= PAIR { "plots pair" } else { "plots" })
+        .children([("The code of a put", true), ("The code of a get", false)].map(figure))
+}
+
+/// The code of one side, with the threads at the lines that they run next.
+fn listing(model: &BlockingQueue, state: &State, puts: bool, width: f64) -> Listing {
     let lines = lines(model, puts);
-    let is_own = threads.len() == 1;
-    let counter = |thread: &Thread| {
-        let worker = state.thread(*thread);
-        // Outside the queue a consumer of a pipeline stands in the code of the side it comes from.
-        let runs = worker.task.puts() == puts;
+    let counter = |thread: Thread| {
+        let worker = state.thread(thread);
         let doing = match worker.doing {
             Doing::Queue => Doing::Enter,
             Doing::Sleep => Doing::Wait,
             doing => doing,
         };
-        let line = lines.iter().position(|(of, _)| *of == doing).filter(|_| runs)?;
-        let name = if is_own { String::new() } else { thread_sign(model, *thread) };
-        Some(Counter { line, name: name.into(), class: class(state, *thread) })
+        let line = lines.iter().position(|(of, _)| *of == doing);
+        let line = line.filter(|_| (worker.task != Task::Get) == puts)?;
+        Some(Counter { line, name: thread_sign(model, thread).into(), class: class(state, thread) })
     };
-    let counters = threads.iter().filter_map(counter).collect();
+    let counters = (0..model.threads()).filter_map(counter).collect();
     let lines = lines.into_iter().map(|(_, text)| AttrValue::from(text)).collect();
-    Listing { at, width, lines, counters }
+    Listing { at: Place::new(0.0, 0.0), width, lines, counters }
 }

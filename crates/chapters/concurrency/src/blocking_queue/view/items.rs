@@ -1,64 +1,67 @@
-//! Items, wherever they are: with a thread or in a cell. Each item is one element as long as it
-//! exists, so that it flies from its old place to its new one.
+//! Items, wherever they are: with a thread or in a slot. Each item is one element as long as it
+//! exists, so that it glides from its old place to its new one.
 
-use kernel::Frame as Shot;
+use kernel::Frame;
 use widgets::circle::Place;
-use widgets::path::length;
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, glide, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
-use super::layout::{ITEMS_MAX, Layout};
+use super::layout::Layout;
+use super::{PRODUCER, events};
 use crate::blocking_queue::BlockingQueue;
-use crate::blocking_queue::parameters::Role;
-use crate::blocking_queue::ring::Item;
-use crate::blocking_queue::state::Doing;
+use crate::blocking_queue::model::What;
+use crate::blocking_queue::ring::{Item, Taken};
 use crate::blocking_queue::telling::item_name;
 
 /// All items, in an order that does not change as they move.
-pub fn items(shot: &Shot<'_, BlockingQueue>, layout: &Layout) -> Vec<Tag> {
-    let (model, state) = (shot.model, shot.state);
-    let mut placed: Vec<(Item, Place)> = Vec::new();
-    for (thread, worker) in (0..).zip(&state.threads) {
-        let makes = worker.doing == Doing::Away && model.role(thread) == Role::Producer;
-        if let Some(item) = worker.hands.0.filter(|_| !makes) {
-            placed.push((item, layout.hands(thread)));
-        }
+pub fn items(frame: &Frame<'_, BlockingQueue>, layout: &Layout) -> Tag {
+    let mut placed: Vec<(Item, Rect, Colour)> = Vec::new();
+    // An item that was just lost, or taken out of turn, is red at its thread.
+    if let Some(
+        What::Lost(thread, item, _)
+        | What::Took(thread, Some(item), Taken::Again | Taken::Overtaking(..), _),
+    ) = events::news(frame).map(|fact| &fact.what)
+    {
+        let hands = layout.seats[usize::from(*thread)].hands();
+        placed.push((
+            *item,
+            Rect { y: hands.bottom() + hands.height / 2.0, ..hands },
+            Colour::Lost,
+        ));
+    }
+    for (worker, seat) in frame.state.threads.iter().zip(&layout.seats) {
+        placed.extend(worker.hands.0.map(|item| (item, seat.hands(), PRODUCER)));
     }
     let mut pills = Vec::new();
-    for (stage, buffer) in state.buffers.iter().enumerate() {
-        for (behind, item) in buffer.ring.items().take(ITEMS_MAX).enumerate() {
-            let place = layout.cell(stage, behind);
+    for (buffer, row) in frame.state.buffers.iter().zip(&layout.rows) {
+        for (behind, item) in buffer.ring.items().take(row.slots).enumerate() {
             match item {
-                Some(item) => placed.push((item, place)),
-                None => pills.push(pill(place, stage)),
+                Some(item) => placed.push((item, row.slot(behind), PRODUCER)),
+                None => pills.push(tile("pill".to_owned(), row.slot(behind), Colour::Lost)),
             }
         }
     }
     // Keys name elements; an item that a broken queue gave twice is drawn once.
-    let number = |(item, _): &(Item, Place)| (u64::from(item.number), u64::from(item.maker));
+    let number =
+        |(item, ..): &(Item, Rect, Colour)| (u64::from(item.number), u64::from(item.maker));
     let mut placed = kernel::order::sorted(placed, number);
-    placed.dedup_by_key(|(item, _)| item.id());
-    placed.into_iter().map(|(item, place)| token(model, &item, place)).chain(pills).collect()
+    placed.dedup_by_key(|(item, ..)| item.id());
+    let draw = |(item, rect, colour): (Item, Rect, Colour)| {
+        let name = item_name(frame.model, &item);
+        tile(name.clone(), rect, colour).key(name)
+    };
+    tag!(g, class: "items")
+        .child(tag!(g).children(placed.into_iter().map(draw)))
+        .child(tag!(g).children(pills))
 }
 
-fn token(model: &BlockingQueue, item: &Item, at: Place) -> Tag {
-    const CLASSES: [&str; 4] = ["item of-0", "item of-1", "item of-2", "item of-3"];
-    let name = item_name(model, item);
-    tag!(g, class: CLASSES[usize::from(item.maker) % 4], style: translated(at))
-        .key(name.clone())
-        .child(tag!(rect, x: "-14", y: "-12", width: "28", height: "24", rx: "5"))
-        .child(tag!(text, class: "middle", y: "4").text(name))
-}
-
-/// The item that ends a consumer.
-pub fn pill(at: Place, stage: usize) -> Tag {
-    tag!(g, class: "item pill", style: translated(at))
-        .key(["pill", &stage.to_string()].concat())
-        .child(tag!(rect, x: "-14", y: "-10", width: "28", height: "20", rx: "10"))
-        .child(tag!(text, class: "middle", y: "4").text("✕"))
-}
-
-/// A place as a style, for styles move smoothly where attributes jump.
-fn translated(at: Place) -> String {
-    ["transform:translate(", &length(at.x), "px,", &length(at.y), "px)"].concat()
+/// An item, with its name where that has room.
+fn tile(name: String, rect: Rect, colour: Colour) -> Tag {
+    let origin = Place::new(0.0, 0.0);
+    let needs = label(origin, name.clone()).note().bold().width() + 4.0;
+    let name = if needs <= rect.width && rect.height >= 14.0 { name } else { String::new() };
+    let size = if rect.width >= 48.0 && rect.height >= 30.0 { Size::Large } else { Size::Normal };
+    let tile = Tile::new(name).size(size).colour(colour).fill(Fill::Solid);
+    glide(rect.centre()).child(tile.draw(Rect::around(origin, rect.width, rect.height)))
 }

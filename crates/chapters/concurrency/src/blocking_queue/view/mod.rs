@@ -1,20 +1,18 @@
-//! The face of the lab: threads, buffers with their locks, items on their way, and what backpressure
-//! does over time.
+//! The picture: producers, the queue under its lock, consumers, and the rooms in which threads sleep.
+//! Threads and items glide between these places.
 
 mod buffer;
 mod code;
+mod events;
 mod items;
 mod layout;
 mod plots;
-mod signs;
 mod threads;
-mod thumb;
 mod words;
 
 use kernel::Frame;
-use widgets::legend::Sign;
+use widgets::diagram::{Canvas, Colour};
 use widgets::tag;
-use widgets::tag::Tag;
 use yew::{Html, html};
 
 use self::layout::Layout;
@@ -22,45 +20,56 @@ use self::plots::Plots;
 use super::BlockingQueue;
 use super::parameters::WhenFull;
 use super::real::REAL;
-use super::state::Doing;
-use lab_kit::view::{Scene, View, legend};
+use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 
+/// The colour of producers, and of the items that they make.
+const PRODUCER: Colour = Colour::Owner(2);
+const CONSUMER: Colour = Colour::Owner(1);
+
 impl View for BlockingQueue {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
-    const PLACES_LEGEND: bool = true;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("producer", PRODUCER),
+        ("producers", PRODUCER),
+        ("P1", PRODUCER),
+        ("P2", PRODUCER),
+        ("consumer", CONSUMER),
+        ("consumers", CONSUMER),
+        ("C1", CONSUMER),
+        ("C2", CONSUMER),
+        ("lock", Colour::Lock),
+        ("signal", Colour::Wait),
+    ];
+    const POSTER: usize = 4;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        if scene.is_thumb {
-            return thumb::thumb(frame, scene).into();
-        }
+        let canvas = Canvas::of(scene.width);
+        let wakings = events::wakings(frame);
+        let layout = Layout::of(frame, canvas, &wakings);
+        let stages = (0..frame.model.stages).map(|stage| buffer::stage(frame, &layout, stage));
+        let picture = tag!(g, class: "blocking-queue")
+            .child(tag!(g).children(stages))
+            .child(events::signals(frame, &layout, &wakings))
+            .child(threads::threads(frame, &layout, &wakings, &scene.hand.deed))
+            .child(items::items(frame, &layout))
+            .maybe(events::headline(frame, &layout));
+        canvas.svg(frame.model.summary(frame.state)).child(picture).into()
+    }
+
+    fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
         let model = frame.model;
         let record = frame.state.record.0.clone();
         let is_bounded = model.when_full != WhenFull::Unbounded;
         let room = is_bounded.then(|| u32::from(model.capacity) * u32::from(model.stages));
-        tag!(div, class: "blocking-queue")
-            .child(picture(frame, scene))
-            .child(legend(Self::SIGNS, scene))
-            .child(html!(<Plots {record} {room} width={scene.width} />))
-            .into()
+        let below = tag!(div, class: "queue-below")
+            .child(code::listings(model, frame.state, scene.width))
+            .child(html!(<Plots {record} {room} width={scene.width} />));
+        Some(below.into())
     }
-}
-
-fn picture(frame: &Frame<'_, BlockingQueue>, scene: &Scene) -> Tag {
-    let has_hand = frame.state.thread(frame.model.hand()).doing != Doing::Gone;
-    let layout = Layout::of(frame.model, scene.width, has_hand);
-    let summary = frame.model.summary(frame.state);
-    let buffers = (0..layout.buffers.len()).map(|stage| buffer::buffer(frame, &layout, stage));
-    tag!(svg, class: "picture scene", role: "group", "aria-label": summary,
-        width: layout.width, height: layout.height)
-    .child(tag!(g).children(threads::shared_code(frame, &layout)))
-    .child(tag!(g).children(buffers))
-    .child(tag!(g).children(threads::threads(frame, &layout, scene)))
-    .child(tag!(g, class: "items").children(items::items(frame, &layout)))
 }

@@ -10,7 +10,7 @@ use yew::{Html, Properties, component};
 use crate::blocking_queue::record::{Record, Sample};
 
 /// From this width on two plots stand side by side.
-const PAIR: u32 = 560;
+pub const PAIR: u32 = 560;
 /// Between plots, and around them, as in the style sheet.
 const GAP: u32 = 16;
 /// How high a plot is.

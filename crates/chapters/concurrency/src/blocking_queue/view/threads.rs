@@ -1,97 +1,123 @@
-//! Threads as cards: name, what it does, its code with the program counter. A thread that has a
-//! step booked is a button: the user who presses it is the scheduler.
+//! Threads as discs, each with what it does. A thread that has a step booked is a button: the user
+//! who presses it is the scheduler.
 
-use kernel::{Deed, Frame as Shot};
-use widgets::circle::Place;
+use kernel::{Booked, Deed, Frame};
+use widgets::circle::{Circle, Place};
+use widgets::diagram::{Colour, Fill, Size, cross, glide, label};
 use widgets::tag;
 use widgets::tag::Tag;
-use widgets::token::{fitted, text_width};
-use yew::{Callback, KeyboardEvent};
+use yew::Callback;
 
-use super::code::listing;
-use super::layout::{Frame, Layout};
-use super::words::{class, thread_sign, word, words};
+use super::events::Waking;
+use super::layout::{Layout, Seat};
+use super::words::{caption, class, thread_sign};
+use super::{CONSUMER, PRODUCER};
 use crate::blocking_queue::BlockingQueue;
 use crate::blocking_queue::model::Event;
 use crate::blocking_queue::parameters::{Role, Thread};
 use crate::blocking_queue::state::Doing;
 use crate::blocking_queue::telling::thread_name;
-use lab_kit::view::Scene;
+use lab_kit::view::pick::{Hear, press};
 
-/// Narrower than this there is no room for names in full.
-const FULL_NAME: f64 = 120.0;
+const ORIGIN: Place = Place::new(0.0, 0.0);
 
-/// All threads, the user's only while it does something.
-pub fn threads(shot: &Shot<'_, BlockingQueue>, layout: &Layout, scene: &Scene) -> Vec<Tag> {
-    let offers = shot.agenda.offers();
-    let step = |thread: Thread| {
-        let index = offers.iter().position(|booked| match booked.event {
-            Event::Step(of) | Event::Ready(of) | Event::TimeOut(of) => of == thread,
-        })?;
-        Some((index as u32, offers[index].event))
-    };
-    let shown = (0..shot.model.threads()).filter(|thread| {
-        shot.model.role(*thread) != Role::Hand || shot.state.thread(*thread).doing != Doing::Gone
-    });
-    shown.map(|thread| sheet(shot, layout, thread, step(thread), scene)).collect()
-}
-
-fn sheet(
-    shot: &Shot<'_, BlockingQueue>,
+/// All threads, the user's only while it does something. A thread that is away leaves an outline.
+pub fn threads(
+    frame: &Frame<'_, BlockingQueue>,
     layout: &Layout,
-    thread: Thread,
-    step: Option<(u32, Event)>,
-    scene: &Scene,
+    wakings: &[Waking],
+    deed: &Callback<Deed>,
 ) -> Tag {
-    let (model, state) = (shot.model, shot.state);
-    let frame = layout.threads[usize::from(thread)];
-    let how = words(model, state, thread);
-    let is_narrow = frame.width < FULL_NAME;
-    // Beside the name there may be an item, and the hint.
-    let full = thread_name(model, thread);
-    let has_room = text_width(&full) < frame.width - 90.0;
-    let name = if has_room { full } else { thread_sign(model, thread) };
-    let has_item = state.thread(thread).hands.0.is_some();
-    let shown = match is_narrow {
-        true => word(state, thread).to_owned(),
-        false => fitted(&how, frame.width - if has_item { 48.0 } else { 14.0 }),
+    let Frame { model, state, .. } = *frame;
+    let count = model.hand() + u8::from(state.thread(model.hand()).doing != Doing::Gone);
+    let offers = frame.agenda.offers();
+    let home = |thread: Thread| {
+        let Seat { at, radius, .. } = layout.homes[usize::from(thread)];
+        circle(at, radius, "hairline".to_owned())
     };
-    let class = ["thread ", class(state, thread), if step.is_some() { " can" } else { "" }];
-    let is_own = layout.has_own_code && model.role(thread) != Role::Hand;
-    let code = is_own.then(|| {
-        let puts = model.role(thread) == Role::Producer;
-        let at = Place { x: 6.0, y: 38.0 };
-        listing(model, state, puts, &[thread], at, frame.width - 12.0).draw()
-    });
-    let sheet = tag!(g, class: class.concat(), transform: moved(frame))
-        .key(u64::from(thread))
-        .child(tag!(rect, class: "sheet", width: frame.width, height: frame.height, rx: "6"))
-        .child(tag!(text, class: "name", x: "10", y: "16").text(name))
-        .child(tag!(text, class: "how", x: "10", y: "31").text(shown))
-        .maybe(code);
-    let Some((index, event)) = step else { return sheet };
-    let label = [&thread_name(model, thread), ": ", &how, ". ", verb(model, event)].concat();
-    sheet.maybe(hint(frame)).child(button(frame, label, index, scene))
+    let one = |thread: Thread| {
+        let seat = layout.seats[usize::from(thread)];
+        let offer = offers.iter().position(|booked| match booked.event {
+            Event::Step(of) | Event::Ready(of) | Event::TimeOut(of) => of == thread,
+        });
+        let (words, colour) = caption(frame, thread, wakings.iter().find(|it| it.thread == thread));
+        let button = offer.map(|nth| {
+            let name =
+                [&thread_name(model, thread), ": ", words, ". ", verb(model, offers[nth].event)];
+            let deed = deed.clone();
+            let button = tag!(circle, class: "press", role: "button", tabindex: "0",
+                "aria-label": name.concat(), r: seat.radius + 2.0);
+            press(button, Hear::new(move |_| deed.emit(Deed::Fire(nth as u32))))
+        });
+        let words = seat.caption.map(|width| {
+            let size =
+                if layout.canvas.is_wide && width >= 110.0 { Size::Normal } else { Size::Small };
+            let words =
+                label(ORIGIN.moved(0.0, seat.radius + 15.0), words).size(size).colour(colour);
+            if colour == Colour::Soft { words } else { words.bold() }.within(width, 2)
+        });
+        let can = if offer.is_some() { " can" } else { "" };
+        let all = tag!(g, class: ["thread ", class(state, thread), can].concat())
+            .child(disc(frame, thread, seat))
+            .maybe(offer.and_then(|nth| progress(frame, offers[nth], seat.radius)))
+            .maybe(words)
+            .maybe(button);
+        glide(seat.at).key(u64::from(thread)).child(all)
+    };
+    tag!(g)
+        .child(tag!(g).children((0..count).map(home)))
+        .child(tag!(g).children((0..count).map(one)))
 }
 
-/// Lies over a card and fires the thread's step.
-fn button(frame: Frame, label: String, index: u32, scene: &Scene) -> Tag {
-    let (click, press) = (scene.hand.deed.clone(), scene.hand.deed.clone());
-    tag!(rect, class: "press", role: "button", tabindex: "0", "aria-label": label,
-        width: frame.width, height: frame.height, rx: "6")
-    .on_click(move |_| click.emit(Deed::Fire(index)))
-    .pressed(Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Enter" {
-            event.prevent_default();
-            press.emit(Deed::Fire(index));
-        }
-    }))
+/// A circle of a class.
+fn circle(at: Place, radius: f64, class: String) -> Tag {
+    tag!(circle, class: class, cx: at.x, cy: at.y, r: radius)
 }
 
-/// Shows on a card that pressing it does something, where there is room next to an item.
-fn hint(frame: Frame) -> Option<Tag> {
-    let hint = tag!(text, class: "hint end", x: frame.width - 40.0, y: "16");
-    (frame.width >= FULL_NAME).then(|| hint.text("step ▸"))
+/// A thread is solid while it is awake.
+fn disc(frame: &Frame<'_, BlockingQueue>, thread: Thread, seat: Seat) -> Tag {
+    let radius = seat.radius;
+    let own = match frame.model.role(thread) {
+        Role::Producer => PRODUCER,
+        Role::Consumer(_) => CONSUMER,
+        Role::Hand => Colour::Ink,
+    };
+    let doing = frame.state.thread(thread).doing;
+    let is_killed = doing == Doing::Killed || frame.state.is_dead;
+    let (fill, colour) = match doing {
+        _ if is_killed => (Fill::Dashed, Colour::Lost),
+        Doing::Gone => (Fill::Dashed, own),
+        Doing::Sleep => (Fill::Tint, own),
+        _ => (Fill::Solid, own),
+    };
+    let size = if radius >= 24.0 {
+        Size::Large
+    } else if radius >= 16.0 {
+        Size::Normal
+    } else {
+        Size::Small
+    };
+    let name = label(ORIGIN, thread_sign(frame.model, thread)).size(size).bold().colour(colour);
+    let snore = label(ORIGIN.moved(-radius * 0.8, -radius * 0.8), "z z").size(size).end().bold();
+    tag!(g, class: if fill == Fill::Solid { "on-solid" } else { "" })
+        .child(circle(ORIGIN, radius, fill.class(colour)))
+        .maybe((name.width() <= 2.0 * radius).then_some(name))
+        .maybe((doing == Doing::Sleep && seat.caption.is_some()).then(|| snore.colour(own)))
+        .maybe(is_killed.then(|| cross(ORIGIN.moved(-radius * 0.75, -radius * 0.65), radius * 0.7)))
+}
+
+/// A ring that closes as the thread's work, or its time-out, goes by.
+fn progress(frame: &Frame<'_, BlockingQueue>, booked: &Booked<Event>, radius: f64) -> Option<Tag> {
+    let class = match booked.event {
+        Event::Step(_) => return None,
+        Event::Ready(_) => "progress c-soft",
+        Event::TimeOut(_) => "progress c-wait",
+    };
+    let whole = booked.due.since(booked.born).as_micros().max(1) as f64;
+    let part = (frame.now.since(booked.born).as_micros() as f64 / whole).min(0.999);
+    let ring = Circle { centre: ORIGIN, radius: radius + 4.0 };
+    let track = circle(ORIGIN, ring.radius, "hairline".to_owned());
+    Some(tag!(g).child(track).child(tag!(path, class: class, d: ring.arc(0.5, 0.5 + part))))
 }
 
 /// What pressing a thread does.
@@ -102,25 +128,4 @@ fn verb(model: &BlockingQueue, event: Event) -> &'static str {
         Event::Ready(_) => "Finish its work",
         Event::TimeOut(_) => "Let its time-out end",
     }
-}
-
-/// The code that threads share.
-pub fn shared_code(shot: &Shot<'_, BlockingQueue>, layout: &Layout) -> Vec<Tag> {
-    let code = |shared: &super::layout::Shared| {
-        let Frame { width, height, .. } = shared.frame;
-        let at = Place { x: 4.0, y: 4.0 };
-        let listing =
-            listing(shot.model, shot.state, shared.puts, &shared.threads, at, width - 8.0);
-        tag!(g, class: "shared", transform: moved(shared.frame))
-            .key(if shared.puts { "put" } else { "get" })
-            .child(tag!(rect, class: "well", width: width, height: height, rx: "6"))
-            .child(listing.draw())
-    };
-    layout.shared.iter().map(code).collect()
-}
-
-/// Moves the origin to a frame's upper left corner.
-pub fn moved(frame: Frame) -> String {
-    use widgets::path::length;
-    ["translate(", &length(frame.x), " ", &length(frame.y), ")"].concat()
 }

@@ -1,29 +1,26 @@
-//! What a thread does, in words, with a sign and a class.
+//! What a thread is called, and what it does, in a few words.
 
-use crate::blocking_queue::parameters::{BlockingQueue, Conditions, Role, Thread};
-use crate::blocking_queue::ring::Item;
-use crate::blocking_queue::state::{Doing, State, Task};
-use crate::blocking_queue::telling::item_name;
+use kernel::Frame;
+use widgets::diagram::Colour;
 
-/// What a thread is called where there is no room: `p1`, `c2`, `w1.2`, `you`.
-#[must_use]
+use super::events::{Waking, can_continue};
+use crate::blocking_queue::model::Waking as Why;
+use crate::blocking_queue::parameters::{BlockingQueue, Role, Thread};
+use crate::blocking_queue::state::{Doing, State, Task, Worker};
+
+/// A thread's short name: `P1`, `C2`, `W1` for a worker within a pipeline, `you`.
 pub fn thread_sign(model: &BlockingQueue, thread: Thread) -> String {
     match model.role(thread) {
-        Role::Producer => format!("p{}", thread + 1),
+        Role::Producer => format!("P{}", thread + 1),
         Role::Hand => "you".to_owned(),
-        Role::Consumer(stage) => {
-            let rank = (thread - model.producers) % model.consumers + 1;
-            if stage == model.last_stage() {
-                format!("c{rank}")
-            } else {
-                format!("w{}.{rank}", stage + 1)
-            }
+        Role::Consumer(stage) if stage < model.last_stage() => {
+            format!("W{}", thread - model.producers + 1)
         }
+        Role::Consumer(_) => format!("C{}", (thread - model.producers) % model.consumers + 1),
     }
 }
 
-/// What colours a thread's sheet and its line of code: `holds`, `waits`, `lost`, `gone`, or `runs`.
-#[must_use]
+/// The class of a thread and of its line of code.
 pub fn class(state: &State, thread: Thread) -> &'static str {
     match state.thread(thread).doing {
         Doing::Killed => "lost",
@@ -34,54 +31,54 @@ pub fn class(state: &State, thread: Thread) -> &'static str {
     }
 }
 
-/// What a thread does: a sign and a few words.
-#[must_use]
-pub fn words(model: &BlockingQueue, state: &State, thread: Thread) -> String {
-    let worker = state.thread(thread);
-    let held = worker.hands.0.as_ref();
-    let item = |item: Option<&Item>| item.map_or("nothing".to_owned(), |i| item_name(model, i));
-    match worker.doing {
-        Doing::Away if model.role(thread) == Role::Producer => "✎ makes an item".to_owned(),
-        Doing::Away => format!("⚙ works on {}", item(held)),
-        Doing::Queue => "◷ waits for the lock".to_owned(),
-        Doing::Enter => match worker.task {
-            Task::Put => format!("… wants to put {}", item(held)),
-            Task::Get => "… wants an item".to_owned(),
-            Task::Close => "… wants to close".to_owned(),
-            Task::Pill => "… wants to put a pill".to_owned(),
+/// The words under a thread, and their colour.
+pub fn caption(
+    frame: &Frame<'_, BlockingQueue>,
+    thread: Thread,
+    waking: Option<&Waking>,
+) -> (&'static str, Colour) {
+    let (state, worker) = (frame.state, frame.state.thread(thread));
+    let puts = worker.task.puts();
+    let either = |put, get| if puts { put } else { get };
+    match (worker.doing, waking) {
+        _ if state.is_dead => ("died", Colour::Lost),
+        (_, Some(waking)) => match waking.why {
+            Why::Notified if waking.is_in_vain => {
+                (either("woken, but the queue is full", "woken, but no item"), Colour::Lost)
+            }
+            Why::Notified => ("wakes up", Colour::Wait),
+            Why::TimedOut => ("timed out", Colour::Wait),
+            Why::Interrupted => ("interrupted", Colour::Wait),
+            Why::Spurious => ("woke with no signal", Colour::Wait),
         },
-        Doing::Sleep if worker.task.puts() => "☾ waits for room".to_owned(),
-        Doing::Sleep => "☾ waits for an item".to_owned(),
-        Doing::Killed if state.holds(thread) => "✕ killed, holds the lock".to_owned(),
-        Doing::Killed => "✕ killed".to_owned(),
-        Doing::Gone => "✓ ended".to_owned(),
-        Doing::Test => "▶ has the lock, tests".to_owned(),
-        Doing::Wait => "▶ has the lock, must wait".to_owned(),
-        Doing::Move | Doing::Notify | Doing::Unlock => "▶ has the lock".to_owned(),
+        (Doing::Sleep, _) if is_overlooked(frame, thread) => (
+            either("sleeps, though a slot is free", "sleeps, though an item is there"),
+            Colour::Lost,
+        ),
+        (Doing::Sleep, _) => ("sleeps", Colour::Soft),
+        (Doing::Away, _) => (either("makes an item", "works on its item"), Colour::Soft),
+        (Doing::Enter | Doing::Queue, _) => ("wants the lock", Colour::Soft),
+        (Doing::Killed, _) if state.holds(thread) => ("killed with the lock", Colour::Lost),
+        (Doing::Killed, _) => ("killed", Colour::Lost),
+        (Doing::Gone, _) => ("has ended", Colour::Soft),
+        (Doing::Test, _) => ("has the lock, tests", Colour::Lock),
+        (Doing::Wait, _) => ("has the lock, must wait", Colour::Lock),
+        (Doing::Move, _) if worker.task == Task::Close => ("has the lock, closes", Colour::Lock),
+        (Doing::Move, _) => (either("has the lock, puts", "has the lock, gets"), Colour::Lock),
+        (Doing::Notify, _) => ("has the lock, signals", Colour::Lock),
+        (Doing::Unlock, _) => ("releases the lock", Colour::Lock),
     }
 }
 
-/// The same where there is room for a word.
-#[must_use]
-pub fn word(state: &State, thread: Thread) -> &'static str {
-    match state.thread(thread).doing {
-        Doing::Away if state.thread(thread).task.puts() => "✎ makes",
-        Doing::Away => "⚙ works",
-        Doing::Enter => "… wants",
-        Doing::Queue => "◷ waits",
-        Doing::Sleep => "☾ sleeps",
-        Doing::Killed => "✕ killed",
-        Doing::Gone => "✓ ended",
-        Doing::Test | Doing::Wait | Doing::Move | Doing::Notify | Doing::Unlock => "▶ holds",
-    }
-}
-
-/// The condition that a side waits on.
-#[must_use]
-pub fn condition(model: &BlockingQueue, puts: bool) -> &'static str {
-    match (model.conditions, puts) {
-        (Conditions::One, _) => "changed",
-        (Conditions::Two, true) => "not full",
-        (Conditions::Two, false) => "not empty",
-    }
+/// Whether a sleeping thread could continue, while no thread of its kind is awake to do so, and no
+/// signal is about to come.
+fn is_overlooked(frame: &Frame<'_, BlockingQueue>, thread: Thread) -> bool {
+    let worker = frame.state.thread(thread);
+    let is_awake = |other: &Worker| {
+        (other.at, other.task) == (worker.at, worker.task)
+            && !matches!(other.doing, Doing::Sleep | Doing::Gone | Doing::Killed)
+    };
+    let holder = frame.state.buffer_of(thread).holder;
+    let is_coming = holder.is_some_and(|it| frame.state.thread(it).doing == Doing::Notify);
+    can_continue(frame, thread) && !is_coming && !frame.state.threads.iter().any(is_awake)
 }
