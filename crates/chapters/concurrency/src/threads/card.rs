@@ -19,7 +19,7 @@ use super::telling;
 impl Lab for Threads {
     const CARD: Card = Card {
         slug: "threads",
-        title: "Threads",
+        title: "Threads, races and deadlock",
         question: "Do more threads make a program faster, and how can they disturb each other?",
         chapter: crate::TITLE,
         sabotage: "Switches off all locks, or crashes a thread where there are none",
@@ -30,6 +30,47 @@ impl Lab for Threads {
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        (
+            "Races on a counter",
+            &[
+                "counter-with-a-mutex",
+                "counter-without",
+                "works-on-my-machine",
+                "compare-and-swap",
+                "messages",
+            ],
+        ),
+        (
+            "Speed",
+            &[
+                "four-on-four-cores",
+                "more-work-with-more-threads",
+                "interpreter-lock-computing",
+                "interpreter-lock-waiting",
+                "a-process-each",
+            ],
+        ),
+        (
+            "Deadlock and starvation",
+            &[
+                "two-locks-crossed",
+                "two-locks-ordered",
+                "five-philosophers",
+                "philosophers-with-a-waiter",
+                "starvation",
+            ],
+        ),
+        (
+            "Starting and stopping",
+            &["started-and-joined", "lost-join", "detached", "work-after-cancel"],
+        ),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "lose-an-update",
+        "The interpreter lock can pass to another thread between a read and its write. Both threads \
+         then read the same value, and the second write overwrites the first.",
+    )];
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;

@@ -9,34 +9,34 @@ use lab_kit::guide::{
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("four-on-four-cores&work=10&serial=20&uneven=0"), Said("started t4")],
-        Look::Part(".machine"),
-        "A job has ten tasks and takes one thread 2 seconds. The main thread must do two tasks \
-         alone. Then it starts four threads, one for each core.",
+        &[From("four-on-four-cores&work=10&serial=20&uneven=0&quantum=20"), Said("t4 worked")],
+        Look::Stage,
+        "One thread needs 2 seconds for this job. The main thread must do the serial part alone. \
+         Then it starts four threads, one for each core.",
     ),
     Stop::new(
         &[Said("round is over")],
         Look::Stage,
-        "The four share the other eight tasks. The job ends after 1 second: twice as fast, not \
-         four times. The part done alone did not shrink.",
+        "The four share the rest. The job is about twice as fast, not four times, because the \
+         serial part did not shrink. This is Amdahl’s law.",
     ),
     Stop::new(
         &[From("counter-without&threads=2&additions=1"), Judged(NO_UPDATE_IS_LOST)],
-        Look::Part(".memory"),
-        "Threads also share memory. Two of them add 1 to a counter. Both read 0, so both write 1. \
-         One update is lost.",
+        Look::Stage,
+        "Threads also share memory. Both t1 and t2 add 1 to a counter. Both read 0, so both write \
+         1. One update is lost: a race condition.",
     ),
     Stop::new(
         &[From("counter-with-a-mutex&threads=2&additions=1"), Said("wrote 2")],
-        Look::Part(".memory"),
-        "A lock lets in one thread at a time. Thread t2 waits until t1 has written, so the counter \
-         reaches 2.",
+        Look::Stage,
+        "A lock, or mutex, lets in one thread at a time. Thread t2 waits until t1 has written, so \
+         the counter reaches 2.",
     ),
     Stop::new(
         &[From("five-philosophers&cores=5"), Said("t2 thought"), Skip, Judged(NO_DEADLOCK)],
         Look::Law(NO_DEADLOCK),
         "Five philosophers are threads, and their forks are locks. Each needs two forks to eat. \
-         Each takes one and waits for the next. All starve: a deadlock.",
+         Each takes one and waits for the next. None can continue: a deadlock.",
     ),
     Stop::new(
         &[
@@ -45,7 +45,7 @@ const STORY: &[Stop] = &[
             Skip,
             Said("t4 took fork 5"),
         ],
-        Look::Named("t4"),
+        Look::Stage,
         "The cure: every thread takes the fork with the lower number first. Now t5 waits without a \
          fork, so t4 gets both and eats.",
     ),
@@ -59,7 +59,7 @@ pub(super) const TRIES: &[Stop] = &[
             Skip,
             Said("round is over"),
         ],
-        Look::Part(".machine"),
+        Look::Stage,
         "Compute under a global interpreter lock. There are four cores, but only one thread runs \
          at a time.",
     ),
@@ -69,14 +69,14 @@ pub(super) const TRIES: &[Stop] = &[
         "Wait for answers under an interpreter lock. The waits overlap, so threads help again.",
     ),
     Stop::new(
-        &[From("compare-and-swap"), Said("tries again")],
-        Look::Part(".memory"),
+        &[From("compare-and-swap&threads=2&additions=1"), Said("tries again"), Said("wrote 2")],
+        Look::Stage,
         "Use compare-and-swap instead of a lock. A thread finds the counter changed and tries \
          again, so no update is lost.",
     ),
     Stop::new(
         &[From("starvation"), Reaches("passed_over", 14.0)],
-        Look::Part(".machine"),
+        Look::Stage,
         "Always prefer thread t1. There is no deadlock, but t2 and t3 never get the core: \
          starvation.",
     ),

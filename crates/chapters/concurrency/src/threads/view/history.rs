@@ -1,183 +1,90 @@
-//! The past as the latest facts tell it: which thread was on which core, and what each thread did.
+//! The past as the latest facts tell it: what each thread did when, and on which core.
 
 use kernel::Frame;
-use widgets::lanes::{Lane, Lanes, Span};
 
-use super::shown::{How, Shown};
+use super::shown::How;
 use crate::threads::Threads;
 use crate::threads::model::{Reason, What};
 use crate::threads::program::Id;
-use crate::threads::setup::PROCESS_SWITCH;
+use crate::threads::setup::STEP;
 
-/// So many seconds are shown where there is room.
-const REACH_WIDE: f64 = 8.0;
-/// And on a phone, or of so many threads that the facts that are kept reach no further back.
-const REACH_NARROW: f64 = 4.0;
-/// From so many threads on.
-const MANY: usize = 6;
-
-/// What is under way in a lane.
-#[derive(Clone)]
-struct Open {
-    from: f64,
-    class: &'static str,
-    label: String,
+/// A time in which a thread stayed in one state. It is never empty.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Stretch {
+    pub thread: Id,
+    pub how: How,
+    pub core: Option<u8>,
+    /// In seconds.
+    pub from: f64,
+    pub to: f64,
 }
 
-/// A lane that is being filled. Its spans follow one another and none is empty.
-struct Filling {
-    lane: Lane,
-    open: Option<Open>,
-    /// What follows by itself, once it has come to that.
-    then: Option<Open>,
-}
-
-impl Filling {
-    fn new(name: String, is_first: bool) -> Filling {
-        let lane = Lane { name: name.into(), spans: Vec::new(), is_first };
-        Filling { lane, open: None, then: None }
-    }
-
-    /// Ends what is under way, and begins something else.
-    fn turn(&mut self, at: f64, next: Option<(&'static str, String)>) {
-        if let Some(then) = self.then.take()
-            && then.from < at
-        {
-            self.end(then.from);
-            self.open = Some(then);
-        }
-        self.end(at);
-        self.open = next.map(|(class, label)| Open { from: at, class, label });
-    }
-
-    fn end(&mut self, at: f64) {
-        if let Some(Open { from, class, label }) = self.open.take()
-            && at > from
-        {
-            self.lane.spans.push(Span { from, to: at, class, label: label.into() });
-        }
-    }
-}
-
-/// The lanes of a frame: the cores, then the threads.
-pub fn lanes(frame: &Frame<'_, Threads>, shown: &[Shown], width: u32, is_wide: bool) -> Lanes {
-    let now = frame.now.as_secs_f64();
-    let cores = frame.state.room.cores.len();
-    let name =
-        |core: usize| if is_wide { format!("core {}", core + 1) } else { format!("c{}", core + 1) };
-    let mut rows: Vec<Filling> = (0..cores).map(|core| Filling::new(name(core), false)).collect();
-    rows.extend(shown.iter().enumerate().map(|(at, s)| Filling::new(s.name.clone(), at == 0)));
-    let mut past =
-        Past { model: frame.model, rows, cores, on: vec![None; shown.len()], marks: Vec::new() };
+/// The stretches of all threads, up to the instant that is shown.
+pub fn stretches(frame: &Frame<'_, Threads>) -> Vec<Stretch> {
+    let mut open: Vec<Option<Stretch>> =
+        (0..frame.state.threads.len()).map(|id| older(frame, id as Id)).collect();
+    let mut all = Vec::new();
+    let mut turn = |thread: Id, at: f64, next: Option<(How, Option<u8>)>| {
+        let next = next.map(|(how, core)| Stretch { thread, how, core, from: at, to: at });
+        let last = std::mem::replace(&mut open[usize::from(thread)], next);
+        all.extend(last.filter(|last| last.from < at).map(|last| Stretch { to: at, ..last }));
+    };
+    let everyone = 0..frame.state.threads.len() as Id;
     for told in frame.recent {
-        past.take(told.at.as_secs_f64(), told.fact.what);
-    }
-    past.close(now);
-    let has_room = is_wide && shown.len() < MANY;
-    let reach = if has_room { REACH_WIDE } else { REACH_NARROW };
-    let edge = (now - reach).max(0.0);
-    let mut lanes: Vec<Lane> = past.rows.into_iter().map(|row| row.lane).collect();
-    for lane in &mut lanes {
-        lane.spans.retain(|span| span.to >= edge);
-    }
-    let marks = past.marks.into_iter().filter(|mark| *mark >= edge).collect();
-    Lanes {
-        lanes,
-        now,
-        reach,
-        marks,
-        names: if is_wide { 48.0 } else { 38.0 },
-        summary: "Which thread was on which core, and what each thread did, over time".into(),
-        width,
-        is_bare: false,
-    }
-}
-
-/// The past as it is read off the facts.
-struct Past<'a> {
-    model: &'a Threads,
-    /// The cores first, then the threads.
-    rows: Vec<Filling>,
-    cores: usize,
-    /// The core of each thread.
-    on: Vec<Option<usize>>,
-    /// When rounds began.
-    marks: Vec<f64>,
-}
-
-impl Past<'_> {
-    fn take(&mut self, at: f64, what: What) {
-        match what {
-            What::Began => {
-                self.close(at);
-                if self.marks.last() != Some(&at) {
-                    self.marks.push(at);
-                }
-            }
-            What::Ran(id, core, has_switched) => self.ran(at, id, core.into(), has_switched),
-            What::Yielded(id) | What::Woken(id) => {
-                self.leave(at, id);
-                self.thread(id).turn(at, Some((How::Ready.class(), String::new())));
-            }
-            What::Stopped(id, reason) => {
-                self.leave(at, id);
-                let class = match reason {
-                    Reason::Answer => How::Waits.class(),
-                    _ => How::Blocked.class(),
-                };
-                self.thread(id).turn(at, Some((class, String::new())));
-            }
-            What::Ended(id) => {
-                self.leave(at, id);
-                self.thread(id).turn(at, None);
-            }
-            What::Crashed(id) | What::Died(id, _) => {
-                self.leave(at, id);
-                self.thread(id).turn(at, Some((How::Down.class(), "✕".to_owned())));
-            }
+        let at = told.at.as_secs_f64();
+        match told.fact.what {
+            What::Began => everyone.clone().for_each(|id| turn(id, at, None)),
+            What::Ran(id, core, _) => turn(id, at, Some((How::Runs, Some(core)))),
+            What::Yielded(id) | What::Woken(id) => turn(id, at, Some((How::Ready, None))),
+            What::Stopped(id, Reason::Answer) => turn(id, at, Some((How::Waits, None))),
+            What::Stopped(id, _) => turn(id, at, Some((How::Blocked, None))),
+            What::Ended(id) | What::Crashed(id) | What::Died(id, _) => turn(id, at, None),
             _ => {}
         }
     }
-
-    fn ran(&mut self, at: f64, id: Id, core: usize, has_switched: bool) {
-        let setup = &self.model.setup;
-        let dearer = if self.model.is_same_process(0, 1) { 1 } else { PROCESS_SWITCH };
-        let switch = (setup.switch * dearer).as_secs_f64();
-        let begins = if has_switched { at + switch } else { at };
-        let name = self.model.script(id).name.clone();
-        self.rows[core].turn(at, Some(("switches", String::new())));
-        self.rows[core].then = Some(Open { from: begins, class: How::Runs.class(), label: name });
-        self.thread(id).turn(at, Some((How::Runs.class(), format!("core {}", core + 1))));
-        self.on[usize::from(id)] = Some(core);
-    }
-
-    fn thread(&mut self, id: Id) -> &mut Filling {
-        &mut self.rows[self.cores + usize::from(id)]
-    }
-
-    /// A thread leaves its core.
-    fn leave(&mut self, at: f64, id: Id) {
-        if let Some(core) = self.on[usize::from(id)].take() {
-            self.rows[core].turn(at, None);
+    everyone.for_each(|id| turn(id, frame.now.as_secs_f64(), None));
+    for nth in 0..all.len() {
+        if all[nth].how == How::Runs && all[nth].core.is_none() {
+            all[nth].core = forgotten_core(frame, &all, &all[nth]);
         }
     }
+    all
+}
 
-    /// Ends everything at an instant.
-    fn close(&mut self, at: f64) {
-        self.rows.iter_mut().for_each(|row| row.turn(at, None));
-        self.on.fill(None);
-    }
+/// The stretch of a thread that has computed since before the oldest fact that is kept.
+fn older(frame: &Frame<'_, Threads>, thread: Id) -> Option<Stretch> {
+    let first = frame.recent.iter().find_map(|told| match told.fact.what {
+        What::Worked(id, _) | What::Ran(id, ..) if id == thread => Some(told.fact.what),
+        _ => None,
+    });
+    let from = frame.recent.front()?.at.as_secs_f64();
+    let has_run = matches!(first?, What::Worked(_, STEP));
+    has_run.then_some(Stretch { thread, how: How::Runs, core: None, from, to: from })
+}
+
+/// The core of such a stretch: one that remembers its thread, or else the first that was taken after it.
+fn forgotten_core(frame: &Frame<'_, Threads>, all: &[Stretch], stretch: &Stretch) -> Option<u8> {
+    let is_free = |core: &u8| !all.iter().any(|it| it.core == Some(*core) && it.from < stretch.to);
+    let cores = (0..).zip(&frame.state.room.cores);
+    let remembering =
+        cores.filter(|(_, core)| core.last == Some(stretch.thread)).map(|(nth, _)| nth);
+    let taken = frame.recent.iter().filter_map(|told| match told.fact.what {
+        What::Ran(_, core, _) => Some(core),
+        _ => None,
+    });
+    remembering.chain(taken).find(is_free)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::shown;
+    use super::super::after;
     use super::*;
     use kernel::{Deed, Run, World};
+    use lab_kit::guide::Go::Said;
 
-    /// Hands may step threads again and again at one instant, which makes many turns of no length.
+    /// A user may step threads again and again at one instant, which makes many turns of no length.
     #[test]
-    fn spans_follow_one_another_and_none_is_empty() {
+    fn no_core_and_no_thread_does_two_things_at_once() {
         let entry = lab_kit::testing::entry::<Threads>();
         for preset in entry.presets {
             let recipe = entry.recipe(preset);
@@ -197,12 +104,22 @@ mod tests {
 
     fn judge(run: &Run, place: &str) {
         let frame = World::<Threads>::frame(run.machine(), run.playhead().at);
-        let frame = frame.expect("it is a run of this lab");
-        let lanes = lanes(&frame, &shown::threads(&frame), 800, true);
-        for lane in &lanes.lanes {
-            assert!(lane.spans.iter().all(|span| span.from < span.to), "{place}: {lane:?}");
-            assert!(lane.spans.is_sorted_by(|one, next| one.to <= next.from), "{place}: {lane:?}");
+        let all = stretches(&frame.expect("it is a run of this lab"));
+        for (nth, one) in all.iter().enumerate() {
+            assert!(one.from < one.to, "{place}: {one:?}");
+            let shares =
+                |it: &&Stretch| it.thread == one.thread || it.core.is_some() && it.core == one.core;
+            assert!(
+                all[..nth].iter().filter(shares).all(|it| it.to <= one.from),
+                "{place}: {one:?}"
+            );
         }
-        assert!(lanes.marks.is_sorted_by(|one, next| one < next), "{place}: {:?}", lanes.marks);
+    }
+
+    #[test]
+    fn a_thread_keeps_its_core_when_the_fact_that_gave_it_is_forgotten() {
+        let scene = "four-on-four-cores&work=240&scaled=on";
+        let all = after(scene, &[Said("t1 ended")], |picture| stretches(picture.frame));
+        assert_eq!(all.iter().filter(|stretch| stretch.core.is_some()).count(), 4);
     }
 }

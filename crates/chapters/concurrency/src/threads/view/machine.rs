@@ -1,62 +1,66 @@
-//! The machine: the threads that wait for a core, and those that are on one.
+//! The machine, in a strip at the foot: the threads that wait for a core, and those that are on one.
 
-use widgets::path::length;
+use widgets::circle::Place;
+use widgets::diagram::{Fill, Rect, Tile, glide, label};
+use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
 
-use super::layout::{Layout, MACHINE, Rect};
-use crate::threads::Threads;
-use crate::threads::state::State;
+use super::Picture;
+use super::disc::padlock;
+use super::shown::Shown;
+use crate::threads::setup::RunAs;
 
-/// How wide the token of a thread in the queue is.
-const TOKEN: f64 = 44.0;
+/// The upper edge of the strip.
+pub fn top(picture: &Picture<'_>) -> f64 {
+    picture.area().bottom() - picture.canvas.pick(52.0, 44.0)
+}
 
-/// The run queue and the cores.
-pub fn machine(model: &Threads, state: &State, layout: &Layout) -> Tag {
-    let core = |(at, rect): (usize, &Rect)| {
-        let running = state.room.cores[at].running;
-        let name = running.map_or("idle", |id| model.script(id).name.as_str());
-        let class = if running.is_some() { "core busy" } else { "core" };
-        let label = match rect.width {
-            width if width < 48.0 => format!("{}", at + 1),
-            _ => format!("core {}", at + 1),
+/// The run queue and the cores. A thread glides from the one to the others.
+pub fn machine(picture: &Picture<'_>) -> Tag {
+    let (room, all, canvas) = (&picture.frame.state.room, picture.area(), picture.canvas);
+    let (cores, threads) = (room.cores.len(), picture.threads.len());
+    // The queue is longest while all cores are busy, or one is under an interpreter lock.
+    let is_locked = picture.frame.model.setup.run_as == RunAs::InterpreterLock;
+    let queued = threads.saturating_sub(if is_locked { 1 } else { cores }).max(2);
+    let gap = canvas.pick(28.0, 14.0);
+    let step = ((all.width - gap) / (cores + queued) as f64).min(canvas.pick(64.0, 48.0));
+    let left = all.centre().x - (step * (cores + queued) as f64 + gap) / 2.0;
+    let y = top(picture) + canvas.pick(24.0, 20.0);
+    let slot = |nth: usize, skip| {
+        Rect::new(left + skip + step * nth as f64, y, step - 4.0, all.bottom() - y)
+    };
+    let waiting = |nth: usize| slot(queued - 1 - nth.min(queued - 1), 0.0);
+    let core = |nth: usize| slot(queued + nth, gap);
+    let name = |nth: usize| {
+        let name = if step >= 44.0 { format!("core {}", nth + 1) } else { format!("c{}", nth + 1) };
+        tag!(g)
+            .child(core(nth).draw("vacant", 5.0))
+            .child(label(core(nth).at(0.5, 0.0).moved(0.0, -9.0), name).note())
+    };
+    let token = |thread: &Shown| {
+        let (rect, fill) = match room.core_of(thread.id) {
+            Some(nth) => (core(nth), Fill::Solid),
+            None => (waiting(room.queue.iter().position(|id| *id == thread.id)?), Fill::Tint),
         };
-        tag!(g, class: class, transform: moved(rect.x, rect.y))
-            .key(at as u64)
-            .child(tag!(text, class: "middle soft", x: rect.width / 2.0, y: "12").text(label))
-            .child(tag!(rect, y: "20", width: rect.width, height: MACHINE - 24.0, rx: "4"))
-            .child(tag!(text, class: "middle", x: rect.width / 2.0, y: "43").text(name.to_owned()))
+        let name =
+            if step < 44.0 && thread.name.len() > 2 { &thread.name[..1] } else { &thread.name };
+        let tile = Tile::new(name).colour(thread.colour).fill(fill);
+        Some(glide(rect.at(0.0, 0.0)).key(u64::from(thread.id)).child(tile.draw(Rect {
+            x: 0.0,
+            y: 0.0,
+            ..rect
+        })))
     };
+    let tray = Rect { width: step * queued as f64 - 4.0, ..slot(0, 0.0) };
+    let title = if is_locked { "wait for the GIL" } else { "run queue" };
+    let between = Place::new(tray.right() + (gap + 4.0) / 2.0, tray.centre().y);
+    let holder = room.running().next().map(|id| picture.threads[usize::from(id)].colour);
     tag!(g, class: "machine")
-        .child(queue(model, state, layout.queue))
-        .children(layout.cores.iter().enumerate().map(core))
-}
-
-/// The threads that could continue and have no core: the first in the queue is next to the cores.
-fn queue(model: &Threads, state: &State, at: Rect) -> Tag {
-    let count = state.room.queue.len();
-    let room = ((at.width - 8.0) / (TOKEN + 4.0)) as usize;
-    let token = |(nth, id): (usize, &u8)| {
-        let x = at.width - 4.0 - (nth as f64 + 1.0) * (TOKEN + 4.0);
-        tag!(g, class: "queued", transform: moved(x, 27.0))
-            .key(u64::from(*id))
-            .child(tag!(rect, width: TOKEN, height: "24", rx: "12"))
-            .child(
-                tag!(text, class: "middle", x: TOKEN / 2.0, y: "16")
-                    .text(model.script(*id).name.clone()),
-            )
-    };
-    let tokens = state.room.queue.iter().take(room).enumerate().map(token);
-    let empty =
-        (count == 0).then(|| tag!(text, class: "soft", x: "10", y: "43").text("no thread waits"));
-    tag!(g, class: "queue", transform: moved(at.x, at.y))
-        .child(tag!(text, class: "soft", x: "0", y: "12").text("run queue"))
-        .child(tag!(rect, class: "tray", y: "20", width: at.width, height: MACHINE - 24.0, rx: "4"))
-        .child(tag!(text, class: "soft end", x: at.width, y: "12").text("next ▸"))
-        .maybe(empty)
-        .child(tag!(g).children(tokens))
-}
-
-fn moved(x: f64, y: f64) -> String {
-    format!("translate({} {})", length(x), length(y))
+        .child(tag!(path, class: "hairline", d: path(&[('M', &[all.x, top(picture)]), ('H', &[all.right()])])))
+        .child(tray.draw("vacant", 5.0))
+        .child(label(tray.at(0.5, 0.0).moved(0.0, -9.0), title).note())
+        .child(if is_locked { padlock(between, 1.0, holder) } else { label(between, "→").note().draw() })
+        .children((0..cores).map(name))
+        .child(tag!(g).children(picture.threads.iter().filter_map(token)))
 }

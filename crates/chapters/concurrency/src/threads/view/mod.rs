@@ -1,102 +1,128 @@
-//! The face of the lab: the threads, what they share, the machine, and the past.
+//! The picture. Each kind of program has its own: work over time, accesses to a shared counter, or
+//! threads around their locks.
 
-mod cards;
+mod code;
+mod counter;
 mod curves;
+mod disc;
 mod history;
-mod layout;
 mod machine;
-mod shared;
 mod shown;
-mod signs;
+mod table;
+mod timeline;
 
 use kernel::Frame;
-use widgets::lanes::Lanes;
-use widgets::legend::Sign;
-use widgets::path::length;
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Rect, Size, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Html, html};
 
 use self::curves::Curves;
-use self::layout::{Layout, WIDE};
-use self::shown::{How, Shown};
-use crate::threads::Threads;
+use self::shown::Shown;
+use crate::threads::model::What;
 use crate::threads::real::REAL;
-use lab_kit::view::{Scene, View, legend};
+use crate::threads::setup::Program;
+use crate::threads::{Threads, laws};
+use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 
-/// The space around the picture, as in the style sheet.
-const MARGIN: u32 = 20;
-/// And on a phone.
-const MARGIN_NARROW: u32 = 8;
+/// What every part of a picture is drawn from.
+struct Picture<'a> {
+    frame: &'a Frame<'a, Threads>,
+    scene: &'a Scene,
+    canvas: Canvas,
+    /// By number.
+    threads: Vec<Shown>,
+}
 
 impl View for Threads {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
-    const PLACES_LEGEND: bool = true;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("t1", Colour::Owner(0)),
+        ("t2", Colour::Owner(1)),
+        ("t3", Colour::Owner(2)),
+        ("t4", Colour::Owner(3)),
+        ("t5", Colour::Owner(4)),
+    ];
+    const POSTER: usize = 5;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
 
     fn stage(frame: &Frame<'_, Threads>, scene: &Scene) -> Html {
-        let shown = shown::threads(frame);
-        if scene.is_thumb {
-            return thumb(frame, &shown, scene.width);
-        }
-        let is_wide = scene.width >= WIDE as u32 + 2 * MARGIN;
-        let margin = if is_wide { MARGIN } else { MARGIN_NARROW };
-        let width = scene.width.saturating_sub(2 * margin).max(240);
-        let curves = frame.model.setup.program.is_measured().then(|| {
+        let picture = Picture::of(frame, scene);
+        let parts = match frame.model.setup.program {
+            Program::Counter => counter::counter(&picture),
+            Program::TwoLocks | Program::Philosophers => table::table(&picture),
+            Program::Compute => timeline::by_core(&picture),
+            Program::Wait | Program::Mixed | Program::Lifecycle => timeline::by_thread(&picture),
+        };
+        let svg = picture.canvas.svg(frame.model.summary(frame.state));
+        svg.child(tag!(g, class: "threads-picture").child(parts)).into()
+    }
+
+    fn below(frame: &Frame<'_, Threads>, scene: &Scene) -> Option<Html> {
+        let (picture, width) = (Picture::of(frame, scene), scene.width.max(272) - 32);
+        let program = frame.model.setup.program;
+        let curves = program.is_measured().then(|| {
             let width = width.min(560);
             html!(<Curves model={frame.model.clone()} {width} />)
         });
-        tag!(div, class: if is_wide { "threads wide" } else { "threads narrow" })
-            .child(picture(frame, &shown, scene, width))
-            .child(caption(&shown))
-            .child(history::lanes(frame, &shown, width, is_wide).draw())
-            .child(legend(Self::SIGNS, scene))
-            .child(tag!(div).maybe(curves))
-            .into()
+        let below = tag!(div, class: "threads")
+            .child(caption(frame))
+            .maybe((program != Program::Compute).then(|| timeline::recent(&picture, width)))
+            .child(code::listings(&picture))
+            .maybe(curves);
+        Some(below.into())
     }
 }
 
-/// The small picture of the gallery: the past alone.
-fn thumb(frame: &Frame<'_, Threads>, shown: &[Shown], width: u32) -> Html {
-    let lanes = history::lanes(frame, shown, width.saturating_sub(24), false);
-    let lanes = Lanes { is_bare: true, ..lanes };
-    tag!(div, class: "threads thumb-lanes").child(lanes.draw()).into()
-}
+impl<'a> Picture<'a> {
+    fn of(frame: &'a Frame<'a, Threads>, scene: &'a Scene) -> Picture<'a> {
+        Picture { frame, scene, canvas: Canvas::of(scene.width), threads: shown::threads(frame) }
+    }
 
-/// Threads, what they share, and the machine.
-fn picture(frame: &Frame<'_, Threads>, shown: &[Shown], scene: &Scene, width: u32) -> Tag {
-    let Frame { model, state, .. } = *frame;
-    let layout = Layout::of(model, width.into());
-    let height = layout.height;
-    let view = format!("0 0 {width} {}", length(height));
-    let deed = &scene.hand.deed;
-    let card = |shown: &Shown| cards::card((model, state), &layout, shown, deed);
-    let table = layout.table.map(|table| {
-        tag!(circle, class: "table", cx: table.centre.x, cy: table.centre.y, r: table.radius)
-    });
-    tag!(svg, class: "picture threads-picture", role: "group", "aria-label": model.summary(state),
-        width: width, height: height, viewBox: view)
-    .child(shared::processes(model, state, &layout))
-    .maybe(table)
-    .child(shared::memory(state, &layout))
-    .child(shared::edges(model, state, &layout))
-    .child(shared::locks(model, state, &layout))
-    .children(shown.iter().map(card))
-    .child(shared::messages(frame, &layout))
-    .child(machine::machine(model, state, &layout))
+    /// The canvas without its margin.
+    fn area(&self) -> Rect {
+        self.canvas.rect().inset(self.canvas.pick(14.0, 8.0), 12.0)
+    }
+
+    /// The facts of this round that are still kept, each with its second.
+    fn round(&self) -> impl DoubleEndedIterator<Item = (f64, What)> + Clone + 'a {
+        let recent = self.frame.recent;
+        let first = recent.iter().rposition(|told| told.fact.what == What::Began).unwrap_or(0);
+        recent.range(first..).map(|told| (told.at.as_secs_f64(), told.fact.what))
+    }
+
+    /// How the run stands, in a line at a height. A crash or starvation comes before what a picture says.
+    fn verdict(&self, y: f64, own: Option<(String, Colour)>) -> Option<Tag> {
+        let Frame { model, state, .. } = *self.frame;
+        let crash = self.round().rev().find_map(|(_, what)| match what {
+            What::Crashed(id) if model.is_same_process(0, 1) => {
+                Some(format!("{} crashed, and its whole process with it", model.script(id).name))
+            }
+            What::Crashed(id) => {
+                Some(format!("{} crashed alone: it is a process", model.script(id).name))
+            }
+            _ => None,
+        });
+        let harm = crash.or_else(|| laws::starved(model, state));
+        let (text, colour) = harm.map(|text| (text, Colour::Lost)).or(own)?;
+        let at = |y| label(Place::new(self.canvas.width / 2.0, y), &text).bold().colour(colour);
+        let (line, room) =
+            (at(y).size(self.canvas.pick(Size::Large, Size::Normal)), self.canvas.width);
+        let small = at(y - 5.0).size(Size::Small).within(room - 60.0, 2);
+        Some(if line.width() <= room { line } else { small }.draw())
+    }
 }
 
 /// Concurrency and parallelism in two numbers.
-fn caption(shown: &[Shown]) -> Tag {
-    let count = |which: fn(How) -> bool| shown.iter().filter(|shown| which(shown.how)).count();
-    let begun = count(|how| matches!(how, How::Runs | How::Ready | How::Waits | How::Blocked));
-    let running = count(|how| how == How::Runs);
+fn caption(frame: &Frame<'_, Threads>) -> Tag {
+    let begun = frame.state.threads.iter().filter(|thread| thread.is_going()).count();
+    let running = frame.state.room.running().count();
     tag!(p, class: "caption")
         .text("Begun and not ended: ")
         .child(tag!(b).text(begun))
@@ -112,4 +138,14 @@ fn caption(shown: &[Shown]) -> Tag {
             1 => " thread, so no parallelism.",
             _ => " threads (parallelism).",
         })
+}
+
+/// Looks at the picture after a way through a scene.
+#[cfg(test)]
+fn after<R>(scene: &'static str, way: &[lab_kit::guide::Go], see: fn(&Picture<'_>) -> R) -> R {
+    let run = lab_kit::testing::Driver::<Threads>::NEW.play(scene, way);
+    let now = run.playhead().at;
+    let frame = kernel::World::frame(run.machine(), now).expect("a run of this lab");
+    let hand = lab_kit::view::Callbacks::idle();
+    see(&Picture::of(&frame, &Scene { now, width: 920, is_thumb: false, is_still: true, hand }))
 }
