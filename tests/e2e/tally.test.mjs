@@ -20,7 +20,7 @@ async function openTextbook(options) {
   const opened = await open(browser, options);
   await opened.page.goto(`${site}${LAB}`);
   await started(opened.page);
-  await opened.page.locator(".textbook svg").waitFor();
+  await opened.page.locator("svg .textbook").waitFor();
   return opened;
 }
 
@@ -60,7 +60,7 @@ test("managers are taken for alike where that is asked for, and both counts are 
 
 test("the disjuncts that are enabled are buttons, by mouse and by keyboard", async () => {
   const { page, close } = await openTextbook({ viewport: { width: 390, height: 844 } });
-  const picture = page.locator(".textbook svg");
+  const picture = page.locator("svg .textbook");
   const button = (name) => picture.getByRole("button", { name });
   assert.equal(await button(/TMCommit/).count(), 0);
   for (const manager of [1, 2, 3]) {

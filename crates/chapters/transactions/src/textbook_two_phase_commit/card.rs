@@ -28,7 +28,7 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 impl Lab for TextbookTwoPhaseCommit {
     const CARD: Card = Card {
         slug: "textbook-two-phase-commit",
-        title: "Textbook two-phase commit",
+        title: "Two-phase commit in TLA+",
         question: "What does it take to prove that all commit or all abort?",
         chapter: crate::TITLE,
         sabotage: "Takes the worst step that is allowed: an abort, a commit that does not wait, or a \
@@ -40,6 +40,11 @@ impl Lab for TextbookTwoPhaseCommit {
     };
     const KNOBS: &'static [Knob] = KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "abort-anyway",
+        "The rule only says when a commit is allowed. Until it has decided, the transaction manager \
+         may always abort, as a real one does after a crash.",
+    )];
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;

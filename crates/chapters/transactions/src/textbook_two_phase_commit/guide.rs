@@ -12,21 +12,21 @@ const TWO: &str = "managers=2";
 const STORY: &[Stop] = &[
     Stop::new(
         &[From(TWO), Do("prepare:1"), Do("prepare:2")],
-        Look::Named("manager 1"),
-        "Two databases, called managers, must both commit a transaction, or both abort it. First \
-         each one prepares: it promises that it can commit.",
+        Look::Stage,
+        "Two databases, the resource managers, must both commit or both abort. First each one \
+         prepares: it votes for the commit with a message.",
     ),
     Stop::new(
         &[Do("hear:1"), Do("hear:2"), Do("tm-commit")],
-        Look::Named("transaction manager"),
+        Look::Stage,
         "The transaction manager decides for both. It has one rule: it may commit only after every \
          manager has said “prepared”.",
     ),
     Stop::new(
         &[Do("commit:1"), Do("commit:2")],
         Look::Law(CONSISTENT),
-        "Both managers receive the decision and commit. First prepare, then commit: these are the \
-         two phases.",
+        "Both managers receive the decision and commit. These are the two phases. A specification in the \
+         language TLA+ names each step.",
     ),
     Stop::new(
         &[
@@ -37,7 +37,7 @@ const STORY: &[Stop] = &[
             Do("tm-abort"),
             Do("abort:1"),
         ],
-        Look::Named("manager 2"),
+        Look::Stage,
         "Once more, but manager 2 aborts instead of preparing. Now the rule forbids a commit. So \
          manager 1 is told to abort too.",
     ),
@@ -56,9 +56,9 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[From("the-seed-draws"), Rest],
-        Look::Law(CONSISTENT),
-        "The rule is back, and this run goes well. That is no proof yet. Three managers can reach \
-         288 states, and the tab Check visits them all.",
+        Look::Topic("states"),
+        "With the rule, one good run is no proof: it visits 11 states. Three managers can reach \
+         288. A model checker visits them all, as the tab Check does.",
     ),
 ];
 
@@ -71,7 +71,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("abort-after-all-prepared"), Rest],
-        Look::Named("transaction manager"),
+        Look::Stage,
         "Abort though all managers are prepared. A commit is allowed then, but never required.",
     ),
     Stop::new(

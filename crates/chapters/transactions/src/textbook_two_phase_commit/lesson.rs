@@ -8,8 +8,8 @@ pub(super) const LESSON: Lesson = Lesson {
            the servers that take part in a transaction: each prepares or aborts. The transaction \
            manager is their coordinator: it decides for all. It may commit once all are prepared. \
            The network is only a set of all messages that were ever sent. Every kind of step in \
-           the specification is called a disjunct. A step that is possible now is enabled, and has \
-           a button in the picture. In the specification’s names, TM is the transaction manager, \
+           the specification is called a disjunct. A step that is possible now is enabled. It has \
+           a button in the picture if it changes the state. In the specification’s names, TM is the transaction manager, \
            RM a resource manager, and Rcv means “receives”. So TMAbort is “the transaction manager \
            aborts”.",
     why: "It is the shortest exact text that says what two-phase commit is. A model checker is a \

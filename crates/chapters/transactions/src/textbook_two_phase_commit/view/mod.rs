@@ -1,98 +1,110 @@
-//! The face of the lab: the transaction manager, the messages that were sent, the resource managers;
-//! and a button for every disjunct that is enabled.
+//! The picture: the transaction manager, the set of messages, and the resource managers. Each step
+//! that would change the state has a button.
 
 mod button;
 mod layout;
-mod parts;
-mod signs;
+mod managers;
+mod messages;
+mod states;
 
-use kernel::{Frame, Model, Tone};
-use widgets::legend::Sign;
+use kernel::Frame;
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Size, label};
 use widgets::tag;
-use yew::Html;
+use widgets::tag::Tag;
+use yew::{Callback, Html};
 
 use self::layout::Layout;
-use self::parts::Shown;
-use super::TextbookTwoPhaseCommit;
-use super::spec::{Layout as _, Message, RmState, TmState};
-use super::telling;
+use super::spec::{Action, Layout as _, Rm, RmState, TmState};
+use super::{TextbookTwoPhaseCommit, telling};
 use lab_kit::Lab;
-use lab_kit::view::stage::{self, Node, draw};
 use lab_kit::view::{Scene, View};
 
-/// The space around the picture, as in the style sheet.
-const MARGIN: u32 = 20;
-/// And on a phone.
-const MARGIN_NARROW: u32 = 8;
+/// What every part of the picture is drawn from.
+struct Picture<'a> {
+    frame: &'a Frame<'a, TextbookTwoPhaseCommit>,
+    layout: Layout,
+    /// Does an action.
+    act: &'a Callback<String>,
+}
 
 impl View for TextbookTwoPhaseCommit {
     const STYLE: &'static str = include_str!("../style.css");
-    const SIGNS: &'static [Sign] = signs::SIGNS;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("prepares", Colour::Wait),
+        ("prepared", Colour::Wait),
+        ("commit", Colour::Ok),
+        ("commits", Colour::Ok),
+        ("abort", Colour::Lost),
+        ("aborts", Colour::Lost),
+        ("aborted", Colour::Lost),
+    ];
+    const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        if scene.is_thumb {
-            return draw::thumb(&small(frame), scene.width).into();
+        let (canvas, spec) = (Canvas::of(scene.width), frame.model.spec);
+        let picture =
+            Picture { frame, layout: Layout::of(canvas, spec.managers), act: &scene.hand.act };
+        let parts = tag!(g, class: "textbook")
+            .child(managers::transaction_manager(&picture))
+            .child(messages::messages(&picture))
+            .children(spec.everybody().map(|rm| managers::resource_manager(&picture, rm)))
+            .child(picture.footer());
+        canvas.svg(frame.model.summary(frame.state)).child(parts).into()
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
+        states::states(frame, Canvas::of(scene.width))
+            .map_or_else(|| Self::stage(frame, scene), Html::from)
+    }
+}
+
+impl Picture<'_> {
+    /// The decision of the transaction manager, as the state that it asks for.
+    fn decision(&self) -> Option<RmState> {
+        match self.frame.state.tm() {
+            TmState::Init => None,
+            TmState::Committed => Some(RmState::Committed),
+            TmState::Aborted => Some(RmState::Aborted),
         }
-        let is_wide = scene.width >= layout::WIDE + 2 * MARGIN;
-        let margin = if is_wide { MARGIN } else { MARGIN_NARROW };
-        let width = scene.width.saturating_sub(2 * margin).max(240);
-        let class = if is_wide {
-            "textbook textbook-picture wide"
-        } else {
-            "textbook textbook-picture narrow"
+    }
+
+    /// Whether a resource manager aborted without being told to.
+    fn aborted_alone(&self, rm: Rm) -> bool {
+        let mut steps = self.frame.recent.iter().map(|told| told.fact.action);
+        self.frame.state.rm(rm) == RmState::Aborted
+            && steps.any(|step| step == Action::RmChooseToAbort(rm))
+    }
+
+    /// The broken invariant, or else the latest step by its name in the specification.
+    fn footer(&self) -> Tag {
+        let Frame { model, state, recent, .. } = *self.frame;
+        let canvas = self.layout.canvas;
+        let at = Place::new(canvas.width / 2.0, canvas.height - canvas.pick(14.0, 9.0));
+        let first = |is| model.spec.first(state, is).map(|rm| rm + 1);
+        let words = match (first(RmState::Committed), first(RmState::Aborted), recent.back()) {
+            (Some(one), Some(other), _) => {
+                let words =
+                    label(at, format!("Manager {one} committed, but manager {other} aborted"));
+                words.size(canvas.pick(Size::Large, Size::Small)).bold().colour(Colour::Lost)
+            }
+            (.., Some(last)) => {
+                label(at, ["Last step in TLA+: ", &telling::disjunct(last.fact.action)].concat())
+                    .size(canvas.pick(Size::Normal, Size::Small))
+                    .colour(Colour::Soft)
+            }
+            _ => label(at, "Press a step to take it").colour(Colour::Soft),
         };
-        tag!(div, class: class).child(picture(frame, scene, width)).into()
+        words.draw()
     }
 }
 
-fn picture(frame: &Frame<'_, TextbookTwoPhaseCommit>, scene: &Scene, width: u32) -> Html {
-    let layout = Layout::of(frame.model.spec.managers, width);
-    let shown = Shown { frame, layout: &layout, act: &scene.hand.act };
-    let layer = tag!(g)
-        .child(parts::shelf(&shown))
-        .child(parts::wires(&shown))
-        .child(parts::transaction_manager(&shown))
-        .children(frame.model.spec.everybody().map(|rm| parts::column(&shown, rm)))
-        .child(parts::decisions(&shown));
-    let (places, summary) = (layout.places(width.into()), frame.model.summary(frame.state));
-    draw::placed(cards(frame), places, summary, layer.into(), &scene.hand)
-}
-
-/// The transaction manager, then the resource managers.
-fn cards(frame: &Frame<'_, TextbookTwoPhaseCommit>) -> stage::Shown {
-    let Frame { model, state, .. } = *frame;
-    let (like, words) = match state.tm() {
-        TmState::Init => (RmState::Prepared, "undecided"),
-        TmState::Committed => (RmState::Committed, "committed"),
-        TmState::Aborted => (RmState::Aborted, "aborted"),
-    };
-    let mut nodes = vec![card("Transaction manager".to_owned(), like, words)];
-    for rm in model.spec.everybody() {
-        nodes.push(card(format!("Manager {}", rm + 1), state.rm(rm), telling::of_rm(state.rm(rm))));
+/// The colour and the sign of a state.
+fn look(state: RmState) -> (Colour, &'static str) {
+    match state {
+        RmState::Working => (Colour::Soft, "·"),
+        RmState::Prepared => (Colour::Wait, "◷"),
+        RmState::Committed => (Colour::Ok, "✓"),
+        RmState::Aborted => (Colour::Lost, "✕"),
     }
-    for action in model.enabled(state) {
-        let node = button::of(action).map_or(0, |rm| usize::from(rm) + 1);
-        nodes[node].menu.push((telling::write(action), model.name_action(&action)));
-    }
-    stage::Shown { nodes, ..stage::Shown::default() }
-}
-
-fn card(name: String, state: RmState, words: &str) -> Node {
-    let (class, tone, sign) = match state {
-        RmState::Working => ("manager working", Tone::Plain, "· "),
-        RmState::Prepared => ("manager prepared", Tone::Wait, "◷ "),
-        RmState::Committed => ("manager committed", Tone::Ok, "✓ "),
-        RmState::Aborted => ("manager aborted", Tone::Lost, "✕ "),
-    };
-    Node { name, class, status: (tone, [sign, words].concat()), ..Node::default() }
-}
-
-/// For the gallery: a wire is strong where a manager has sent that it is prepared.
-fn small(frame: &Frame<'_, TextbookTwoPhaseCommit>) -> stage::Shown {
-    let mut shown = cards(frame).in_columns(|node| node.min(1));
-    for rm in frame.model.spec.everybody() {
-        shown.wire(0, rm + 1).class =
-            if frame.state.sent(Message::Prepared(rm)) { "voted" } else { "" };
-    }
-    shown
 }
