@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, Preset};
 impl Lab for CommitRace {
     const CARD: Card = Card {
         slug: "commit-race",
-        title: "The commit race",
+        title: "2PC, 3PC and saga compared",
         question: "What do two-phase commit, three-phase commit and a saga each pay for the same \
                    orders under the same faults?",
         chapter: crate::TITLE,
@@ -22,6 +22,11 @@ impl Lab for CommitRace {
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "split",
+        "In two-phase commit, a service that has voted yes never decides alone. It keeps its lock \
+         until the link is healed, and then does what the coordinator has decided.",
+    )];
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = crate::shop::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;

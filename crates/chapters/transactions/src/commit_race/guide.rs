@@ -14,29 +14,28 @@ macro_rules! one_order {
     };
 }
 
+const TWO: Look = Look::Part(".lane:nth-child(1)");
+const THREE: Look = Look::Part(".lane:nth-child(2)");
+const SAGA: Look = Look::Part(".lane:nth-child(3)");
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From(one_order!()), Said("Saga: Inventory*has done")],
-        Look::Named("Saga"),
-        "Three shops get the same order: a dish and a rider. Two-phase and three-phase commit \
-         first lock the dish. The saga takes it at once.",
+        &[From(one_order!()), Said("3PC*has committed"), Said("3PC*has committed")],
+        Look::Stage,
+        "Three shops get the same order. Two-phase and three-phase commit lock dish and rider until \
+         all agree. The saga takes one after the other.",
     ),
     Stop::new(
-        &[Said("3PC: Coordinator decides"), Skip, Rest],
-        Look::Figure("saga_sent"),
+        &[Rest],
+        Look::Topic("messages"),
         "You want few messages? The saga wins. It needs 6 for this order. Two-phase commit needs \
          14, and three-phase commit 18.",
     ),
     Stop::new(
-        &[
-            From(one_order!("riders=0")),
-            Said("2PC: Coordinator decides"),
-            Skip,
-            Said("Saga: Delivery*refuses"),
-        ],
-        Look::Named("Saga"),
-        "You want half an order never to be seen? Locks win. No rider is free here, and only the \
-         saga has taken a dish that it must put back.",
+        &[From(one_order!("riders=0")), Said("2PC: Coordinator decides"), Skip, Rest],
+        SAGA,
+        "You want no order to be seen half done? Locks win. No rider is free here. Only the saga \
+         takes a dish, and must put it back.",
     ),
     Stop::new(
         &[
@@ -46,13 +45,13 @@ const STORY: &[Stop] = &[
             Do("crash 0"),
             Said("2PC: Delivery*is in doubt"),
         ],
-        Look::Named("Two-phase commit"),
+        TWO,
         "Now each coordinator crashes. In two-phase commit, the services have voted yes and may \
          not decide alone. Their locks stay held.",
     ),
     Stop::new(
         &[Said("3PC*becomes the backup"), Skip, Said("3PC: Delivery*has aborted")],
-        Look::Named("Three-phase commit"),
+        THREE,
         "You want a decision without the coordinator? Three-phase commit wins. Its services agree \
          to abort, and release their locks.",
     ),
@@ -71,7 +70,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[Do("rejoin 2"), Said("2PC: Delivery*has committed")],
-        Look::Named("Two-phase commit"),
+        TWO,
         "You want locks and agreement on any network? Two-phase commit wins. Its service has \
          waited, and commits when the link is healed.",
     ),
@@ -81,12 +80,12 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("coordinator-crashes"), Said("crashed"), Skip, Said("restarted")],
         Look::Stage,
-        "Crash all three coordinators while orders keep coming. Compare in the table how long \
-         locks are held.",
+        "Crash all three coordinators while orders keep coming. Compare how long each shop \
+         holds its locks.",
     ),
     Stop::new(
         &[From("scarce"), Said("Saga*no rider"), Skip, Judged(SAGA_UNDOES)],
-        Look::Named("Saga"),
+        SAGA,
         "Run the shops with one rider. Only in the saga is a dish gone and then back.",
     ),
     Stop::new(
@@ -96,7 +95,7 @@ pub(super) const TRIES: &[Stop] = &[
             Skip,
             Said("Saga: Order 1 is confirmed"),
         ],
-        Look::Named("Saga"),
+        SAGA,
         "Order from five services. The saga asks one after the other, so its customer gets the \
          answer last.",
     ),

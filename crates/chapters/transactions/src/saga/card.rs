@@ -12,7 +12,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Saga {
     const CARD: Card = Card {
         slug: "saga",
-        title: "Saga",
+        title: "Sagas: undo instead of locks",
         question: "How do several servers complete an order, or undo it, without holding locks \
                    while they wait?",
         chapter: crate::TITLE,
@@ -25,6 +25,19 @@ impl Lab for Saga {
     const KNOBS: &'static [Knob] = KNOBS;
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        (
+            "Steps and compensations",
+            &["orchestrated", "choreographed", "refused-for-nothing", "one-order"],
+        ),
+        ("Faults", &["bad-network", "gives-up", "crashes"]),
+        ("Mistakes", &["keyless", "one-try", "hasty", "no-tombstone", "forgetful"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "twice",
+        "The coordinator cannot tell a late answer from a lost request, so it resends the request. \
+         The service does not recognise the duplicate, and takes a second dish.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(HALF_DONE, "But an order can be half done for a while, and other orders see that.")];

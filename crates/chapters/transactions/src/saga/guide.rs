@@ -9,14 +9,14 @@ use lab_kit::guide::{
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("one-order"), Said("has done its step")],
-        Look::Named("InventoryService"),
+        &[From("one-order&stock=1&riders=1"), Said("has done its step")],
+        Look::Stage,
         "An order needs a dish and a rider, from two servers. A saga does one step after the \
-         other. The dish is taken at once, and no lock stays.",
+         other. The dish is taken at once, without a lock: the order is half done.",
     ),
     Stop::new(
-        &[Said("has ended")],
-        Look::Named("DeliveryService"),
+        &[Said("is confirmed")],
+        Look::Stage,
         "The coordinator writes down its progress and asks for the rider. That step succeeds too, \
          so the order is done.",
     ),
@@ -27,13 +27,13 @@ const STORY: &[Stop] = &[
             Skip,
             Said("refuses"),
         ],
-        Look::Named("DeliveryService"),
+        Look::Stage,
         "Once more, but no rider is available. The last dish is already taken, so the order is \
          half done.",
     ),
     Stop::new(
         &[Said("is back")],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "A committed step cannot be rolled back. The coordinator sends a compensation instead: a \
          new step that puts the dish back.",
     ),
@@ -45,7 +45,7 @@ const STORY: &[Stop] = &[
             Do("order ramen"),
             Said("no dish is available"),
         ],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "The price: other orders see the time in between. A second customer finds the dish sold \
          out, though it is about to come back.",
     ),
@@ -67,9 +67,9 @@ const STORY: &[Stop] = &[
             Said("undo 1 sent"),
             Skip,
             Lose("undo 1"),
-            Said("has ended"),
+            Said("Order 1 is refused"),
         ],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "A correct coordinator resends the compensation until it is acknowledged. The dish is \
          back, and the order ends with every step undone.",
     ),
@@ -97,7 +97,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("keyless"), Judged(STEPS_ONCE)],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "Leave out the idempotency key. A request is resent, and the service takes a second dish.",
     ),
     Stop::new(

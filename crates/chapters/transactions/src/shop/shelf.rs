@@ -4,6 +4,12 @@ use super::{Number, Row, Service, Shop, Table};
 use crate::cluster::Shelf;
 
 impl Table {
+    /// The row of which an order has a unit.
+    #[cfg(feature = "view")]
+    pub(crate) fn taken_by(&self, order: Number) -> Option<Row> {
+        self.out.iter().find(|(number, _)| *number == order).map(|(_, row)| *row)
+    }
+
     /// Row by row; `holders` says which orders have a row locked.
     pub fn shelves(
         &self,

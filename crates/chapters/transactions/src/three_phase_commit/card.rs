@@ -24,6 +24,19 @@ impl Lab for ThreePhaseCommit {
     const KNOBS: &'static [Knob] = KNOBS;
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Crashes", &["three-phase", "one-order", "all-uncertain", "one-is-ahead"]),
+        (
+            "Partitions and delays",
+            &["taken-for-crashed", "known-to-be-up", "silence", "slow-network"],
+        ),
+        ("Mistakes", &["alone", "hasty"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "commit-without-it",
+        "No service is pre-committed, so no server can have committed. The backup coordinator finds \
+         all services uncertain, and aborts the order.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -16,25 +16,25 @@ const STORY: &[Stop] = &[
             Said("votes yes"),
             Said("votes yes"),
         ],
-        Look::Named("DeliveryService"),
+        Look::Stage,
         "An order needs a dish and a rider, both or neither. Each service locks its part and votes \
          yes. It does not know the other’s vote: it is uncertain.",
     ),
     Stop::new(
         &[Said("Delivery*pre-commit” on disk")],
-        Look::Named("Coordinator"),
-        "The coordinator does not commit yet. It first tells both services that all voted yes. \
-         This extra phase is the pre-commit.",
+        Look::Stage,
+        "In three-phase commit, the coordinator does not commit yet. It first tells both services \
+         that all voted yes. This extra phase is the pre-commit.",
     ),
     Stop::new(
-        &[Do("crash 0"), Judged(COMMITTED)],
-        Look::Named("InventoryService"),
+        &[Do("crash 0"), Judged(COMMITTED), Rest],
+        Look::Stage,
         "The coordinator crashes. The InventoryService takes over and finds both services \
          pre-committed. So all voted yes, and both commit.",
     ),
     Stop::new(
         &[From("all-uncertain"), Said("yes 1 arrived"), Skip, Rest],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "Now the crash comes before any pre-commit. Both services are uncertain, so no server can \
          have committed. They abort and release their locks.",
     ),
@@ -45,7 +45,7 @@ const STORY: &[Stop] = &[
             Skip,
             Said("decides to commit"),
         ],
-        Look::Named("DeliveryService"),
+        Look::Stage,
         "But real servers detect a crash only by silence. Here the DeliveryService is cut off \
          before its pre-commit. Each side declares the other crashed.",
     ),
@@ -60,7 +60,7 @@ const STORY: &[Stop] = &[
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("one-is-ahead"), Said("is cut"), Skip, Rest],
-        Look::Named("DeliveryService"),
+        Look::Stage,
         "Crash the coordinator between two pre-commits. One service brings the other to \
          pre-committed, and both commit.",
     ),
@@ -72,7 +72,7 @@ pub(super) const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("known-to-be-up"), Said("is cut"), Skip, Judged(COMMITTED)],
-        Look::Named("DeliveryService"),
+        Look::Stage,
         "Cut a service off, with a failure detector that is never wrong. All servers wait until \
          the link is healed, and agree.",
     ),

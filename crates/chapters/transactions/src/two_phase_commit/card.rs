@@ -25,6 +25,19 @@ impl Lab for TwoPhaseCommit {
     const KNOBS: &'static [Knob] = KNOBS;
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Many orders", &["no-protocol", "two-phase", "busy", "bad-network", "crashes"]),
+        (
+            "One order",
+            &["one-order", "lost-prepare", "lost-vote", "lost-decision", "lost-ack", "blocked"],
+        ),
+        ("Mistakes", &["impatient", "hasty", "forgetful", "hopeful", "repeating"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "locks-stay-held",
+        "The time-out that aborts an order runs at the coordinator, which is down. The services have \
+         voted yes, so they may only ask again and keep their locks.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(BLOCKED, "But the services can be blocked: their locks are held, and none can decide.")];

@@ -17,26 +17,26 @@ const STORY: &[Stop] = &[
             Do("crash 2"),
             Judged(ALL_AGREE),
         ],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "An order needs a dish and a rider, from two servers. One takes the dish, but the other \
          crashes. Half of the order is done.",
     ),
     Stop::new(
         &[From(ONE_ORDER), Said("locked"), Said("locked")],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "The same order, with two-phase commit. The services take nothing yet. They only lock the \
          dish and the rider, so no other order gets them.",
     ),
     Stop::new(
         &[Said("votes yes"), Said("votes yes")],
-        Look::Named("DeliveryService"),
-        "Phase one: the coordinator sends “prepare”. Each service writes to its disk that it can \
-         do its part. Then it votes yes, which is a promise.",
+        Look::Stage,
+        "Phase one: the coordinator sends “prepare”. Each service writes “prepared” to its log \
+         on disk. Then it votes yes, which is a promise.",
     ),
     Stop::new(
-        &[Said("has committed"), Said("has committed")],
-        Look::Named("Coordinator"),
-        "Phase two: all voted yes, so the coordinator writes “commit” to its disk. That one write \
+        &[Said("has committed"), Said("has committed"), Rest],
+        Look::Stage,
+        "Phase two: all voted yes, so the coordinator writes “commit” to its log. That one write \
          decides. Both services receive it and do their part.",
     ),
     Stop::new(
@@ -47,7 +47,7 @@ const STORY: &[Stop] = &[
             Do("crash 2"),
             Said("Inventory*has aborted"),
         ],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "Once more, and the DeliveryService crashes again. Its vote is missing, so the coordinator \
          aborts the order. This time the dish stays.",
     ),
@@ -62,13 +62,13 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price: the coordinator crashes after the votes. The services cannot know what it \
-         decided. They are blocked, and both locks stay held.",
+        "The price: the coordinator crashes after the votes. The services are in doubt: they may \
+         not decide alone. They are blocked, and both locks stay held.",
     ),
     Stop::new(
         &[Do("restart 0"), Rest],
         Look::Law(ALL_AGREE),
-        "The coordinator restarts and finds no decision on its disk, so it answers “abort”. Both \
+        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both \
          services release their locks. They waited, but they agree.",
     ),
 ];
@@ -76,7 +76,7 @@ const STORY: &[Stop] = &[
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lost-vote"), Said("prepare 1 sent"), Skip, Rest],
-        Look::Named("Coordinator"),
+        Look::Stage,
         "Lose a vote. Both services said yes, but the coordinator times out and aborts the order.",
     ),
     Stop::new(
@@ -93,7 +93,7 @@ pub(super) const TRIES: &[Stop] = &[
             Do("crash 0"),
             Said("Inventory*has aborted"),
         ],
-        Look::Named("InventoryService"),
+        Look::Stage,
         "Let the services ask each other when the coordinator crashes. One has not voted yet, so \
          both can safely abort.",
     ),

@@ -1,43 +1,134 @@
-//! The face of the lab: the topology stage that all clusters share, and what agreeing costs.
+//! The lab's picture: one order through both phases. Below it stands what agreeing costs.
 
 use super::TwoPhaseCommit;
+use super::coordinator::Phase;
 use super::costs::{Cost, Writes, costs};
+use super::laws::{desk, store};
+use super::protocol::{Message, News, Why};
 use super::real::REAL;
-use super::rules::Presumption;
-use crate::cluster::view;
-use crate::shop::Outcome;
+use super::rules::{Agreement, Mistake, Presumption, TwoPhase};
+use crate::cluster::view::board::{Board, colour_of};
+use crate::cluster::view::{Shown, Source, picture, signs};
+use crate::cluster::{Envelope, Fact};
+use crate::shop::{COORDINATOR, Outcome};
 use kernel::Frame;
-use lab_kit::Chunk;
-use lab_kit::view::space_time::{SPACE_TIME, SpaceTime};
-use lab_kit::view::{Scene, View, legend};
+use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
+use lab_kit::{Chunk, Lab};
+use widgets::diagram::Colour;
 use widgets::legend::Sign;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Html, Properties, component, html};
 
+/// The record of a yes.
+const PREPARED: &str = "prepared";
+
 impl View for TwoPhaseCommit {
     const STYLE: &'static str =
         concat!(include_str!("../cluster/view/style.css"), include_str!("style.css"));
-    const SIGNS: &'static [Sign] = view::signs::LOCKING;
-    const PLACES_LEGEND: bool = true;
-    const SPACE_TIME: Option<SpaceTime> = Some(SPACE_TIME);
+    const SIGNS: &'static [Sign] = signs::LOCKING;
+    const COLOURS: &'static [(&'static str, Colour)] = &[
+        ("lock", Colour::Lock),
+        ("locks", Colour::Lock),
+        ("prepared", Colour::Wait),
+        ("in doubt", Colour::Wait),
+    ];
+    const POSTER: usize = 6;
 
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
 
     fn stage(frame: &Frame<'_, TwoPhaseCommit>, scene: &Scene) -> Html {
-        let picture = view::stage(frame, scene);
-        if scene.is_thumb {
-            return picture;
-        }
+        let source = Source::alone(frame, frame.model.summary(frame.state));
+        let shown = source.shown();
+        picture::draw(&board(&source, &shown), shown, scene)
+    }
+
+    fn below(frame: &Frame<'_, TwoPhaseCommit>, _: &Scene) -> Option<Html> {
         let presumed = frame.model.protocol.presumption;
-        tag!(div)
-            .child(picture)
-            .child(tag!(div, class: "commit-signs").child(legend(Self::SIGNS, scene)))
-            .child(html!(<Costs {presumed} />))
-            .into()
+        Some(html!(<Costs {presumed} />))
+    }
+}
+
+/// A board with the phases of these rules, and with the votes that its logs prove.
+pub(super) fn with_phases(mut board: Board, rules: &TwoPhase) -> Board {
+    if rules.agreement == Agreement::None {
+        return Board { is_uncoordinated: true, ..board };
+    }
+    for part in &mut board.parts[1..] {
+        if part.has("commit") && !rules.errs(Mistake::Hopeful) {
+            part.begin_with(PREPARED);
+        }
+        if part.has(PREPARED) {
+            part.votes(true);
+        }
+    }
+    Board { phases: &["lock", "prepare"], ..board }
+}
+
+/// The order that the picture follows, with its votes and the reason for its decision.
+fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
+    let (rules, state) = (&source.cluster.protocol, source.state);
+    let mut board = with_phases(Board::recalled(source, shown, PREPARED), rules);
+    let order = board.order;
+    rules.shop.services().for_each(|node| board.take(node, &store(state, node).table));
+    if let Some(deal) = desk(state).and_then(|desk| desk.deal(order)) {
+        let (heard, all) = (deal.heard.len(), rules.shop.services);
+        match deal.phase {
+            Phase::Working => board.parts[0].status.1 = "asks for the parts".to_owned(),
+            Phase::Voting => board.parts[0].status.1 = format!("has {heard} of {all} votes"),
+            _ => {}
+        }
+    }
+    let mut has_restarted = false;
+    for fact in source.facts() {
+        match *fact {
+            Fact::Restarted(COORDINATOR) => has_restarted = true,
+            Fact::Sent(Envelope { message: Message::Prepare(number), .. }) if number == order => {
+                (board.phase, has_restarted) = (1, false);
+            }
+            Fact::Sent(Envelope {
+                from: COORDINATOR,
+                message: Message::Decide(number, it),
+                ..
+            }) if number == order && has_restarted && board.parts[0].records.is_empty() => {
+                board.parts[0].status =
+                    (colour_of(it), ["restarted, no record: ", it.word()].concat());
+            }
+            Fact::News(node, News::Votes(number, is_yes)) if number == order => {
+                board.parts[usize::from(node)].votes(is_yes);
+            }
+            Fact::News(node, News::Lacking(number, _)) if number == order => {
+                board.parts[usize::from(node)].vote = Some((Colour::Lost, "cannot"));
+            }
+            Fact::News(node, News::DecidesAlone(number)) if number == order => {
+                board.parts[usize::from(node)].status = (Colour::Lost, "aborted alone".to_owned());
+            }
+            Fact::News(_, News::Decided(number, outcome, why)) if number == order => {
+                decided(&mut board, outcome, why);
+            }
+            _ => {}
+        }
+    }
+    board
+}
+
+/// Notes why the coordinator has decided so, and whose vote it has missed.
+fn decided(board: &mut Board, outcome: Outcome, why: Why) {
+    let reason = match why {
+        Why::AllYes if board.is_uncoordinated => "all done: ",
+        Why::AllYes => "all yes: ",
+        Why::Refused => "one no: ",
+        Why::TimeOut => "time-out: ",
+        Why::Recovery => "no decision: ",
+    };
+    board.parts[0].status = (colour_of(outcome), [reason, outcome.word()].concat());
+    if why == Why::TimeOut && board.phase == 1 {
+        for part in &mut board.parts[1..] {
+            part.vote.get_or_insert((Colour::Soft, "no vote"));
+        }
     }
 }
 
@@ -96,4 +187,46 @@ fn row(cost: &Cost, is_here: bool) -> Tag {
     tag!(tr, class: if is_here { "here" } else { "" })
         .child(tag!(th, scope: "row").text(name))
         .children(cells.into_iter().map(|cell| tag!(td).text(cell)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::view::tests::{act, first, one_order};
+    use kernel::World;
+
+    /// Plays until the verdict begins so.
+    fn until(world: &mut World<TwoPhaseCommit>, verdict: &str) -> Board {
+        first(world, |frame| {
+            let source = Source::alone(frame, String::new());
+            let shown = source.shown();
+            let board = board(&source, &shown);
+            board.verdict(&shown)?.1.starts_with(verdict).then_some(board)
+        })
+    }
+
+    fn log(board: &Board, node: usize) -> Vec<&str> {
+        board.parts[node].records.iter().map(|record| &*record.word).collect()
+    }
+
+    #[test]
+    fn a_log_grows_from_prepared_to_commit() {
+        let mut world = one_order(&[]);
+        assert_eq!(log(&until(&mut world, "All have promised"), 1), ["prepared"]);
+        let done = until(&mut world, "All done");
+        assert_eq!((log(&done, 0), log(&done, 1)), (vec!["commit"], vec!["prepared", "commit"]));
+        assert_eq!(done.parts[1].taken, Some(0));
+    }
+
+    #[test]
+    fn a_crash_after_the_votes_blocks_until_the_restart() {
+        let mut world = one_order(&[]);
+        until(&mut world, "All have promised");
+        act(&mut world, "crash 0");
+        assert!(log(&until(&mut world, "Blocked"), 0).is_empty());
+        act(&mut world, "restart 0");
+        let over = until(&mut world, "Aborted");
+        assert_eq!(over.parts[0].status.1, "restarted, no record: abort");
+        assert_eq!(log(&over, 2), ["prepared", "abort"]);
+    }
 }

@@ -1,36 +1,37 @@
-//! The face of a cluster, whatever its protocol: servers with memory and log, what they have and who
-//! has it locked, links, and messages on their way.
+//! The picture of a cluster that runs the shop: the customer, the coordinator, and below them the services
+//! with their things and their logs.
 //!
 //! [`Source`] reads a cluster into plain data ([`shown`]); everything else is drawn from that, once
-//! for all protocols. A lab's face is `cluster::view::stage(frame, scene)` with
-//! [`STYLE`] as its style sheet; what its servers have to show, its [`super::Protocol`] says. That picture has
-//! node 0 on one side, and locks below. Servers that are equals take [`plain`] instead.
+//! for all protocols. The picture follows one order at a time, and the menu of a server lists the others.
+//! Servers that are equals take the [shared stage](lab_kit::view::stage) instead.
 
-mod card;
+pub(crate) mod board;
 mod layout;
+pub(crate) mod parts;
+pub(crate) mod picture;
 mod read;
 pub mod shown;
 pub mod signs;
-mod slip;
 mod stage;
-mod strip;
 #[cfg(test)]
-mod tests;
-mod thumb;
-mod waits;
+pub(crate) mod tests;
+pub(crate) mod things;
 mod words;
 
 pub use read::{Booking, Source};
 pub use shown::Shown;
 pub use stage::draw;
+pub(crate) use stage::over;
 pub use words::since;
 
 use super::Cluster;
 use super::protocol::Protocol;
+use board::Board;
 use kernel::{Frame, Row};
 use lab_kit::Lab;
 use lab_kit::view::Scene;
 use lab_kit::view::stage::Chip;
+use widgets::diagram::Canvas;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Html;
@@ -38,28 +39,26 @@ use yew::Html;
 /// The style sheet of these pictures.
 pub const STYLE: &str = include_str!("style.css");
 
-/// A small picture without hands, as wide as it says, with its summary as its name.
+/// The servers alone, as wide as it says, with the summary as their name.
 pub fn small(shown: &Shown, width: u32) -> Tag {
-    let (wide, summary) = (f64::from(width), shown.summary.clone());
-    tag!(svg, class: "picture", role: "img", "aria-label": summary, width: wide,
-        height: wide * thumb::SHAPE)
-    .child(thumb::thumb(shown, width))
+    small_row(&[shown], width)
 }
 
 /// Small pictures beside each other, together as wide as it says.
 pub fn small_row(shown: &[&Shown], width: u32) -> Tag {
-    let each = width / shown.len().max(1) as u32;
-    let picture = |(nth, shown): (u32, &&Shown)| {
-        tag!(g, transform: format!("translate({} 0)", nth * each))
-            .child(thumb::thumb(shown, each.saturating_sub(GAP)))
+    let Canvas { width: each, height, .. } = Canvas::WIDE;
+    let picture = |(nth, shown): (usize, &&Shown)| {
+        let layout = layout::Layout::of(shown, Canvas::WIDE);
+        tag!(g, transform: lab_kit::view::stage::draw::moved(nth as f64 * each, 0.0))
+            .child(picture::servers(&Board::of(shown), shown, &layout))
     };
-    let height = f64::from(each) * thumb::SHAPE;
-    tag!(svg, class: "picture", width: f64::from(width), height: height)
-        .child(tag!(g).children((0..).zip(shown).map(picture)))
+    let summaries: Vec<&str> = shown.iter().map(|shown| &*shown.summary).collect();
+    let all = each * shown.len().max(1) as f64;
+    tag!(svg, class: "picture", role: "img", "aria-label": summaries.join(" "), width: width,
+        height: f64::from(width) * height / all,
+        viewBox: format!("0 0 {} {}", all as u32, height as u32))
+    .children(shown.iter().enumerate().map(picture))
 }
-
-/// Between two small pictures, in pixels.
-const GAP: u32 = 6;
 
 /// The stage of a lab that is a cluster.
 pub fn stage<P: Protocol>(frame: &Frame<'_, Cluster<P>>, scene: &Scene) -> Html

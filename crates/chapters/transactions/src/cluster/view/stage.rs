@@ -1,30 +1,27 @@
-//! A cluster on the shared stage, and the strip below it.
+//! A cluster on the shared stage: its links, messages, timers and menus.
 
-use super::layout::Layout;
+use super::board::Board;
+use super::picture;
 use super::shown::{self, Choice, Link, Loss, Server, Shown};
-use super::{card, strip, thumb, waits};
-use crate::cluster::Power;
-use kernel::{Standing, Tone};
+use crate::cluster::{Line, Power};
+use kernel::{Row, Standing, Tone};
 use lab_kit::view::Scene;
+use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{self, Fate, Message, Node, Timer, Wire};
-use widgets::tag;
+use widgets::tag::Tag;
 use yew::Html;
+
+/// So many messages have words at most.
+const WORDED: usize = 7;
 
 /// Draws what is shown of a cluster.
 pub fn draw(shown: Shown, scene: &Scene) -> Html {
-    if scene.is_thumb {
-        return thumb::thumb(&shown, scene.width).into();
-    }
-    let Layout { cards, places } = Layout::of(&shown, scene.width);
-    let mut staged = staged(&shown, scene.is_still);
-    for ((node, server), card) in staged.nodes.iter_mut().zip(&shown.servers).zip(&cards) {
-        node.body = card::card(server, card).into();
-    }
-    let (waits, strip) = (waits::waits(&shown, &places), strip::strip(&shown, places.is_wide));
-    tag!(div, class: if places.is_wide { "cluster wide" } else { "cluster narrow" })
-        .child(stage::draw::placed(staged, places, shown.summary, waits.into(), &scene.hand))
-        .child(strip)
-        .into()
+    picture::draw(&Board::of(&shown), shown, scene)
+}
+
+/// Draws links, messages and timers over a picture of the servers.
+pub(crate) fn over(servers: Tag, shown: Shown, places: Places, scene: &Scene) -> Html {
+    stage::draw::over(servers, staged(&shown, scene.is_still), places, shown.summary, &scene.hand)
 }
 
 /// Its servers as empty cards, its links, its messages and its timers.
@@ -37,7 +34,11 @@ pub fn staged(shown: &Shown, is_still: bool) -> stage::Shown {
         let shown::Message { number, from, to, offer, is_laned, left, .. } = *message;
         let (text, part) = (message.text.clone(), message.part as f32);
         let fate = if message.is_held { Fate::Held } else { Fate::Travels };
-        Message { number, from, to, text, part, left, offer, is_laned, fate, ..Message::default() }
+        // Of a crowd, only the oldest have words.
+        let is_quiet =
+            shown.messages.iter().filter(|other| other.number < number).count() >= WORDED;
+        let (tone, rest) = (tone(&text), Message { is_quiet, ..Message::default() });
+        Message { number, from, to, text, part, left, offer, is_laned, fate, tone, ..rest }
     };
     let loss = |loss: &Loss| {
         let Loss { key: number, from, to, part, age, .. } = *loss;
@@ -58,24 +59,45 @@ pub fn staged(shown: &Shown, is_still: bool) -> stage::Shown {
     }
 }
 
-fn node(server: &Server) -> Node {
-    let (tone, class) = match server.status.class {
-        "doubt" => (Tone::Wait, "server in-doubt"),
-        "wait" => (Tone::Wait, "server"),
-        "lost" => (Tone::Lost, "server"),
-        _ => (Tone::Plain, "server"),
+/// Good news is green, and bad news red.
+fn tone(message: &str) -> Tone {
+    let word = |word: &str| match word {
+        "yes" | "commit" | "confirmed" => Some(Tone::Ok),
+        "no" | "cannot" | "abort" | "refused" => Some(Tone::Lost),
+        "undo" | "undone" => Some(Tone::Wait),
+        _ => None,
     };
+    message.split(' ').find_map(word).filter(|_| !message.ends_with('?')).unwrap_or(Tone::Plain)
+}
+
+/// A server whose menu lists its memory, its log and its stock, for all orders.
+fn node(server: &Server) -> Node {
+    let tone = match server.status.class {
+        "doubt" | "wait" => Tone::Wait,
+        "lost" => Tone::Lost,
+        _ => Tone::Plain,
+    };
+    let row = |place: &str, line: &Line| {
+        Row::new(server.name, [place, &line.key].concat(), line.text.clone())
+    };
+    let known = server.memory.iter().flatten().map(|line| row("in memory, ", line));
+    let written = server.log.iter().map(|line| row("on disk, ", line));
+    let stock = server.shelves.iter().map(|it| Row::new(server.name, it.name.clone(), it.say()));
     Node {
         name: server.name.to_owned(),
-        standing: match server.power {
-            Power::Up => Standing::Up,
-            Power::Paused => Standing::Paused,
-            Power::Down => Standing::Down,
-        },
+        standing: standing(server.power),
         status: (tone, server.status.text.clone()),
+        words: known.chain(written).chain(stock).collect(),
         menu: menu(&server.menu),
-        class: if server.is_client { "server client" } else { class },
         ..Node::default()
+    }
+}
+
+pub(super) fn standing(power: Power) -> Standing {
+    match power {
+        Power::Up => Standing::Up,
+        Power::Paused => Standing::Paused,
+        Power::Down => Standing::Down,
     }
 }
 

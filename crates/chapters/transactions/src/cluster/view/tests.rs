@@ -5,19 +5,30 @@ use super::read::Source;
 use super::shown::{Carries, Choice, Shown};
 use crate::cluster::Power;
 use crate::two_phase_commit::TwoPhaseCommit;
-use kernel::{Cue, Machine, Model, Recipe, Time, World};
+use kernel::{Cue, Frame, Machine, Model, Recipe, Time, World};
 use lab_kit::Lab;
 use lab_kit::testing::assert_apart;
+use widgets::diagram::Canvas;
 
-const WIDTHS: [u32; 5] = [304, 356, 640, 880, 1_200];
+/// A lab with one order that nobody refuses, and these further knobs.
+pub(crate) fn one_order<L: Lab>(more: &[(&str, i64)]) -> World<L> {
+    let calm = [("order-every", 0), ("refusals", 0), ("patience", 0), ("back-after", 0)];
+    let mut world = world_of(&[more, &calm].concat());
+    act(&mut world, "order ramen");
+    world
+}
 
 fn world(turned: &[(&str, i64)]) -> World<TwoPhaseCommit> {
+    world_of(turned)
+}
+
+fn world_of<L: Lab>(turned: &[(&str, i64)]) -> World<L> {
     let value = |knob: &kernel::Knob| {
         let turned = turned.iter().find(|(key, _)| *key == knob.key);
         turned.map_or(knob.default, |(_, value)| *value)
     };
-    let knobs: Vec<i64> = TwoPhaseCommit::KNOBS.iter().map(value).collect();
-    let model = TwoPhaseCommit::build(&knobs, None).expect("these knobs make a model");
+    let knobs: Vec<i64> = L::KNOBS.iter().map(value).collect();
+    let model = L::build(&knobs, None).expect("these knobs make a model");
     World::new(model, 7, Recipe::default().nature)
 }
 
@@ -26,22 +37,30 @@ fn shown(world: &World<TwoPhaseCommit>) -> Shown {
     Source::alone(&frame, String::new()).shown()
 }
 
-fn act(world: &mut World<TwoPhaseCommit>, text: &str) {
+pub(crate) fn act<L: Lab>(world: &mut World<L>, text: &str) {
     let deed = world.resolve(text).expect(text);
     let cue = Cue { step: world.step() + 1, at: world.now(), deed, picks: Vec::new() };
     world.apply(&cue, None).expect(text);
 }
 
-/// Plays until something is shown.
-fn until(world: &mut World<TwoPhaseCommit>, holds: impl Fn(&Shown) -> bool) -> Shown {
+/// Plays until the frame has something.
+pub(crate) fn first<L: Lab, T>(
+    world: &mut World<L>,
+    find: impl Fn(&Frame<'_, L>) -> Option<T>,
+) -> T {
     for _ in 0..200 {
-        let shown = shown(world);
-        if holds(&shown) {
-            return shown;
+        let frame = World::<L>::frame(world, world.now()).expect("it is of this model");
+        if let Some(found) = find(&frame) {
+            return found;
         }
         world.advance(Time::END, 1, None);
     }
     panic!("it did not come about");
+}
+
+/// Plays until something is shown.
+fn until(world: &mut World<TwoPhaseCommit>, holds: impl Fn(&Shown) -> bool) -> Shown {
+    first(world, |frame| Some(Source::alone(frame, String::new()).shown()).filter(&holds))
 }
 
 #[test]
@@ -103,15 +122,15 @@ fn what_is_clogged_waits_before_the_middle_and_what_is_cut_is_lost() {
 }
 
 #[test]
-fn cards_lie_beside_each_other_and_within_the_picture() {
+fn servers_lie_beside_each_other_and_within_the_picture() {
     for services in 2..=5 {
         let world =
             world(&[("services", services), ("riders", 8), ("dishes", 4), ("cooperative", 1)]);
         let shown = shown(&world);
-        for width in WIDTHS {
-            let layout = Layout::of(&shown, width).places;
-            let what = format!("{services} services on {width} pixels");
-            assert_apart(&layout.sheets, &layout, &what);
+        for canvas in [Canvas::WIDE, Canvas::NARROW] {
+            let layout = Layout::of(&shown, canvas).places(&shown);
+            let what = format!("{services} services on {} units", canvas.width);
+            assert_apart(&layout.sheets[..shown.servers.len()], &layout, &what);
             for link in &shown.links {
                 let way = layout.way(link.a, link.b);
                 for part in [0.0, 0.25, 0.5, 0.75, 1.0] {

@@ -7,7 +7,9 @@ use super::plan::Plan;
 use super::results;
 use super::run::{self, Phase, Run};
 use super::verdict::{self, Sentence};
-use crate::cluster::view::draw;
+use crate::cluster::view::board::Board;
+use crate::cluster::view::picture::draw;
+use crate::two_phase_commit::view::with_phases;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use kernel::{Deed, Time};
 use lab_kit::view::{Callbacks, Scene};
@@ -280,7 +282,9 @@ fn stage(run: &Run, ground: &PanelContext, on: &Callback<Wish>, now_ms: f64) -> 
         is_still: ground.is_still,
         hand: Callbacks { act: on.reform(Wish::Act), deed: on.reform(Wish::Deed) },
     };
-    tag!(div, class: "commit-stage").child(draw(picture::shown(run, now_ms), &scene))
+    let shown = picture::shown(run, now_ms);
+    let board = with_phases(Board::of(&shown), &run.cluster.protocol);
+    tag!(div, class: "commit-stage").child(draw(&board, shown, &scene))
 }
 
 /// The verdict on each law, and the journal that it is of.

@@ -1,0 +1,28 @@
+//! The lab's picture: one order as a chain of steps, with the compensations on the way back.
+
+mod chain;
+mod picture;
+
+use super::Saga;
+use crate::cluster::view::{self, Source, signs};
+use chain::Chain;
+use kernel::Frame;
+use lab_kit::Lab;
+use lab_kit::view::{Scene, View};
+use widgets::diagram::Colour;
+use widgets::legend::Sign;
+use yew::Html;
+
+impl View for Saga {
+    const STYLE: &'static str = view::STYLE;
+    const SIGNS: &'static [Sign] = &[signs::TIMER];
+    const COLOURS: &'static [(&'static str, Colour)] =
+        &[("compensation", Colour::Wait), ("half done", Colour::Lost)];
+    const POSTER: usize = 4;
+
+    fn stage(frame: &Frame<'_, Saga>, scene: &Scene) -> Html {
+        let source = Source::alone(frame, frame.model.summary(frame.state));
+        let shown = source.shown();
+        picture::draw(&Chain::of(&source, &shown), shown, scene)
+    }
+}
