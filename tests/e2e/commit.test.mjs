@@ -10,7 +10,7 @@ const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
 // Two services, orders at a fixed seed, nothing lost.
 const CALM = "services=2&order-every=300&seed=7";
-const WORK = '.cluster .message .press[aria-label^="work 1, from Coordinator"]';
+const WORK = '.net .message .press[aria-label^="work 1, from Coordinator"]';
 let browser;
 
 before(async () => {
@@ -55,32 +55,34 @@ const reached = (page, step) =>
   );
 
 // What can be pressed in the picture, by the beginning of its name.
-const thing = (page, name) => page.locator(`.cluster .press[aria-label^="${name}"]`).first();
-const menu = (page) => page.locator(".cluster .pick");
+const thing = (page, name) => page.locator(`.net .press[aria-label^="${name}"]`).first();
+const menu = (page) => page.locator(".net .pick");
 const says = (page, server) =>
   page.locator(".cluster .server", { hasText: server }).locator(".status").textContent();
 
 test("a server is crashed in the picture, loses its memory, keeps its log, and comes back", async () => {
   const { page, complaints, close } = await open(browser);
   await openServers(page, site, CALM);
-  const step = await goUntil(page, ".cluster .log .line");
-  const server = page.locator(".cluster .server:has(.log .line)").first();
-  const name = (await server.locator(".name").evaluate((text) => text.firstChild.textContent)).trim();
+  const step = await goUntil(page, ".cluster .log .record");
+  const server = page.locator(".cluster .server:has(.log .record)").first();
+  const name = await server.locator("text").first().textContent();
   const own = page.locator(".cluster .server", { hasText: name });
-  const log = await own.locator(".log .line").allTextContents();
-  await thing(page, `${name}:`).click({ position: { x: 60, y: 12 } });
+  const log = await own.locator(".log .record").allTextContents();
+  await thing(page, `${name}:`).click({ position: { x: 12, y: 12 } });
+  assert.match(await menu(page).textContent(), /in memory, 1.*on disk, 1/);
   await menu(page).getByRole("button", { name: "Crash" }).click();
   await reached(page, step + 1);
-  assert.match(await says(page, name), /^✕ crashed/);
-  assert.equal(await own.locator(".memory").count(), 0);
-  assert.match(await own.locator(".gone").textContent(), /memory lost/);
-  assert.deepEqual(await own.locator(".log .line").allTextContents(), log);
+  assert.equal(await says(page, name), "crashed");
+  assert.equal(await own.locator(".crossed").count(), 1);
+  assert.deepEqual(await own.locator(".log .record").allTextContents(), log);
   // The menu is gone, and the keyboard is where it was.
   assert.equal(await menu(page).count(), 0);
   await page.keyboard.press("Enter");
+  assert.match(await menu(page).textContent(), /on disk, 1/);
+  assert.doesNotMatch(await menu(page).textContent(), /in memory/);
   await menu(page).getByRole("button", { name: "Restart" }).press("Enter");
   await reached(page, step + 2);
-  assert.equal(await own.locator(".gone").count(), 0);
+  assert.equal(await own.locator(".crossed").count(), 0);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -139,13 +141,13 @@ test("a link is cut one way and stalled the other, and says so; what dies there 
   await choose("Coordinator → InventoryService", "Cut");
   await reached(page, step + 1);
   assert.match(await link.getAttribute("aria-label"), /: is cut there, works back$/);
-  assert.ok((await page.locator(".cluster .loss").count()) > 0, "a cross");
+  assert.ok((await page.locator(".net .loss").count()) > 0, "a cross");
   await choose("InventoryService → Coordinator", "Stall");
   await reached(page, step + 2);
-  assert.match(await page.locator(".cluster .badge").textContent(), /✕ cut . · ◷ stalled ./);
+  assert.match(await page.locator(".net .badge").textContent(), /✕ cut . · ◷ stalled ./);
   await choose("both ways", "Heal");
   await reached(page, step + 3);
-  assert.equal(await page.locator(".cluster .badge").count(), 0);
+  assert.equal(await page.locator(".net .badge").count(), 0);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -153,14 +155,14 @@ test("a link is cut one way and stalled the other, and says so; what dies there 
 test("a timer rings when its clock is pressed, and what is held says for how long", async () => {
   const { page, complaints, close } = await open(browser);
   await openServers(page, site, CALM);
-  const clock = '.cluster .press[aria-label^="Customers: the next order"]';
+  const clock = '.net .press[aria-label^="Customers: the next order"]';
   const step = await goUntil(page, clock);
   await page.locator(clock).focus();
   await page.keyboard.press("Enter");
   await reached(page, step + 1);
-  assert.match(await says(page, "Customers"), /waits for Coordinator/);
-  await goUntil(page, ".cluster .strip li .time");
-  assert.match(await page.locator(".cluster .strip li").first().textContent(), /order 1.*\d\.\d\d s/);
+  assert.match(await page.locator(".cluster .ticket").textContent(), /order 1.*no answer yet/);
+  await goUntil(page, '.cluster .server:has(.lock.held) .status:has-text("in doubt for")');
+  assert.match(await page.locator(".cluster .status", { hasText: "in doubt for" }).first().textContent(), /\d\.\d\d s/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -180,7 +182,7 @@ test("the picture is accessible in both themes, with and without a menu, and on 
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
       const small = await page
-        .locator(".cluster text, .cluster .strip, .cluster .pick button")
+        .locator(".net text, .net .pick button")
         .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
       assert.deepEqual(complaints, []);

@@ -18,7 +18,7 @@ after(() => browser?.close());
 test("seven nodes and their messages play smoothly", async (t) => {
   const { page, complaints, close } = await open(browser, { everyFrame: true });
   await openServers(page, site, "services=5&cooperative=on&order-every=100&at-once=4&riders=8&dishes=4&seed=7");
-  await page.waitForFunction(() => document.querySelectorAll(".cluster .message").length >= 5);
+  await page.waitForFunction(() => document.querySelectorAll(".net .message").length >= 5);
   const rate = await framesIn(page, 3_000);
   t.diagnostic(`${rate.toFixed(1)} frames a second`);
   // Neighbours on the machine may cost many of the sixty; a picture that is drawn anew whole costs more.
