@@ -119,7 +119,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Failover {
     const CARD: Card = Card {
         slug: "failover",
-        title: "Failover",
+        title: "Raft: election and failover",
         question: "Who takes over when the leader is gone, and is everything still there?",
         chapter: crate::TITLE,
         sabotage: "Crashes the leader, or another server while there is no leader",
@@ -129,6 +129,21 @@ impl Lab for Failover {
     };
     const KNOBS: &'static [Knob] = Failover::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Raft at work", &["takeover", "steady", "five"]),
+        ("Faults", &["two-leaders", "split-votes", "no-majority"]),
+        ("Mistakes", &["early-ack", "blind-vote", "old-copies"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[
+        (
+            "two-leaders",
+            "The old leader reaches no majority, so it acknowledges none of its writes. It later discards only writes that no client was promised.",
+        ),
+        (
+            "quick-failover",
+            "Without jitter, both followers still time out at the same instant. Each votes for itself, however long the time-out is.",
+        ),
+    ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
@@ -137,7 +152,8 @@ impl Lab for Failover {
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const MEASURE: Length = Length::after(Span::secs(1), Span::secs(30), 20_000);
-    const PICTURE: &'static str = "A leader copies its log, crashes, and is replaced by a vote.";
+    const PICTURE: &'static str =
+        "Three logs in rows, coloured by term. A vote replaces the crashed leader.";
     const SMALL: Option<Small> = Some(Small {
         parts: "three servers and three elections, so at most four terms",
         preset: None,

@@ -10,39 +10,39 @@ use lab_kit::guide::{
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("steady"), Said("acknowledged write A")],
-        Named("s1"),
-        "Server s1 is the leader. It adds write A to its log, the list of writes, and copies A to its followers. Once two servers have A, s1 tells the client: saved.",
+        &[From("steady"), Said("took write C")],
+        Stage,
+        "In Raft, one server leads. The leader s1 adds each write to its log and copies it to the followers. A write is saved once a majority has it.",
     ),
     Stop::new(
-        &[Do("crash 1"), Said("a write failed")],
-        Named("s3"),
-        "The leader crashes, and writes fail. The followers notice only silence. Each waits for a random time, its time-out.",
+        &[Do("crash 1")],
+        Stage,
+        "The leader crashes before C is copied, and writes fail. The followers notice only silence. Each waits for a random time, its election time-out.",
     ),
     Stop::new(
         &[Said("started an election")],
-        Named("s3"),
-        "The time-out of s3 ends first. It starts an election with the next number, term 2, and asks the others for their votes.",
+        Stage,
+        "The time-out of s2 ends first. It becomes a candidate and asks for votes. Each election has a number: this is term 2.",
     ),
     Stop::new(
         &[Judged(SURVIVED)],
-        Named("s3"),
-        "Server s2 checks that s3 is not behind, and votes yes. With its own vote, s3 has a majority and leads. A is still there, and writes go on.",
+        Stage,
+        "Server s3 votes for s2. With its own vote, s2 has a majority and leads term 2. The saved writes A and B are still there, and writes go on.",
     ),
     Stop::new(
         &[From("early-ack"), Said("s3 copied"), Skip, Judged(KEPT)],
-        Named("Clients"),
+        Stage,
         "From the start again, with a mistake: the leader says “saved” before it has copied write B. It crashes. The new leader has never seen B.",
     ),
     Stop::new(
         &[From("blind-vote"), Said("s2 discarded")],
-        Named("s3"),
-        "Another mistake: votes without a check. Write A is saved on s1 and s2, but s3 missed it. Still s3 is elected, and overwrites A on s2.",
+        Stage,
+        "Another mistake: votes without comparing logs. Write A is saved on s1 and s2, but s3 missed it. Still s3 is elected, and overwrites A on s2.",
     ),
     Stop::new(
-        &[From("blind-vote&mistake=none"), Said("crashed"), Skip, Said("became the leader")],
-        Named("s2"),
-        "The same crash, with the check: s2 refuses to vote for s3, which lacks A. The pause is longer, but s2 wins and A is safe.",
+        &[From("blind-vote&mistake=none"), Said("crashed"), Skip, Said("no vote")],
+        Stage,
+        "The same crash with Raft’s rule: s2 refuses to vote for s3, which lacks A. Only a server that has A can get a majority, so A is safe.",
     ),
 ];
 

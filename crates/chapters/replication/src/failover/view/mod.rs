@@ -1,0 +1,260 @@
+//! The logs as aligned rows, coloured by term. Each server stands beside its log, and the clients above all.
+
+mod layout;
+mod notes;
+
+use super::log::{Fate, Write};
+use super::model::{Failover, Role, Server, State};
+use super::words::{CLIENTS, Event, Message};
+use kernel::{Deed, Frame, Tone};
+use lab_kit::Lab;
+use lab_kit::view::pick::{Hear, press};
+use lab_kit::view::stage::draw::{self, moved};
+use lab_kit::view::stage::layout::Places;
+use lab_kit::view::stage::{Node, Shown, signs};
+use lab_kit::view::{Scene, View};
+use layout::Layout;
+use notes::{Note, Vote};
+use widgets::circle::Place;
+use widgets::diagram::{
+    Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon, label, spotlight,
+};
+use widgets::{legend::Sign, tag, tag::Tag};
+use yew::Html;
+
+/// So many copies travel between the logs. Further ones stay on the links.
+const COPIES: usize = 24;
+
+impl View for Failover {
+    const SIGNS: &'static [Sign] =
+        &[Sign { meaning: "a heartbeat or a reply", is_rare: false, ..signs::DOT }, signs::CUT];
+    const COLOURS: &'static [(&'static str, Colour)] =
+        &[("term 1", Colour::Owner(0)), ("term 2", Colour::Owner(1))];
+    const POSTER: usize = 4;
+
+    fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        let Frame { model, state, .. } = *frame;
+        let layout = Layout::of(Canvas::of(scene.width), state);
+        let (mut shown, mut places) = (shown(frame), layout.places());
+        let copies = route_copies(frame, &layout, &mut shown, &mut places);
+        let word = layout.canvas.pick("entry ", "");
+        let mut picture = tag!(g)
+            .child(copies)
+            .child(clients(model, state, &layout))
+            .child(layout.log.header(layout.rows.y - 16.0, |index| format!("{word}{index}")));
+        for at in 1..=model.servers {
+            let vote = notes::vote(frame, at);
+            let note = notes::note(frame, at, vote);
+            // A node's body lies above the links.
+            let corner = layout.server(at);
+            let over_links = tag!(g, transform: moved(-corner.x, -corner.y));
+            shown.nodes[usize::from(at)].body =
+                over_links.maybe(vote.map(|vote| ballot(&layout, at, vote))).into();
+            let row = tag!(g)
+                .child(server(frame, &layout, at))
+                .child(log(state, &layout, at))
+                .maybe(time_out(frame, &layout, at, scene))
+                .maybe(note.map(|note| remark(state, &layout, at, note)));
+            picture = picture.child(row);
+        }
+        draw::over(picture, shown, places, model.summary(state), &scene.hand)
+    }
+}
+
+/// Menus, links and messages. Time-outs are bars of the picture, not clocks.
+fn shown(frame: &Frame<'_, Failover>) -> Shown {
+    let mut shown = Shown::of(frame);
+    shown.timers.clear();
+    for message in &mut shown.messages {
+        message.is_quiet = message.text == "heartbeat" || message.text.starts_with("has");
+    }
+    for (at, it) in (1..).zip(&frame.state.servers) {
+        shown.nodes[usize::from(at)].status =
+            (Tone::Plain, format!("{}, term {}", it.title(), it.term));
+        for other in 1..at {
+            let works = it.is_connected && frame.state.server(other).is_connected;
+            shown.wire(other, at).trouble = if works { "" } else { "disconnected" }.to_owned();
+        }
+    }
+    shown
+}
+
+/// Lets each copy travel from its entry in the leader's log to the same place in the follower's, along an arrow.
+/// A copy that brings nothing new is a dot on its link.
+fn route_copies(
+    frame: &Frame<'_, Failover>,
+    layout: &Layout,
+    shown: &mut Shown,
+    places: &mut Places,
+) -> Tag {
+    let (state, mut arrows, mut sources) = (frame.state, Vec::new(), Vec::new());
+    for booked in frame.agenda.in_order() {
+        let Event::Arrive { from, to, term, message: Message::Append { log } } = booked.event
+        else {
+            continue;
+        };
+        let Some(message) = shown.messages.iter_mut().find(|it| it.number == booked.number())
+        else {
+            continue;
+        };
+        let follower = state.server(to);
+        let is_news = follower.role != Role::Down && !state.writes.has(follower.log, log);
+        let index = layout.index(state, from, log).filter(|_| is_news && arrows.len() < COPIES);
+        let Some(way) = index.and_then(|index| layout.copy(from, to, index)) else {
+            message.is_quiet = true;
+            continue;
+        };
+        // Two nodes have only one route, so the ends of this one are namesakes without a place.
+        for end in [&mut message.from, &mut message.to] {
+            let name = shown.nodes[usize::from(*end)].name.clone();
+            *end = shown.nodes.len() as u8;
+            shown.nodes.push(Node { name, ..Node::default() });
+            places.sheets.push(Rect::default());
+        }
+        arrows.push(arrow(way.clone()).colour(colour_of(term)));
+        sources.extend(index.and_then(|index| layout.cell(from, index)));
+        places.routes.push((message.from, message.to, way));
+    }
+    places.sheets.extend(sources);
+    tag!(g).children(arrows)
+}
+
+fn colour_of(term: u32) -> Colour {
+    Colour::Owner(term.saturating_sub(1) as usize)
+}
+
+/// The clients, and the answers to their latest writes.
+fn clients(model: &Failover, state: &State, layout: &Layout) -> Tag {
+    let (canvas, area) = (layout.canvas, layout.server(CLIENTS));
+    let (colour, status) = match state.leader() {
+        None if state.present() < model.majority() => (Colour::Lost, "✕ no majority".to_owned()),
+        None => (Colour::Lost, "✕ writes fail".to_owned()),
+        Some(_) => {
+            let leaders: Vec<_> = state.which(Server::leads).map(|at| format!("s{at}")).collect();
+            (Colour::Soft, format!("write to {}", leaders.join(", ")))
+        }
+    };
+    let latest = state.writes.latest().0;
+    let slots = canvas.pick(5, 3);
+    let row = Rect::new(layout.rows.x, area.y + 4.0, layout.rows.width, area.height - 8.0);
+    let answer = |(nth, write): (usize, u32)| {
+        let (word, colour, fill) = match state.writes.get(Write(write)).fate {
+            Fate::Open => (canvas.pick("no answer", "waits"), Colour::Soft, Fill::Dashed),
+            Fate::Acknowledged => ("saved", Colour::Soft, Fill::Wash),
+            Fate::Lost => ("lost!", Colour::Lost, Fill::Solid),
+        };
+        let tile = Tile::new(Write(write).to_string()).note(word).colour(colour).fill(fill);
+        tile.draw(row.column(nth, slots as usize, 4.0))
+    };
+    let words = Place::new(layout.words, area.centre().y);
+    let status = label(words.moved(0.0, 10.0), status).size(canvas.pick(Size::Normal, Size::Small));
+    let rule = Rect::new(12.0, area.bottom() + 8.0, canvas.width - 24.0, 0.1);
+    tag!(g)
+        .child(icon(Icon::Client, Place::new(layout.icons, words.y), canvas.pick(40.0, 30.0)))
+        .child(label(words.moved(0.0, -9.0), "Clients").start().bold().size(layout.name))
+        .child(status.start().colour(colour).within(row.x - words.x, 1))
+        .children((latest.saturating_sub(slots) + 1..=latest).enumerate().map(answer))
+        .child(rule.draw("hairline", 0.0))
+}
+
+/// A server with its role and its term.
+fn server(frame: &Frame<'_, Failover>, layout: &Layout, at: u8) -> Tag {
+    let (it, row) = (frame.state.server(at), layout.row(at));
+    let (colour, fill, star) = match it.role {
+        Role::Leader(_) => (colour_of(it.term), Fill::Solid, "★ "),
+        Role::Candidate(_) => (colour_of(it.term), Fill::Tint, ""),
+        Role::Follower => (Colour::Ink, Fill::Outline, ""),
+        Role::Down => (Colour::Lost, Fill::Outline, ""),
+    };
+    let standing = kernel::Model::standing(frame.model, frame.state, at);
+    let symbol = icon(Icon::Server, Place::new(layout.icons, row.centre().y), layout.side());
+    let name = label(Place::new(layout.words, row.y + row.height * 0.14), format!("s{at}"));
+    let name = name.start().bold().size(layout.name);
+    let term = Place::new(layout.words + name.width() + 6.0, row.y + row.height * 0.14 + 1.0);
+    let role = Place::new(layout.words, row.y + row.height * 0.14 + layout.name.line() - 2.0);
+    let role = label(role, [star, it.title()].concat()).start().colour(colour);
+    tag!(g)
+        .child(symbol.colour(colour).fill(fill).standing(standing))
+        .child(name)
+        .child(label(term, format!("term {}", it.term)).note().start().colour(colour_of(it.term)))
+        .child(if it.role == Role::Follower { role } else { role.bold() })
+}
+
+/// A server's election time-out, as a bar that runs out. A press ends it.
+fn time_out(frame: &Frame<'_, Failover>, layout: &Layout, at: u8, scene: &Scene) -> Option<Tag> {
+    let mut offers = (0..).zip(frame.agenda.offers());
+    let (offer, booked) = offers.find(|(_, it)| it.event == Event::TimeOut { server: at })?;
+    let (track, left) = (layout.time_out(at), booked.due.since(frame.now));
+    let longest = (frame.model.timeout + frame.model.jitter).as_secs_f64();
+    let bar = |span: kernel::Span| Rect {
+        width: track.width * (span.as_secs_f64() / longest).min(1.0),
+        ..track
+    };
+    let colour = if frame.state.leader().is_some() { Colour::Soft } else { Colour::Wait };
+    let words = format!("{}{} ms", layout.canvas.pick("time-out in ", ""), left.as_micros() / 1000);
+    let words = label(track.at(0.0, 1.0).moved(0.0, 9.0), words).note().start().colour(colour);
+    let deed = scene.hand.deed.clone();
+    let area = track.inset(-2.0, -5.0);
+    let button = tag!(rect, class: "press", role: "button", tabindex: "0", x: area.x, y: area.y,
+        width: area.width, height: area.height,
+        "aria-label": format!("Time-out of s{at}. Fire this timer now"));
+    let timer = tag!(g, class: "time-out")
+        .child(bar(booked.due.since(booked.born)).draw(Fill::Outline.class(colour), 3.0))
+        .child(bar(left).draw(Fill::Solid.class(colour), 3.0))
+        .maybe(layout.is_roomy().then_some(words))
+        .child(press(button, Hear::new(move |_| deed.emit(Deed::Fire(offer)))));
+    Some(timer)
+}
+
+/// The end of a server's log. An entry is solid once it is acknowledged.
+fn log(state: &State, layout: &Layout, at: u8) -> Tag {
+    let (row, length) = (layout.row(at), layout.length(at));
+    let entry = |index: usize| {
+        let write = state.writes.back(state.server(at).log).nth(length.checked_sub(index)?)?;
+        let entry = state.writes.get(write);
+        let (sign, fill) =
+            if entry.fate == Fate::Open { ("", Fill::Dashed) } else { (" ✓", Fill::Solid) };
+        let tile = Tile::new(format!("{write}{sign}")).size(layout.name).fill(fill);
+        let word = if entry.term < 10 || layout.canvas.is_wide { "term " } else { "t" };
+        let tile = tile.note(format!("{word}{}", entry.term)).colour(colour_of(entry.term));
+        Some(tile.draw(layout.cell(at, index)?))
+    };
+    let is_behind = length > 0 && layout.cell(at, length).is_none();
+    let end = label(row.centre(), format!("ends at entry {length}")).note();
+    let entries = (length.saturating_sub(3)..=length).filter_map(entry);
+    tag!(g, class: "entries").children(entries).maybe(is_behind.then_some(end))
+}
+
+/// What has happened at a server: a sentence, a ring around the entry that is meant, and its gap in another log.
+fn remark(state: &State, layout: &Layout, at: u8, note: Note) -> Tag {
+    let Note { text, colour, about, lacking } = note;
+    let index = about.and_then(|write| layout.index(state, at, write));
+    let ring = index.and_then(|index| layout.cell(at, index)).map(|it| spotlight(it, colour));
+    let gap = lacking.zip(index).filter(|(other, index)| layout.length(*other) < *index);
+    let gap = gap.and_then(|(other, index)| {
+        let tile = Tile::new(format!("no {}", about?)).size(layout.name).colour(Colour::Lost);
+        Some(tile.fill(Fill::Dashed).draw(layout.cell(other, index)?))
+    });
+    let size = if layout.canvas.is_wide && layout.is_roomy() { Size::Normal } else { Size::Small };
+    let words = |at: Place| label(at, text.clone()).start().bold().size(size).colour(colour);
+    let words = match layout.beside(at).filter(|_| ring.is_some()) {
+        Some(room) => words(room.at(0.0, 0.38)).within(room.width, 3),
+        None => words(layout.below(at)).halo(),
+    };
+    tag!(g).maybe(ring).maybe(gap).child(words)
+}
+
+/// A vote on its link: one that is given reaches the candidate, one that is refused ends halfway.
+fn ballot(layout: &Layout, voter: u8, Vote { candidate, refusal }: Vote) -> Tag {
+    let way = layout.link(voter, candidate);
+    let (colour, texts, line) = match refusal {
+        None => (Colour::Ok, ("✓ vote", "✓"), arrow(way.clone())),
+        Some(_) => (Colour::Lost, ("✕ no vote", "✕"), arrow(way.between(0.0, 0.5)).headless()),
+    };
+    let has_words = layout.canvas.is_wide && layout.is_roomy();
+    let (text, width) = if has_words { (texts.0, 78.0) } else { (texts.1, 22.0) };
+    let mut middle = way.at(0.5).0;
+    middle.x = middle.x.max(width / 2.0 + 4.0);
+    let badge = Tile::new(text).colour(colour).fill(Fill::Solid);
+    tag!(g).child(line.colour(colour).thick()).child(badge.draw(Rect::around(middle, width, 22.0)))
+}

@@ -1,0 +1,168 @@
+//! What there is to say about a server: its vote, and what has become of its entries.
+
+use crate::failover::log::{Fate, Write};
+use crate::failover::model::{Failover, Role, Server};
+use crate::failover::words::Fact;
+use kernel::Frame;
+use widgets::diagram::Colour;
+
+/// A server's answer to a candidate.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Vote {
+    pub candidate: u8,
+    /// Why it gave no vote.
+    pub refusal: Option<&'static str>,
+}
+
+/// A sentence about a server.
+pub struct Note {
+    pub text: String,
+    pub colour: Colour,
+    /// The entry of its log that is meant.
+    pub about: Option<Write>,
+    /// The server that should have that entry too.
+    pub lacking: Option<u8>,
+}
+
+/// The facts since the write before the last one, the latest first.
+fn news<'a>(frame: &Frame<'a, Failover>) -> impl Iterator<Item = &'a Fact> {
+    let mut writes = 0;
+    frame.recent.iter().rev().map(|told| &told.fact).take_while(move |fact| {
+        writes += u8::from(matches!(fact, Fact::Took { .. }));
+        writes < 2
+    })
+}
+
+/// A server's latest answer, unless it or the candidate has crashed or timed out since.
+pub fn vote(frame: &Frame<'_, Failover>, voter: u8) -> Option<Vote> {
+    let mut changed = 0_u8;
+    let vote = news(frame).find_map(|fact| match *fact {
+        Fact::Voted { server, candidate } if server == voter => {
+            Some(Vote { candidate, refusal: None })
+        }
+        Fact::Denied { server, candidate, why } if server == voter => {
+            Some(Vote { candidate, refusal: Some(why) })
+        }
+        Fact::Stood { server, .. } | Fact::Crashed { server } => {
+            changed |= 1 << server;
+            None
+        }
+        _ => None,
+    })?;
+    (changed & (1 << voter | 1 << vote.candidate) == 0).then_some(vote)
+}
+
+/// The weightiest thing that is true of a server now.
+pub fn note(frame: &Frame<'_, Failover>, at: u8, vote: Option<Vote>) -> Option<Note> {
+    harm(frame, at).or_else(|| refusal(frame, at, vote?)).or_else(|| role(frame, at))
+}
+
+/// An entry that is overwritten, lost, or acknowledged too early.
+fn harm(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
+    let Frame { model, state, .. } = *frame;
+    let (writes, own) = (&state.writes, state.server(at).log);
+    let discarded = news(frame).find_map(|fact| match *fact {
+        Fact::Discarded { server, write } if server == at => Some(write),
+        _ => None,
+    });
+    let lost = writes.back(own).take(4).find(|write| writes.get(*write).fate == Fate::Lost);
+    let (text, colour, about) = match (discarded, lost) {
+        (Some(write), _) if writes.get(write).fate == Fate::Open => {
+            (format!("discards {write}: it was never acknowledged"), Colour::Wait, None)
+        }
+        (Some(write), _) => {
+            let after = writes.get(write).after;
+            let instead = writes.back(own).take(4).find(|it| writes.get(*it).after == after);
+            (format!("{write} was here, and is overwritten"), Colour::Lost, instead)
+        }
+        (_, Some(write)) => {
+            (format!("{write} was “saved”, but the new leader lacks it"), Colour::Lost, lost)
+        }
+        _ if writes.get(own).fate == Fate::Acknowledged
+            && copies(frame, own) < model.majority() =>
+        {
+            (format!("{own} is “saved”, but no majority has it"), Colour::Lost, Some(own))
+        }
+        _ => return None,
+    };
+    Some(Note { text, colour, about, lacking: state.leader().filter(|_| about == lost) })
+}
+
+fn refusal(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
+    let (state, candidate) = (frame.state, vote.candidate);
+    let (own, theirs) = (state.server(at).log, state.server(candidate).log);
+    let is_behind = vote.refusal?.contains("older");
+    let about = is_behind.then_some(own).filter(|own| !state.writes.has(theirs, *own));
+    let text = match about {
+        Some(write) => format!("no vote for s{candidate}, which lacks {write}"),
+        None if is_behind => format!("no vote for s{candidate}: its log was older"),
+        None => format!("no vote for s{candidate}: it has already chosen"),
+    };
+    Some(Note { text, colour: Colour::Ink, about, lacking: Some(candidate) })
+}
+
+/// How a candidate or a leader gets on.
+fn role(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
+    let Frame { model, state, .. } = *frame;
+    let (it, needed, all) = (state.server(at), model.majority(), model.servers);
+    let is_rival = |other| other != at && state.server(other).term == it.term;
+    let is_elected = |fact: &Fact| matches!(fact, Fact::Elected { server, .. } if *server == at);
+    let (text, colour) = match it.role {
+        Role::Down => return None,
+        _ if !it.is_connected => ("reaches no other server".to_owned(), Colour::Lost),
+        Role::Follower if state.leader().is_some() => return None,
+        Role::Follower => ("receives no heartbeat".to_owned(), Colour::Wait),
+        Role::Candidate(votes) => (
+            format!("has {} of the {needed} votes that it needs", votes.count_ones()),
+            Colour::Wait,
+        ),
+        _ if state.which(Server::leads).any(is_rival) => {
+            (format!("term {} has two leaders", it.term), Colour::Lost)
+        }
+        _ if news(frame).any(is_elected) => (format!("took over in term {}", it.term), Colour::Ok),
+        _ => {
+            let write = state.writes.back(it.log).next()?;
+            let text = format!("{} of {all} have {write}", copies(frame, write));
+            match state.writes.get(write).fate {
+                Fate::Open => (text, Colour::Soft),
+                _ => (text + ": saved", Colour::Ok),
+            }
+        }
+    };
+    Some(Note { text, colour, about: None, lacking: None })
+}
+
+/// How many servers have a write.
+fn copies(frame: &Frame<'_, Failover>, write: Write) -> usize {
+    frame.state.servers.iter().filter(|it| frame.state.writes.has(it.log, write)).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kernel::{Run, World};
+    use lab_kit::guide::Go::Said;
+    use lab_kit::testing::Driver;
+
+    const LAB: Driver<Failover> = Driver::NEW;
+
+    fn said(run: &Run, server: u8) -> Option<String> {
+        let frame = World::<Failover>::frame(run.machine(), run.playhead().at)?;
+        Some(note(&frame, server, vote(&frame, server))?.text)
+    }
+
+    #[test]
+    fn a_refusal_names_the_missing_write_until_the_next_election() {
+        let run = LAB.play("blind-vote&mistake=none", &[Said("no vote")]);
+        assert_eq!(said(&run, 2).unwrap(), "no vote for s3, which lacks A");
+        let run = LAB.play("blind-vote&mistake=none", &[Said("s2 timed out")]);
+        assert_eq!(said(&run, 2).unwrap(), "has 1 of the 2 votes that it needs");
+    }
+
+    #[test]
+    fn an_early_acknowledgement_is_marked_before_the_write_is_lost() {
+        let run = LAB.play("early-ack", &[Said("acknowledged write B")]);
+        assert_eq!(said(&run, 1).unwrap(), "B is “saved”, but no majority has it");
+        assert_eq!(said(&run, 2), None);
+    }
+}
