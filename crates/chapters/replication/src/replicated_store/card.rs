@@ -72,6 +72,7 @@ const LESSON: Lesson = Lesson {
         "A coordinator knows which servers it reaches, and refuses at once if they are too few.",
         "A partition separates one replica from the others. The client can use either side.",
         "There is one fallback server. It stays with the partitioned replica, unless you partition that replica “alone”.",
+        "The picture marks as a quorum the first servers that stored the write, or that replied with the read’s result.",
         "Disks survive a crash, and so do messages on their way. A background repair is one step.",
     ],
     not_modelled: &[
@@ -128,7 +129,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for ReplicatedStore {
     const CARD: Card = Card {
         slug: "replicated-store",
-        title: "A replicated store",
+        title: "Quorums, CAP and vector clocks",
         question: "What do you read when one copy was away while another was written?",
         chapter: crate::TITLE,
         sabotage: "Partitions one replica from the others, while the client uses both sides",
@@ -138,6 +139,21 @@ impl Lab for ReplicatedStore {
     };
     const KNOBS: &'static [Knob] = ReplicatedStore::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("Quorums", &["quorums", "goes-back", "fast-writes", "slow-writes"]),
+        ("Partitions and crashes", &["available", "consistent", "hints"]),
+        ("Conflicts", &["cart", "last-wins"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[
+        (
+            "fresh-reads",
+            "R + W is 3, which is not more than N. The two replicas that reply first can both lack the write.",
+        ),
+        (
+            "sloppy-read",
+            "A sloppy quorum counts the fallback s4, which is on the side of s1. Together they are the two servers that the write needs.",
+        ),
+    ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const GRIDS: &'static [Grid] = GRIDS;
     const LESSON: Lesson = LESSON;
@@ -147,7 +163,8 @@ impl Lab for ReplicatedStore {
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const FAMILIES: &'static [&'static [&'static str]] = &[&["read_time", "write_time"]];
-    const PICTURE: &'static str = "Three replicas pass a shopping cart on, letter by letter.";
+    const PICTURE: &'static str =
+        "Three replicas of a cart. The write quorum and the read quorum overlap.";
     const SMALL: Option<Small> = Some(Small {
         parts: "a few requests, each at any coordinator",
         preset: None,

@@ -2,47 +2,83 @@
 
 use super::laws::{FRESH, HANDED, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
 use lab_kit::Source;
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::Look::{Law, Named, Stage};
+use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Rest, Said, Skip, Tab};
+use lab_kit::guide::Look::{Law, Named, Stage, Topic};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
 };
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("cart"), Said("stored CAR"), Said("stored CAR")],
-        Named("s1"),
-        "Each letter is an item in a cart. A client writes CAR at s1, which copies it to s2 and s3. The label [s1:1] is a vector clock: it counts one write at s1.",
+        &[
+            From("quorums&rounds=0&repair=none"),
+            Do("write 1"),
+            Rest,
+            Skip,
+            Do("write 1"),
+            Lose("s1 to s3"),
+            Rest,
+        ],
+        Topic("quorums"),
+        "N = 3 replicas hold a shopping cart, one letter for each item. A write adds T and waits for W = 2 replicas, its quorum. The copy for s3 is lost.",
     ),
     Stop::new(
-        &[Said("took the write CART")],
-        Named("s2"),
-        "Server s1 fails. The client adds a T at s2, which makes CART [s1:1, s2:1]. The copy for s3 is still on its way.",
+        &[Do("read 3"), Hold("s3 to s1", 100), Said("read returned")],
+        Topic("quorums"),
+        "A read waits for R = 2 replicas and takes the newest reply. Because R + W > N, the two quorums must overlap. Here s2 is in both, so the read finds CART.",
     ),
     Stop::new(
-        &[Said("took the write CARM")],
-        Named("s3"),
-        "Server s2 fails too. The client adds an M at s3, which still has only CAR. That makes CARM [s1:1, s3:1].",
+        &[
+            From("quorums&rounds=0&repair=none&r=1"),
+            Do("write 1"),
+            Rest,
+            Skip,
+            Do("write 1"),
+            Lose("s1 to s3"),
+            Rest,
+            Do("read 3"),
+        ],
+        Topic("quorums"),
+        "With R = 1, the quorums need not overlap. The read takes the reply of s3 alone and returns the old cart: a stale read.",
     ),
     Stop::new(
-        &[Said("s2 restarted")],
-        Named("s3"),
-        "CART arrives, and all servers return. Each of the two clocks counts a write that the other lacks. Neither is newer, so s3 keeps both.",
+        &[
+            From("quorums&rounds=0"),
+            Do("write 1"),
+            Rest,
+            Skip,
+            Do("partition 3"),
+            Do("write 2"),
+            Rest,
+            Do("read 3"),
+        ],
+        Topic("quorums"),
+        "A partition separates s3 from the others. The CAP theorem leaves two choices. The store can stay consistent: s3 reaches no quorum, so it refuses to answer.",
     ),
     Stop::new(
-        &[Judged(SIBLINGS)],
-        Named("Client"),
-        "A read asks all three servers. CAR is dropped, because both other clocks include its write. The client gets CART and CARM.",
+        &[
+            From("quorums&rounds=0&r=1&w=1"),
+            Do("write 1"),
+            Rest,
+            Skip,
+            Do("partition 3"),
+            Do("write 2"),
+            Rest,
+            Do("write 3"),
+            Rest,
+        ],
+        Topic("versions"),
+        "Or the store stays available: with R = W = 1, both sides answer. One side adds T, and the other adds M. The cart forks into two versions.",
     ),
     Stop::new(
-        &[Rest],
-        Named("s1"),
-        "The client merges them and writes CARTM at s1. Its clock includes both versions, so it replaces them everywhere. No letter is lost.",
+        &[Do("heal 3"), Rest, Do("read 1"), Judged(SIBLINGS)],
+        Topic("versions"),
+        "The partition ends. A version’s vector clock counts its writes at each server. Each clock has a write that the other lacks, so the replicas keep both.",
     ),
     Stop::new(
-        &[From("last-wins"), Said("took the write CARM"), Skip, Judged(KEPT)],
-        Named("s1"),
-        "The same writes with timestamps instead: the last write wins. No merge is needed, but CARM replaces CART. The T is lost without an error.",
+        &[Do("merge 1"), Rest],
+        Topic("versions"),
+        "The client merges the two carts and writes CARTM. Its vector clock includes both older clocks, so it replaces both versions. No item is lost.",
     ),
 ];
 
@@ -58,6 +94,11 @@ pub const TRIES: &[Stop] = &[
         &[From("consistent"), Judged(READABLE)],
         Named("s1"),
         "Partition s1 with R = W = 2. No read is stale, because s1 refuses to answer.",
+    ),
+    Stop::new(
+        &[From("last-wins"), Said("took the write CARM"), Skip, Judged(KEPT)],
+        Topic("versions"),
+        "Use timestamps instead of vector clocks: the last write wins. CARM replaces CART, and the T is lost without an error.",
     ),
     Stop::new(
         &[From("quorums"), Tab("check")],
@@ -154,11 +195,11 @@ pub const SCENARIO: Scenario = Scenario::new(
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The store accepted every write, even with one server left. The price was two conflicting versions. \
-        Vector clocks showed the conflict, and timestamps hid it.",
+    ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums \
+        answered on both sides. The price was a conflict, which vector clocks revealed.",
     remember: &[
         "A write waits for W of N servers, a read for R. If R + W > N, they share a server.",
-        "A server that reaches no others must refuse requests or risk conflicts.",
+        "CAP: during a partition, a server must refuse requests or risk stale reads and conflicts.",
         "Vector clocks keep both sides of a conflict. Last write wins drops one.",
     ],
     tries: TRIES,
