@@ -172,7 +172,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for OneSeat {
     const CARD: Card = Card {
         slug: "one-seat",
-        title: "One seat",
+        title: "Distributed locks",
         question: "How is a seat sold only once, when its buyer may pause for a minute?",
         chapter: crate::TITLE,
         sabotage: "Pauses the buyer who holds the lock, during its payment",
@@ -180,6 +180,15 @@ impl Lab for OneSeat {
     };
     const KNOBS: &'static [Knob] = OneSeat::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
+        ("One Redis server", &["key", "paused", "tokens"]),
+        ("Locks in the database", &["row", "cron", "crosswise", "stadium"]),
+        ("Redlock", &["jump", "before", "after", "race"]),
+    ];
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "save-the-seat",
+        "The lock expires on all five servers during the pause. Buyer B then gets a majority and buys, and A still writes afterwards.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
@@ -187,7 +196,8 @@ impl Lab for OneSeat {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = super::measures::FORMULAS;
-    const PICTURE: &'static str = "The seats of a stadium: free, locked, sold, or sold twice.";
+    const PICTURE: &'static str =
+        "Two locks and a pause as bars in time, above a seat that is sold twice.";
     const SMALL: Option<Small> = Some(Small {
         parts: "two buyers, one seat or one pair, and three servers for Redlock",
         preset: None,

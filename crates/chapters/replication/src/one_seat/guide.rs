@@ -11,45 +11,45 @@ use lab_kit::guide::{
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("paused&cues="), Said("B does not get")],
-        Named("Redis 1"),
-        "Two buyers want the last seat. A gets its lock from the Redis server, reads that the seat is free, and starts to pay. B must wait.",
+        &[From("paused&pause=20&cues="), Said("B does not get")],
+        Stage,
+        "Two buyers want the last seat. Buyer A gets a distributed lock from Redis, reads that the seat is free, and starts to pay. Buyer B must wait.",
     ),
     Stop::new(
         &[Do("pause A"), Said("expires")],
-        Named("Buyer A"),
-        "A pauses for a minute. Redis cannot tell a pause from a crash, so the lock expires after its lifetime of 10 seconds.",
+        Stage,
+        "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its lifetime of 10 seconds.",
     ),
     Stop::new(
         &[Said("sold to buyer B")],
-        Named("Buyer B"),
-        "B gets the lock, reads that the seat is free, and buys it. B has done nothing wrong.",
+        Stage,
+        "Buyer B gets the lock, reads that the seat is free, and buys it. B has done nothing wrong.",
     ),
     Stop::new(
         &[Judged(ONCE)],
-        Named("Seat 1"),
-        "A resumes, still believes that it holds the lock, and writes. The seat is sold twice.",
+        Stage,
+        "Buyer A resumes, still believes that it holds the lock, and writes. The seat is sold twice.",
     ),
     Stop::new(
         &[
-            From("paused&guard=token-on-write"),
+            From("paused&pause=20&guard=token-on-write"),
             Said("gets token 2"),
             Said("free"),
             Skip,
             Said("rejects"),
         ],
-        Named("Database"),
-        "Again, but each lock comes with a growing number, a fencing token. B writes with token 2, so the database rejects A's late token 1.",
+        Stage,
+        "Again, but each lock comes with a growing number, a fencing token. B writes with token 2, so the database rejects the late token 1 of A.",
     ),
     Stop::new(
         &[From("tokens"), Said("expires"), Skip, Judged(ONCE)],
-        Named("Seat 1"),
+        Stage,
         "With a shorter pause, A writes while B still pays. Token 1 arrives before token 2, so both pass: sold twice again. No token was checked when B read the seat.",
     ),
     Stop::new(
         &[From("tokens&guard=only-if-free"), Said("B reads"), Skip, Said("rejects")],
-        Named("Seat 1"),
-        "The cure: the database sells a seat only if it is still free, in one step. A gets the seat, and B gets a refund.",
+        Stage,
+        "The cure: the database sells a seat only if it is still free, in one step. Buyer A gets the seat, and B gets a refund.",
     ),
 ];
 
