@@ -123,7 +123,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Coordination {
     const CARD: Card = Card {
         slug: "coordination",
-        title: "Next in line",
+        title: "ZooKeeper: leaders and members",
         question: "How do servers agree on who is a member and who leads, through one small tree of names?",
         chapter: crate::TITLE,
         sabotage: "Pauses the controller",
@@ -133,6 +133,10 @@ impl Lab for Coordination {
     };
     const KNOBS: &'static [Knob] = Coordination::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
+    const ANSWERS: &'static [(&'static str, &'static str)] = &[(
+        "old-controller",
+        "A shorter time-out only replaces the controller sooner. The paused broker still resumes and sends its commands, and no broker checks their epoch.",
+    )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
@@ -140,7 +144,8 @@ impl Lab for Coordination {
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str = "Brokers hold numbered nodes in a tree. The lowest number leads.";
+    const PICTURE: &'static str =
+        "Numbered nodes stand in a line, each kept by its broker’s session. The first leads.";
     const SMALL: Option<Small> = Some(Small {
         parts: "three brokers and one log partition",
         preset: None,

@@ -4,45 +4,50 @@ use super::card::GUIDEBOOK;
 use super::laws::{FENCED, LED, LISTED, NEXT};
 use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::Look::{Figure, Law, Named, Stage};
+use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
 };
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("paused&cues="), Said("controller of epoch 1")],
-        Named("/election"),
-        "Three servers, called brokers, need one controller. Each creates a numbered name, a node, in ZooKeeper, a small shared store. The lowest number wins.",
+        &[From("paused&cues="), Rest],
+        Topic("line"),
+        "Three servers, called brokers, need one leader. Each takes a numbered node in ZooKeeper, a small shared store. The lowest number leads: it is the controller.",
+    ),
+    Stop::new(
+        &[],
+        Topic("watches"),
+        "The other brokers wait in line. Each watches only the node just ahead of its own. ZooKeeper will notify the broker when that node is deleted.",
+    ),
+    Stop::new(
+        &[Do("pause 1")],
+        Topic("sessions"),
+        "Each broker keeps a session open with heartbeats. Broker 1 pauses, and its heartbeats stop. Its session starts to run out.",
+    ),
+    Stop::new(
+        &[Said("broker 3 follows*epoch 2")],
+        Topic("sessions"),
+        "The session expires. Node n-1 is ephemeral, so ZooKeeper deletes it with the session. Broker 2 watched n-1, is now first, and takes over.",
+    ),
+    Stop::new(
+        &[Said("broker 3 obeys")],
+        Topic("sessions"),
+        "Broker 1 resumes and still believes that it is the controller. It sends outdated commands, and broker 3 obeys.",
+    ),
+    Stop::new(
+        &[
+            From("paused&epochs=on"),
+            Said("broker 3 follows*epoch 2"),
+            Skip,
+            Said("broker 3 rejects"),
+        ],
+        Topic("epochs"),
+        "The cure: each new controller raises a counter, the epoch, and every command carries it. Broker 3 has seen epoch 2, so it rejects epoch 1.",
     ),
     Stop::new(
         &[Rest],
-        Named("/partitions"),
-        "The others join, and each watches the node just ahead. The controller gives each part of the data, a log partition, to one member.",
-    ),
-    Stop::new(
-        &[Do("pause 1"), Said("deletes n-1")],
-        Named("/brokers"),
-        "Broker 1 pauses, and its heartbeats stop. ZooKeeper ends its session. Its nodes are ephemeral, so they are deleted with the session.",
-    ),
-    Stop::new(
-        &[Said("broker 3 follows")],
-        Named("Broker 2"),
-        "Only broker 2 watched that node, so only broker 2 wakes. It is first in line, becomes controller, and takes over log partition p0.",
-    ),
-    Stop::new(
-        &[Judged(FENCED)],
-        Named("Broker 1"),
-        "Broker 1 resumes and still believes that it is the controller. It sends an outdated command, and another broker obeys.",
-    ),
-    Stop::new(
-        &[From("paused&epochs=on"), Said("broker 3 follows*epoch 2"), Skip, Said("rejects")],
-        Named("/epoch"),
-        "The cure: each new controller raises a counter, the epoch, and brokers check it. They have seen epoch 2, so they reject epoch 1.",
-    ),
-    Stop::new(
-        &[Rest],
-        Named("/election"),
+        Topic("epochs"),
         "Broker 1 learns that its session is over. It takes a new number and waits at the end of the line.",
     ),
 ];
@@ -65,7 +70,7 @@ pub const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[From("leaders"), Said("crashes"), Skip, Rest],
-        Named("/partitions"),
+        Named("Broker 3"),
         "Crash a broker that is not the controller. Only its log partition moves, and the epoch stays.",
     ),
     Stop::new(
