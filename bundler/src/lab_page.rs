@@ -26,6 +26,10 @@ const CHUNKS: &str = ".chunks.json";
 /// The root of the code that shows any lab.
 const LAB_PAGE: &str = "page_lab";
 
+/// So many chunks are asked for with the page. They fill the line until the glue asks for the others. More would
+/// take all six connections of HTTP/1.1, and delay the service worker and so its reload.
+const PRELOADED: usize = 2;
+
 /// What the program `lab_pages` says of a lab. Style and body are CSS and HTML, the rest is plain text.
 #[derive(Debug, Deserialize)]
 pub struct Lab {
@@ -67,7 +71,7 @@ impl Lab {
         let style = fs::read_to_string(site.join(name))? + &self.style;
         ensure!(!style.contains("</style"), "a style sheet of {} contains `</style`", self.slug);
         let mut head = format!("<style>{style}</style>");
-        for chunk in chunks {
+        for chunk in chunks.iter().take(PRELOADED) {
             write!(head, "\n    <link rel=\"preload\" href=\"{chunk}\" as=\"fetch\" crossorigin>")?;
         }
         html = html.replacen(&format!("{STYLE_LINK}{name}\"{rest}>"), &head, 1);
@@ -78,7 +82,7 @@ impl Lab {
     }
 }
 
-/// The chunks that each lab's page needs at once, by its slug; none where the program is whole.
+/// The chunks that each lab's page needs at once, largest first, by its slug; none where the program is whole.
 pub fn chunks(site: &Path) -> Result<BTreeMap<String, Vec<String>>> {
     let record = site.join(CHUNKS);
     if !record.exists() {
@@ -89,7 +93,6 @@ pub fn chunks(site: &Path) -> Result<BTreeMap<String, Vec<String>>> {
     let is_lab = |root: &str| !["page_", "real_", "worker_"].iter().any(|it| root.starts_with(it));
     let labs = needs.iter().filter(|(root, _)| is_lab(root)).map(|(root, own)| {
         let mut files: Vec<_> = own.iter().chain(page).cloned().collect();
-        // The largest must not wait for a free connection.
         let bytes = |file: &String| site.join(file).metadata().map_or(0, |it| it.len());
         files.sort_by_cached_key(|file| (std::cmp::Reverse(bytes(file)), file.clone()));
         files.dedup();
