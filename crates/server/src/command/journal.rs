@@ -15,7 +15,7 @@ use super::output::{bad_input, print};
 /// Check the journal of a real chat against the model and its laws.
 ///
 /// The journal lists every message that a page sent and received. The button “Save the journal”
-/// writes it, on the tab For real of the lab “A chat room”.
+/// writes it, on the tab For real of the chat lab.
 ///
 /// Exit codes: 0 when the journal is consistent and no law is broken, 1 when not, 64 when the file
 /// is not a journal.

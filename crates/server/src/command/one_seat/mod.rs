@@ -17,7 +17,7 @@ use sale::{Fault, Sale};
 ///
 /// The command starts its own servers on 127.0.0.1 and ends them again: one for the seats, and one
 /// or five for the locks. It needs `redis-server` on the PATH. The buyers take the steps of the lab
-/// “One seat”. Seats are sold one after the other, each under one of the faults.
+/// “Distributed locks”. Seats are sold one after the other, each under one of the faults.
 ///
 /// The lab's model then replays every read and write, and checks its laws after every step.
 ///
