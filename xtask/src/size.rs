@@ -20,6 +20,9 @@ const ENTRY: &str = "index.html";
 /// It names all files of the site, and loads only those that a visit has loaded.
 const SERVICE_WORKER: &str = "coi.js";
 
+/// The service worker of the CDN lab. The page only compares a name with it; the tab *For real* starts it.
+const EDGE_WORKER: &str = "edge.js";
+
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 struct Budget {
@@ -207,7 +210,7 @@ fn first_visit(site: &Path) -> Result<BTreeSet<String>> {
         let Ok(text) = fs::read_to_string(site.join(&name)) else {
             continue;
         };
-        for named in named_in(&text, &names) {
+        for named in named_in(&text, &names).filter(|named| *named != EDGE_WORKER) {
             if loaded.insert(named.to_owned()) {
                 open.push(named.to_owned());
             }
