@@ -5,6 +5,7 @@ mod pair;
 mod paired;
 mod tables;
 
+use crate::panels::actions::Buttons;
 use crate::player::keyboard::{self, Intent};
 use crate::player::timeline::{Timeline, timeline};
 use crate::player::transport::{Transport, transport};
@@ -69,6 +70,10 @@ pub struct CompareProps {
 pub struct ComparePage {
     pair: Result<Pair, Unbuildable>,
     readings: [Rc<Reading>; 2],
+    /// The actions of the left run, which are done to both.
+    buttons: Rc<Buttons>,
+    /// Whether they were arranged since the user did something.
+    is_arranged: bool,
     reading_ms: f64,
     /// Whether something new was drawn since the reading.
     is_behind: bool,
@@ -125,6 +130,8 @@ impl Component for ComparePage {
         let mut page = ComparePage {
             pair: Pair::new(lab.0, [left, right], autoplay),
             readings: Default::default(),
+            buttons: Rc::default(),
+            is_arranged: false,
             reading_ms: f64::MIN,
             is_behind: false,
             marks: Rc::new([]),
@@ -190,6 +197,7 @@ impl Component for ComparePage {
                 return false;
             }
         }
+        self.is_arranged = false;
         self.renew(ctx);
         true
     }
@@ -227,6 +235,12 @@ impl ComparePage {
         self.readings = pair.sides().each_ref().map(|side| Rc::new(side.reading()));
         self.reading_ms = browser::now_ms();
         self.is_behind = false;
+        let (buttons, actions) = (Rc::make_mut(&mut self.buttons), &self.readings[0].actions);
+        if std::mem::replace(&mut self.is_arranged, !actions.is_empty()) {
+            buttons.follow(actions);
+        } else {
+            buttons.arrange(actions);
+        }
         let marks = pair.sides().iter().flat_map(|side| side.run().marks().to_vec()).collect();
         let marks: Vec<Mark> = order::sorted(marks, |mark: &Mark| (mark.at.as_micros(), 0));
         if *self.marks != *marks {
@@ -305,6 +319,7 @@ impl ComparePage {
             .child(self.change(ctx))
             .child(self.transport(pair, &both))
             .child(tag!(div, class: "compare-stages").children(sides))
+            .child(still(Part::Actions(self.buttons.clone()), &both))
             .child(html! { <Legend signs={lab.signs} /> })
             .child(
                 tag!(div, class: "compare-below")

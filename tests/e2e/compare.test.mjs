@@ -27,8 +27,8 @@ test("a run is laid beside another, and the address is the link to both", async 
   await page.waitForFunction(() => /strategy%3Dmodulo/.test(location.hash));
   assert.match(await sides.nth(1).locator("h2").innerText(), /strategy: modulo/);
   assert.match(await sides.nth(0).locator("h2").innerText(), /strategy: ring/);
-  // A shard that is added on one side is added on both, and modulo moves far more keys.
-  await sides.nth(0).getByRole("button", { name: "Add", exact: true }).click();
+  // An action adds a shard on both sides, and modulo moves far more keys.
+  await page.getByRole("button", { name: "Add a shard" }).click();
   const moved = page.locator(".compared tr", { hasText: "Keys moved by the last change" });
   await page.waitForFunction(() =>
     [...document.querySelectorAll(".compared tr")].some((row) => /moved.*\d+ keys.*\+\d+ keys/s.test(row.innerText)),

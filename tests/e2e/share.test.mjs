@@ -40,7 +40,8 @@ test("without a clipboard the link is there to be copied by hand", async () => {
     const field = document.activeElement;
     return field.value.slice(field.selectionStart, field.selectionEnd);
   });
-  await page.waitForFunction((selected) => location.href === selected, selected);
+  assert.ok(selected.startsWith(site), selected);
+  await page.waitForFunction((hash) => location.hash === hash, new URL(selected).hash);
   await close();
 });
 
