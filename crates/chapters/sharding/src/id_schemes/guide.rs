@@ -60,9 +60,19 @@ const STORY: &[Stop] = &[
          shard joins in a hurry, and gives the number 3 again.",
     ),
     Stop::new(
-        &[Do("crash centre"), Do("request 1"), Said("Central counter*no id")],
-        Look::Stage,
-        "The central server crashes, so the counter gives request 5 no id. The range of writer 1 \
+        &[
+            From(BY_HAND),
+            Do("request 1"),
+            Rest,
+            Do("request 1"),
+            Rest,
+            Skip,
+            Do("crash centre"),
+            Do("request 1"),
+            Said("Central counter*no id"),
+        ],
+        Look::Named("Central counter"),
+        "The central server crashes, so the counter gives request 3 no id. The range of writer 1 \
          still has numbers. The other four schemes do not need that server.",
     ),
 ];

@@ -30,8 +30,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("stepped-back"), Said("made 72")],
         Look::Stage,
-        "From here on ids are short, and clocks count slow ticks. Three workers make ids in \
-         tick 4 without a message. Their numbers, 0 to 2, keep the ids apart.",
+        "From here on, number and sequence have only 2 bits each, and clocks count slow ticks. Three \
+         workers use tick 4. Their numbers, 0 to 2, keep the ids apart.",
     ),
     Stop::new(
         &[Said("made 117"), Skip, Said("behind an earlier id")],

@@ -41,7 +41,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("four-keys"), Reaches("auto_pages", 187.0), Skip, Rest],
         Look::Stage,
-        "After 2,000 rows, random keys have cost about 1,500 reads from disk. Counted keys, and \
+        "The bars are leaves. After 2,000 rows, random keys have cost about 1,500 reads from disk. Counted keys, and \
          ids that begin with the time, have cost none.",
     ),
     Stop::new(

@@ -142,6 +142,7 @@ pub fn small(
 pub fn large(frame: &Frame<'_, IdSchemes>, rows: &[Row], is_sorted: bool, canvas: Canvas) -> Tag {
     let area = canvas.pick(Rect::new(12.0, 34.0, 676.0, 476.0), Rect::new(4.0, 24.0, 332.0, 390.0));
     let (left, size) = canvas.pick((250.0, Size::Large), (48.0, Size::Normal));
+    let set_back = rows.iter().find_map(|row| remark(frame, &row.given(Scheme::Dated)?));
     let block = |(nth, scheme): (usize, Scheme)| {
         let rect = area.row(nth, SCHEMES.len(), canvas.pick(12.0, 6.0));
         let head = canvas.pick(18.0, 36.0);
@@ -150,15 +151,19 @@ pub fn large(frame: &Frame<'_, IdSchemes>, rows: &[Row], is_sorted: bool, canvas
             Rect { x: canvas.pick(126.0, rect.x), width: canvas.pick(78.0, 18.0), ..cells };
         let slot = |area: Rect, nth: usize| area.row(nth, ROWS, canvas.pick(4.0, 2.0));
         let order = if is_sorted { sorted_places(rows, scheme) } else { (0..rows.len()).collect() };
+        // Where a clock is the subject, the disorder of random ids is not.
+        let is_aside = scheme == Scheme::Random && set_back.is_some();
         let one = |(nth, row): (usize, &Row)| {
             let (badge, to) = (slot(badges, nth), slot(cells, order[nth]));
             let own = Rect { x: 0.0, y: 0.0, ..to };
             let remark = row.given(scheme).and_then(|given| remark(frame, &given));
             let colour = remark.as_ref().map_or(Colour::Ink, |(colour, _)| *colour);
-            let remark = remark.and_then(|remark| beside(scheme, own, size, remark));
+            let remark = remark
+                .filter(|_| scheme == Scheme::Snowflake)
+                .and_then(|it| beside(scheme, own, size, it));
             tag!(g)
                 .key(u64::from(row.request))
-                .child(link(badge.at(1.0, 0.5), to.at(0.0, 0.5), order[nth] != nth))
+                .child(link(badge.at(1.0, 0.5), to.at(0.0, 0.5), order[nth] != nth && !is_aside))
                 .child(row.tile(badge).colour(colour).draw(badge))
                 .child(
                     glide(to.at(0.0, 0.0)).child(cell(rows, row, scheme, own, size)).maybe(remark),
@@ -182,8 +187,12 @@ pub fn large(frame: &Frame<'_, IdSchemes>, rows: &[Row], is_sorted: bool, canvas
                     .start()
                     .colour(Colour::Soft),
             )
-            .maybe(is_sorted.then(|| verdict.colour(colour).bold()))
+            .maybe(
+                is_sorted
+                    .then(|| verdict.colour(if is_aside { Colour::Soft } else { colour }).bold()),
+            )
             .child(part_names(scheme, cells, size))
+            .maybe(cause(set_back.clone().filter(|_| scheme == Scheme::Dated), corner, canvas))
             .child(tag!(g).children(rows.iter().enumerate().map(one)))
     };
     let title = if is_sorted { "Sorted by id, smallest first" } else { "Ids as they were made" };
@@ -212,11 +221,19 @@ fn remark(frame: &Frame<'_, IdSchemes>, given: &Given) -> Option<(Colour, String
     let is_back = writer.behind_ms != frame.model.skew_ms(given.writer);
     Some(match (given.scheme, given.waited.as_micros() / 1_000) {
         (Scheme::Dated, _) if is_back && given.is_smaller => {
-            (Colour::Lost, "clock set back".to_owned())
+            (Colour::Lost, format!("request {}: the clock was set back", given.request))
         }
         (Scheme::Snowflake, ms @ 1..) => (Colour::Wait, format!("waited {ms} ms")),
         _ => return None,
     })
+}
+
+/// Why ids are out of order, below the name of their scheme.
+fn cause(remark: Option<(Colour, String)>, corner: Place, canvas: Canvas) -> Option<Tag> {
+    let (colour, words) = remark.filter(|_| canvas.is_wide)?;
+    Some(
+        label(corner.moved(0.0, 78.0), words).start().colour(colour).bold().within(110.0, 3).draw(),
+    )
 }
 
 /// Words at the right of an id, where there is room.
@@ -228,7 +245,8 @@ fn beside(
 ) -> Option<Tag> {
     let (.., last) = places(scheme, rect, size).last()?;
     let room = rect.right() - last.right() - 6.0;
-    let (size, up) = if room < 100.0 { (Size::Small, -7.0) } else { (Size::Normal, 0.0) };
-    let words = label(last.at(1.0, 0.5).moved(4.0, up), words).start().size(size).colour(colour);
-    (room > 50.0).then(|| words.bold().within(room, 2).draw())
+    let size = if size == Size::Large { Size::Normal } else { Size::Small };
+    let words =
+        label(last.at(1.0, 0.5).moved(6.0, 0.0), words).start().size(size).colour(colour).bold();
+    (words.width() <= room).then(|| words.draw())
 }

@@ -70,12 +70,12 @@ fn all(frame: &Frame<'_, IdSchemes>, area: Rect, canvas: Canvas) -> Tag {
     let lower = Rect { y: top, height: area.bottom() - top, ..area };
     let y = upper.bottom().midpoint(top);
     let words =
-        label(Place::new(area.centre().x, y), "↑ from a server · made by the writer alone ↓");
+        label(Place::new(area.x, y + 3.0), "Made by the writer alone").start().colour(Colour::Soft);
+    let left = area.x + canvas.pick(words.width() + 6.0, 0.0);
+    let rule = path(&[('M', &[left, y + canvas.pick(3.0, 0.0)]), ('H', &[area.right()])]);
     tag!(g)
         .child(remote::columns(frame, (&rows, count), upper, canvas))
-        .child(
-            tag!(path, class: "hairline", d: path(&[('M', &[area.x, y]), ('H', &[area.right()])])),
-        )
-        .maybe(canvas.is_wide.then(|| words.note().halo()))
+        .child(tag!(path, class: "hairline", d: rule))
+        .maybe(canvas.is_wide.then_some(words))
         .child(local::small(frame, (&rows, count), lower, canvas))
 }

@@ -53,9 +53,14 @@ pub fn columns(
         let place =
             |nth| Rect { y: rect.y + title, height: side, ..rect.column(nth, sources.len(), 0.0) };
         let status = |(colour, words): (Colour, String)| {
-            let words = label(rect.at(0.5, 0.0).moved(0.0, head - 9.0), words).size(Size::Small);
+            let words = label(
+                rect.at(0.5, 0.0).moved(0.0, head - if is_large { 14.0 } else { 9.0 }),
+                words,
+            )
+            .size(Size::Small);
             words.colour(colour).bold().within(rect.width + gap, 1)
         };
+        let trouble = scores::trouble(frame.state, scheme, canvas.pick(2, 1));
         let rule = path(&[('M', &[rect.x - gap / 2.0, rect.y]), ('v', &[rect.height - 8.0])]);
         let cells = Rect { x: rect.x, width: rect.width, ..body };
         tag!(g, role: "group", "aria-label": scheme.name())
@@ -64,25 +69,36 @@ pub fn columns(
             .child(
                 tag!(g).children(sources.iter().enumerate().map(|(nth, one)| one.draw(place(nth)))),
             )
-            .maybe(scores::trouble(frame.state, scheme, canvas.pick(2, 1)).map(status))
-            .child(rows::vacant(rows, cells, between))
+            .maybe(
+                trouble
+                    .or_else(|| canvas.is_wide.then(|| (Colour::Soft, method(frame, scheme))))
+                    .map(status),
+            )
+            .maybe((!is_large).then(|| rows::vacant(rows, cells, between)))
             .child(rows::stack(rows, cells, between, &|row, rect| {
                 cell(frame.state, rows.0, row, scheme, rect)
             }))
     };
     let next =
-        label(area.at(0.0, 0.0).moved(badges, title + side + 26.0), "gives next").end().note();
+        label(area.at(0.0, 0.0).moved(badges, title + side + 26.0), "gives next →").end().note();
     tag!(g)
         .maybe(canvas.is_wide.then_some(next))
         .child(rows::stack(rows, Rect { width: badges, ..body }, between, &Row::badge))
         .children(SCHEMES.into_iter().enumerate().map(column))
 }
 
+/// How a scheme gets its numbers, in a line.
+fn method(frame: &Frame<'_, IdSchemes>, scheme: Scheme) -> String {
+    match scheme {
+        Scheme::Leases => format!("{} at a time from the server", frame.model.range),
+        Scheme::Stride => format!("in steps of {}", frame.state.shards.len()),
+        _ => "one at a time".to_owned(),
+    }
+}
+
 fn sources(frame: &Frame<'_, IdSchemes>, scheme: Scheme) -> Vec<Source> {
     let Frame { model, state, .. } = *frame;
-    let series = |first: u64, step: u64| {
-        [format!("{first}, {}, {}", first + step, first + 2 * step), first.to_string()]
-    };
+    let series = |first: u64, step: u64| [format!("{first}, {}", first + step), first.to_string()];
     let server = |icon, is_up, names, next| Source {
         icon,
         colour: Colour::Ink,
@@ -108,7 +124,15 @@ fn sources(frame: &Frame<'_, IdSchemes>, scheme: Scheme) -> Vec<Source> {
     let stride = state.shards.len() as u64;
     let shard = |shard: &Shard| {
         let names = [format!("shard {}", shard.offset), format!("s{}", shard.offset)];
-        server(Icon::Database, shard.is_up, names, series(shard.next(stride), stride))
+        let source = server(Icon::Database, shard.is_up, names, series(shard.next(stride), stride));
+        match shard.offset > model.shards.into() {
+            true => Source {
+                colour: Colour::Wait,
+                names: ["added".to_owned(), "new".to_owned()],
+                ..source
+            },
+            false => source,
+        }
     };
     match scheme {
         Scheme::Leases => (0..).zip(&state.writers).map(writer).collect(),

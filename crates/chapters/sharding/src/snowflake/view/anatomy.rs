@@ -79,10 +79,12 @@ pub fn bit_row(layout: &Layout, id: u64, row: Rect) -> Tag {
             digits.push(if is_one { '1' } else { '0' });
             places.push(length(x + bit / 2.0));
         }
-        let ink = if part.role == Role::Unused { colour } else { Colour::Ink };
-        let digits = tag!(text, class: ["label mono middle ", ink.class()].concat(),
-            x: places.join(" "), y: rect.centre().y + 4.5)
-        .text(digits);
+        // The zeros before the id's first one are faint.
+        let zeros = id.leading_zeros().saturating_sub(64 - part.shift - part.bits).min(part.bits);
+        let (faint, strong) = digits.split_at(zeros as usize);
+        let digits = tag!(text, class: "label mono middle c-ink", x: places.join(" "), y: rect.centre().y + 4.5)
+            .child(tag!(tspan, class: "flake-zeros").text(faint.to_owned()))
+            .text(strong.to_owned());
         let class = if bit >= DIGIT { "flake-ones pale " } else { "flake-ones " };
         tag!(g, class: "flake-part")
             .child(rect.inset(0.5, 0.0).draw(Fill::Tint.class(colour), 2.0))
@@ -116,6 +118,7 @@ pub fn tiles(layout: &Layout, id: u64, (row, bits): (Rect, Rect), canvas: Canvas
         let (value, name) = match (part.role, layout.tick_ms) {
             (Role::Time, 1) => (value, "time in ms"),
             (Role::Time, _) => (["tick ", &value].concat(), name),
+            (Role::Worker, _) if canvas.is_wide => (value, "worker number"),
             _ => (value, name),
         };
         let (top, middle) = (tile.bottom(), tile.bottom().midpoint(to.y));

@@ -77,13 +77,18 @@ impl Callout {
             let (from, to) = (other.inset(-3.0, -3.0), own.inset(-4.0, -4.0));
             // Within one tick, a straight arrow would cover the clocks.
             let way = match other.x == own.x {
-                true => Way::bent(from.at(0.0, 0.5), (-34.0, 0.0), to.at(0.0, 0.3), (-34.0, -14.0)),
+                true => Way::bent(from.at(0.0, 0.5), (-34.0, 0.0), to.at(0.2, 0.0), (-26.0, -26.0)),
                 false => Way::straight(from.edge(own.centre()), to.edge(other.centre())),
             };
             arrow(way).colour(self.colour).thick()
         };
         let y = own.centre().y.min(layout.strip(self.id.by).bottom() - 30.0);
+        let first = other.filter(|_| self.colour == Colour::Wait).map(|other| {
+            beside(layout, (other.x, other.right()), other.centre().y, "made first".to_owned())
+                .colour(self.colour)
+        });
         tag!(g, class: "callout")
+            .maybe(first)
             .child(ring(own))
             .maybe(other.map(ring))
             .maybe(other.filter(|_| self.id.half.is_none()).map(link))

@@ -78,6 +78,7 @@ pub fn grip(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Tag 
     let said = words(lane, error_us, is_held);
     let said = match layout.canvas.is_wide {
         _ if is_held => said,
+        _ if lane.jump_us != 0 && error_us == 0 => "corrected".to_owned(),
         true if said.contains(", ") => said,
         true => ["clock ", &said].concat(),
         false => said.split(", ").next().unwrap_or_default().to_owned(),

@@ -48,6 +48,8 @@ pub fn ground(shown: &Shown, layout: &Layout) -> Tag {
         }
     }
     let strips = (0..shown.lanes.len()).map(|place| layout.strip(place).draw("vacant", 4.0));
+    let from_zero =
+        label(Place::new(12.0, area.y + 10.0), "numbers start at 0").start().note().colour(NUMBER);
     let (top, foot) = (area.at(0.5, 0.0), layout.strip(shown.lanes.len() - 1).bottom());
     let unit = layout.canvas.pick(format!("ticks of {} ms", shown.layout.tick_ms), "tick".into());
     tag!(g)
@@ -56,6 +58,7 @@ pub fn ground(shown: &Shown, layout: &Layout) -> Tag {
         .child(tag!(path, class: "truth", d: path(&[('M', &[top.x, top.y]), ('V', &[foot])])))
         .child(label(top.moved(0.0, -23.0), "true time ▾").note())
         .child(label(Place::new(12.0, area.y - 8.0), unit).start().size(Size::Small).colour(TIME))
+        .maybe(layout.canvas.is_wide.then_some(from_zero))
         .child(tag!(g).children(names))
 }
 
@@ -88,7 +91,8 @@ pub fn ids(shown: &Shown, layout: &Layout, slots: u64, choose: &Callback<Option<
             .children(lanes.map(|(place, lane)| bars(shown, layout, (place, lane), slots)));
     }
     let draw = |id: &Id| {
-        let rect = Some(cell(layout, id, slots)).filter(Rect::is_seen)?;
+        let rect = Some(cell(layout, id, slots))
+            .filter(|it| it.width > 0.0 && it.x > layout.area.x + 2.0)?;
         let (colour, fill) = match (id.is_twin, shown.focus == Some(*id)) {
             (true, _) => (Colour::Lost, Fill::Solid),
             (_, true) => (Colour::Ink, Fill::Solid),
@@ -146,7 +150,7 @@ pub fn trouble(shown: &Shown, layout: &Layout, place: usize) -> Tag {
             (tick.at(0.5, 0.0).moved(0.0, 11.0), same.len().min((tick.width / 14.0) as usize));
         let one =
             |nth: usize| cross(at.moved(14.0 * nth as f64 - 7.0 * (count - 1) as f64, 0.0), 9.0);
-        let words = label(at.moved(0.0, 15.0), "refused").size(Size::Small).colour(Colour::Lost);
+        let words = label(at.moved(0.0, 15.0), "no id").size(Size::Small).colour(Colour::Lost);
         let is_said = lane.status.is_none() && words.width() < tick.width;
         Some(tag!(g).children((0..count).map(one)).maybe(is_said.then_some(words)))
     };

@@ -48,12 +48,12 @@ fn Stage(props: &StageProps) -> Html {
     let (places, slots) = (|| 0..shown.lanes.len(), lanes::slots(shown, &layout));
     let workers = places().map(|place| lanes::worker(shown, &layout, place, &picking.pick));
     let picture = tag!(g, class: "flake-picture")
-        .child(head(shown, canvas, chosen.filter(|id| id.by < shown.lanes.len()), &choose))
         .child(lanes::ground(shown, &layout))
         .child(tag!(g).children(places().map(|place| lanes::trouble(shown, &layout, place))))
         .child(tag!(g).children(places().map(|place| grip::grip(shown, &layout, place, &grips))))
         .child(lanes::ids(shown, &layout, slots, &choose))
         .child(tag!(g).children(workers))
+        .child(head(shown, canvas, chosen.filter(|id| id.by < shown.lanes.len()), &choose))
         .child(tag!(g).children(places().filter_map(|at| callout::status(shown, &layout, at))))
         .maybe(shown.callout.as_ref().map(|callout| callout.draw(&layout, slots)));
     let picked = picking.what().and_then(|place| shown.lanes.get(place));

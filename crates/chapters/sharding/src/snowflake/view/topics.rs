@@ -18,9 +18,9 @@ const ROWS: usize = 4;
 /// A worker with its clock, number and counter, the bits that they give, and the id that these are.
 pub fn one_id(shown: &Shown, canvas: Canvas) -> Tag {
     let Some(id) = shown.ids.last() else { return tag!(g) };
-    let worker = Rect::new(12.0, 12.0, canvas.width - 24.0, canvas.pick(216.0, 180.0));
+    let worker = Rect::new(12.0, 12.0, canvas.width - 24.0, canvas.pick(228.0, 192.0));
     let (margin, high) = canvas.pick((16.0, 54.0), (6.0, 40.0));
-    let row = Rect { y: worker.bottom() - high + 12.0, height: high, ..worker.inset(margin, 0.0) };
+    let row = Rect { y: worker.bottom() - high, height: high, ..worker.inset(margin, 0.0) };
     let bits = Rect { y: canvas.pick(320.0, 264.0), height: canvas.pick(38.0, 28.0), ..worker };
     let side = canvas.pick(64.0, 44.0);
     let sources = anatomy::tile_places(&shown.layout, row).into_iter().map(|(part, tile)| {
@@ -32,7 +32,10 @@ pub fn one_id(shown: &Shown, canvas: Canvas) -> Tag {
     let number = label(tip.moved(0.0, canvas.pick(32.0, 22.0)), id.id.to_string()).bold();
     let built = tag!(g, class: "flake-built").key(id.id);
     tag!(g)
-        .child(worker.draw(Fill::Outline.class(Colour::Soft), 12.0))
+        .child(
+            Rect { height: worker.height + 14.0, ..worker }
+                .draw(Fill::Outline.class(Colour::Soft), 12.0),
+        )
         .child(icon(Icon::Server, name, 30.0))
         .child(label(name.moved(24.0, 0.0), "A worker").start().size(Size::Large).bold())
         .child(tag!(g).children(sources))
@@ -101,11 +104,20 @@ pub fn latest_ids(shown: &Shown, canvas: Canvas) -> Tag {
                 .size(size)
                 .bold(),
             )
-            .child(label(Place::new(bits.right(), 8.0), id.id.to_string()).end().size(size).mono())
+            .child(digits(id.id, above, Place::new(bits.right(), 8.0), size))
             .child(anatomy::bit_row(&shown.layout, id.id, bits))
             .child(remark)
     };
     tag!(g).children(ids.iter().enumerate().map(row))
+}
+
+/// An id in decimal. It is bold from the first digit that differs from the id above.
+fn digits(id: u64, above: Option<u64>, at: Place, size: Size) -> Tag {
+    let (own, above) = (id.to_string(), above.unwrap_or(id).to_string());
+    let (same, rest) =
+        own.split_at(own.bytes().zip(above.bytes()).take_while(|(a, b)| a == b).count());
+    let rest = tag!(tspan, class: "flake-differs").text(rest.to_owned());
+    label(at, same).end().size(size).mono().colour(Colour::Soft).draw().child(rest)
 }
 
 fn names(parts: &[Part], bits: Rect) -> Tag {

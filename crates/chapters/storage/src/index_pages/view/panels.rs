@@ -31,7 +31,7 @@ pub(super) fn one(shown: &Shown<'_>, canvas: Canvas) -> Tag {
         name.colour(Colour::Soft).bold().halo()
     };
     let kind = if shown.kind == KeyKind::UuidV4 {
-        "random keys: their first three hex digits"
+        "longer, random keys: first three hex digits"
     } else {
         "keys that count up"
     };
@@ -121,7 +121,7 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
         let rect =
             canvas.rect().inset(canvas.pick(12.0, 6.0), 8.0).row(nth, 4, canvas.pick(12.0, 6.0));
         let (table, corner) = (shown.table, rect.at(0.0, 0.0).moved(0.0, 9.0));
-        let read = table.pool.traffic().read;
+        let read = shown.reads;
         let cost = if read == 0 { Colour::Ok } else { Colour::Lost };
         let reads =
             [whole(read).as_str(), if read == 1 { " disk read" } else { " disk reads" }].concat();
@@ -147,8 +147,11 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
                 .child(at(0.0, 14.0, words).start().size(Size::Small).colour(colour))
                 .child(at(rect.width, 0.0, reads).end().colour(cost).bold());
         }
-        let event = |(colour, words)| at(0.0, 81.0, words).start().colour(colour).within(156.0, 2);
-        let rows = at(0.0, 64.0, ["▮ ", &shown.rows].concat()).start().colour(PATH).bold();
+        let event = |(colour, words)| at(0.0, 62.0, words).start().colour(colour).within(156.0, 2);
+        let rows = match shown.used.is_empty() {
+            true => at(0.0, 98.0, whole(table.tree.rows().into()) + " rows").colour(Colour::Soft),
+            false => at(0.0, 98.0, ["▮ ", &shown.rows].concat()).colour(PATH).bold(),
+        };
         let reads = at(0.0, 42.0, reads).start().colour(cost).bold();
         panel
             .child(shelved(
@@ -158,7 +161,7 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
             ))
             .child(name.size(Size::Large))
             .child(at(0.0, 20.0, size).start().colour(room))
-            .maybe((!shown.used.is_empty()).then_some(rows))
+            .child(rows.start())
             .child(if read < 10_000 { reads.size(Size::Large) } else { reads })
             .maybe(shown.event.clone().map(event))
     };
@@ -167,33 +170,40 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
 
 /// A tree whose leaves of a height stand on two shelves: memory and disk.
 fn shelved(shown: &Shown<'_>, rect: Rect, leaf: f64) -> Tag {
-    const NAMES: f64 = 60.0;
+    let names = if leaf > 24.0 && rect.width > 400.0 { 80.0 } else { 60.0 };
     let margin = (leaf / 12.0).max(1.5);
     let high = leaf + 2.0 * margin;
     let disk = Rect { y: rect.bottom() - high, height: high, ..rect };
     let memory = Rect { y: disk.y - high - margin, ..disk };
-    let leaves = Rect::new(rect.x + NAMES, memory.y + margin, rect.width - NAMES - 4.0, leaf);
+    let leaves = Rect::new(rect.x + names, memory.y + margin, rect.width - names - 4.0, leaf);
     let crown = Rect { y: rect.y, height: memory.y - rect.y, ..leaves };
     let plan = Plan { shown, crown, memory: leaves, disk: disk.y + margin };
+    let has_room = high >= 30.0;
+    let room = label(memory.at(0.0, 0.5).moved(5.0, 7.0), pages(shown.table.pool.room()));
     let name = |shelf: Rect, name: &'static str, colour| {
-        label(shelf.at(0.0, 0.5).moved(5.0, 0.0), name)
-            .start()
-            .size(Size::Small)
-            .colour(colour)
-            .bold()
+        label(
+            shelf.at(0.0, 0.5).moved(5.0, if has_room && colour == IN_MEMORY { -7.0 } else { 0.0 }),
+            name,
+        )
+        .start()
+        .size(Size::Small)
+        .colour(colour)
+        .bold()
     };
     // Which page was read is known only where every insert had to read.
     let has_read = shown.work.read as usize >= shown.used.len() && shown.table.index.is_none();
     let read = shown.path.last().filter(|_| has_read).map(|place| {
-        let foot = plan.rect(shown.levels.len() - 1, *place).at(0.5, 1.0);
-        arrow(Way::straight(Place { y: disk.bottom() - margin, ..foot }, foot))
-            .colour(Colour::Lost)
-            .thick()
+        let page = plan.rect(shown.levels.len() - 1, *place);
+        let was = Rect { y: plan.disk, ..page };
+        tag!(g).child(was.draw(Fill::Dashed.class(Colour::Lost), 3.0)).child(
+            arrow(Way::straight(was.centre(), page.at(0.5, 1.0))).colour(Colour::Lost).thick(),
+        )
     });
     tag!(g)
         .child(memory.draw("shelf", 4.0))
         .child(disk.draw("vacant", 4.0))
         .child(name(memory, "memory", IN_MEMORY))
+        .maybe(has_room.then(|| room.start().note()))
         .child(name(disk, "disk", Colour::Soft))
         .child(plan.draw())
         .maybe(read)

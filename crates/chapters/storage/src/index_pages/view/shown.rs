@@ -28,6 +28,8 @@ pub(super) struct Shown<'a> {
     pub used: Vec<PageId>,
     /// The rows that it used them for.
     pub rows: String,
+    /// The pages read from disk: by the last step where that looked rows up, or else in all.
+    pub reads: u64,
     /// What the last step's inserts cost.
     pub work: Work,
     /// What the last step did, in a few words.
@@ -62,6 +64,7 @@ impl<'a> Shown<'a> {
             path,
             used,
             rows: String::new(),
+            reads: table.pool.traffic().read,
             work,
             event: None,
         };
@@ -81,7 +84,8 @@ impl<'a> Shown<'a> {
                         shown.rows = format!("{found} newest rows");
                     }
                     let colour = if work.read > found / 4 { Colour::Lost } else { Colour::Ok };
-                    let words = format!("look-ups: {} read", work.read);
+                    let words = format!("for {found} look-ups");
+                    shown.reads = work.read.into();
                     shown.event = Some((colour, words));
                 }
                 Fact::Rebuilt(of, before, _) if *of == kind => {
