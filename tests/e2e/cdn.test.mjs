@@ -31,7 +31,7 @@ test("caches fill by themselves, and who loses their edge asks the next", async 
   await faster(page);
   // Half of Europe is answered from Frankfurt.
   await page.locator(".cdn .cache", { hasText: "Frankfurt" }).getByText(/^[5-9]\d % hits$/).waitFor();
-  await page.locator(".cdn .regions > g", { hasText: "Europe" }).getByText(/^hit [2-4]\d ms$/).waitFor();
+  await page.locator(".cdn .regions > g", { hasText: "Frankfurt" }).getByText(/^hit [2-4]\d ms$/).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();
   await page.locator(".cdn .cache.down").getByText("down").waitFor();
   await page.locator(".cdn .people").getByText(/^asks /).waitFor();

@@ -98,7 +98,7 @@ pub fn crowd(frame: &Frame<'_>, canvas: Canvas, hand: &Callbacks) -> Html {
         canvas.pick((Place::new(226.0, 220.0), 206.0), (Place::new(170.0, 140.0), 132.0));
     let field = Field {
         disc: Circle { centre, radius },
-        hole: canvas.pick(66.0, 58.0),
+        hole: canvas.pick(74.0, 63.0),
         count: model.servers.into(),
     };
     let size = (radius / field.count.sqrt() * 0.56).min(9.0);
@@ -116,6 +116,7 @@ pub fn crowd(frame: &Frame<'_>, canvas: Canvas, hand: &Callbacks) -> Html {
         .child(watched(state, s1.centre(), s1.width))
         .maybe(refutation(frame, s1.at(0.5, 0.0)))
         .maybe(first(frame, &field, canvas))
+        .maybe(model.gossips().then(|| key(model)))
         .child(tally(frame, alive, canvas))
         .maybe(timer(frame, canvas))
         .child(history(frame, canvas));
@@ -144,13 +145,23 @@ fn messages(frame: &Frame<'_>, field: &Field) -> Tag {
     }))
 }
 
+/// The name of the method, and what the arrows are.
+fn key(lab: &FailureDetector) -> Tag {
+    let name = if lab.detector == Detector::Swim { "SWIM" } else { "Gossip" };
+    tag!(g)
+        .child(label(Place::new(10.0, 18.0), name).size(Size::Large).start().bold())
+        .child(label(Place::new(10.0, 37.0), "→ gossip").note().start())
+}
+
 /// The answer of s1 to a rumour, while that rumour is still about.
 fn refutation(frame: &Frame<'_>, above: Place) -> Option<Tag> {
     let (state, version) = (frame.state, frame.state.servers[0].belief.incarnation);
     let is_news = state.truth == Standing::Up && version > 0 && !state.all(Status::Alive);
-    let words =
-        Tile::new(format!("“I am alive” #{version}")).colour(Colour::Ok).fill(Fill::Outline);
-    is_news.then(|| words.draw(Rect::around(above.moved(0.0, -16.0), 136.0, 26.0)))
+    let words = Tile::new("“I am alive”")
+        .note(format!("incarnation {version}"))
+        .colour(Colour::Ok)
+        .fill(Fill::Outline);
+    is_news.then(|| words.draw(Rect::around(above.moved(0.0, -21.0), 112.0, 36.0)))
 }
 
 /// The server that has begun a rumour, while few others know.
@@ -206,7 +217,7 @@ fn tally(frame: &Frame<'_>, alive: Dot, canvas: Canvas) -> Tag {
             .child(dot.draw(sample))
             .child(number.start().bold().colour(colour))
             .child(words.start().size(canvas.pick(Size::Normal, Size::Small)))
-            .maybe(growth.map(|it| label(at.moved(left, 48.0), it).start().bold().colour(colour)))
+            .maybe(growth.map(|it| label(at.moved(left, 48.0), it).start().colour(colour)))
     };
     let kinds = [
         (alive, counts.alive, "say s1 is alive"),
@@ -216,16 +227,16 @@ fn tally(frame: &Frame<'_>, alive: Dot, canvas: Canvas) -> Tag {
     tag!(g, class: "tally").children(kinds.into_iter().enumerate().map(one))
 }
 
-/// One of the three counts in the latest rounds, while it grows: “29 → 55 → 108 → 204”.
+/// One of the three counts in the latest rounds, while it grows: “59 → 113 → 204”.
 fn growth(frame: &Frame<'_>, nth: usize) -> Option<String> {
     let rounds = frame.recent.iter().rev();
-    let rounds = rounds.take_while(|told| frame.now.since(told.at) < frame.model.round() * 4);
+    let rounds = rounds.take_while(|told| frame.now.since(told.at) < frame.model.round() * 3);
     let counts = rounds.filter_map(|told| match told.fact {
         Fact::Counted { alive, suspect, dead } => Some([alive, suspect, dead][nth]),
         _ => None,
     });
-    let [d, c, b, a] = counts.collect::<Vec<_>>()[..] else { return None };
-    (a < b && b < c && c < d).then(|| format!("{a} → {b} → {c} → {d}"))
+    let [c, b, a] = counts.collect::<Vec<_>>()[..] else { return None };
+    (a < b && b < c).then(|| format!("by round: {a} → {b} → {c}"))
 }
 
 /// The time-out that is nearest to its end.

@@ -34,7 +34,7 @@ pub fn rows(frame: &Frame<'_>, canvas: Canvas, hand: &Callbacks) -> Html {
     let sheet = |node: u8| Rect::around(row(node).at(0.0, 0.5).moved(side / 2.0, 0.0), side, side);
     let heading = label(
         all.at(1.0, 0.0).moved(0.0, canvas.pick(4.0, -4.0)),
-        canvas.pick("what it believes", "believes that s1 is"),
+        canvas.pick("their beliefs", "believes that s1 is"),
     );
     let picture = tag!(g, class: "detector")
         .child(watched(state, s1.centre(), s1.width))

@@ -70,13 +70,13 @@ pub fn held(shown: &Shown, site: SiteNo, layout: &Layout, pick: &Pick) -> Tag {
         let mut emptied = shown.trace.iter().flat_map(|trace| &trace.emptied);
         let (rect, is_purged) = (tiles[0], emptied.any(|(at, _)| *at == site));
         let words = match is_purged {
-            true => label(rect.at(0.5, 0.77), "removed").bold().colour(Colour::Lost),
+            true => label(rect.at(0.5, 0.77), "removed").bold(),
             false => label(rect.centre(), "no copy").colour(Colour::Soft),
         };
         return tag!(g)
             .child(
                 rect.draw(
-                    Fill::Dashed.class(if is_purged { Colour::Lost } else { Colour::Soft }),
+                    Fill::Dashed.class(if is_purged { Colour::Ink } else { Colour::Soft }),
                     7.0,
                 ),
             )
@@ -170,7 +170,8 @@ fn small(cell: Rect, of: (SiteNo, &Held, usize), pick: &Pick) -> Tag {
     let mut line = String::new();
     command(&mut line, 'M', &[1.0, own.height - 1.0]);
     command(&mut line, 'h', &[(own.width - 2.0) * part(copy)]);
-    let text = label(own.centre().moved(0.0, -0.5), number.to_string()).size(Size::Small);
+    let french = if written_in(copy.content) == Some("French") { "f" } else { "" };
+    let text = label(own.centre().moved(0.0, -0.5), format!("{number}{french}")).size(Size::Small);
     let ink = if copy.flaw.is_some() { "press copy wrong " } else { "press copy " };
     let class = [ink, &paint(copy.lifetime.0 == 0, copy.flaw)].concat();
     glide(cell.at(0.0, 0.0))

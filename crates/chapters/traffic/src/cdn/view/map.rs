@@ -3,7 +3,7 @@
 use super::land;
 use super::layout::Layout;
 use super::menu::{Pick, What, picks};
-use super::shown::{Shown, Token, Trace};
+use super::shown::{Shown, Sign, Token, Trace};
 use super::signs;
 use lab_kit::view::pick::rove;
 use lab_kit::view::stage::draw::moved;
@@ -72,4 +72,15 @@ pub fn tokens(shown: &Shown, layout: &Layout, pick: &Pick, picked: Option<What>)
             .child(picks(button, what, pick))
     };
     rove(tag!(g, class: "tokens")).children(shown.tokens.iter().enumerate().map(token))
+}
+
+/// The three usual messages with their names, in the empty north of a laptop's map.
+pub fn key() -> Tag {
+    let marks =
+        [(Sign::Request, 496.0, "request"), (Sign::Hit, 580.0, "hit"), (Sign::Miss, 636.0, "miss")];
+    tag!(g).children(marks.map(|(sign, x, name)| {
+        tag!(g, transform: moved(x, 20.0))
+            .child(signs::mark(sign, 5.7))
+            .child(label(Place::new(10.0, 0.0), name).start().halo())
+    }))
 }

@@ -26,7 +26,7 @@ pub fn parties(shown: &Shown, layout: &Layout, pick: &Pick) -> Tag {
             .child(copies::held(shown, site, layout, pick))
     });
     let has_key = layout.canvas.is_wide && !layout.is_close_up && shown.edges > 0;
-    let key = label(layout.shelf(0).at(1.0, 0.25).moved(8.0, 0.0), "← its copies, by object");
+    let key = label(layout.shelf(0).at(1.0, 0.25).moved(8.0, 0.0), "← its copies (f: in French)");
     tag!(g, class: "places")
         .child(tag!(g).children(visitors))
         .child(tag!(g).children(caches))
@@ -170,8 +170,6 @@ fn screen(visitor: &Visitor, is_served: bool, rect: Rect, layout: &Layout) -> Ta
 
 /// What is wrong with an answer, or else how it was served.
 fn remark(answer: Answer, at: Place) -> Label {
-    let served = answer.got.map(|(_, how)| (signs::served(how), signs::colour(how)));
-    let flaw = answer.flaw.map(|flaw| (signs::flaw(flaw), Colour::Lost));
-    let (words, colour) = flaw.or(served).unwrap_or_default();
+    let (words, colour) = signs::verdict(answer);
     label(at, words).bold().colour(colour)
 }

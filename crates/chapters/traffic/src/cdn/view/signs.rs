@@ -1,7 +1,7 @@
 //! Colours, marks and words that several parts of the picture share, and the legend.
 
 use super::copies;
-use super::shown::{Flaw, Sign};
+use super::shown::{Answer, Flaw, Sign};
 use crate::cdn::message::{How, Who};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, cross};
@@ -29,13 +29,15 @@ pub const fn person(who: Who) -> Colour {
     Colour::Owner([6, 7, 4, 5][who as usize % 4])
 }
 
-/// The colour of an answer.
-pub fn colour(how: How) -> Colour {
-    if how.is_hit() { Colour::Ok } else { Colour::Wait }
+/// What is wrong with an answer, or else how it was served.
+pub fn verdict(answer: Answer) -> (&'static str, Colour) {
+    let colour = |how: How| if how.is_hit() { Colour::Ok } else { Colour::Wait };
+    let served = answer.got.map(|(_, how)| (served(how), colour(how)));
+    answer.flaw.map(|it| (flaw(it), Colour::Lost)).or(served).unwrap_or_default()
 }
 
 /// How an answer was served, in a word or two.
-pub fn served(how: How) -> &'static str {
+fn served(how: How) -> &'static str {
     match how {
         How::Hit => "hit",
         How::Stale => "stale hit",
@@ -46,7 +48,7 @@ pub fn served(how: How) -> &'static str {
 }
 
 /// What is wrong with an answer.
-pub fn flaw(flaw: Flaw) -> &'static str {
+fn flaw(flaw: Flaw) -> &'static str {
     match flaw {
         Flaw::Outdated => "old version",
         Flaw::Expired => "too old",
@@ -65,7 +67,7 @@ pub fn mark(sign: Sign, radius: f64) -> Tag {
         Sign::Request => tag!(circle, class: Fill::Solid.class(Colour::Ink), r: radius / 2.0),
         Sign::Hit => tag!(circle, class: Fill::Solid.class(Colour::Ok), r: radius),
         Sign::Miss => square.draw(Fill::Solid.class(Colour::Wait), 1.5),
-        Sign::Purge => tag!(circle, class: Fill::Outline.class(Colour::Lost), r: radius),
+        Sign::Purge => tag!(circle, class: Fill::Outline.class(Colour::Ink), r: radius),
         Sign::Failed => cross(middle, 1.5 * radius),
     }
 }

@@ -37,6 +37,7 @@ fn Stage(props: &StageProps) -> Html {
         .maybe(shown.trace.as_ref().map(|trace| map::trace(trace, &layout)))
         .child(parties::parties(shown, &layout, pick))
         .child(map::tokens(shown, &layout, pick, picked))
+        .maybe((canvas.is_wide && !shown.is_close_up).then(map::key))
         .child(waits::waits(shown, &layout));
     let rows = picked.and_then(|what| menu::rows(shown, what));
     let menu = picking.menu(rows, (canvas.width, canvas.height), &props.hand);

@@ -93,7 +93,7 @@ fn purge(frame: &Frame<'_, Cdn>, object: Object) -> Trace {
     Trace {
         legs: sites.clone().map(|site| (End::Origin, End::Site(site))).collect(),
         words: "purge: remove your copy".to_owned(),
-        colour: Colour::Lost,
+        colour: Colour::Ink,
         at: End::Site(frame.model.edges.saturating_sub(1)),
         emptied: sites.filter(has_fetched).map(|site| (site, object)).collect(),
     }

@@ -37,19 +37,15 @@ fn answers(shown: &Shown, layout: &Layout) -> Tag {
     let answers = &shown.answers;
     let wide = Rect::new(14.0, 412.0, 672.0, 100.0);
     let area = layout.canvas.pick(wide, Rect::new(10.0, 344.0, 320.0, 72.0));
-    let (names, values) = layout.canvas.pick((48.0, 170.0), (36.0, 136.0));
+    let (names, values) = layout.canvas.pick((48.0, 190.0), (36.0, 150.0));
     let ms = |answer: &Answer| answer.took.as_secs_f64() * 1e3;
     let scale = (area.width - names - values) / answers.iter().map(ms).fold(SCALE, f64::max);
     let bar = |(nth, answer): (usize, &Answer)| {
         let row = area.row(nth, ANSWERS, layout.canvas.pick(8.0, 5.0));
         let bar = Rect { x: row.x + names, width: ms(answer) * scale, ..row };
-        let (words, colour) = match answer.got {
-            Some((_, how)) => (
-                [&telling::ms(answer.took), " ms, ", signs::served(how)].concat(),
-                signs::colour(how),
-            ),
-            None => ("error".to_owned(), Colour::Lost),
-        };
+        let (words, colour) = signs::verdict(*answer);
+        let time = answer.got.map(|_| telling::ms(answer.took) + " ms, ");
+        let words = time.unwrap_or_default() + words;
         let is_new = nth + 1 == answers.len()
             || answer.took == answers[answers.len() - 1].took && shown.is_served(answer.who);
         let name = label(row.at(0.0, 0.5), telling::person(answer.who));
@@ -88,7 +84,7 @@ fn regions(shown: &Shown) -> Tag {
         let (row, [hit, miss]) = (area.row(nth, REGIONS.len(), 4.0), times(visitor));
         let (bars, end) = bars(visitor, Rect { x: 178.0, width: 260.0, ..row }, shown);
         let left = row.at(0.0, 0.5);
-        bars.child(label(left, REGIONS[nth].name).size(Size::Small).start())
+        bars.child(label(left, REGIONS[nth].city).size(Size::Small).start())
             .child(label(left.moved(158.0, 0.0), hit).note().end().bold().colour(Colour::Ok))
             .child(label(end.moved(6.0, 0.0), miss).note().start().bold().colour(Colour::Wait))
     };

@@ -76,9 +76,16 @@ fn balancer(frame: &Frame<'_>, chart: &Chart, canvas: Canvas) -> Tag {
     };
     let chosen = record::lately_sent(frame).into_iter().enumerate().filter(|(_, count)| *count > 0);
     let name = label(Place::new(chart.area.x, 22.0), record::policy(model)).start().bold();
+    let rule = match model.policy.draws() {
+        Some(draws @ 2..) => Some(format!("the emptiest of {draws} random servers")),
+        _ => model.counts().then(|| "the server with the lowest count".to_owned()),
+    };
+    let rule =
+        rule.map(|it| label(Place::new(chart.area.x, 42.0), it).start().colour(Colour::Lock));
     let age = (model.refresh > Span::ZERO).then(|| {
         let age = Span::micros(frame.now.as_micros() % model.refresh.as_micros()).as_secs_f64();
-        let track = Rect::new(chart.area.x, 56.0, canvas.pick(160.0, 116.0), 7.0);
+        let track =
+            Rect::new(chart.area.x, canvas.pick(76.0, 56.0), canvas.pick(160.0, 116.0), 7.0);
         let words = label(track.at(0.0, -1.5), ["counts: ", &fixed(age, 1), " s old"].concat());
         let past = Rect { width: track.width * age / model.refresh.as_secs_f64(), ..track };
         tag!(g)
@@ -96,6 +103,7 @@ fn balancer(frame: &Frame<'_>, chart: &Chart, canvas: Canvas) -> Tag {
                 .is_wide
                 .then(|| label(at.moved(side / 2.0 + 8.0, 0.0), "balancer").start().bold()),
         )
+        .maybe(rule.filter(|_| canvas.is_wide))
         .maybe(age)
         .child(figure(Place::new(right, 30.0), longest, "longest queue", Colour::Wait))
 }
@@ -114,6 +122,11 @@ fn queues(frame: &Frame<'_>, chart: &Chart) -> Tag {
             command(&mut counted, 'M', &[x - half, y, x + half, y]);
         }
     }
+    let highest = (0..state.servers.len()).max_by_key(|server| state.balancer.open(*server));
+    let name = highest.filter(|_| !counted.is_empty() && chart.each >= 2.0 * ROOMY).map(|server| {
+        label(Place::new(chart.x(server), chart.y(state.balancer.open(server)) - 10.0), "old count")
+            .halo()
+    });
     let dashes = length(chart.y(0) - chart.y(1) - 2.0) + " 2";
     let blocks = |colour: Colour, d: String| {
         tag!(path, class: ["blocks ", colour.class()].concat(), d: d,
@@ -123,6 +136,7 @@ fn queues(frame: &Frame<'_>, chart: &Chart) -> Tag {
         .child(blocks(Colour::Ok, works))
         .child(blocks(Colour::Wait, waits))
         .child(tag!(path, class: "counted", d: counted))
+        .maybe(name)
 }
 
 fn servers(frame: &Frame<'_>, chart: &Chart) -> Tag {

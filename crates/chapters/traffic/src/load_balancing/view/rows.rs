@@ -278,7 +278,7 @@ fn bars(
             .child(words.size(canvas.pick(Size::Normal, Size::Small)).colour(colour))
     };
     let wait = wait_s.map(|wait| {
-        let words = ["waits ", &fixed(wait, 1), " s"].concat();
+        let words = ["oldest: ", &fixed(wait, 1), " s"].concat();
         bar(canvas.pick(36.0, 24.0), wait / scales.1, words, wait_colour(wait))
     });
 
