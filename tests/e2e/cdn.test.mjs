@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
-import { pause } from "./support/lab.mjs";
+import { pause, preset } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
@@ -31,7 +31,7 @@ test("caches fill by themselves, and who loses their edge asks the next", async 
   await faster(page);
   // Half of Europe is answered from Frankfurt.
   await page.locator(".cdn .cache", { hasText: "Frankfurt" }).getByText(/^[5-9]\d % hits$/).waitFor();
-  await page.locator(".cdn .regions > g", { hasText: "Frankfurt" }).getByText(/^hit [2-4]\d ms$/).waitFor();
+  await page.locator(".cdn .regions > g").first().getByText(/^hit [2-4]\d ms$/).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();
   await page.locator(".cdn .cache.down").getByText("down").waitFor();
   await page.locator(".cdn .people").getByText(/^asks /).waitFor();
@@ -86,7 +86,7 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
 test("a cache that does not look at Vary answers in another language", async () => {
   const { page, complaints, close } = await open(browser);
   await openLab(page);
-  await page.getByRole("button", { name: "Answered in French" }).click();
+  await preset(page, "Answered in French");
   await page.getByText("Ada gets page 2 in another language").first().waitFor();
   assert.deepEqual(complaints, []);
   await close();
