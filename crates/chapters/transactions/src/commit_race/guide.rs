@@ -46,8 +46,8 @@ const STORY: &[Stop] = &[
             Said("2PC: Delivery*is in doubt"),
         ],
         TWO,
-        "Now each coordinator crashes. In two-phase commit, the services have voted yes and may \
-         not decide alone. Their locks stay held.",
+        "Each coordinator crashes. The saga is lucky: it has sent its last step. In two-phase commit \
+         the services are in doubt, and their locks stay held.",
     ),
     Stop::new(
         &[Said("3PC*becomes the backup"), Skip, Said("3PC: Delivery*has aborted")],

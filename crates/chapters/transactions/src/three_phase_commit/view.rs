@@ -71,7 +71,7 @@ fn board(source: &Source<'_, ThreePhase>, shown: &Shown) -> Board {
         let (heard, all) = (deal.heard.len(), shop.services);
         let status = &mut board.parts[0].status;
         match deal.stage {
-            Stage::Working => *status = (Colour::Wait, "asks for the parts".to_owned()),
+            Stage::Working => *status = (Colour::Wait, "asks for the locks".to_owned()),
             Stage::Uncertain => *status = (Colour::Wait, format!("has {heard} of {all} votes")),
             Stage::PreCommitted => *status = (PRE_COMMIT, "all yes: pre-commit".to_owned()),
             Stage::Committed | Stage::Aborted => {}

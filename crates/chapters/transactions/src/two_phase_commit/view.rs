@@ -77,7 +77,7 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
     if let Some(deal) = desk(state).and_then(|desk| desk.deal(order)) {
         let (heard, all) = (deal.heard.len(), rules.shop.services);
         match deal.phase {
-            Phase::Working => board.parts[0].status.1 = "asks for the parts".to_owned(),
+            Phase::Working => board.parts[0].status.1 = "asks for the locks".to_owned(),
             Phase::Voting => board.parts[0].status.1 = format!("has {heard} of {all} votes"),
             _ => {}
         }
@@ -94,6 +94,7 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
                 message: Message::Decide(number, it),
                 ..
             }) if number == order && has_restarted && board.parts[0].records.is_empty() => {
+                board.parts[0].end(it);
                 board.parts[0].status =
                     (colour_of(it), ["restarted, no record: ", it.word()].concat());
             }
@@ -127,7 +128,7 @@ fn decided(board: &mut Board, outcome: Outcome, why: Why) {
     board.parts[0].status = (colour_of(outcome), [reason, outcome.word()].concat());
     if why == Why::TimeOut && board.phase == 1 {
         for part in &mut board.parts[1..] {
-            part.vote.get_or_insert((Colour::Soft, "no vote"));
+            part.vote.get_or_insert((Colour::Soft, "never voted"));
         }
     }
 }

@@ -63,10 +63,10 @@ pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect
     };
     let others = shown.open().filter(|open| *open != order).count();
     let more = label(rect.at(0.0, 1.0).moved(2.0, 9.0), format!("+{others} open"));
-    let side = rect.width / 6.0;
+    let side = rect.width / 6.6;
     let size = if rect.width > 130.0 { Size::Normal } else { Size::Small };
     let wanted = |service, nth: f64| {
-        let at = rect.at(1.0, 0.32).moved(-nth * (side + 3.0), 0.0);
+        let at = rect.at(1.0, 0.3).moved(-nth * (side + 3.0), 0.0);
         thing(service, at, side, Colour::Ink, Fill::Outline)
     };
     let left = |down| rect.at(0.0, down).moved(8.0, 0.0);
@@ -76,7 +76,7 @@ pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect
         .child(name.size(size).bold().start())
         .child(wanted(Service::Inventory, 1.7))
         .child(wanted(Service::Delivery, 0.7))
-        .child(label(left(0.74), words).size(size).colour(colour).start())
+        .child(label(left(0.76), words).size(size).colour(colour).start())
         .maybe((others > 0).then(|| more.note().start().halo()))
 }
 

@@ -8,6 +8,7 @@ use super::stage::over;
 use super::things::{self, Marks};
 use crate::cluster::Node;
 use crate::shop::{COORDINATOR, Outcome};
+use kernel::Span;
 use lab_kit::view::Scene;
 use widgets::circle::Place;
 use widgets::diagram::{
@@ -23,6 +24,8 @@ use yew::Html;
 const RECORD: f64 = 78.0;
 /// The room for the sign of the disk before a row of records.
 const DISK: f64 = 38.0;
+/// A service that is in doubt for longer than this has an arrow to the coordinator.
+const LONG: Span = Span::millis(250);
 
 /// The whole picture.
 pub(crate) fn draw(board: &Board, shown: Shown, scene: &Scene) -> Html {
@@ -46,7 +49,15 @@ pub(super) fn servers(board: &Board, shown: &Shown, layout: &Layout) -> Tag {
             .child(ticket(shown, board.order, board.answer, layout.ticket))
     });
     let column = |(node, column): &(Node, Rect)| service(board, shown, layout, *node, *column);
-    let waits = shown.waits.iter().filter(|wait| wait.is_in_doubt && wait.on == COORDINATOR);
+    let is_long = |wait: &Wait| {
+        let name = shown.servers[usize::from(wait.from)].name;
+        wait.is_vain
+            || shown.locks.iter().any(|lock| lock.server == name && lock.in_doubt > Some(LONG))
+    };
+    let waits = shown
+        .waits
+        .iter()
+        .filter(|wait| wait.is_in_doubt && wait.on == COORDINATOR && is_long(wait));
     let wait = |wait: &Wait| {
         let link = shown.links.iter().find(|link| (link.a, link.b) == (wait.on, wait.from))?;
         Some(waiting(layout.way(link).reversed().between(0.04, 0.94), wait.is_vain))
@@ -54,10 +65,35 @@ pub(super) fn servers(board: &Board, shown: &Shown, layout: &Layout) -> Tag {
     ground(canvas)
         .child(phases(board, layout))
         .child(tag!(g, class: "waits").children(waits.filter_map(wait)))
+        .child(
+            tag!(g).children(
+                shown.links.iter().filter_map(|link| handed_on(board, shown, layout, link)),
+            ),
+        )
         .maybe(client)
         .maybe(shown.servers.first().map(|server| coordinator(board, server, layout)))
         .child(tag!(g).children(layout.columns.iter().map(column)))
         .maybe(board.verdict(shown).map(|remark| verdict(canvas, remark)))
+}
+
+/// The decision of the coordinator or its backup, at a service that had voted yes and has followed it.
+fn handed_on(board: &Board, shown: &Shown, layout: &Layout, link: &Link) -> Option<Tag> {
+    let (from, to) = (&board.parts[usize::from(link.a)], &board.parts[usize::from(link.b)]);
+    let leads = match is_up(shown, COORDINATOR) {
+        true => link.a == COORDINATOR && !board.services().iter().any(|part| part.leads),
+        false => from.leads && link.b == link.a + 1,
+    };
+    let has_followed = matches!(to.vote, Some((Colour::Ok, _))) && to.outcome == from.outcome;
+    let outcome = to.outcome.filter(|_| leads && has_followed && link.is_open())?;
+    let (way, colour) = (layout.way(link), colour_of(outcome));
+    let (middle, (x, _)) = way.at(0.55);
+    let words = label(
+        middle.moved(if link.a == COORDINATOR { 26.0 * x } else { -40.0 }, -14.0),
+        outcome.word(),
+    );
+    let has_room = layout.columns[0].1.width > 300.0 && shown.messages.is_empty();
+    let words = has_room.then(|| words.bold().colour(colour));
+    Some(tag!(g).child(arrow(way).thick().colour(colour)).maybe(words))
 }
 
 /// An arrow to the server that is waited for.
@@ -153,7 +189,12 @@ fn service(board: &Board, shown: &Shown, layout: &Layout, node: Node, column: Re
         .maybe(bubble(board, shown, layout, node).map(speech))
         .maybe(thought(part, place, column).filter(|_| canvas.is_wide && column.width >= 200.0))
         .child(things::shelf(things::service(node), &server.shelves, marks, things))
-        .child(log(&part.records, server, slots, records.inset(spare.max(1.0), 0.0)))
+        .child(log(
+            &part.records,
+            server,
+            slots,
+            records.inset(spare.max(canvas.pick(5.0, 1.0)), 0.0),
+        ))
 }
 
 /// Whether all links between a service and other servers are cut.
@@ -206,6 +247,13 @@ fn bubble(
     let leads = part.leads && (!is_up(shown, COORDINATOR) || is_cut_off(shown, node));
     let (colour, word) = match leads {
         true => (Colour::Ink, if room > 300.0 { "I take over" } else { "I lead" }),
+        // A yes is old news once the order has moved on.
+        false
+            if part.vote?.0 == Colour::Ok && (part.outcome.is_some() || part.has("pre-commit")) =>
+        {
+            (Colour::Soft, if room > 300.0 { "voted yes" } else { "yes" })
+        }
+        false if part.vote?.0 == Colour::Soft && room < 200.0 => (Colour::Soft, "silent"),
         false => part.vote?,
     };
     let width = label(icon.centre(), word).bold().width() + layout.canvas.pick(14.0, 6.0);
@@ -214,16 +262,17 @@ fn bubble(
 }
 
 fn speech((rect, colour, word): (Rect, Colour, &str)) -> Tag {
+    let fill = if colour == Colour::Soft { Fill::Wash } else { Fill::Solid };
     let tip = rect.at(1.0, 0.5);
     let tail = path(&[('M', &[tip.x - 1.0, tip.y - 5.0]), ('l', &[8.0, 5.0, -8.0, 5.0])]);
     tag!(g, class: "vote")
-        .child(tag!(path, class: Fill::Solid.class(colour), d: tail))
-        .child(Tile::new(word).colour(colour).fill(Fill::Solid).draw(rect))
+        .child(tag!(path, class: fill.class(colour), d: tail))
+        .child(Tile::new(word).colour(colour).fill(fill).draw(rect))
 }
 
 /// The records of the order, in at least so many slots: in a row where there is room, or else one below the other.
 fn log(records: &[Record], server: &Server, slots: usize, rect: Rect) -> Tag {
-    let is_row = rect.width >= DISK + RECORD * slots as f64 - 8.0 && rect.height <= 40.0;
+    let is_row = rect.width >= DISK + RECORD * slots as f64 - 10.0 && rect.height <= 40.0;
     let (head, room, most) = if is_row {
         let middle = rect.at(0.0, 0.5).moved(15.0, 0.0);
         let head = tag!(g)
@@ -258,7 +307,7 @@ pub(super) fn record(record: &Record, written: Option<f64>, rect: Rect) -> Tag {
     let (class, fill, note) = match record.unwritten {
         None => ("record on-solid", Fill::Solid, ""),
         Some(true) => ("unwritten", Fill::Dashed, "writing"),
-        Some(false) => ("unwritten", Fill::Dashed, "not on disk"),
+        Some(false) => ("unwritten", Fill::Dashed, "written later"),
     };
     let part = written.filter(|_| record.unwritten == Some(true));
     let done = part.map(|part| Rect { width: rect.width * part, ..rect }.inset(1.5, 1.5));

@@ -42,8 +42,10 @@ pub fn staged(shown: &Shown, is_still: bool) -> stage::Shown {
     };
     let loss = |loss: &Loss| {
         let Loss { key: number, from, to, part, age, .. } = *loss;
-        let (text, fate) =
-            (loss.text.clone(), Fate::Lost(if is_still { 0.0 } else { (age * age) as f32 }));
+        let (text, fate) = (
+            ["lost: ", &loss.text].concat(),
+            Fate::Lost(if is_still { 0.0 } else { (age * age) as f32 }),
+        );
         Message { number, from, to, text, part: part as f32, fate, ..Message::default() }
     };
     let timer = |timer: &shown::Timer| {

@@ -126,7 +126,7 @@ pub(crate) fn shelf(service: Service, shelves: &[Shelf], marks: Marks, rect: Rec
         let look = look(shelf, is_taken(*row), marks.is_missed && nth == 0);
         ware(service, shelf.name.replace("receipt book", "book"), look, all.column(nth, count, 0.0))
     };
-    let none = (Colour::Soft, Fill::Dashed, "none".to_owned());
+    let none = (Colour::Soft, Fill::Dashed, "none free".to_owned());
     let hidden = shelves.len() - rows.len();
     let more = label(all.at(1.0, 0.0).moved(0.0, 4.0), format!("+{hidden}")).note().end();
     tag!(g, class: "shelf")

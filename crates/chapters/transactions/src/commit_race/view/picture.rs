@@ -10,7 +10,7 @@ use crate::shop::{Outcome, Service, Shop};
 use kernel::world::RECENT;
 use kernel::{Frame, Time};
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, TimeAxis, arrow, label};
+use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, TimeAxis, arrow, label, spotlight};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -43,7 +43,7 @@ pub(super) fn timeline(frame: &Frame<'_, CommitRace>, canvas: Canvas) -> Tag {
     let now = millis(frame.now);
     // Beyond the present there is room for the word of what has just begun.
     let end =
-        (now * canvas.pick(1.16, 1.25)).min(now + canvas.pick(4.0, 5.5) * hop).max(HOPS_MIN * hop);
+        (now * canvas.pick(1.18, 1.3)).min(now + canvas.pick(4.0, 6.0) * hop).max(HOPS_MIN * hop);
     let start = (end - HOPS_MAX * hop).max(0.0);
     let (left, right) = canvas.pick((58.0, 600.0), (42.0, 290.0));
     let (top, bottom) = (area(0, canvas).y, area(2, canvas).bottom());
@@ -65,7 +65,7 @@ pub(super) fn timeline(frame: &Frame<'_, CommitRace>, canvas: Canvas) -> Tag {
     tag!(g, class: "race")
         .child(arrow(Way::straight(plot.at(0.0, 1.0), plot.at(1.0, 1.0))).colour(Colour::Soft))
         .child(tag!(g).children(ticks.take_while(|time| *time < end).map(tick)))
-        .child(label(Place::new(canvas.pick(12.0, 6.0), bottom + 12.0), "time").note().start())
+        .child(label(Place::new(canvas.pick(12.0, 6.0), bottom + 8.0), "time").note().start())
         .child(faults(frame, &axis, plot))
         .child(tag!(g).children(lanes(frame).iter().enumerate().map(lane)))
 }
@@ -125,7 +125,7 @@ fn look(held: Held) -> (Colour, Fill, &'static str) {
     match held {
         Held::Released => (Colour::Ink, Fill::Outline, "aborted"),
         Held::PutBack => (Colour::Ink, Fill::Outline, "put back"),
-        Held::Refused => (Colour::Soft, Fill::Dashed, "none"),
+        Held::Refused => (Colour::Soft, Fill::Dashed, "none free"),
         Held::Taken => (Colour::Ok, Fill::Tint, "done"),
         Held::HalfDone => (Colour::Lost, Fill::Solid, "taken, order half done"),
         Held::Locked => (Colour::Lock, Fill::Solid, "locked"),
@@ -145,7 +145,7 @@ fn result(lane: &Lane) -> Remark {
         (_, Some((order, Some(Outcome::Abort)))) => (order, Colour::Soft, "aborted"),
         (_, Some((order, None))) if has(Held::Released) => (order, Colour::Soft, "aborted"),
         (_, Some((order, None))) if has(Held::Taken) && !has(Held::Locked) => {
-            (order, Colour::Ok, "done")
+            (order, Colour::Ok, "done, no answer yet")
         }
         (_, Some((order, None))) => (order, Colour::Soft, "open"),
     };
@@ -183,6 +183,7 @@ fn lane(lane: &Lane, shop: &Shop, clock: &Clock<'_>, area: Rect, canvas: Canvas)
     let corner = area.at(1.0, 0.0).moved(0.0, 14.0);
     tag!(g, class: "lane")
         .child(heading(lane, area, canvas))
+        .maybe(lane.split.map(|_| spotlight(area, Colour::Lost)))
         .child(remark(corner, &result(lane), canvas.pick(300.0, 180.0)).end().halo())
         .children(shop.services().map(row))
 }
@@ -192,12 +193,17 @@ fn track(lane: &Lane, node: Node, clock: &Clock<'_>, row: Rect) -> Tag {
     let span = |from, until| clock.axis.span(from..until, row.y, row.height);
     let own = || lane.bars.iter().filter(move |bar| bar.node == node);
     let bar = |bar: &Bar| {
-        let (from, until) = (millis(bar.from), bar.until.map_or(clock.now, millis));
+        // An outcome stays, so it is drawn beyond the present.
+        let end = if bar.held <= Held::Taken { f64::MAX } else { clock.now };
+        let (from, until) = (millis(bar.from), bar.until.map_or(end, millis));
         // Its words stand before whatever is drawn over it.
-        let is_over = |it: &&Bar| it.held > bar.held && it.until.is_none_or(|end| end > bar.from);
+        let is_over = |it: &&Bar| {
+            (it.held, it.from, it.order) > (bar.held, bar.from, bar.order)
+                && it.until.is_none_or(|end| end > bar.from)
+        };
         let free = own().filter(is_over).map(|it| millis(it.from)).fold(until, f64::min);
         let is_present = bar.until.is_none() && lane.present(node) == Some(bar.held);
-        let future = is_present.then(|| span(clock.now, f64::MAX));
+        let future = (is_present && bar.held > Held::Taken).then(|| span(clock.now, f64::MAX));
         let look = match look(bar.held) {
             (_, _, words) if lane.split == Some(bar.order) && bar.held == Held::Released => {
                 (Colour::Lost, Fill::Tint, words)
@@ -233,7 +239,12 @@ fn stretch(look: (Colour, Fill, &str), rect: Rect, room: Rect, future: Option<Re
     let bar = tag!(g, class: (fill == Fill::Solid).then_some("on-solid"))
         .child(Rect { width: rect.width.max(3.0), ..rect }.draw(fill.class(colour), 4.0))
         .maybe(within);
-    tag!(g).child(bar).maybe(behind)
+    // It goes on, and its end is not known.
+    let open = future.filter(|_| behind.is_none()).map(|future| {
+        let way = Way::straight(future.at(0.0, 0.5).moved(3.0, 0.0), future.at(1.0, 0.5));
+        arrow(way).thick().dashed().colour(colour)
+    });
+    tag!(g).child(bar).maybe(behind).maybe(open)
 }
 
 /// The messages of each shop as envelopes, in rows of ten.
@@ -258,5 +269,8 @@ pub(super) fn messages(lanes: &[Lane; 3], canvas: Canvas) -> Tag {
             .children((0..lane.sent.min(20)).map(envelope))
             .child(widgets::diagram::figure(at, lane.sent.to_string(), "messages", colour))
     };
-    tag!(g, class: "race").children(lanes.iter().enumerate().map(lane))
+    let title = label(canvas.rect().at(0.5, 0.0).moved(0.0, 20.0), "Messages for the same order");
+    tag!(g, class: "race")
+        .child(title.bold().colour(Colour::Soft))
+        .child(tag!(g).children(lanes.iter().enumerate().map(lane)))
 }

@@ -128,7 +128,11 @@ impl Chain {
                 Some((other, _)) => format!("Half done, and order {other} sees it"),
                 None => ["Half done: the ", taken, " is taken, the ", missing, " is not"].concat(),
             };
-            (Colour::Lost, words)
+            // On the way forward, half done is no fault.
+            let is_forward = self.misled.is_none()
+                && matches!(self.phase, Some(Phase::Doing(_)))
+                && self.links.iter().all(|link| link.undo == Undo::NotNeeded);
+            (if is_forward { Colour::Ink } else { Colour::Lost }, words)
         } else if self.is_done() {
             (Colour::Ok, "All done: every step is committed".to_owned())
         } else if self.is_undone() {

@@ -16,8 +16,7 @@ use yew::Html;
 impl View for Saga {
     const STYLE: &'static str = view::STYLE;
     const SIGNS: &'static [Sign] = &[signs::TIMER];
-    const COLOURS: &'static [(&'static str, Colour)] =
-        &[("compensation", Colour::Wait), ("half done", Colour::Lost)];
+    const COLOURS: &'static [(&'static str, Colour)] = &[("compensation", Colour::Wait)];
     const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Saga>, scene: &Scene) -> Html {

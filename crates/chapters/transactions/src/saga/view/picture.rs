@@ -173,8 +173,8 @@ fn service(chain: &Chain, shown: &Shown, layout: &Layout, nth: usize) -> Tag {
         Undo::Unanswered => (Colour::Lost, Fill::Dashed, "✕ failed, to be resent"),
         Undo::Early => (Colour::Lost, Fill::Dashed, "✕ too early"),
         Undo::Lost => (Colour::Lost, Fill::Dashed, "✕ lost, never resent"),
-        Undo::Done(0 | 1) => (Colour::Wait, Fill::Solid, "✓ undone"),
-        Undo::Done(_) => (Colour::Wait, Fill::Solid, "✓ undone, sent again"),
+        Undo::Done(0 | 1) => (Colour::Wait, Fill::Solid, "✓ done"),
+        Undo::Done(_) => (Colour::Wait, Fill::Solid, "✓ done, after a resend"),
     };
     let below = place.at(0.5, 1.0).moved(0.0, layout.canvas.pick(15.0, 11.0));
     let (number, rect) = ((nth + 1).to_string(), layout.step(nth));
