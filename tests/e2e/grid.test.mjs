@@ -41,6 +41,8 @@ test("the computed grid is the published law, and a cell opens its shortest dead
   assert.match(await told.innerText(), /broken in 16 steps; published: broken/);
   assert.deepEqual(await violations(page, ".check"), []);
   await told.getByRole("button", { name: /^Watch/ }).click();
+  await page.locator(".transport .step", { hasText: /step 16$/ }).waitFor();
+  await page.getByRole("tab", { name: "Play" }).click();
   const broken = page.locator(".side .laws li", { hasText: "No deadlock occurs" });
   await broken.locator(".tone-lost").waitFor();
   assert.match(await broken.innerText(), /step 16/);

@@ -28,7 +28,7 @@ test("a menu looks the same in every lab, stands in the window, and scrolls noth
   // The first lab cannot have its style from one that was visited before.
   for (const lab of ["two-phase-commit", "three-phase-commit", "saga", "blog", "chat", "cdn", "snowflake"]) {
     await visit(page, `#/lab/${lab}`);
-    const thing = page.locator(".stage :is(rect, .places circle).press[role=button]").first();
+    const thing = page.locator('.stage .press[role=button][aria-label$="What can be done"]').first();
     await thing.evaluate((thing) => thing.scrollIntoView({ block: "end" }));
     const scrolled = await page.evaluate(() => scrollY);
     await thing.dispatchEvent("click");

@@ -130,7 +130,9 @@ impl<P: Trade> Source<'_, P> {
 impl Board {
     /// As far as the present instant tells it.
     pub fn of(shown: &Shown) -> Board {
-        Board::following(shown, shown.followed(None), &|_| Vec::new())
+        let board = Board::following(shown, shown.followed(None), &|_| Vec::new());
+        let is_answered = shown.open().all(|open| open != board.order);
+        Board { answer: board.decision().filter(|_| is_answered), ..board }
     }
 
     /// With what came before: a disk keeps only the latest record of an order. `vote` is the record of a yes.

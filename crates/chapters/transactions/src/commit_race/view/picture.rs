@@ -215,7 +215,7 @@ fn track(lane: &Lane, node: Node, clock: &Clock<'_>, row: Rect) -> Tag {
         let rect = span(from, until).inset(0.0, rim);
         (until > clock.start).then(|| stretch(look, rect, span(from, free), future))
     };
-    tag!(g).child(span(clock.known, clock.now).draw("vacant", 4.0)).children(own().filter_map(bar))
+    tag!(g).child(span(clock.known, f64::MAX).draw("vacant", 4.0)).children(own().filter_map(bar))
 }
 
 /// A bar with as much of its words as has room. Those of a new bar stand behind it, in the future.

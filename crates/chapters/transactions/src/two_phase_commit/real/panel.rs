@@ -291,7 +291,7 @@ fn stage(run: &Run, ground: &PanelContext, on: &Callback<Wish>, now_ms: f64) -> 
 fn laws(run: &Run, sentence: &Sentence, on: &Callback<Wish>) -> Tag {
     let save = tag!(button).clicked(on.reform(|_| Wish::Save)).text("Save the journal");
     tag!(section, class: "commit-verdict", "aria-labelledby": "commit-verdict-title")
-        .child(tag!(h3, id: "commit-verdict-title").text("What the model says about this run"))
+        .child(tag!(h2, id: "commit-verdict-title").text("What the model says about this run"))
         .child(sentence.table(&run.cluster))
         .child(tag!(div, class: "row").child(save))
 }

@@ -117,7 +117,7 @@ pub fn files(run: &Run) -> Tag {
         tag!(div, class: "commit-file")
             .key(u64::from(node))
             .child(
-                tag!(h4)
+                tag!(h3)
                     .text(run.cluster.protocol.name(node))
                     .child(tag!(span, class: "soft").text(head)),
             )
@@ -125,7 +125,7 @@ pub fn files(run: &Run) -> Tag {
     };
     let files = (0..).zip(&run.tally.files).map(file);
     tag!(section, class: "commit-files", "aria-labelledby": "commit-files-title")
-        .child(tag!(h3, id: "commit-files-title").text("Log files"))
+        .child(tag!(h2, id: "commit-files-title").text("Log files"))
         .child(tag!(div, class: "commit-columns").children(files))
 }
 
@@ -138,6 +138,6 @@ pub fn happenings(run: &Run, began_ms: f64) -> Tag {
             .child(tag!(span).text(what.clone()))
     };
     tag!(section, class: "commit-said", "aria-labelledby": "commit-said-title")
-        .child(tag!(h3, id: "commit-said-title").text("Latest events"))
+        .child(tag!(h2, id: "commit-said-title").text("Latest events"))
         .child(tag!(ol).children(run.tally.said.iter().enumerate().map(line)))
 }
