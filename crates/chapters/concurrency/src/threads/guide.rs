@@ -27,7 +27,7 @@ const STORY: &[Stop] = &[
          1. One update is lost: a race condition.",
     ),
     Stop::new(
-        &[From("counter-with-a-mutex&threads=2&additions=1"), Said("wrote 2")],
+        &[From("counter-with-a-mutex&threads=2&additions=1"), Said("t2 released")],
         Look::Stage,
         "A lock, or mutex, lets in one thread at a time. Thread t2 waits until t1 has written, so \
          the counter reaches 2.",

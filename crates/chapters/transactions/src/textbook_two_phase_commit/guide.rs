@@ -25,8 +25,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("commit:1"), Do("commit:2")],
         Look::Law(CONSISTENT),
-        "Both managers receive the decision and commit. These are the two phases. A specification in the \
-         language TLA+ names each step.",
+        "Both managers receive the decision and commit. These are the two phases. The lab follows their \
+         specification in the language TLA+.",
     ),
     Stop::new(
         &[

@@ -33,7 +33,9 @@ pub fn threads(
     let offers = frame.agenda.offers();
     let home = |thread: Thread| {
         let Seat { at, radius, .. } = layout.homes[usize::from(thread)];
-        circle(at, radius, "hairline".to_owned())
+        let is_away = layout.seats[usize::from(thread)].at != at && radius >= 16.0;
+        let name = is_away.then(|| label(at, thread_sign(model, thread)).note());
+        tag!(g).child(circle(at, radius, "hairline".to_owned())).maybe(name)
     };
     let one = |thread: Thread| {
         let seat = layout.seats[usize::from(thread)];
@@ -43,7 +45,7 @@ pub fn threads(
         let (words, colour) = caption(frame, thread, wakings.iter().find(|it| it.thread == thread));
         let button = offer.map(|nth| {
             let name =
-                [&thread_name(model, thread), ": ", words, ". ", verb(model, offers[nth].event)];
+                [&thread_name(model, thread), ": ", &words, ". ", verb(model, offers[nth].event)];
             let deed = deed.clone();
             let button = tag!(circle, class: "press", role: "button", tabindex: "0",
                 "aria-label": name.concat(), r: seat.radius + 2.0);

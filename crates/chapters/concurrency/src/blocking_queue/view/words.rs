@@ -4,9 +4,10 @@ use kernel::Frame;
 use widgets::diagram::Colour;
 
 use super::events::{Waking, can_continue};
-use crate::blocking_queue::model::Waking as Why;
+use crate::blocking_queue::model::{Waking as Why, What};
 use crate::blocking_queue::parameters::{BlockingQueue, Role, Thread};
 use crate::blocking_queue::state::{Doing, State, Task, Worker};
+use crate::blocking_queue::telling::item_name;
 
 /// A thread's short name: `P1`, `C2`, `W1` for a worker within a pipeline, `you`.
 pub fn thread_sign(model: &BlockingQueue, thread: Thread) -> String {
@@ -31,8 +32,26 @@ pub fn class(state: &State, thread: Thread) -> &'static str {
     }
 }
 
-/// The words under a thread, and their colour.
+/// The words under a thread, and their colour: what it did in the latest step, or else what it does.
 pub fn caption(
+    frame: &Frame<'_, BlockingQueue>,
+    thread: Thread,
+    waking: Option<&Waking>,
+) -> (String, Colour) {
+    let mut latest = frame.recent.iter().rev().take_while(|told| told.step == frame.step);
+    let moved = latest.find_map(|told| match &told.fact.what {
+        What::Put(of, _, item) if *of == thread => Some(("has put ", item)),
+        What::Took(of, Some(item), ..) if *of == thread => Some(("has taken ", item)),
+        _ => None,
+    });
+    if let Some((verb, item)) = moved.filter(|_| !frame.state.holds(thread)) {
+        return ([verb, &item_name(frame.model, item)].concat(), Colour::Ink);
+    }
+    let (words, colour) = activity(frame, thread, waking);
+    (words.to_owned(), colour)
+}
+
+fn activity(
     frame: &Frame<'_, BlockingQueue>,
     thread: Thread,
     waking: Option<&Waking>,
@@ -46,7 +65,7 @@ pub fn caption(
             Why::Notified if waking.is_in_vain => {
                 (either("woken, but the queue is full", "woken, but no item"), Colour::Lost)
             }
-            Why::Notified => ("wakes up", Colour::Wait),
+            Why::Notified => ("wakes up", Colour::Ok),
             Why::TimedOut => ("timed out", Colour::Wait),
             Why::Interrupted => ("interrupted", Colour::Wait),
             Why::Spurious => ("woke with no signal", Colour::Wait),

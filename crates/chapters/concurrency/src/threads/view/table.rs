@@ -143,7 +143,7 @@ impl Table {
         let held: Vec<String> =
             self.held(state, thread.id).map(|lock| telling::lock_name(model, lock)).collect();
         let held = match &held[..] {
-            [] => None,
+            [] => wanted(model, state, thread.id).map(|_| "holds nothing".to_owned()),
             [one] => Some(["holds ", one].concat()),
             _ => Some("holds both".to_owned() + if self.has_forks { " forks" } else { " locks" }),
         };
@@ -169,10 +169,10 @@ impl Table {
                 ("Waiter", format!("{inside} of {} places taken", model.places()), Colour::Ink)
             }
             Locking::Ordered if self.has_forks => {
-                ("Rule", "lower fork number first".to_owned(), Colour::Ink)
+                ("No deadlock", "lower fork number first".to_owned(), Colour::Ok)
             }
-            Locking::Ordered => ("Rule", "lock A first".to_owned(), Colour::Ink),
-            Locking::TryLock => ("Rule", "get both, or put back".to_owned(), Colour::Ink),
+            Locking::Ordered => ("No deadlock", "all take lock A first".to_owned(), Colour::Ok),
+            Locking::TryLock => ("Try-lock", "get both, or put back".to_owned(), Colour::Ink),
             Locking::Crossed => return None,
         };
         let (at, canvas) = (self.circle.centre, picture.canvas);

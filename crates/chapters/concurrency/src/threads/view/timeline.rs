@@ -2,7 +2,9 @@
 
 use kernel::decimal::{fixed, plain};
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, TimeAxis, arrow, cross, figure, label};
+use widgets::diagram::{
+    Bar, Colour, Fill, Rect, Size, Tile, TimeAxis, arrow, bar_chart, cross, figure, label,
+};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -13,9 +15,9 @@ use super::shown::{How, Shown};
 use super::{Picture, machine};
 use crate::threads::model::What;
 use crate::threads::program::{Division, Id};
-use crate::threads::setup::{Mistake, RunAs, STEP};
+use crate::threads::setup::{Mistake, Program, RunAs, STEP, Setup};
 
-/// The seconds that the chart below the picture looks back.
+/// The seconds that a chart looks back where it does not show a whole round.
 const RECENT: f64 = 6.0;
 
 /// The time axis of a round.
@@ -27,7 +29,7 @@ struct Round<'a> {
     axis: TimeAxis,
     began: f64,
     span: f64,
-    /// The seconds that one thread would need, where the work is measured and the round's start is known.
+    /// The seconds that one thread would need, where the axis shows a whole round of measured work.
     alone: Option<f64>,
 }
 
@@ -49,6 +51,7 @@ pub fn by_core(picture: &Picture<'_>) -> Tag {
         .child(round.ticks())
         .maybe(round.reference())
         .child(cores(picture, round.area, &round.axis, round.began))
+        .maybe(round.idle())
         .child(round.end(foot.y - 16.0))
         .children(picture.threads.iter().map(thread))
 }
@@ -156,6 +159,11 @@ fn seconds(time: f64) -> String {
     [&plain(time), " s"].concat()
 }
 
+/// The seconds that one thread needs for a round.
+fn work(setup: &Setup) -> f64 {
+    (setup.task() * Division::of(setup).tasks().into()).as_secs_f64()
+}
+
 /// When the main thread of this round ended, in seconds since the round began.
 fn duration(picture: &Picture<'_>) -> Option<f64> {
     let (began, What::Began) = picture.round().next()? else { return None };
@@ -168,17 +176,20 @@ impl<'a> Round<'a> {
         let (all, setup) = (picture.area(), &picture.frame.model.setup);
         let (began, first) = picture.round().next().unwrap_or((0.0, What::Began));
         let is_measured = setup.program.is_measured();
-        let work = (setup.task() * Division::of(setup).tasks().into()).as_secs_f64();
-        let alone = (is_measured && first == What::Began).then_some(work);
+        // On the axis of a long job, the single waits would be too small to see.
+        let is_short = setup.program == Program::Compute || work(setup) <= 2.0 * RECENT;
+        let alone = (is_measured && is_short && first == What::Began).then(|| work(setup));
         // Each worker of a life cycle takes four steps, and two of the main thread.
-        let threads = f64::from(setup.threads);
+        let (threads, now) = (f64::from(setup.threads), picture.frame.now.as_secs_f64());
         let steps = 4.0 + 2.0 * threads + 3.0 * threads / f64::from(setup.cores);
-        let span = alone
-            .unwrap_or(STEP.as_secs_f64() * steps)
-            .max(picture.frame.now.as_secs_f64() - began);
+        let (began, times) = match alone {
+            None if is_measured => (0.0, now.max(RECENT) - RECENT..now.max(RECENT)),
+            _ => (began, 0.0..alone.unwrap_or(STEP.as_secs_f64() * steps).max(now - began)),
+        };
+        let span = times.end - times.start;
         let top = if is_measured { picture.canvas.pick(112.0, 92.0) } else { all.y + 12.0 };
         let area = Rect::new(all.x + names, top, all.width - names - 12.0, bottom - top);
-        Round { picture, area, axis: TimeAxis::new(area, 0.0..span), began, span, alone }
+        Round { picture, area, axis: TimeAxis::new(area, times), began, span, alone }
     }
 
     fn lane(&self, thread: Id) -> Rect {
@@ -199,8 +210,8 @@ impl<'a> Round<'a> {
         let (size, high) = canvas.pick((Size::Large, 40.0), (Size::Normal, 28.0));
         let title = |y, words| label(Place::new(self.area.x, y), words).size(size).bold().start();
         let Some(alone) = self.alone else {
-            let words = format!("The last {} s of a long round", fixed(self.span, 0));
-            return setup.program.is_measured().then(|| title(self.area.y - 11.0, words).draw());
+            let title = title(self.area.y - 11.0, "The latest seconds".to_owned());
+            return setup.program.is_measured().then(|| tag!(g).child(self.totals()).child(title));
         };
         let serial = alone * Division::of(setup).serial_share();
         let kind = match setup.run_as {
@@ -227,16 +238,58 @@ impl<'a> Round<'a> {
         )
     }
 
+    /// The cost of the serial part, in the lanes that it has left idle.
+    fn idle(&self) -> Option<Tag> {
+        let cores = usize::from(self.picture.frame.model.setup.cores);
+        let mut round = self.picture.round();
+        let (started, _) = round.find(|(_, what)| matches!(what, What::Spawned(..)))?;
+        let top = self.area.row(0, cores, 0.0).bottom();
+        let idle = self.axis.span(0.0..started - self.began, top, self.area.bottom() - top);
+        let idle = idle.inset(2.0, 5.0);
+        let words = label(idle.centre(), "idle").bold().colour(Colour::Soft);
+        (self.alone.is_some() && cores > 1 && idle.width >= 36.0)
+            .then(|| tag!(g).child(idle.draw(Fill::Dashed.class(Colour::Soft), 6.0)).child(words))
+    }
+
+    /// How long a whole round takes with one thread, and with all.
+    fn totals(&self) -> Tag {
+        let model = self.picture.frame.model;
+        let (alone, speed_up) = (work(&model.setup), model.measured().here);
+        let bar = |name: &str, part: f64, colour| Bar {
+            name: name.to_owned(),
+            part: part / (1.0 / speed_up).max(1.0),
+            value: [&fixed(alone * part, 0), " s"].concat(),
+            colour,
+        };
+        let bars = [
+            bar("One thread", 1.0, Colour::Soft),
+            bar("These threads", 1.0 / speed_up, Colour::Ok),
+        ];
+        bar_chart(Rect { height: self.area.y - 48.0, ..self.picture.area() }, &bars)
+    }
+
+    /// What a round of measured work comes to, once one is over.
+    fn speed_up(&self) -> Option<(String, Colour)> {
+        let model = self.picture.frame.model;
+        let is_known =
+            model.setup.program.is_measured() && self.picture.frame.state.room.tally.rounds > 0;
+        let times = is_known.then(|| fixed(model.measured().here, 1))?;
+        Some((format!("About {times} times as fast as one thread"), Colour::Ink))
+    }
+
     /// The present instant; or, once the round is over, how it came out. The verdict stands at a height.
     fn end(&self, y: f64) -> Tag {
         let (picture, area) = (self.picture, self.area);
-        let took = duration(picture);
+        let is_whole = self.alone.is_some() || !picture.frame.model.setup.program.is_measured();
+        let took = duration(picture).filter(|_| is_whole);
         let x = self.axis.x(took.unwrap_or(picture.frame.now.as_secs_f64() - self.began));
         let rule =
             arrow(Way::straight(Place::new(x, area.y), Place::new(x, area.bottom()))).headless();
-        let all = tag!(g).child(rule);
+        let now = label(Place::new(x + 4.0, area.y), "now").note().start();
+        let all =
+            tag!(g).child(rule).maybe((took.is_none() && x + 30.0 < area.right()).then_some(now));
         let (Some(alone), Some(took)) = (self.alone, took) else {
-            return all.maybe(picture.verdict(y, self.mistake()));
+            return all.maybe(picture.verdict(y, self.mistake().or_else(|| self.speed_up())));
         };
         let (times, done) = (fixed(alone / took, 1), format!("Done after {} s", fixed(took, 2)));
         let free = Rect { x, width: area.right() - x, ..area };

@@ -1,7 +1,7 @@
 //! A disjunct as a button in the picture.
 
 use lab_kit::view::pick::{Hear, press};
-use widgets::diagram::{Rect, Size, label};
+use widgets::diagram::{Colour, Rect, Size, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -18,7 +18,7 @@ pub fn button(picture: &Picture<'_>, action: Action, words: String, rect: Rect) 
     (after != *state).then_some(())?;
     let whom = of(action).map_or("transaction manager".to_owned(), telling::manager);
     let name = [&words, ", ", &whom, ": ", &telling::disjunct(action)].concat();
-    let words = label(rect.centre(), words);
+    let words = label(rect.centre(), words).colour(Colour::Lock);
     let words = if words.width() > rect.width - 8.0 { words.size(Size::Small) } else { words };
     let act = picture.act.clone();
     let button =

@@ -1,7 +1,7 @@
 //! The transaction manager with what it has received, and the resource managers.
 
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, icon, label, spotlight};
+use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -17,11 +17,11 @@ const BUTTON: f64 = 24.0;
 pub fn transaction_manager(picture: &Picture<'_>) -> Tag {
     let (layout, spec) = (&picture.layout, picture.frame.model.spec);
     let (head, canvas) = (layout.head, layout.canvas);
-    let colour = picture.decision().map_or(Colour::Ink, |decision| look(decision).0);
+    let (why, tone) = reason(picture);
+    let colour = if picture.decision().is_some() { tone } else { Colour::Ink };
     let fill = if picture.decision().is_some() { Fill::Solid } else { Fill::Tint };
     let at = head.at(0.0, 0.0).moved(canvas.pick(38.0, 22.0), canvas.pick(38.0, 22.0));
     let name = at.moved(canvas.pick(36.0, 20.0), canvas.pick(-11.0, 0.0));
-    let (why, tone) = reason(picture);
     let why = label(canvas.pick(name.moved(0.0, 23.0), head.at(0.0, 0.0).moved(8.0, 56.0)), why);
     let width = canvas.pick(84.0, 60.0);
     let decide = |action, words: &str, nth: f64| {
@@ -107,14 +107,8 @@ pub fn resource_manager(picture: &Picture<'_>, rm: Rm) -> Tag {
     let status = label(at.moved(0.0, below + line), words).bold().colour(colour);
     let large = status.clone().size(layout.size());
     let status = if large.width() <= layout.column { large } else { status.size(Size::Small) };
-    let spec = picture.frame.model.spec;
-    let is_torn = fill == Fill::Solid && !spec.is_consistent(picture.frame.state);
     tag!(g, class: "manager")
         .maybe(layout.heading(layout.foot, "Resource managers", "rmState").filter(|_| rm == 0))
-        .maybe(
-            is_torn
-                .then(|| spotlight(Rect::around(at, layout.side * 0.9, layout.side), Colour::Lost)),
-        )
         .child(icon(Icon::Database, at, layout.side).colour(colour).fill(fill))
         .child(
             label(at.moved(0.0, below + 2.0), name)

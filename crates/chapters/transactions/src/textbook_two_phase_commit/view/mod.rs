@@ -76,17 +76,24 @@ impl Picture<'_> {
             && steps.any(|step| step == Action::RmChooseToAbort(rm))
     }
 
-    /// The broken invariant, or else the latest step by its name in the specification.
+    /// How the run came out, or else the latest step by its name in the specification.
     fn footer(&self) -> Tag {
         let Frame { model, state, recent, .. } = *self.frame;
         let canvas = self.layout.canvas;
         let at = Place::new(canvas.width / 2.0, canvas.height - canvas.pick(14.0, 9.0));
         let first = |is| model.spec.first(state, is).map(|rm| rm + 1);
+        let size = canvas.pick(Size::Large, Size::Small);
+        if let Some(end) = model.outcome(state) {
+            return label(at, ["All agree: ", telling::of_rm(end)].concat())
+                .size(size)
+                .bold()
+                .draw();
+        }
         let words = match (first(RmState::Committed), first(RmState::Aborted), recent.back()) {
             (Some(one), Some(other), _) => {
                 let words =
                     label(at, format!("Manager {one} committed, but manager {other} aborted"));
-                words.size(canvas.pick(Size::Large, Size::Small)).bold().colour(Colour::Lost)
+                words.size(size).bold().colour(Colour::Lost)
             }
             (.., Some(last)) => {
                 label(at, ["Last step in TLA+: ", &telling::disjunct(last.fact.action)].concat())

@@ -101,7 +101,7 @@ pub fn states(frame: &Frame<'_, TextbookTwoPhaseCommit>, canvas: Canvas) -> Opti
                     .start()
                     .colour(Colour::Soft),
             )
-            .maybe(end.map(|words| note(run[run.len() - 1].moved(step, 0.0), words))),
+            .maybe(end.map(|words| note(run[run.len() - 1].moved(-28.0, 0.0), words).end())),
     )
 }
 
