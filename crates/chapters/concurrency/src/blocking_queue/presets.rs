@@ -3,7 +3,8 @@
 lab_kit::presets! { super::knobs::KNOBS;
     "full-queue", "A full queue", "arrival=300&services=constant&service=5000&seed=7",
         "Two producers are faster than two consumers. The queue fills up, and the producers sleep \
-         until a consumer makes room. Follow their code, then press “Break it”.";
+         until a consumer makes room. Their code is under the picture. Press “Break it” to kill \
+         the thread that holds the lock.";
     "two-and-two", "Two and two", "seed=7",
         "Two producers and two consumers share a queue with room for three items. The consumers \
          keep up, so they often sleep until an item comes.";

@@ -158,7 +158,7 @@ pub fn results(
 }
 
 fn section(id: &'static str, title: &'static str) -> Tag {
-    tag!(section, class: "queue-result", "aria-labelledby": id).child(tag!(h3, id: id).text(title))
+    tag!(section, class: "queue-result", "aria-labelledby": id).child(tag!(h2, id: id).text(title))
 }
 
 fn report(verdict: Verdict) -> Tag {
