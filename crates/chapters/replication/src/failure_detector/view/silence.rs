@@ -67,7 +67,7 @@ mod tests {
 
     fn of_s2(stop: usize) -> Option<Silence> {
         let entry = lab_kit::testing::entry::<FailureDetector>();
-        let (run, _) = Stop::reach(&entry, &entry.guide.story[..stop]).unwrap();
+        let (run, _) = Stop::reach(entry, &entry.guide.story[..stop]).unwrap();
         let frame = World::<FailureDetector>::frame(run.machine(), run.playhead().at).unwrap();
         Silence::of(frame.model, 2, &frame.state.servers[1])
     }

@@ -23,7 +23,7 @@ fn shown(preset: &str, at_ms: u64) -> Shown {
 
 fn at_stop(stop: usize) -> Shown {
     let entry = entry::<Cdn>();
-    of(&Stop::reach(&entry, &entry.guide.story[..stop]).expect("the stop is reached").0)
+    of(&Stop::reach(entry, &entry.guide.story[..stop]).expect("the stop is reached").0)
 }
 
 #[test]

@@ -98,7 +98,7 @@ mod tests {
 
     fn at_stop<T>(stop: usize, read: impl Fn(&Frame<'_, LoadBalancing>) -> T) -> T {
         let entry = lab_kit::testing::entry::<LoadBalancing>();
-        let (run, _) = Stop::reach(&entry, &entry.guide.story[..stop]).unwrap();
+        let (run, _) = Stop::reach(entry, &entry.guide.story[..stop]).unwrap();
         read(&World::<LoadBalancing>::frame(run.machine(), run.playhead().at).unwrap())
     }
 
