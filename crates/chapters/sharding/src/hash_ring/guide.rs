@@ -43,10 +43,10 @@ const STORY: &[Stop] = &[
          keys as s2.",
     ),
     Stop::new(
-        &[From("shards=3&virtual-nodes=30&points=seed&seed=4c49&lookups=0"), Do("add:1")],
+        &[From("shards=4&virtual-nodes=30&points=seed&seed=4c49&lookups=0")],
         Look::Stage,
-        "Give each shard 30 points, called virtual nodes. Now s4 joins and takes a little from \
-         every shard. Each ends with about a quarter.",
+        "Give each shard 30 points, called virtual nodes. Its long and short arcs cancel out. Now \
+         each shard holds about a quarter of the keys.",
     ),
     Stop::new(
         &[
@@ -56,8 +56,8 @@ const STORY: &[Stop] = &[
             Judged(STANDS_IN),
         ],
         RING,
-        "The ring also places copies. Keep a second copy of each key, a replica, on the next \
-         shard clockwise. When s4 crashes, s2 answers.",
+        "Back to one point each. Keep a second copy of each key, a replica, on the next shard \
+         clockwise. When s4 crashes, s2 answers.",
     ),
 ];
 

@@ -85,7 +85,7 @@ fn status(account: &Account) -> (Tone, String) {
     if !wrong.is_empty() {
         return (Tone::Lost, ["✕ ", &wrong.join(", ")].concat());
     }
-    let what = if read.is_over { ", to the end" } else { "" };
+    let what = if read.is_over { ", to the end" } else { " so far" };
     let pages = rows(read.pages.len(), "page", "pages");
     (Tone::Ok, format!("✓ complete{what}: {} on {pages}", rows(read.rows.len(), "post", "posts")))
 }

@@ -63,7 +63,7 @@ fn merge(layout: &Layout, shown: &Shown, reading: &Reading) -> Tag {
     };
     let links: Vec<_> = page::lines(layout, reading).into_iter().filter_map(link).collect();
     let at = Place::new(layout.app.centre().x, layout.window.bottom() - 30.0);
-    let words = "merged by id, the highest first".to_owned();
+    let words = "the application merges by id".to_owned();
     let words = (!links.is_empty()).then(|| say(layout, at, 150.0, words, Colour::Soft));
     tag!(g, class: "merge").children(links).maybe(words)
 }

@@ -46,7 +46,8 @@ pub fn draw(layout: &Layout, reading: &Reading) -> Tag {
     let line = |(line, place): (&Line, Rect)| match line {
         Line::Page(text) => {
             let size = canvas.pick(Size::Normal, Size::Small);
-            let text = label(place.at(0.0, 0.5), text.clone()).size(size).colour(Colour::Soft);
+            let text = label(place.at(0.0, 0.5), text.clone()).size(size);
+            let text = if canvas.is_wide { text.bold() } else { text };
             tag!(g, class: "line page").child(text.start().within(place.width + 4.0, 1))
         }
         Line::Post(post, shard) => row(post, *shard, place),

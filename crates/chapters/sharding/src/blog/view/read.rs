@@ -194,14 +194,14 @@ pub fn is_out_of_order(post: &state::Post, above: &[state::Post]) -> bool {
     above.iter().any(|other| other.author == post.author && other.number < post.number)
 }
 
-/// What makes a shard's next id.
+/// The clock or the counter that makes a shard's ids.
 fn keys_of(blog: &Blog, state: &State, number: ShardNo) -> String {
-    let state::Shard { mut worker, ahead, .. } = *state.shard(number);
+    let state::Shard { worker, ahead, .. } = *state.shard(number);
     match blog.scheme {
-        Scheme::Snowflake if ahead > 0 => format!("clock {} (+{ahead})", blog.clock(state, number)),
-        Scheme::Snowflake => format!("clock {}", blog.clock(state, number)),
+        Scheme::Snowflake if ahead > 0 => format!("time: {} (+{ahead})", blog.clock(state, number)),
+        Scheme::Snowflake => format!("time now: {}", blog.clock(state, number)),
         Scheme::AutoIncrement | Scheme::Stride => {
-            format!("next id {}", blog.scheme.next(&mut worker, number, 0, 0).unwrap_or_default())
+            format!("own counter: {}", worker.counted)
         }
     }
 }

@@ -29,7 +29,9 @@ pub fn draw(layout: &Layout, shard: &Shard, rect: Rect) -> Tag {
     let room = rect.right() - line.x - name.width() - 10.0;
     let says =
         |text: String| label(line.moved(rect.width - 2.0 * (line.x - rect.x), 0.0), text).end();
-    let users = says(shard.users.join(", ")).size(canvas.pick(Size::Normal, Size::Small));
+    let holds = if canvas.is_wide && shard.users.len() == 1 { "holds " } else { "" };
+    let users = says([holds, &shard.users.join(", ")].concat())
+        .size(canvas.pick(Size::Normal, Size::Small));
     let users = match shard.users.len() {
         _ if shard.is_down => says("crashed".to_owned()).note().colour(Colour::Lost),
         _ if users.width() <= room => users,

@@ -203,6 +203,18 @@ impl<'a> Dial<'a> {
         }
     }
 
+    /// The way of an arrow along its lane. Its end turns towards a tile on the ring.
+    fn way(&self, seating: Seating, from: f64, to: f64) -> Way {
+        let (lane, bend) = (self.lane(seating), to - 0.045);
+        if seating != Seating::On || bend <= from {
+            return along(lane, from, to);
+        }
+        let (start, end) = (lane.at(bend), self.outside(29.0, 18.0).at(to - 0.012));
+        let pull = |from: Place, to: Place| (to.x - from.x, to.y - from.y);
+        let (ahead, above) = (lane.at(bend + 0.015), lane.at(to - 0.02));
+        along(lane, from, bend).then(Way::bent(start, pull(start, ahead), end, pull(end, above)))
+    }
+
     /// An arrow along each arc that has a new owner, up to the point of that owner.
     fn handovers(&self, now: &Continuum, arcs: &[Arc], seating: Seating) -> Tag {
         // Under multi-probe hashing a key does not stay on its arc.
@@ -216,7 +228,7 @@ impl<'a> Dial<'a> {
             let words =
                 self.beside(arc.from.midpoint(arc.to), was, is).filter(|_| moved.len() == 1);
             let from = arc.from + (to - arc.from) * 0.12;
-            tag!(g).child(arrow(along(self.lane(seating), from, to)).thick()).maybe(words)
+            tag!(g).child(arrow(self.way(seating, from, to)).thick()).maybe(words)
         };
         tag!(g, class: "handovers").children(moved.iter().map(handover))
     }
@@ -247,7 +259,7 @@ impl<'a> Dial<'a> {
         let Some((from, to)) = self.way_to(key.digest, by) else { return tag!(g) };
         let lane = self.lane(seating);
         let ink = if key.answers.is_some() { Colour::Ink } else { Colour::Lost };
-        let way = along(lane, from, to.max(from + 0.001));
+        let way = self.way(seating, from, to.max(from + 0.001));
         let stem = Way::straight(self.outside(12.0, 9.0).at(from), lane.at(from));
         let name = |id| self.still.shown.name(id);
         let words = match by == key.owner() {

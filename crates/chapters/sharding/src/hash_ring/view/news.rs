@@ -74,7 +74,13 @@ impl Caption {
                 note +=
                     &format!(", {} without need", words::count(movement.moved - movement.had_to));
             }
-            return Caption::new(part(|key| key.was.is_some()), "keys move", note, Colour::Ink);
+            let words = match shown.model.places().kind() {
+                Kind::Modulo => {
+                    format!("keys move, as hashes are divided by {}", shown.members().count())
+                }
+                _ => "keys move".to_owned(),
+            };
+            return Caption::new(part(|key| key.was.is_some()), &words, note, Colour::Ink);
         }
         match news {
             News::Killed(ids) => {
@@ -98,7 +104,7 @@ impl Caption {
         let (id, weight) = fullest.map_or((0, 0), |(shard, _)| (shard.id, shard.weight));
         let words = ["of all keys are on ", &shown.name(id)].concat();
         let fair = percent(words::share(weight, shown.members().weight()));
-        let note = ["fair share: ", &fair].concat();
+        let note = ["the fullest shard; fair is ", &fair].concat();
         Caption::new(percent(shown.share(id)), &words, note, shown.colour(id))
     }
 

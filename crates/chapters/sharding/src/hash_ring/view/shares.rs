@@ -96,8 +96,8 @@ pub fn draw(still: &Still, room: Rect) -> (Tag, Areas) {
 
 /// A heading above a chart, and the strategy below it.
 fn titles(still: &Still, chart: Rect, heading: &str) -> Tag {
-    let method =
-        label(chart.at(0.0, 1.0).moved(0.0, 18.0), ["on ", &still.shown.model.method()].concat());
+    let method = still.shown.model.method().replace("with 1 virtual node", "with one point");
+    let method = label(chart.at(0.0, 1.0).moved(0.0, 18.0), ["on ", &method].concat());
     tag!(g)
         .child(label(chart.at(0.0, 0.0).moved(0.0, -12.0), heading).start().bold())
         .child(method.colour(Colour::Soft).start().within(chart.width, 2))

@@ -1,7 +1,8 @@
 //! What the picture derives from a run.
 
 use kernel::World;
-use lab_kit::guide::Stop;
+use lab_kit::Lab;
+use lab_kit::guide::{Go, Look, Stop};
 use widgets::diagram::Canvas;
 
 use super::Still;
@@ -13,8 +14,12 @@ use crate::hash_ring::HashRing;
 
 /// A stop of the story, counted from 1.
 fn stop(nth: usize) -> Still {
+    reach(&HashRing::GUIDE.story[..nth])
+}
+
+fn reach(stops: &[Stop]) -> Still {
     let entry = lab_kit::testing::entry::<HashRing>();
-    let (run, _) = Stop::reach(&entry, &entry.guide.story[..nth]).unwrap();
+    let (run, _) = Stop::reach(&entry, stops).unwrap();
     let frame = World::<HashRing>::frame(run.machine(), run.playhead().at).unwrap();
     Still {
         shown: Shown::of(&frame),
@@ -26,7 +31,7 @@ fn stop(nth: usize) -> Still {
 
 #[test]
 fn the_captions_say_what_the_story_says() {
-    let heads = ["amy → s3", "9 of 12", "amy → s2", "3 of 12", "40 %", "3 of 12", "amy → s2"];
+    let heads = ["amy → s3", "9 of 12", "amy → s2", "3 of 12", "40 %", "27 %", "amy → s2"];
     for (nth, head) in (1..).zip(heads) {
         let still = stop(nth);
         assert_eq!(Caption::of(&still, &sample(&still)).head, head, "stop {nth}");
@@ -35,7 +40,9 @@ fn the_captions_say_what_the_story_says() {
 
 #[test]
 fn a_key_stands_on_an_arc_of_its_owner_and_moves_with_that_arc() {
-    for still in [stop(4), stop(6)] {
+    let way = &[Go::From("virtual-nodes=30&lookups=0"), Go::Do("remove-shard:2")];
+    let leaving = Stop::new(way, Look::Stage, "");
+    for still in [stop(4), reach(&[leaving])] {
         let now = &still.shown.placed.strategy;
         let before = still.shown.model.places().of(&still.shown.movement().unwrap().before);
         let arcs = arcs(continuum(now).unwrap(), continuum(&before.strategy));

@@ -68,6 +68,9 @@ fn headline(lab: &Merkle, state: &State) -> (String, Colour) {
     match state.sent {
         _ if is_over && left > 0 => (differ + " below equal hashes", Colour::Lost),
         0 if is_over => ("The roots are equal: nothing to send".to_owned(), Colour::Ok),
+        0 if open == lab.knobs.keys && level + 1 == lab.shape.levels() => {
+            ("No key is ruled out: the tree saves nothing".to_owned(), Colour::Wait)
+        }
         0 if level == 0 => ("The roots differ, so some key differs".to_owned(), Colour::Ink),
         0 => (format!("{} of {} keys may differ", count(open), count(lab.knobs.keys)), Colour::Ink),
         all if all > needed => {

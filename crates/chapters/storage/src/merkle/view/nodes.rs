@@ -47,10 +47,11 @@ impl Nodes<'_> {
             trees.each_ref().map(|tree| format!("{:04x}", tree.hash(level, node) >> 48))
         });
         let middle = rect.centre();
+        let colon = if rect.width >= 90.0 { ": " } else { ":" };
         match hashes {
             Some([a, b]) if rect.height >= 36.0 && rect.width >= 74.0 => drawn
-                .child(label(middle.moved(-9.0, -9.0), ["A ", &a].concat()).mono())
-                .child(label(middle.moved(-9.0, 9.0), ["B ", &b].concat()).mono())
+                .child(label(middle.moved(-9.0, -9.0), ["A", colon, &a].concat()).mono())
+                .child(label(middle.moved(-9.0, 9.0), ["B", colon, &b].concat()).mono())
                 .child(sign(middle.moved(27.0 + (rect.width - 74.0).min(26.0) / 4.0, 0.0))),
             _ => drawn.child(sign(middle)),
         }

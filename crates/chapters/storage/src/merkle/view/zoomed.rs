@@ -69,9 +69,12 @@ pub fn draw(lab: &Merkle, state: &State, canvas: Canvas) -> Tag {
             ))
             .child(figure(Place::new(600.0, 380.0), count(state.sent), sent, Colour::Ink))
             .child(
-                label(Place::new(90.0, 330.0), "Each row zooms into the first ≠ of the row above.")
-                    .colour(Colour::Soft)
-                    .within(130.0, 3),
+                label(
+                    Place::new(84.0, 350.0),
+                    format!("{last} levels below the root. Each zooms into the first ≠ above it."),
+                )
+                .colour(Colour::Soft)
+                .within(130.0, 5),
             )
     });
     let bar = Rect { y: room.y - canvas.pick(22.0, 14.0), height: canvas.pick(12.0, 8.0), ..room };
