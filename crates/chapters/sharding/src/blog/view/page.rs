@@ -24,7 +24,7 @@ pub fn written(shown: &Shown, reading: &Reading) -> Option<Reading> {
 /// The latest lines that have room, each with its place.
 pub fn lines<'a>(layout: &Layout, reading: &'a Reading) -> Vec<(&'a Line, Rect)> {
     let (canvas, inner) = (layout.canvas, layout.window.inset(layout.canvas.pick(10.0, 6.0), 0.0));
-    let post = if reading.is_short { canvas.pick(58.0, 42.0) } else { canvas.pick(37.0, 31.0) };
+    let post = if reading.is_short { canvas.pick(58.0, 42.0) } else { canvas.pick(32.0, 31.0) };
     let height =
         |line: &Line| if matches!(line, Line::Page(_)) { canvas.pick(26.0, 22.0) } else { post };
     let mut room = inner.height - 34.0 - canvas.pick(48.0, 46.0);

@@ -176,3 +176,11 @@ fn shards_keep_apart_and_messages_within_the_picture() {
         }
     }
 }
+
+#[test]
+fn two_pages_of_five_rows_and_a_later_post_have_room_on_a_laptop() {
+    let is_full = |reading: &&Reading| reading.lines.len() == 13;
+    let shown = find("at-work", |shown| shown.readings.iter().any(|it| is_full(&it)));
+    let reading = shown.readings.iter().find(is_full).expect("as looked for");
+    assert_eq!(super::page::lines(&Layout::of(3, Canvas::WIDE), reading).len(), 13);
+}
