@@ -24,7 +24,7 @@ pub fn written(shown: &Shown, reading: &Reading) -> Option<Reading> {
 /// The latest lines that have room, each with its place.
 pub fn lines<'a>(layout: &Layout, reading: &'a Reading) -> Vec<(&'a Line, Rect)> {
     let (canvas, inner) = (layout.canvas, layout.window.inset(layout.canvas.pick(10.0, 6.0), 0.0));
-    let post = if reading.is_short { canvas.pick(58.0, 42.0) } else { canvas.pick(37.0, 31.0) };
+    let post = if reading.is_short { canvas.pick(58.0, 42.0) } else { canvas.pick(32.0, 31.0) };
     let height =
         |line: &Line| if matches!(line, Line::Page(_)) { canvas.pick(26.0, 22.0) } else { post };
     let mut room = inner.height - 34.0 - canvas.pick(48.0, 46.0);
@@ -46,7 +46,8 @@ pub fn draw(layout: &Layout, reading: &Reading) -> Tag {
     let line = |(line, place): (&Line, Rect)| match line {
         Line::Page(text) => {
             let size = canvas.pick(Size::Normal, Size::Small);
-            let text = label(place.at(0.0, 0.5), text.clone()).size(size).colour(Colour::Soft);
+            let text = label(place.at(0.0, 0.5), text.clone()).size(size);
+            let text = if canvas.is_wide { text.bold() } else { text };
             tag!(g, class: "line page").child(text.start().within(place.width + 4.0, 1))
         }
         Line::Post(post, shard) => row(post, *shard, place),
