@@ -43,7 +43,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Rest],
         Look::Stage,
-        "The client resends A1. The server takes it for a new message and stores it again. \
+        "The client resends A1 with a new number, so the server stores it as a new message. \
          Everybody sees a duplicate. That is delivery at least once.",
     ),
     Stop::new(

@@ -5,6 +5,7 @@ use crate::chat::fact::Fact;
 use crate::chat::message::{Ask, Event, Tell};
 use crate::chat::state::{Name, VIEW, Who, name};
 use kernel::{Frame, Told};
+use std::ops::RangeInclusive;
 
 /// A recent message is among so many of the latest stored ones.
 const RECENT: usize = 256;
@@ -77,6 +78,24 @@ pub fn exists(frame: &Frame<'_, Chat>, wanted: Name) -> bool {
     });
     let mut stored = frame.state.stream(wanted.0).rev().take(RECENT);
     travels || frame.state.waits(wanted) || stored.any(|name| name == wanted)
+}
+
+/// The facts since the latest message was written, the latest first.
+pub fn latest(frame: &Frame<'_, Chat>) -> impl Iterator<Item = Fact> {
+    let facts = frame.recent.iter().rev().map(|told| told.fact);
+    facts.take_while(|fact| !matches!(fact, Fact::Said(_)))
+}
+
+/// The person who has just caught up after a reconnect, and the positions that they had missed.
+pub fn caught_up(frame: &Frame<'_, Chat>) -> Option<(Who, RangeInclusive<u64>)> {
+    let (since, who, missed) = latest(frame).enumerate().find_map(|(nth, fact)| match fact {
+        Fact::Resumed { who, missed: missed @ 1.., lacks: None } => Some((nth, who, missed)),
+        _ => None,
+    })?;
+    let is_read = |fact: &Fact| matches!(fact, Fact::Heard { who: reader, .. } if *reader == who);
+    let later = latest(frame).take(since).filter(is_read).count();
+    let last = frame.state.person(who).seen.iter().rev().nth(later)?.seq;
+    Some((who, last.saturating_sub(missed.into()) + 1..=last))
 }
 
 /// The received messages, in the order in which they arrived.

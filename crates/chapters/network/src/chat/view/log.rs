@@ -1,12 +1,13 @@
 //! The log: the latest stored messages of each room, at their positions.
 
+use super::conversation::caught_up;
 use super::layout::Layout;
 use super::{colour, text};
 use crate::chat::Chat;
 use crate::chat::state::{self, RoomNo, VIEW, name};
 use crate::chat::telling::{self, word};
 use kernel::Frame;
-use widgets::diagram::{Colour, Rect, Size, Tile, glide, label, spotlight};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, glide, label, spotlight};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -20,12 +21,12 @@ pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout) -> Tag {
     let rows = frame.state.room_numbers().zip(&frame.state.logs);
     let row = |(number, log): (RoomNo, &state::Log)| {
         let Some(room) = telling::room(frame.state, number) else {
-            return row(log, layout.log, canvas.pick(6, 4), true);
+            return row(log, layout.log, slots(layout), true).maybe(missed(frame, layout, log));
         };
         let both = Rect { height: layout.log.height + 16.0, ..layout.log };
         let rect = both.row(usize::from(number), 2, GAP);
         let cells = Rect { x: rect.x + 48.0, width: rect.width - 48.0, ..rect };
-        row(log, cells, canvas.pick(8, 4), false)
+        row(log, cells, canvas.pick(7, 3), false)
             .child(label(rect.at(0.0, 0.5), room).note().start())
     };
     tag!(g, class: "room-log")
@@ -38,9 +39,33 @@ pub fn title(chat: &Chat) -> &'static str {
     if chat.servers > 1 { "Shared log" } else { "Log on disk" }
 }
 
+/// The number of entries in the row of a single room.
+fn slots(layout: &Layout) -> usize {
+    layout.canvas.pick(6, 4)
+}
+
+/// The position in the first of so many slots.
+fn first_shown(log: &state::Log, slots: usize) -> u64 {
+    log.tail().seq.saturating_sub(slots as u64) + 1
+}
+
+/// A bar above the entries that a person had missed, and has just received.
+fn missed(frame: &Frame<'_, Chat>, layout: &Layout, log: &state::Log) -> Option<Tag> {
+    let (who, missed) = caught_up(frame).filter(|_| layout.canvas.is_wide)?;
+    let (slots, first) = (slots(layout), first_shown(log, slots(layout)));
+    let slot = |seq: u64| layout.log.column(seq.saturating_sub(first) as usize, slots, GAP);
+    let (left, right) = (slot(*missed.start()).x, slot(*missed.end()).right());
+    let bar = Rect::new(left, layout.log.y - 6.0, right - left, 3.0);
+    let words =
+        label(bar.at(1.0, 0.0).moved(0.0, -10.0), ["missed by ", telling::person(who)].concat());
+    // The name of the log stands above the first slot.
+    let words = (*missed.end() > first).then(|| words.end().bold().halo().colour(colour(who)));
+    words.map(|words| tag!(g).child(bar.draw(Fill::Solid.class(colour(who)), 1.5)).child(words))
+}
+
 /// The end of a log in so many slots. A tall row has the texts, and the positions below it.
 fn row(log: &state::Log, rect: Rect, slots: usize, is_tall: bool) -> Tag {
-    let first = log.tail().seq.saturating_sub(slots as u64) + 1;
+    let first = first_shown(log, slots);
     let slot = |seq: u64| rect.column((seq - first) as usize, slots, GAP);
     let cell = Rect { x: 0.0, y: 0.0, ..slot(first) };
     let below = |cell: Rect, words: String| label(cell.at(0.5, 1.0).moved(0.0, 12.0), words).note();

@@ -1,6 +1,7 @@
 //! A server: what it does, and the messages that it has in memory only.
 
 use super::colour;
+use super::conversation::{caught_up, latest};
 use super::layout::Layout;
 use crate::chat::Chat;
 use crate::chat::fact::Fact;
@@ -8,9 +9,10 @@ use crate::chat::model::{Mistake, Policy};
 use crate::chat::state::{Name, ServerNo};
 use crate::chat::telling::{person, word};
 use kernel::{Frame, Model};
-use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, cross, icon, label};
+use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
+use widgets::way::Way;
 
 /// Draws a server, with its words at its outer side and its memory at the other.
 pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout, number: ServerNo) -> Tag {
@@ -40,16 +42,6 @@ pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout, number: ServerNo) -> Tag {
         )
 }
 
-/// The facts since the latest message was written, the latest first.
-fn latest(frame: &Frame<'_, Chat>) -> impl Iterator<Item = Fact> {
-    frame
-        .recent
-        .iter()
-        .rev()
-        .map(|told| told.fact)
-        .take_while(|fact| !matches!(fact, Fact::Said(_)))
-}
-
 /// The duplicate that a server has just dropped.
 fn dropped(frame: &Frame<'_, Chat>, number: ServerNo) -> Option<Name> {
     latest(frame).find_map(|fact| match fact {
@@ -60,12 +52,22 @@ fn dropped(frame: &Frame<'_, Chat>, number: ServerNo) -> Option<Name> {
 
 /// A message that is struck out, at the left of a server.
 fn dropped_copy(name: Name, server: Rect) -> Tag {
-    let rect = Rect::around(server.at(0.0, 0.5).moved(-40.0, -6.0), 60.0, 26.0);
+    let rect = Rect::around(server.at(0.0, 0.5).moved(-32.0, -6.0), 44.0, 26.0);
     tag!(g)
         .child(rect.draw(Fill::Dashed.class(colour(name.0)), 6.0))
-        .child(label(rect.at(0.34, 0.5), word(name)).bold().colour(colour(name.0)))
-        .child(cross(rect.at(0.78, 0.5), 11.0))
-        .child(label(rect.at(1.0, 1.0).moved(0.0, 11.0), "copy dropped").note().end())
+        .child(label(rect.centre(), word(name)).bold().colour(colour(name.0)))
+        .child(
+            arrow(Way::straight(rect.at(0.0, 1.0), rect.at(1.0, 0.0)))
+                .headless()
+                .colour(Colour::Ok),
+        )
+        .child(
+            label(rect.at(1.0, 1.0).moved(0.0, 11.0), "copy dropped")
+                .note()
+                .colour(Colour::Ok)
+                .bold()
+                .end(),
+        )
 }
 
 /// The latest notable thing that a server did, or else how it works.
@@ -87,10 +89,10 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
     let takes_as_new = frame.model.policy == Policy::AtLeastOnce && frame.model.servers == 1;
     let event = latest(frame).find_map(|fact| match fact {
         Fact::Recognised(at, name) if at == number => {
-            Some((["knows ", &word(name), " by its number"].concat(), Colour::Ok))
+            Some(([&word(name), " came with the same number"].concat(), Colour::Ok))
         }
         Fact::Heard { name, is_double: true, .. } if takes_as_new => {
-            Some((["took the resent ", &word(name), " for a new one"].concat(), Colour::Lost))
+            Some(([&word(name), " came with a new number"].concat(), Colour::Lost))
         }
         Fact::Unknown(at, name) if at == number => {
             Some((["cannot check ", &word(name), ", refuses it"].concat(), Colour::Lost))
@@ -108,14 +110,21 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
         Mistake::HastyWelcome => ("resumes while behind", Colour::Wait),
         Mistake::EveryRoom => ("sends to every room", Colour::Wait),
     };
-    event.unwrap_or_else(|| (habit.to_owned(), tone))
+    let resumed = caught_up(frame).filter(|(who, _)| {
+        frame.model.mistake == Mistake::None
+            && frame.state.guests(number).any(|guest| guest == *who)
+    });
+    let resumed = resumed.map(|(who, missed)| {
+        (format!("resumed {} after position {}", person(who), missed.start() - 1), Colour::Ok)
+    });
+    event.or(resumed).unwrap_or_else(|| (habit.to_owned(), tone))
 }
 
 /// The messages that wait to be stored, at one side of a server: -1 is the left.
 fn memory(waiting: &[Name], layout: &Layout, server: Rect, side: f64) -> Tag {
     let (canvas, is_alone) = (layout.canvas, layout.servers.len() == 1);
-    let slots = if is_alone { canvas.pick(5, 4) } else { canvas.pick(2, 1) };
-    let (width, gap) = canvas.pick((36.0, 4.0), (28.0, 2.0));
+    let slots = if is_alone { canvas.pick(5, 3) } else { canvas.pick(2, 1) };
+    let (width, gap) = if is_alone || canvas.is_wide { (38.0, 3.0) } else { (31.0, 1.0) };
     let edge = server.centre().moved(side * (server.width / 2.0 + gap), 0.0);
     let tile = |(nth, name): (usize, &Name)| {
         let tile = match waiting.len() - nth {

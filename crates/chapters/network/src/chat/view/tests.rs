@@ -1,9 +1,10 @@
 //! What the windows show of the lab's own presets, and how the picture is laid out.
 
-use super::conversation::{Line, Mark, lines};
+use super::conversation::{Line, Mark, caught_up, lines};
 use super::layout::Layout;
 use crate::chat::Chat;
 use kernel::{Frame, Run, World};
+use lab_kit::guide::Stop;
 use lab_kit::testing::{assert_apart, entry};
 use widgets::diagram::Canvas;
 
@@ -55,6 +56,13 @@ fn nothing_is_marked_where_nothing_is_wrong() {
             }
         }
     }
+}
+
+#[test]
+fn a_reconnect_names_the_positions_that_were_missed() {
+    let story = entry::<Chat>().guide.story;
+    let (run, _) = Stop::reach(entry::<Chat>(), story).expect("the story has an end");
+    assert_eq!(caught_up(&frame(&run)), Some((1, 2..=3)));
 }
 
 #[test]

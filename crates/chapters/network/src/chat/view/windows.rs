@@ -148,9 +148,10 @@ impl Pane<'_> {
         let words =
             label(Place::new(pad + id.width() + 6.0, height / 2.0), text(name)).size(self.text);
         let bare = id.width() + ticks + 2.0 * pad;
-        let words = Some(words)
-            .filter(|words| self.rect.width > 120.0 && bare + words.width() <= self.rect.width);
-        let width = bare + words.as_ref().map_or(0.0, |words| words.width() + 4.0);
+        let words = Some(words).filter(|words| {
+            self.rect.width > 120.0 && bare + words.width() + 4.0 <= self.rect.width
+        });
+        let width = bare + words.as_ref().map_or(0.0, |words| words.width() + 7.0);
         let is_acknowledged = fill == Fill::Solid || mark == Mark::Gone;
         let ticks = (ticks > 0.0).then(|| {
             let start = path(&[('M', &[width - pad - 16.0, height / 2.0 + 1.0])]);

@@ -36,6 +36,8 @@ pub fn shown(frame: &Frame<'_, Chat>, layout: &Layout) -> Shown {
             }
         } else if let Some(Event::Append(_, _, 1)) = event {
             "store".clone_into(&mut message.text);
+        } else if let Some(count @ 3..) = event.map(batch_size) {
+            message.text = format!("{count} messages");
         }
         // Everything goes over connections, which lose no single message.
         message.is_laned = true;
@@ -66,6 +68,16 @@ pub fn shown(frame: &Frame<'_, Chat>, layout: &Layout) -> Shown {
     }
     shown.nodes.push(Node { name: log::title(chat).to_owned(), ..Node::default() });
     shown
+}
+
+/// How many stored messages an event brings at once.
+fn batch_size(event: &Event) -> usize {
+    match event {
+        Event::Down(_, _, Tell::Welcome { past: entries, .. }) | Event::News(_, _, entries, _) => {
+            entries.len()
+        }
+        _ => 0,
+    }
 }
 
 /// The one chat message that an event carries.

@@ -44,7 +44,7 @@ pub fn of_message(way: Way, message: Message) -> Option<(String, Rank)> {
         Message::Taken => ("OK".to_owned(), Rank::Detail),
         Message::Ask(0) if way == Way::Socket => header("upgrade?"),
         Message::Ask(since) if since > 0 && matches!(way, Way::Socket | Way::Events) => {
-            (format!("cursor: news {since}"), Rank::Text)
+            (format!("I have news {since}"), Rank::Text)
         }
         Message::Ask(_) => header("news?"),
         Message::Open(_) if way == Way::Socket => header("101 yes"),

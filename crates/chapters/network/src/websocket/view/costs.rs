@@ -67,9 +67,10 @@ pub fn figures(frame: &Frame<'_, WebSocket>, way: Way, rect: Rect) -> Tag {
     let lost: u64 = score.missed.iter().sum();
     let at = |nth| rect.column(nth, 2, 0.0).at(0.5, 0.46);
     let first = match (lost, delay(&score)) {
-        (1.., _) => figure(at(0), amount(Some(lost), ""), "lost for good", Colour::Lost),
+        (1, _) => figure(at(0), "1".to_owned(), "text lost", Colour::Lost),
+        (2.., _) => figure(at(0), amount(Some(lost), ""), "texts lost", Colour::Lost),
         _ if !frame.state.past.0.cuts.is_empty() => {
-            figure(at(0), "0".to_owned(), "lost for good", Colour::Ok)
+            figure(at(0), "0".to_owned(), "texts lost", Colour::Ok)
         }
         (0, None) => figure(at(0), "0".to_owned(), "news received", colour(Party::Server)),
         (0, delay) => {

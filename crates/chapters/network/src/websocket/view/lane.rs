@@ -217,12 +217,12 @@ impl<'a> Lane<'a> {
         // Requests are named higher up than answers, so that both have room.
         let named: f64 = match message.sender() {
             Party::Page if has_text && self.is_large => 0.5,
-            Party::Page => 0.24,
+            Party::Page => 0.32,
             Party::Server => 0.4,
         };
         let reached = if flight.is_lost { part / 2.0 } else { part };
         if reached < named && !has_text {
-            return;
+            return self.say(self.outside(message.sender(), tail.x), text, paint, Rank::Detail);
         }
         let at = tail.towards(head, named.min(reached) / part.max(0.08));
         let pill =
@@ -294,8 +294,10 @@ impl<'a> Lane<'a> {
         let first = self.told.ended[party as usize].iter().find(is_with_it).unwrap_or(ended);
         let names = [telling::text(party), &telling::range(first.number, ended.number)].concat();
         if ended.is_missed {
-            self.say(beside, names + " is lost", Colour::Lost, Rank::Trouble);
-            return Some(tag!(g, class: "missed").child(cross(on, 12.0)));
+            let fate = if self.is_large { " never arrives" } else { " lost" };
+            self.say(beside, names + fate, Colour::Lost, Rank::Trouble);
+            let class = ["missed ", &Fill::Dashed.class(Colour::Lost)].concat();
+            return Some(tag!(circle, class: class, cx: on.x, cy: on.y, r: "6"));
         }
         let delay = millis(at - ended.said.as_secs_f64());
         let words = match (self.is_large, self.is_tall) {
