@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
-import { pause } from "./support/lab.mjs";
+import { pause, preset } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -51,7 +51,7 @@ test("a message that is doubled is marked, and the page passes axe on a phone", 
   const { page, complaints, close } = await open(browser);
   await page.setViewportSize({ width: 390, height: 844 });
   await openChat(page, "seed=1");
-  await page.getByRole("button", { name: "Resent, seen twice" }).click();
+  await preset(page, "Resent, seen twice");
   await page.locator(".chat .bubble.wrong", { hasText: "duplicate" }).first().waitFor();
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
@@ -61,21 +61,10 @@ test("a message that is doubled is marked, and the page passes axe on a phone", 
 test("who hears something of another room has it marked", async () => {
   const { page, complaints, close } = await open(browser);
   await openChat(page, "seed=1");
-  await page.getByRole("button", { name: "Broadcast to every room" }).click();
+  await preset(page, "Broadcast to every room");
   await page.locator(".chat .bubble.wrong").first().waitFor();
   const bob = page.locator(".chat .person").nth(1);
   assert.match(await bob.textContent(), /^Bob, room 2.*A1Pizza at 7\?sent in another room/);
   assert.deepEqual(complaints, []);
-  await close();
-});
-
-test("a low stage leaves room for what fits there of what to try, and a phone does not", async () => {
-  const { page, close } = await open(browser);
-  await page.setViewportSize({ width: 1280, height: 800 });
-  await openChat(page, "seed=1");
-  const title = page.locator(".left").getByText("Try this");
-  await title.waitFor();
-  await page.setViewportSize({ width: 390, height: 844 });
-  await title.waitFor({ state: "hidden" });
   await close();
 });

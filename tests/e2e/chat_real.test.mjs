@@ -89,6 +89,8 @@ test("people in two browsers talk, whatever they are called", async () => {
   await here(one.page, "小明 👩‍💻");
   await here(two.page, "ليلى");
   await panel(one.page).getByText("A chat needs two people").waitFor({ state: "detached" });
+  const send = await button(seat(one.page), "Send").boundingBox();
+  assert.ok(send.y + send.height <= one.page.viewportSize().height, "Send is in sight");
   await say(one.page, "مرحبا");
   await sees(two.page, ["مرحبا"]);
   await seat(one.page).getByText("✓ stored").waitFor();

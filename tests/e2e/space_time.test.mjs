@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { workOfThePage } from "./support/frames.mjs";
-import { openLab, pause } from "./support/lab.mjs";
+import { openLab, pause, preset } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "two-phase-commit";
@@ -24,7 +24,7 @@ async function play(page, messages = 12) {
   await page.goto(`${site}#/lab/${LAB}?story=off`);
   await page.reload();
   await started(page);
-  await page.getByRole("button", { name: "Crashes and repairs" }).click();
+  await preset(page, "Crashes and repairs");
   for (let faster = 0; faster < 4; faster += 1) {
     await page.keyboard.press("]");
   }
