@@ -133,7 +133,7 @@ test("a page without a companion says what to start, and with which origin", asy
   await field(page, "Address").fill(`${site.replace("http", "ws")}ws/echo`);
   await button(page, "Connect").click();
   await said(page, /^✕ No connection\./);
-  assert.deepEqual(await violations(page, ".below"), []);
+  assert.deepEqual(await violations(page, ".socket-real"), []);
   await close();
   await host.close();
 });

@@ -10,7 +10,7 @@ use yew::{Callback, MouseEvent};
 /// Draws the verdict on a room, and what the user can do with its journal.
 pub fn verdict(judged: Option<&Judged>, record: &Record, on_save: Callback<MouseEvent>) -> Tag {
     let section = tag!(section, class: "chat-verdict", "aria-labelledby": "chat-verdict-title")
-        .child(tag!(h3, id: "chat-verdict-title").text("What the model says about this chat"));
+        .child(tag!(h2, id: "chat-verdict-title").text("What the model says about this chat"));
     let Some(Judged { sentence, replay }) = judged else {
         return section.child(tag!(p, class: "soft").text(
             "The page records what its members send and receive, without names and texts. Whenever \

@@ -197,7 +197,7 @@ fn below(panel: &Panel, ground: &PanelContext, now_ms: f64) -> Tag {
         tag!(ol, class: "socket-lines", tabindex: "0", "aria-label": "Messages, latest first")
             .children(lines.iter().map(|line| row(line, now_ms)));
     let crossed = tag!(section, "aria-labelledby": "socket-crossed")
-        .child(tag!(h3, id: "socket-crossed").text("Messages"))
+        .child(tag!(h2, id: "socket-crossed").text("Messages"))
         .child(if lines.is_empty() { empty } else { list });
     let class = if is_wide { "socket-below" } else { "socket-below narrow" };
     let extensions = panel.redial.line().map(Connection::extensions);
@@ -250,7 +250,7 @@ fn sums(sent: Sum, came: Sum) -> Tag {
 /// Round trips as a histogram and in words.
 fn trips(trips: &Trips, width: u32) -> Tag {
     let section = tag!(section, class: "socket-trips", "aria-labelledby": "socket-trips-title")
-        .child(tag!(h3, id: "socket-trips-title").text("Round trips"));
+        .child(tag!(h2, id: "socket-trips-title").text("Round trips"));
     let silent = trips.is_silent.then(|| {
         let wait = seconds(PATIENCE_MS);
         let words = "✕ Stopped: nothing came back for ";
