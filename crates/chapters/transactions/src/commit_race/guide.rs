@@ -78,10 +78,19 @@ const STORY: &[Stop] = &[
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("coordinator-crashes"), Said("crashed"), Skip, Said("restarted")],
+        &[
+            From(one_order!("services=3")),
+            Said("3PC: Delivery*votes yes"),
+            Skip,
+            Do("crash 0"),
+            Said("3PC*has aborted"),
+            Said("3PC*has aborted"),
+            Said("3PC*has aborted"),
+            Said("2PC*is in doubt"),
+        ],
         Look::Stage,
-        "Crash all three coordinators while orders keep coming. Compare how long each shop \
-         holds its locks.",
+        "Crash all three coordinators after the votes. Two-phase commit keeps its locks. \
+         Three-phase commit aborts, and the saga stays half done.",
     ),
     Stop::new(
         &[From("scarce"), Said("Saga*no rider"), Skip, Judged(SAGA_UNDOES)],

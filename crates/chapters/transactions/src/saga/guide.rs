@@ -101,7 +101,7 @@ pub(super) const TRIES: &[Stop] = &[
         "Leave out the idempotency key. A request is resent, and the service takes a second dish.",
     ),
     Stop::new(
-        &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE)],
+        &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
         Look::Law(WHAT_ENDED_IS_WHOLE),
         "Let a compensation overtake its step. The service keeps no tombstone, so it takes a dish \
          for a cancelled order.",

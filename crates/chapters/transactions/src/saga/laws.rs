@@ -53,7 +53,7 @@ pub(super) const LAWS: &[Law<Model>] = &[
 ];
 
 /// What a service has on its disk.
-pub(super) fn store(state: &State<Sagas>, node: Node) -> &Store {
+pub(crate) fn store(state: &State<Sagas>, node: Node) -> &Store {
     match state.disk(node) {
         Disk::Service(store) => store,
         _ => unreachable!("a service has a service's disk"),
@@ -91,7 +91,7 @@ fn is_over(state: &State<Sagas>, node: Node, number: Number) -> bool {
 }
 
 /// Whether one service has done its step of an order and another has not.
-pub(super) fn is_half_done(model: &Model, state: &State<Sagas>, number: Number) -> bool {
+pub(crate) fn is_half_done(model: &Model, state: &State<Sagas>, number: Number) -> bool {
     let known = |node: &Node| !is_over(state, *node, number);
     let mut services = model.protocol.shop.services().filter(known);
     let Some(first) = services.next() else { return false };

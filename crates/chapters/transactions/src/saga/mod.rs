@@ -45,6 +45,8 @@ mod trials;
 mod view;
 
 pub(crate) use laws::{held_up, what_ended_is_whole};
+#[cfg(feature = "view")]
+pub(crate) use laws::{is_half_done, store};
 
 use crate::cluster::Cluster;
 

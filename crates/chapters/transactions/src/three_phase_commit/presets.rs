@@ -49,9 +49,9 @@ lab_kit::presets! { super::rules::KNOBS;
     "silence", "Only silence",
         one_order!("detector=time-outs&ask-every=0&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F\
                     _.n5cF1_F_.n5cFX_F1X_F_F_.n5cF_.7xhsF3_F_.8kn4F3_F1_F2_.8kn4F6_F6"),
-        "The shortest run that leaves an order half done. No server crashes and no message is \
-         lost. The coordinator and a service each mistake the other’s silence for a crash. No \
-         server notices that the outcomes differ.";
+        "The shortest run in which servers disagree. No server crashes and no message is \
+         lost. The coordinator and a service each mistake the other’s silence for a crash. The \
+         coordinator commits, and both services abort.";
     "hasty", "A hasty backup",
         one_order!("ask-every=0&mistake=hasty&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F_.n5cF1_F\
                     _.n5cFX_F1X_F_F_.n5cF_F_F_.n5cF_F_A_.8kn4F2_F2_.n5cF2_F1_A1_.8kn4F4_F2"),

@@ -68,8 +68,8 @@ lab_kit::presets! { super::rules::KNOBS;
          makes it forget the vote, but the order is committed.";
     "hopeful", "No answer means yes",
         one_order!("mistake=hopeful&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.8kn4F2_F2"),
-        "The mistake “hopeful”: the coordinator counts a missing vote as yes. It commits an order \
-         to which no service has agreed.";
+        "The mistake “hopeful”: the coordinator counts a missing vote as yes. It commits before any \
+         service has agreed, and one service refuses the order.";
     "repeating", "Commits twice",
         one_order!("mistake=repeating&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_F_F_.n5cF2_.5sc0F4_F1_.n5cF3_F3"),

@@ -219,6 +219,11 @@ impl Board {
         let services = self.services();
         let all = |is_so: &dyn Fn(&Part) -> bool| services.iter().all(is_so);
         let has_committed = |part: &Part| part.outcome == Some(Outcome::Commit);
+        let has_forgotten = |part: &Part| {
+            matches!(part.vote, Some((Colour::Ok, _)))
+                && part.outcome.is_none()
+                && part.records.is_empty()
+        };
         let locks = shown.locks.iter().filter(|lock| lock.order == self.order).count();
         let things = if services.len() == 2 { "dish and rider are" } else { "every part is" };
         let is_alone = services.iter().any(|part| part.leads) && !is_up(shown, COORDINATOR);
@@ -226,6 +231,8 @@ impl Board {
             (Colour::Lost, self.split())
         } else if services.iter().any(|part| part.count("commit") > 1) {
             (Colour::Lost, "Done twice: a service has committed the order again".to_owned())
+        } else if self.decision() == Some(Outcome::Commit) && services.iter().any(has_forgotten) {
+            (Colour::Lost, "Committed, but one yes is in no log".to_owned())
         } else if !self.has_backup && is_blocked(shown) {
             (Colour::Lost, "Blocked: commit or abort? The locks stay held".to_owned())
         } else if all(&has_committed) && is_alone {
@@ -234,7 +241,12 @@ impl Board {
             (Colour::Ok, ["All done: ", things, " taken"].concat())
         } else if self.decision() == Some(Outcome::Abort) && locks == 0 {
             let how = if is_alone { " without the coordinator" } else { "" };
-            (Colour::Ink, ["Aborted", how, ": nothing is taken or locked"].concat())
+            let rest = if shown.locks.is_empty() {
+                "nothing is taken or locked"
+            } else {
+                "this order holds nothing"
+            };
+            (Colour::Ink, ["Aborted", how, ": ", rest].concat())
         } else if self.is_mistaken(shown) {
             (Colour::Lost, "Silence is mistaken for a crash".to_owned())
         } else if self.decision().is_some() || locks == 0 || locks < services.len() {

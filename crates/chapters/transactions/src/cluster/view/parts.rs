@@ -6,6 +6,7 @@ use super::stage::standing;
 use super::things::thing;
 use crate::cluster::Power;
 use crate::shop::{Number, Outcome, Service};
+use lab_kit::view::stage::layout::Places;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Label, Rect, Size, Symbol, icon, label};
 use widgets::path::path;
@@ -78,6 +79,31 @@ pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect
         .child(wanted(Service::Delivery, 0.7))
         .child(label(left(0.76), words).size(size).colour(colour).start())
         .maybe((others > 0).then(|| more.note().start().halo()))
+}
+
+/// What the first clock of each server counts down to, where there is room for a word.
+pub(crate) fn timer_names(
+    shown: &Shown,
+    places: &Places,
+    canvas: Canvas,
+    has_room: &dyn Fn(usize) -> bool,
+) -> Tag {
+    let name = |node: usize| {
+        let timer = shown.timers.iter().find(|timer| usize::from(timer.node) == node)?;
+        let word = match &timer.text {
+            text if text.contains("next order") => "next order",
+            text if text.contains("comes back") || text.contains("returns") => "restock",
+            text if text.starts_with("time-out") => "time-out",
+            _ => "timer",
+        };
+        let corner = places.sheets[node].at(1.0, 0.0);
+        Some(match node {
+            0 => label(corner.moved(-4.0, 27.0), word).note().end(),
+            _ => label(corner.moved(-2.0, 12.0), word).note().start(),
+        })
+    };
+    let nodes = if canvas.is_wide && shown.servers.len() <= 5 { shown.servers.len() } else { 0 };
+    tag!(g).children((0..nodes).filter(|node| has_room(*node)).filter_map(name))
 }
 
 /// A brace below all services, and what holds of them together.

@@ -2,7 +2,7 @@
 
 use super::board::{Board, Part, Record, colour, colour_of, is_up};
 use super::layout::Layout;
-use super::parts::{ground, name, rack, remark, status, ticket, verdict};
+use super::parts::{ground, name, rack, remark, status, ticket, timer_names, verdict};
 use super::shown::{Carries, Link, Server, Shown, Wait};
 use super::stage::over;
 use super::things::{self, Marks};
@@ -34,6 +34,8 @@ pub(crate) fn draw(board: &Board, shown: Shown, scene: &Scene) -> Html {
     // Messages keep clear of what services say.
     let said = |(node, _): &(Node, Rect)| bubble(board, &shown, &layout, *node);
     places.sheets.extend(layout.columns.iter().filter_map(said).map(|(rect, ..)| rect));
+    let has_room = |node: usize| node == 0 || suspicion(&board.parts[node]).is_none();
+    let servers = servers.child(timer_names(&shown, &places, layout.canvas, &has_room));
     over(servers, shown, places, scene)
 }
 
@@ -244,7 +246,8 @@ fn bubble(
 ) -> Option<(Rect, Colour, &'static str)> {
     let (part, icon) = (&board.parts[usize::from(node)], layout.icons[usize::from(node)]);
     let room = layout.columns.first()?.1.width;
-    let leads = part.leads && (!is_up(shown, COORDINATOR) || is_cut_off(shown, node));
+    let leads =
+        part.leads && is_up(shown, node) && (!is_up(shown, COORDINATOR) || is_cut_off(shown, node));
     let (colour, word) = match leads {
         true => (Colour::Ink, if room > 300.0 { "I take over" } else { "I lead" }),
         // A yes is old news once the order has moved on.

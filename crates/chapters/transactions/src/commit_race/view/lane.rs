@@ -1,8 +1,11 @@
-//! What became of the things of one shop over time, read from the latest facts.
+//! What became of the things of one shop over time.
+//!
+//! The state tells what holds now, and the latest facts what came before.
 
 use crate::cluster::{Fact, Node, Stretch};
 use crate::commit_race::model::{CommitRace, Of, Shop};
 use crate::commit_race::racer::Racer;
+use crate::saga::journal::Mark;
 use crate::shop::{Number, Outcome, Served, outcomes, served};
 use crate::{saga, three_phase_commit, two_phase_commit};
 use kernel::{Frame, Time};
@@ -57,6 +60,7 @@ fn settled(number: Number, outcome: Outcome) -> Change {
 pub(super) fn lanes(frame: &Frame<'_, CommitRace>) -> [Lane; 3] {
     let services = frame.model.two.protocol.shop.services;
     let (mut two, mut three, mut steps) = (Vec::new(), Vec::new(), Vec::new());
+    let known = frame.recent.front().map_or(frame.now, |told| told.at);
     for told in frame.recent {
         match &told.fact {
             Of::Two(fact) => read(&mut two, told.at, fact, |news| match *news {
@@ -70,6 +74,9 @@ pub(super) fn lanes(frame: &Frame<'_, CommitRace>) -> [Lane; 3] {
                 _ => None,
             }),
             Of::Saga(fact) => {
+                if let Fact::News(node, saga::protocol::News::Took(order, _)) = *fact {
+                    (1..node).for_each(|node| recall(&mut steps, node, order, known));
+                }
                 read(&mut steps, told.at, fact, |news| match *news {
                     saga::protocol::News::Took(number, _) => Some((number, Held::HalfDone)),
                     saga::protocol::News::Refused(number, _) => Some((number, Held::Refused)),
@@ -86,6 +93,18 @@ pub(super) fn lanes(frame: &Frame<'_, CommitRace>) -> [Lane; 3] {
         }
     }
     let state = frame.state;
+    let sagas = &state.saga.state;
+    for node in 1..=services {
+        for step in &saga::store(sagas, node).steps {
+            let order = step.order.number;
+            if matches!(step.mark, Mark::Taken(_))
+                && saga::is_half_done(&frame.model.saga, sagas, order)
+            {
+                let noted = sagas.lasting.0.iter().find(|it| node == 1 && it.number == order);
+                recall(&mut steps, node, order, noted.map_or(known, |it| it.since.min(known)));
+            }
+        }
+    }
     [
         Lane::of(&state.two, two, services),
         Lane::of(&state.three, three, services),
@@ -93,12 +112,21 @@ pub(super) fn lanes(frame: &Frame<'_, CommitRace>) -> [Lane; 3] {
     ]
 }
 
+/// Adds a step of a half-done saga that was done before the latest facts.
+fn recall(bars: &mut Vec<Bar>, node: Node, order: Number, from: Time) {
+    if !bars.iter().any(|bar| (bar.node, bar.order) == (node, order)) {
+        bars.push(Bar { node, order, held: Held::HalfDone, from, until: None });
+    }
+}
+
 /// Adds what a fact tells to the bars of its shop.
 fn read<P: Racer>(bars: &mut Vec<Bar>, at: Time, fact: &Fact<P>, of: fn(&P::News) -> Change) {
-    if let Some(Served::Placed(_)) = served(fact) {
+    if let Some(Served::Placed(next)) = served(fact) {
         // How an order has ended is shown until the next is placed.
-        let ended = bars.iter_mut().filter(|bar| bar.held != Held::HalfDone);
-        ended.for_each(|bar| bar.until = bar.until.or(Some(at)));
+        for bar in bars.iter_mut().filter(|bar| bar.held != Held::HalfDone) {
+            let was_latest = bar.order.wrapping_add(1) == next.number;
+            bar.until = bar.until.or(Some(if was_latest { at } else { bar.from }));
+        }
     }
     match fact {
         Fact::Lasted(node, stretch @ (Stretch::Locked | Stretch::InDoubt), order, span) => {
@@ -136,15 +164,11 @@ fn held(stretch: Stretch) -> Held {
 }
 
 impl Lane {
-    /// Adds what lasts, however long ago it began.
+    /// Adds the locks that are held, however long ago they were taken.
     fn of<P: Racer>(shop: &Shop<P>, mut bars: Vec<Bar>, services: u8) -> Lane {
-        for lasting in &shop.state.lasting.0 {
-            // The coordinator notes that a saga is half done, and then its dish is taken.
-            let (node, order, held) = (lasting.node.max(1), lasting.number, held(lasting.stretch));
-            if held != Held::HalfDone || !bars.iter().any(|bar| (bar.node, bar.order) == (1, order))
-            {
-                bars.push(Bar { node, order, held, from: lasting.since, until: None });
-            }
+        for lasting in shop.state.lasting.0.iter().filter(|it| it.stretch != Stretch::HalfDone) {
+            let (node, order, held) = (lasting.node, lasting.number, held(lasting.stretch));
+            bars.push(Bar { node, order, held, from: lasting.since, until: None });
         }
         let is_split = |order: &Number| {
             let reached = |node| outcomes::reached(&shop.state.history.0, *order, node);
@@ -191,5 +215,17 @@ mod tests {
         assert_eq!(of_dish(&two), [Held::Released, Held::Locked]);
         assert!(!of_dish(&three).contains(&Held::Taken));
         assert_eq!(of_dish(&saga), [Held::PutBack, Held::HalfDone]);
+    }
+
+    #[test]
+    fn what_holds_now_is_shown_after_its_facts_are_forgotten() {
+        let entry = lab_kit::testing::entry::<CommitRace>();
+        let (mut run, _) =
+            lab_kit::guide::Stop::reach(entry, &crate::commit_race::guide::TRIES[..1]).unwrap();
+        run.advance(Time::from_micros(2_000_000), u64::MAX);
+        let frame = kernel::World::<CommitRace>::frame(run.machine(), run.machine().now()).unwrap();
+        let forgetful = Frame { recent: &Default::default(), ..frame };
+        let dishes = lanes(&forgetful).map(|lane| lane.present(1));
+        assert_eq!(dishes, [Some(Held::InDoubt), None, Some(Held::HalfDone)]);
     }
 }

@@ -134,7 +134,7 @@ fn look(held: Held) -> (Colour, Fill, &'static str) {
 }
 
 /// How the shop's latest order stands.
-fn result(lane: &Lane) -> Remark {
+fn result(lane: &Lane, now: f64) -> Remark {
     let has = |held| lane.bars.iter().any(|bar| bar.held == held && bar.until.is_none());
     let (order, colour, words) = match (lane.split, lane.latest) {
         (Some(order), _) => (order, Colour::Lost, "half done for ever"),
@@ -152,7 +152,11 @@ fn result(lane: &Lane) -> Remark {
     let is_stuck = |bar: &&Bar| matches!(bar.held, Held::HalfDone | Held::InDoubt);
     let stuck = lane.bars.iter().filter(is_stuck).find(|bar| bar.until.is_none());
     let oldest = stuck.filter(|_| lane.split.is_none());
-    (colour, format!("order {} {words}", oldest.map_or(order, |bar| bar.order)))
+    let long = match oldest.map_or(0, |bar| (now - millis(bar.from)) as u64 / 1000) {
+        0 => String::new(),
+        seconds => format!(" for over {seconds} s"),
+    };
+    (colour, format!("order {} {words}{long}", oldest.map_or(order, |bar| bar.order)))
 }
 
 /// One shop: a row for the thing of each service, and at its end the thing as it stands now.
@@ -184,7 +188,7 @@ fn lane(lane: &Lane, shop: &Shop, clock: &Clock<'_>, area: Rect, canvas: Canvas)
     tag!(g, class: "lane")
         .child(heading(lane, area, canvas))
         .maybe(lane.split.map(|_| spotlight(area, Colour::Lost)))
-        .child(remark(corner, &result(lane), canvas.pick(300.0, 180.0)).end().halo())
+        .child(remark(corner, &result(lane, clock.now), canvas.pick(300.0, 180.0)).end().halo())
         .children(shop.services().map(row))
 }
 
@@ -199,10 +203,10 @@ fn track(lane: &Lane, node: Node, clock: &Clock<'_>, row: Rect) -> Tag {
         // Its words stand before whatever is drawn over it.
         let is_over = |it: &&Bar| {
             (it.held, it.from, it.order) > (bar.held, bar.from, bar.order)
-                && it.until.is_none_or(|end| end > bar.from)
+                && it.until.is_none_or(|end| millis(end) > from.max(clock.start))
         };
         let free = own().filter(is_over).map(|it| millis(it.from)).fold(until, f64::min);
-        let is_present = bar.until.is_none() && lane.present(node) == Some(bar.held);
+        let is_present = own().rfind(|it| it.until.is_none()) == Some(bar);
         let future = (is_present && bar.held > Held::Taken).then(|| span(clock.now, f64::MAX));
         let look = match look(bar.held) {
             (_, _, words) if lane.split == Some(bar.order) && bar.held == Held::Released => {

@@ -41,6 +41,8 @@ pub(super) enum Step {
     Asked,
     Done,
     DoneTwice,
+    /// Answered as done, but not on the service's disk.
+    Unwritten,
     Refused,
     /// Done, and then compensated.
     Undone,
@@ -169,9 +171,12 @@ fn step(source: &Source<'_, Sagas>, order: Number, node: Node, phase: Option<Pha
         let was_undone = source.facts().any(|fact| {
             matches!(fact, Fact::Forced(at, Record::Undone(it, _)) if (*at, it.number) == (node, order))
         });
+        let counts_as_done = phase == Some(Phase::Ended(Outcome::Commit))
+            || matches!(phase, Some(Phase::Doing(next)) if next > node);
         return match answer {
             Some(Outcome::Commit) => Step::Done,
             _ if was_undone => Step::Undone,
+            _ if counts_as_done && order >= store.floor => Step::Unwritten,
             _ if is_asked => Step::Asked,
             _ => Step::NotAsked,
         };

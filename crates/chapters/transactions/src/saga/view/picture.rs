@@ -2,7 +2,9 @@
 
 use super::chain::{Chain, Link, Step, Undo};
 use crate::cluster::Node;
-use crate::cluster::view::parts::{ground, name, rack, remark, status, ticket, verdict};
+use crate::cluster::view::parts::{
+    ground, name, rack, remark, status, ticket, timer_names, verdict,
+};
 use crate::cluster::view::things::{self, Marks};
 use crate::cluster::view::{Shown, over};
 use crate::saga::coordinator::Phase;
@@ -128,6 +130,7 @@ pub(super) fn draw(chain: &Chain, shown: Shown, scene: &Scene) -> Html {
         .maybe(chain.misled.filter(has_room).map(|(order, _)| misled(order, &layout)))
         .maybe(chain.verdict().map(|remark| verdict(canvas, remark)));
     let places = layout.places(&shown);
+    let picture = picture.child(timer_names(&shown, &places, canvas, &|_| true));
     over(picture, shown, places, scene)
 }
 
@@ -145,7 +148,7 @@ fn coordinator(chain: &Chain, shown: &Shown, layout: &Layout) -> Tag {
     let left = |down| bar.at(0.0, down).moved(side + 18.0, 0.0);
     let record = chain.logged.clone().unwrap_or_else(|| "empty".to_owned());
     let log = Tile::new(record).note("log on disk").fill(Fill::Outline).colour(Colour::Soft);
-    let log = log.draw(Rect::new(bar.right() - 190.0, bar.y + 9.0, 144.0, 40.0));
+    let log = log.draw(Rect::new(bar.right() - 204.0, bar.y + 9.0, 144.0, 40.0));
     tag!(g, class: "server")
         .child(bar.draw(Fill::Wash.class(Colour::Ink), 8.0))
         .child(rack(server, bar.at(0.0, 0.5).moved(side / 2.0 + 10.0, 0.0), side, status.0))
@@ -163,6 +166,7 @@ fn service(chain: &Chain, shown: &Shown, layout: &Layout, nth: usize) -> Tag {
         Step::Asked => (Colour::Ink, Fill::Outline, "asked"),
         Step::Done => (Colour::Ok, Fill::Solid, "✓ done"),
         Step::DoneTwice => (Colour::Lost, Fill::Solid, "done twice"),
+        Step::Unwritten => (Colour::Lost, Fill::Dashed, "✕ not on disk"),
         Step::Refused => (Colour::Lost, Fill::Tint, "✕ refused"),
         Step::Undone => (Colour::Ok, Fill::Tint, "was done"),
         Step::Barred => (Colour::Soft, Fill::Tint, "barred"),
