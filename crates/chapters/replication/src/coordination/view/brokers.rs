@@ -86,7 +86,12 @@ pub fn draw(frame: &Frame<'_, Coordination>, layout: &Layout, broker: u8, status
     let words = label(name_at.moved(0.0, size.line() + 3.0), words).size(size).bold();
     let epoch = on.leads.unwrap_or(on.seen);
     let badge = (layout.detail >= Detail::Epochs && epoch > 0).then(|| {
-        let rect = Rect::around(middle.moved(0.0, side / 3.0), (area.width - 8.0).min(64.0), 18.0);
+        // Log partitions need the foot of the column.
+        let at = match layout.detail {
+            Detail::All => middle.moved(0.0, side / 3.0),
+            _ => area.at(0.5, 1.0).moved(0.0, -10.0),
+        };
+        let rect = Rect::around(at, (area.width - 8.0).min(64.0), 18.0);
         let texts = [format!("epoch {epoch}"), format!("e{epoch}")];
         let text = fitting(&[&texts[0], &texts[1]], Size::Small, rect.width - 4.0);
         Tile::new(text).size(Size::Small).fill(Fill::Outline).draw(rect)
@@ -148,8 +153,8 @@ pub fn commands(state: &State, layout: &Layout, old: &[OldCommand]) -> Tag {
     };
     let epoch = state.brokers[usize::from(from) - 1].leads;
     let follows = |(to, on): &(u8, &Broker)| {
-        let is_misled = old.iter().any(|it| it.to == *to && it.is_obeyed);
-        *to != from && Some(on.seen) == epoch && !is_misled
+        let has_old = old.iter().any(|it| it.to == *to);
+        *to != from && Some(on.seen) == epoch && !has_old
     };
     let ways: Vec<_> =
         state.running().filter(follows).map(|(to, _)| layout.link(from, to)).collect();
@@ -167,7 +172,7 @@ pub fn fates(layout: &Layout, old: &[OldCommand]) -> Tag {
         if it.is_obeyed {
             return tag!(g).child(arrow(way).colour(Colour::Lost).thick());
         }
-        let part = 1.0 - (30.0 / way.length()).min(0.5);
+        let part = 1.0 - (22.0 / way.length()).min(0.5);
         tag!(g)
             .child(arrow(way.between(0.0, part)).colour(Colour::Soft).dashed().headless())
             .child(cross(way.at(part).0, 16.0))

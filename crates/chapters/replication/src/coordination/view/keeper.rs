@@ -45,7 +45,9 @@ pub fn draw(frame: &Frame<'_, Coordination>, layout: &Layout) -> Tag {
     };
     let first = line.iter().position(|it| !it.is_deleted);
     let one = |(nth, it): (usize, &Entry)| {
-        let shape = node(layout, it, first == Some(nth), Rect { x: 0.0, y: 0.0, ..slot(nth) });
+        let rect = Rect { x: 0.0, y: 0.0, ..slot(nth) };
+        let is_new = nth + 1 == line.len() && rejoined(frame) == Some(it.broker) && !it.is_deleted;
+        let shape = node(layout, it, first == Some(nth), rect).maybe(is_new.then(|| novelty(rect)));
         glide(slot(nth).at(0.0, 0.0)).key(it.number).child(shape)
     };
     let tether = |(nth, it): (usize, &Entry)| {
@@ -58,8 +60,13 @@ pub fn draw(frame: &Frame<'_, Coordination>, layout: &Layout) -> Tag {
         watches.filter(|_| layout.detail >= Detail::Watches).filter_map(|(number, by)| {
             let from = line.iter().rposition(|it| it.broker == by && !it.is_deleted)?;
             let to = line.iter().position(|it| it.number == number)?;
-            Some(watch(layout, slot(from), slot(to), from.abs_diff(to), by))
+            Some(bow(layout, slot(from), slot(to), from.abs_diff(to), "watches", colour_of(by)))
         });
+    let wakes = woken(frame).filter_map(|broker| {
+        let from = line.iter().position(|it| it.is_deleted)?;
+        let to = line.iter().rposition(|it| it.broker == broker && !it.is_deleted)?;
+        Some(bow(layout, slot(from), slot(to), from.abs_diff(to), "wakes", Colour::Ink))
+    });
     let names: Vec<_> = tree.line.iter().take(SHOWN).map(|it| format!("n-{}", it.number)).collect();
     let members: Vec<_> = tree.members.iter().map(u8::to_string).collect();
     let part = |name: &str, children: Vec<String>| tag!(g, role: "img", "aria-label": format!("{name}: {}", children.join(", ")));
@@ -71,7 +78,7 @@ pub fn draw(frame: &Frame<'_, Coordination>, layout: &Layout) -> Tag {
         .child(heading(layout, tree.epoch))
         .maybe(canvas.is_wide.then(|| captions(layout)))
         .child(tag!(g).children(line.iter().enumerate().filter_map(tether)))
-        .child(tag!(g).children(watches))
+        .child(tag!(g).children(watches.chain(wakes)))
         .child(part("/election", names).children(line.iter().enumerate().map(one)))
         .maybe((hidden > 0).then_some(more))
         .child(part("/brokers", members).children(sessions))
@@ -113,24 +120,46 @@ fn node(layout: &Layout, entry: &Entry, is_first: bool, rect: Rect) -> Tag {
     let (owner, short) = (format!("broker {broker}"), format!("B{broker}"));
     let notes: &[&str] = if is_deleted { &[&note, "gone"] } else { &[&note, &owner, &short] };
     let size = if rect.width > 70.0 { Size::Large } else { Size::Normal };
-    let tile = Tile::new(format!("n-{number}")).note(fitting(notes, Size::Small, rect.width));
+    let tile = Tile::new(format!("{}n-{number}", if rect.width > 115.0 { "node " } else { "" }))
+        .note(fitting(notes, Size::Small, rect.width));
     let corner = rect.at(1.0, 0.0).moved(-2.0, 2.0);
     tag!(g)
         .child(tile.size(size).colour(colour).fill(fill).draw(rect))
         .maybe(is_deleted.then(|| cross(corner, layout.canvas.pick(18.0, 10.0))))
 }
 
-/// A watch: a bow from a broker's own node to one that is so many places ahead.
-fn watch(layout: &Layout, own: Rect, watched: Rect, far: usize, broker: u8) -> Tag {
-    let lean = 0.8 - 0.1 * far as f64;
-    let bow = (0.0, -layout.canvas.pick(30.0, 20.0) - 4.0 * far as f64);
-    let way = Way::bent(own.at(0.3, 0.0), bow, watched.at(lean, 0.0).moved(0.0, -2.0), bow);
+/// A bow with a word, from one node to another that is so many places away.
+fn bow(layout: &Layout, from: Rect, to: Rect, far: usize, word: &str, colour: Colour) -> Tag {
+    let side = if to.x < from.x { 1.0 } else { -1.0 };
+    let (start, end) = (0.5 - 0.2 * side, 0.5 + (0.3 - 0.1 * far as f64) * side);
+    let up = (0.0, -layout.canvas.pick(30.0, 20.0) - 4.0 * far as f64);
+    let way = Way::bent(from.at(start, 0.0), up, to.at(end, 0.0).moved(0.0, -2.0), up);
     let size = layout.canvas.pick(Size::Normal, Size::Small);
-    let words = label(way.at(0.5).0.moved(0.0, -10.0), "watches").size(size);
-    let has_words = far == 1 && own.width > 60.0;
-    tag!(g, class: "watch")
-        .child(arrow(way).colour(colour_of(broker)).thick())
-        .maybe(has_words.then(|| words.colour(colour_of(broker))))
+    let words = label(way.at(0.5).0.moved(0.0, -10.0), word).size(size).colour(colour);
+    let has_words = far == 1 && from.width > 60.0;
+    tag!(g).child(arrow(way).colour(colour).thick()).maybe(has_words.then_some(words))
+}
+
+/// The brokers that the latest deletion has woken.
+fn woken<'a>(frame: &Frame<'a, Coordination>) -> impl Iterator<Item = u8> + 'a {
+    let facts = frame.recent.iter().rev().map(|told| &told.fact);
+    let since = facts.take_while(|it| !matches!(it, Fact::Deleted { .. } | Fact::Resumed { .. }));
+    since.filter_map(|it| if let Fact::Woken { broker } = it { Some(*broker) } else { None })
+}
+
+/// The broker that has come back since the latest deletion.
+fn rejoined(frame: &Frame<'_, Coordination>) -> Option<u8> {
+    frame.recent.iter().rev().find_map(|told| match told.fact {
+        Fact::Rejoins { broker } | Fact::Restarted { broker } => Some(Some(broker)),
+        Fact::Deleted { .. } => Some(None),
+        _ => None,
+    })?
+}
+
+/// A badge on the corner of a node.
+fn novelty(node: Rect) -> Tag {
+    let badge = Tile::new("new").size(Size::Small).fill(Fill::Solid);
+    badge.draw(Rect::around(node.at(1.0, 0.0).moved(-12.0, -3.0), 34.0, 16.0))
 }
 
 /// A broker's session: a bar that heartbeats keep full, and that runs out without them.

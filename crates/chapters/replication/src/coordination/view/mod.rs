@@ -45,11 +45,12 @@ impl View for Coordination {
         let mut shown = Shown::of(frame);
         shown.nodes[usize::from(KEEPER)].status.1 = "the tree of names".to_owned();
         for message in shown.messages.iter_mut().filter(|_| detail < Detail::All) {
-            message.is_quiet = matches!(&*message.text, "members" | "set leaders" | "expired");
+            message.is_quiet = matches!(&*message.text, "members" | "set leaders");
             if detail < Detail::Epochs && message.text.starts_with("epoch") {
                 message.text = "command".to_owned();
             }
         }
+        shown.timers.retain(|_| detail == Detail::All);
         let old = brokers::old_commands(frame);
         let mut picture = tag!(g).child(keeper::draw(frame, &layout));
         for broker in 1..=model.brokers {
@@ -108,7 +109,7 @@ impl Layout {
             let (y, height) = canvas.pick(wide, narrow);
             Rect::new(x, y, width, height)
         };
-        let foot = if detail == Detail::All { 20.0 } else { 0.0 };
+        let foot = if detail >= Detail::Epochs { 20.0 } else { 0.0 };
         Layout {
             canvas,
             detail,

@@ -87,8 +87,11 @@ impl Layout {
 
     /// The start of a sentence below a server.
     pub fn below(&self, server: u8) -> Place {
-        let down = if self.is_roomy() { 17.0 } else { 11.0 };
-        Place::new(self.server(server).x + 4.0, self.row(server).bottom() + down)
+        let down = if self.is_roomy() { 13.0 } else { 11.0 };
+        Place::new(
+            self.canvas.pick(self.words, self.server(server).x + 4.0),
+            self.row(server).bottom() + down,
+        )
     }
 
     /// The room for a sentence beside a server's log, while all logs are short.

@@ -4,7 +4,7 @@ mod layout;
 mod notes;
 
 use super::log::{Fate, Write};
-use super::model::{Failover, Role, Server, State};
+use super::model::{Failover, Mistake, Role, Server, State};
 use super::words::{CLIENTS, Event, Message};
 use kernel::{Deed, Frame, Tone};
 use lab_kit::Lab;
@@ -17,7 +17,7 @@ use layout::Layout;
 use notes::{Note, Vote};
 use widgets::circle::Place;
 use widgets::diagram::{
-    Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon, label, spotlight,
+    Canvas, Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, icon, label, spotlight,
 };
 use widgets::{legend::Sign, tag, tag::Tag};
 use yew::Html;
@@ -40,6 +40,7 @@ impl View for Failover {
         let word = layout.canvas.pick("entry ", "");
         let mut picture = tag!(g)
             .child(copies)
+            .maybe(mistake(model, &layout))
             .child(clients(model, state, &layout))
             .child(layout.log.header(layout.rows.y - 16.0, |index| format!("{word}{index}")));
         for at in 1..=model.servers {
@@ -49,7 +50,7 @@ impl View for Failover {
             let corner = layout.server(at);
             let over_links = tag!(g, transform: moved(-corner.x, -corner.y));
             shown.nodes[usize::from(at)].body =
-                over_links.maybe(vote.map(|vote| ballot(&layout, at, vote))).into();
+                over_links.maybe(vote.map(|vote| ballot(frame, &layout, at, vote))).into();
             let row = tag!(g)
                 .child(server(frame, &layout, at))
                 .child(log(state, &layout, at))
@@ -111,7 +112,9 @@ fn route_copies(
             shown.nodes.push(Node { name, ..Node::default() });
             places.sheets.push(Rect::default());
         }
-        arrows.push(arrow(way.clone()).colour(colour_of(term)));
+        let slot = index.filter(|index| layout.length(to) < *index);
+        let slot = slot.and_then(|index| layout.cell(to, index)).map(|it| it.draw("vacant", 6.0));
+        arrows.push(tag!(g).maybe(slot).child(arrow(way.clone()).colour(colour_of(term))));
         sources.extend(index.and_then(|index| layout.cell(from, index)));
         places.routes.push((message.from, message.to, way));
     }
@@ -121,6 +124,20 @@ fn route_copies(
 
 fn colour_of(term: u32) -> Colour {
     Colour::Owner(term.saturating_sub(1) as usize)
+}
+
+/// The rule of Raft that is left out, if one is.
+fn mistake(model: &Failover, layout: &Layout) -> Option<Label> {
+    let words = match model.mistake {
+        Mistake::None => return None,
+        Mistake::EarlyAck => "says “saved” before copying",
+        Mistake::BlindVote => "voters do not compare logs",
+        Mistake::OldCopies => "counts copies of an old term",
+        Mistake::NoVote => "leads without votes",
+    };
+    let text = ["Mistake: ", layout.canvas.pick(words, model.mistake.name())].concat();
+    let at = Place::new(12.0, layout.rows.y - layout.canvas.pick(26.0, 18.0));
+    Some(label(at, text).start().bold().colour(Colour::Lost))
 }
 
 /// The clients, and the answers to their latest writes.
@@ -135,11 +152,11 @@ fn clients(model: &Failover, state: &State, layout: &Layout) -> Tag {
         }
     };
     let latest = state.writes.latest().0;
-    let slots = canvas.pick(5, 3);
+    let slots = canvas.pick(7, 3);
     let row = Rect::new(layout.rows.x, area.y + 4.0, layout.rows.width, area.height - 8.0);
     let answer = |(nth, write): (usize, u32)| {
         let (word, colour, fill) = match state.writes.get(Write(write)).fate {
-            Fate::Open => (canvas.pick("no answer", "waits"), Colour::Soft, Fill::Dashed),
+            Fate::Open => ("waits", Colour::Soft, Fill::Dashed),
             Fate::Acknowledged => ("saved", Colour::Soft, Fill::Wash),
             Fate::Lost => ("lost!", Colour::Lost, Fill::Solid),
         };
@@ -245,14 +262,22 @@ fn remark(state: &State, layout: &Layout, at: u8, note: Note) -> Tag {
 }
 
 /// A vote on its link: one that is given reaches the candidate, one that is refused ends halfway.
-fn ballot(layout: &Layout, voter: u8, Vote { candidate, refusal }: Vote) -> Tag {
+fn ballot(
+    frame: &Frame<'_, Failover>,
+    layout: &Layout,
+    voter: u8,
+    Vote { candidate, refusal }: Vote,
+) -> Tag {
     let way = layout.link(voter, candidate);
     let (colour, texts, line) = match refusal {
+        None if notes::is_blind(frame, candidate) => {
+            (Colour::Lost, ("blind vote", "✓"), arrow(way.clone()))
+        }
         None => (Colour::Ok, ("✓ vote", "✓"), arrow(way.clone())),
-        Some(_) => (Colour::Lost, ("✕ no vote", "✕"), arrow(way.between(0.0, 0.5)).headless()),
+        Some(_) => (Colour::Ink, ("✕ no vote", "✕"), arrow(way.between(0.0, 0.5)).headless()),
     };
     let has_words = layout.canvas.is_wide && layout.is_roomy();
-    let (text, width) = if has_words { (texts.0, 78.0) } else { (texts.1, 22.0) };
+    let (text, width) = if has_words { (texts.0, 84.0) } else { (texts.1, 22.0) };
     let mut middle = way.at(0.5).0;
     middle.x = middle.x.max(width / 2.0 + 4.0);
     let badge = Tile::new(text).colour(colour).fill(Fill::Solid);

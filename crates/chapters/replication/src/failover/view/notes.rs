@@ -1,7 +1,7 @@
 //! What there is to say about a server: its vote, and what has become of its entries.
 
 use crate::failover::log::{Fate, Write};
-use crate::failover::model::{Failover, Role, Server};
+use crate::failover::model::{Failover, Mistake, Role, Server};
 use crate::failover::words::Fact;
 use kernel::Frame;
 use widgets::diagram::Colour;
@@ -50,6 +50,14 @@ pub fn vote(frame: &Frame<'_, Failover>, voter: u8) -> Option<Vote> {
         _ => None,
     })?;
     (changed & (1 << voter | 1 << vote.candidate) == 0).then_some(vote)
+}
+
+/// Whether a candidate lacks one of the last acknowledged writes, and voters do not compare logs.
+pub fn is_blind(frame: &Frame<'_, Failover>, candidate: u8) -> bool {
+    let (writes, log) = (&frame.state.writes, frame.state.server(candidate).log);
+    let mut last = (1..=writes.latest().0).rev().take(4).map(Write);
+    frame.model.mistake == Mistake::BlindVote
+        && last.any(|write| writes.get(write).fate != Fate::Open && !writes.has(log, write))
 }
 
 /// The weightiest thing that is true of a server now.

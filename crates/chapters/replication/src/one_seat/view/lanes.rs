@@ -30,9 +30,9 @@ pub fn draw(layout: &Layout, history: &History, axis: &TimeAxis) -> Tag {
         let halfway = |other: &&Mark| (axis.x(it.at) + axis.x(other.at)) / 2.0;
         let left = marks[..nth].iter().rfind(is_write).map_or(layout.lanes.x - 12.0, halfway);
         let right = marks[nth + 1..].iter().find(is_write).map_or(layout.database.right(), halfway);
-        let is_near = |other: &&&Mark| (axis.x(other.at) - axis.x(it.at)).abs() < 70.0;
-        let mut near = marks.iter().filter(is_near).filter(|other| other.act != Act::Refused);
-        mark(layout, axis, it, left + 1.0..right - 1.0, near.nth(1).is_none())
+        let before = marks[..nth].iter().rfind(|other| other.act != Act::Refused);
+        let is_clear = before.is_none_or(|other| axis.x(it.at) - axis.x(other.at) > 100.0);
+        mark(layout, axis, it, left + 1.0..right - 1.0, is_clear)
     };
     tag!(g, class: "lanes")
         .child(axis.ticks(step.unwrap_or(300.0), name))
@@ -81,6 +81,7 @@ fn bar(layout: &Layout, history: &History, axis: &TimeAxis, bar: &Bar) -> Tag {
         let long = format!("lock: {left}");
         let texts: &[&str] = match kind {
             Kind::Lock(_) if !history.counts_steps => &[&long, &left],
+            Kind::Pause if !history.counts_steps && !text.is_empty() => &[&left],
             _ if text.is_empty() => texts,
             _ => &[],
         };
@@ -99,7 +100,7 @@ fn bar(layout: &Layout, history: &History, axis: &TimeAxis, bar: &Bar) -> Tag {
 }
 
 /// A refusal, a read, or a write with what became of it. Its words stay within a room between other writes.
-fn mark(layout: &Layout, axis: &TimeAxis, mark: &Mark, room: Range<f64>, is_alone: bool) -> Tag {
+fn mark(layout: &Layout, axis: &TimeAxis, mark: &Mark, room: Range<f64>, is_clear: bool) -> Tag {
     let Mark { who, act, at, token } = *mark;
     let (x, is_wide) = (axis.x(at), layout.canvas.is_wide);
     let from = Place::new(x, track(layout, who, 1).y);
@@ -112,8 +113,9 @@ fn mark(layout: &Layout, axis: &TimeAxis, mark: &Mark, room: Range<f64>, is_alon
             return tag!(g).child(cross(middle, 10.0)).maybe(has_words.then_some(words));
         }
         Act::Read => {
-            let words = label(Place::new(x, layout.database.y + 20.0), "reads: free").note();
-            let has_words = is_wide && is_alone;
+            let words =
+                label(Place::new(x + 8.0, layout.database.y + 20.0), "read: free").note().end();
+            let has_words = is_wide && is_clear;
             let line = down(10.0).colour(colour_of(who)).dashed();
             return tag!(g).child(line).maybe(has_words.then_some(words));
         }

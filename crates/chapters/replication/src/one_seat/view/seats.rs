@@ -41,7 +41,12 @@ pub fn database(frame: &Frame<'_, OneSeat>, layout: &Layout) -> Tag {
     let text = text.within(words.width, if is_few { 4 } else { 1 });
     let up = (text.lines().len() - 1) as f64 * size.line() / 2.0;
     let name = cylinder.at(0.5, 1.0).moved(0.0, canvas.pick(-16.0, -14.0));
-    let check = label(name.moved(0.0, 20.0), check(model)).note().within(cylinder.width - 8.0, 3);
+    let is_guarded = model.has_tokens() || model.guard == Guard::Free;
+    let colour_of_check = if is_guarded { Colour::Ok } else { Colour::Soft };
+    let check = label(name.moved(0.0, 22.0), check(model))
+        .bold()
+        .colour(colour_of_check)
+        .within(cylinder.width - 4.0, 4);
     tag!(g, class: "database")
         .child(area.draw(Fill::Wash.class(Colour::Ink), 10.0))
         .child(icon(
@@ -128,7 +133,11 @@ fn seat(model: &OneSeat, state: &State, number: u8, rect: Rect) -> Tag {
         Rect::new(top.x - 2.5, top.y, 5.0, chair.bottom() - top.y)
             .draw(Fill::Solid.class(colour), 1.0)
     };
-    let note = if it.token > 0 { format!("token {}", it.token) } else { word.to_owned() };
+    let note = match word {
+        _ if it.token > 0 => format!("token {}", it.token),
+        "locked" if back.width > 70.0 => "but locked".to_owned(),
+        _ => word.to_owned(),
+    };
     let text = if it.owners.is_empty() { "free".to_owned() } else { text };
     group
         .children([0.16, 0.84].map(leg))

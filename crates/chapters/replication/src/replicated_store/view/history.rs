@@ -43,6 +43,12 @@ fn lead(version: &Version, other: &Version) -> Option<Node> {
     (0..6).find(|at| version.clock[*at] > other.clock[*at]).map(|at| Node(at as u8))
 }
 
+/// A version's cart. Where there is room, its letters stand apart, so that they read as items and not as a word.
+pub fn items(version: &Version, width: f64) -> String {
+    let letters: Vec<_> = version.cart.to_string().chars().map(String::from).collect();
+    letters.join(if width >= 120.0 { " " } else { "" })
+}
+
 /// A version's clock. Where names have no room, it is the counts alone, in the order of the servers.
 pub fn clock(store: &ReplicatedStore, version: &Version, width: f64) -> String {
     let named = version.label();
@@ -90,7 +96,7 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, canvas: Canvas, area: Rect) -> T
             arrow(Way::bent(from, (pull * 0.6, 0.0), to, (-pull * 1.4, 0.0)))
         };
         let size = if rect.height > 44.0 { Size::Large } else { Size::Normal };
-        let tile = Tile::new(it.version.cart.to_string()).size(size).colour(colour).fill(fill);
+        let tile = Tile::new(items(&it.version, rect.width)).size(size).colour(colour).fill(fill);
         let tile = tile.note(clock(frame.model, &it.version, rect.width));
         let rival = (0..all.len()).filter(is_head).find(|other| *other != nth);
         let rival = rival.filter(|_| is_head(&nth) && it.generation == last && last < 2);
@@ -104,11 +110,15 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, canvas: Canvas, area: Rect) -> T
         tag!(g).children(it.parents.iter().map(descent)).child(tile.draw(rect)).maybe(why)
     };
     let (verdict, colour) = verdict(frame, &all, is_forked);
+    let title = match frame.model.conflicts {
+        Conflicts::VectorClocks => "Versions, with their [vector clocks]",
+        Conflicts::LastWriteWins => "Versions, with their [timestamps]",
+    };
     let heading = area.at(0.0, 0.0).moved(4.0, 14.0);
     let verdict = label(heading.moved(area.width - 8.0, 0.0), verdict).end().bold().colour(colour);
     tag!(g, class: "history")
         .child(Rect { height: 0.1, ..area }.draw("hairline", 0.0))
-        .child(label(heading, canvas.pick("Versions of the cart", "Versions")).start().bold())
+        .child(label(heading, canvas.pick(title, "Versions")).start().bold())
         .child(verdict.size(if canvas.is_wide && area.height > 150.0 {
             Size::Large
         } else {

@@ -32,11 +32,15 @@ impl View for ReplicatedStore {
         let Frame { model: store, state, .. } = *frame;
         let layout = Layout::of(Canvas::of(scene.width), state.copies.len(), topic);
         let (mut shown, places) = (shown(frame), layout.places());
-        let asks = |at: Node| arrow(places.way(CLIENT, at.0)).colour(client(store, state).colour);
+
         let mut picture = tag!(g)
             .maybe(layout.quorums.map(|area| quorums::draw(frame, &layout, area)))
             .maybe(layout.history.map(|area| history::draw(frame, layout.canvas, area)))
-            .maybe(coordinator(state).filter(|at| at.0 != CLIENT).map(|at| asks(at).thick()))
+            .maybe(
+                coordinator(state)
+                    .filter(|at| at.0 != CLIENT)
+                    .map(|at| request(store, state, places.way(CLIENT, at.0))),
+            )
             .child(partition(store, state, &layout));
         for (at, node) in (0..).map(Node).zip(&mut shown.nodes) {
             let holding =
@@ -121,6 +125,25 @@ fn coordinator(state: &State) -> Option<Node> {
         ) => Some(*at).filter(|at| state.is_up(*at)),
         _ => None,
     }
+}
+
+/// The client's open or last request, on its way to the coordinator.
+fn request(store: &ReplicatedStore, state: &State, way: Way) -> Tag {
+    let is_write = match (&state.request, &state.record.0.last) {
+        (Some(request), _) => matches!(request.phase, Phase::Write(_)),
+        (_, last) => {
+            matches!(last, Some(Fact::Acknowledged { .. } | Fact::Refused { what: "write", .. }))
+        }
+    };
+    let (text, colour) = match is_write {
+        true => (format!("write, W = {}", store.w), WRITE),
+        false => (format!("read, R = {}", store.r), READ),
+    };
+    let start = way.at(0.0).0;
+    let at = Place::new(start.x.max(52.0), (way.at(0.2).0.y - 22.0).max(12.0));
+    tag!(g)
+        .child(arrow(way).colour(colour).thick())
+        .child(label(at, text).bold().colour(colour).halo())
 }
 
 /// Menus, messages, timers, and the links that work.
@@ -227,7 +250,7 @@ fn column(frame: &Frame<'_, ReplicatedStore>, layout: &Layout, at: Node, holding
         let rect = shelf.row(nth, rows, 3.0);
         let text = match versions.len() - rows {
             more if more > 0 && nth == 0 => format!("{} +{more}", version.cart),
-            _ => version.cart.to_string(),
+            _ => history::items(version, rect.width),
         };
         let note = if has_clocks {
             history::clock(frame.model, version, rect.width)

@@ -123,7 +123,7 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, layout: &Layout, area: Rect) -> 
     let (verdict, colour) = verdict(store, &quorums, both.as_deref());
     let ReplicatedStore { r, w, n, .. } = *store;
     let sign = if r + w > n { ">" } else { "≤" };
-    let sum = format!("R + W {sign} N, because {r} + {w} {sign} {n}");
+    let sum = format!("R + W {sign} N: {r} + {w} {sign} {n} replicas");
     let verdict = label(area.at(0.5, 0.75), verdict).size(size).bold().colour(colour);
     let verdict = if verdict.width() > area.width { verdict.size(Size::Small) } else { verdict };
     tag!(g, class: "quorums")
@@ -173,6 +173,9 @@ fn verdict(
     let needed = if read.is_some() { store.r } else { store.w };
     let Some(last) = read.as_ref().or(write.as_ref()) else { return (String::new(), Colour::Soft) };
     match (last.outcome, both) {
+        (Outcome::Refused(at, 1), _) if at.0 != CLIENT => {
+            (format!("{at} needs {needed} servers, and reaches only itself"), Colour::Lost)
+        }
         (Outcome::Refused(at, reached), _) => {
             (format!("{at} needs {needed} servers, and reaches only {reached}"), Colour::Lost)
         }
