@@ -1,9 +1,8 @@
 //! What the buyers have done lately, read off the latest facts: what lasted, and what happened at an instant.
 
-use crate::one_seat::model::WIRE;
 use crate::one_seat::rules::{Lock, Mistake, OneSeat};
 use crate::one_seat::words::{Event, Fact, Who};
-use kernel::{Frame, Span, Time};
+use kernel::Frame;
 
 /// What lasts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +55,7 @@ struct Trail {
     is_inside: bool,
 }
 
-/// Bars and marks on one axis.
+/// Bars and marks on one axis, in seconds.
 #[derive(Default)]
 pub struct History {
     pub bars: Vec<Bar>,
@@ -64,8 +63,6 @@ pub struct History {
     pub now: f64,
     /// So much of the past is worth showing.
     pub past: f64,
-    /// The axis counts steps, not seconds.
-    pub counts_steps: bool,
     /// When each buyer's lock, its pause and its payment will end.
     pub ends: [[Option<f64>; 3]; 5],
     trails: [Trail; 5],
@@ -73,12 +70,10 @@ pub struct History {
 
 impl History {
     pub fn of(frame: &Frame<'_, OneSeat>) -> History {
-        let (model, counts_steps) = (frame.model, is_hurried(frame));
-        let place = |step: u64, at: Time| if counts_steps { step as f64 } else { at.as_secs_f64() };
-        let now = place(frame.step, frame.now);
-        let mut history = History { now, counts_steps, ..History::default() };
+        let model = frame.model;
+        let mut history = History { now: frame.now.as_secs_f64(), ..History::default() };
         for told in frame.recent {
-            history.read(model, &told.fact, place(told.step, told.at));
+            history.read(model, &told.fact, told.at.as_secs_f64());
         }
         for booked in frame.agenda.iter() {
             let (who, nth) = match booked.event {
@@ -91,13 +86,12 @@ impl History {
                 _ => continue,
             };
             if let Some(who) = who {
-                history.ends[usize::from(who.0)][nth] = Some(place(frame.step + 2, booked.due));
+                history.ends[usize::from(who.0)][nth] = Some(booked.due.as_secs_f64());
             }
         }
         let has_pause = history.bars.iter().any(|bar| bar.kind == Kind::Pause);
         let pause = if has_pause { model.pause + model.payment } else { 0 };
-        let seconds = pause.max(model.payment * 3).max(24);
-        history.past = if counts_steps { 18.0 } else { seconds as f64 };
+        history.past = pause.max(model.payment * 3).max(24) as f64;
         history
     }
 
@@ -203,30 +197,11 @@ impl History {
     }
 }
 
-/// Whether a request was answered before its time, as in a counterexample. Seconds would then put all in one place.
-fn is_hurried(frame: &Frame<'_, OneSeat>) -> bool {
-    let mut asked = [None; 5];
-    frame.recent.iter().any(|told| {
-        let is_early = |who: Who, least: Span| {
-            asked[usize::from(who.0)].is_some_and(|at| told.at.since(at) < least)
-        };
-        match told.fact {
-            Fact::Holds { who, .. } | Fact::Free { who, .. } => is_early(who, WIRE.bounds().0),
-            Fact::Paid { who } => is_early(who, Span::secs(frame.model.payment)),
-            Fact::Wants { who, .. } => {
-                asked[usize::from(who.0)] = Some(told.at);
-                false
-            }
-            _ => false,
-        }
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use kernel::World;
-    use lab_kit::guide::Go::{self, Fire, Said};
+    use lab_kit::guide::Go::{self, Said};
     use lab_kit::testing::Driver;
 
     fn history(scene: &'static str, script: &[Go]) -> History {
@@ -245,17 +220,11 @@ mod tests {
         assert!((lock.end.unwrap() - lock.start - 10.0).abs() < 1e-6);
         assert_eq!(lock.end, Some(belief.start));
         assert!(belief.end > Some(bar(&history, 1, Kind::Lock(2)).start));
-        assert!(!history.counts_steps);
     }
 
     #[test]
     fn a_redlock_ends_with_its_majority() {
         let history = history("jump", &[Said("jumps")]);
         assert_eq!(bar(&history, 0, Kind::Lock(0)).end, Some(history.now));
-    }
-
-    #[test]
-    fn events_before_their_time_are_shown_by_steps() {
-        assert!(history("key", &[Fire("A chooses"), Fire("A: lock")]).counts_steps);
     }
 }

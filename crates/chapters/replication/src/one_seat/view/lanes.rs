@@ -19,10 +19,7 @@ pub fn axis(layout: &Layout, history: &History) -> TimeAxis {
 pub fn draw(layout: &Layout, history: &History, axis: &TimeAxis) -> Tag {
     let start = history.now - history.past;
     let step = [5.0, 10.0, 30.0, 60.0, 120.0].into_iter().find(|it| history.past / it <= 6.0);
-    let name = |at: f64| match history.counts_steps {
-        true => format!("step {}", at as u64),
-        false => format!("{} s", at as u64),
-    };
+    let name = |at: f64| format!("{} s", at as u64);
     let bars = history.bars.iter().filter(|bar| bar.end.is_none_or(|end| end > start));
     let marks: Vec<_> = history.marks.iter().filter(|mark| mark.at >= start).collect();
     let is_write = |it: &&&Mark| !matches!(it.act, Act::Read | Act::Refused);
@@ -80,8 +77,8 @@ fn bar(layout: &Layout, history: &History, axis: &TimeAxis, bar: &Bar) -> Tag {
         let left = format!("{} s left", (due.unwrap_or(until) - until).round() as u64);
         let long = format!("lock: {left}");
         let texts: &[&str] = match kind {
-            Kind::Lock(_) if !history.counts_steps => &[&long, &left],
-            Kind::Pause if !history.counts_steps && !text.is_empty() => &[&left],
+            Kind::Lock(_) => &[&long, &left],
+            Kind::Pause if !text.is_empty() => &[&left],
             _ if text.is_empty() => texts,
             _ => &[],
         };
@@ -115,7 +112,7 @@ fn mark(layout: &Layout, axis: &TimeAxis, mark: &Mark, room: Range<f64>, is_clea
         Act::Read => {
             let words =
                 label(Place::new(x + 8.0, layout.database.y + 20.0), "read: free").note().end();
-            let has_words = is_wide && is_clear;
+            let has_words = is_wide && is_clear && room.end - x > 26.0;
             let line = down(10.0).colour(colour_of(who)).dashed();
             return tag!(g).child(line).maybe(has_words.then_some(words));
         }
