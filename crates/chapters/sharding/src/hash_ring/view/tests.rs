@@ -19,7 +19,7 @@ fn stop(nth: usize) -> Still {
 
 fn reach(stops: &[Stop]) -> Still {
     let entry = lab_kit::testing::entry::<HashRing>();
-    let (run, _) = Stop::reach(&entry, stops).unwrap();
+    let (run, _) = Stop::reach(entry, stops).unwrap();
     let frame = World::<HashRing>::frame(run.machine(), run.playhead().at).unwrap();
     Still {
         shown: Shown::of(&frame),
