@@ -3,7 +3,7 @@
 use super::card::GUIDEBOOK;
 use super::laws::{FENCED, LED, LISTED, NEXT};
 use lab_kit::Source;
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
@@ -54,9 +54,9 @@ const STORY: &[Stop] = &[
 
 pub const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("herd"), Said("broker 6 is not"), Skip, Rest],
+        &[From("herd"), Said("broker 6 is not"), Skip, Reaches("wakeups", 5.0)],
         Figure("wakeups"),
-        "Let six brokers watch the first node, and crash each controller in turn. That costs 15 wake-ups instead of 5.",
+        "Let six brokers watch the first node, and crash the controller. All five others wake at once, but only one can lead.",
     ),
     Stop::new(
         &[From("members&ephemeral=off"), Judged(LISTED)],

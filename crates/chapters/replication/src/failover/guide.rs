@@ -3,7 +3,7 @@
 use super::laws::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
 use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
-use lab_kit::guide::Look::{Figure, Law, Named, Stage};
+use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
 };
@@ -54,8 +54,8 @@ const EARLY: Stop = Stop::new(
 
 pub const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("two-leaders"), Judged(DISCARDED)],
-        Named("s1"),
+        &[From("two-leaders"), Said("acknowledged write D")],
+        Stage,
         "Disconnect the leader. Two servers lead for a while, but only the new one can acknowledge writes.",
     ),
     Stop::new(

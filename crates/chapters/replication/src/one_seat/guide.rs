@@ -62,7 +62,7 @@ const STORY: &[Stop] = &[
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("tokens&guard=token-on-read-too"), Said("rejects")],
-        Named("Database"),
+        Stage,
         "Let reads record their token too. B's read raises the seat's token to 2, so A's write is rejected.",
     ),
     Stop::new(

@@ -1,6 +1,6 @@
 //! Story, things to try, challenges, and what comes after them.
 
-use super::laws::{FRESH, HANDED, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
+use super::laws::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
 use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Named, Stage, Topic};
@@ -106,7 +106,7 @@ pub const TRIES: &[Stop] = &[
         "Search the three CAP grids. No R and W keeps reads fresh while both sides answer everything.",
     ),
     Stop::new(
-        &[From("hints"), Judged(HANDED)],
+        &[From("hints"), Said("CART was acknowledged")],
         Named("s4"),
         "Crash two replicas under a sloppy quorum. The fallback s4 keeps a copy until s2 returns.",
     ),

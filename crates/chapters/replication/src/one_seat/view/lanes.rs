@@ -19,7 +19,7 @@ pub fn axis(layout: &Layout, history: &History) -> TimeAxis {
 pub fn draw(layout: &Layout, history: &History, axis: &TimeAxis) -> Tag {
     let start = history.now - history.past;
     let step = [5.0, 10.0, 30.0, 60.0, 120.0].into_iter().find(|it| history.past / it <= 6.0);
-    let name = |at: f64| format!("{} s", at as u64);
+    let step = step.unwrap_or(300.0);
     let bars = history.bars.iter().filter(|bar| bar.end.is_none_or(|end| end > start));
     let marks: Vec<_> = history.marks.iter().filter(|mark| mark.at >= start).collect();
     let is_write = |it: &&&Mark| !matches!(it.act, Act::Read | Act::Refused);
@@ -32,10 +32,22 @@ pub fn draw(layout: &Layout, history: &History, axis: &TimeAxis) -> Tag {
         mark(layout, axis, it, left + 1.0..right - 1.0, is_clear)
     };
     tag!(g, class: "lanes")
-        .child(axis.ticks(step.unwrap_or(300.0), name))
+        .child(axis.ticks(step, |_| String::new()))
         .child(axis.now(history.now))
         .child(tag!(g).children(marks.iter().enumerate().map(one)))
         .child(tag!(g).children(bars.map(|it| bar(layout, history, axis, it))))
+        .child(times(layout, history, axis, step))
+}
+
+/// The labels of the axis. They are drawn last, so that arrows pass behind them.
+fn times(layout: &Layout, history: &History, axis: &TimeAxis, step: f64) -> Tag {
+    let start = (history.now - history.past).max(0.0);
+    let times = (0..24).map(|nth| ((start / step).ceil() + f64::from(nth)) * step);
+    let name = |at: f64| {
+        let place = Place::new(axis.x(at), layout.lanes.bottom() + 11.0);
+        label(place, format!("{} s", at as u64)).note().halo()
+    };
+    tag!(g).children(times.take_while(|at| *at <= start + history.past * AHEAD).map(name))
 }
 
 /// The upper or the lower half of a buyer's lane.

@@ -4,7 +4,7 @@ mod history;
 mod quorums;
 
 use super::model::{Coordinator, Phase, ReplicatedStore, State};
-use super::version::{Siblings, Version};
+use super::version::{Cart, Siblings, Version};
 use super::words::{CLIENT, Fact, Node};
 use kernel::{Frame, Model, Tone};
 use lab_kit::Lab;
@@ -43,8 +43,7 @@ impl View for ReplicatedStore {
             )
             .child(partition(store, state, &layout));
         for (at, node) in (0..).map(Node).zip(&mut shown.nodes) {
-            let holding =
-                if at.0 == CLIENT { client(store, state) } else { server(store, state, at) };
+            let holding = if at.0 == CLIENT { client(frame) } else { server(store, state, at) };
             node.status = (Tone::Plain, holding.status.clone());
             picture = picture.child(column(frame, &layout, at, holding));
         }
@@ -179,7 +178,17 @@ struct Holding<'a> {
     status: String,
 }
 
-fn client<'a>(store: &ReplicatedStore, state: &'a State) -> Holding<'a> {
+/// What the latest request lacked, if it is a read that returned less than the read before it.
+fn went_back(frame: &Frame<'_, ReplicatedStore>) -> Option<Cart> {
+    frame.recent.iter().rev().find_map(|told| match told.fact {
+        Fact::WentBack { missing } => Some(Some(missing)),
+        Fact::Asked { .. } | Fact::Wrote { .. } | Fact::Refused { .. } => Some(None),
+        _ => None,
+    })?
+}
+
+fn client<'a>(frame: &Frame<'a, ReplicatedStore>) -> Holding<'a> {
+    let Frame { model: store, state, .. } = *frame;
     let holding = |versions: Option<&'a Siblings>, colour, status: &str| Holding {
         versions: versions.map_or(&[], |it| &it.0),
         colour,
@@ -199,6 +208,9 @@ fn client<'a>(store: &ReplicatedStore, state: &'a State) -> Holding<'a> {
         Some(Fact::Returned { versions, is_fresh: false, .. }) => {
             holding(Some(versions), Colour::Lost, "stale read")
         }
+        Some(Fact::Returned { versions, .. }) if went_back(frame).is_some() => {
+            holding(Some(versions), Colour::Lost, "went back")
+        }
         Some(Fact::Returned { versions, .. }) if versions.0.len() > 1 => holding(
             Some(versions),
             READ,
@@ -213,7 +225,10 @@ fn client<'a>(store: &ReplicatedStore, state: &'a State) -> Holding<'a> {
 
 fn server<'a>(store: &ReplicatedStore, state: &'a State, at: Node) -> Holding<'a> {
     let copy = state.copy(at);
-    let (colour, status) = match state.acknowledged.beyond(copy.cart()) {
+    let ahead = store.replicas().map(|it| state.copy(it)).filter(|it| copy.lacks(it));
+    let newer = Cart(ahead.fold(0, |all, it| all | it.cart().0));
+    let missing = state.acknowledged.beyond(copy.cart()).or(newer.beyond(copy.cart()));
+    let (colour, status) = match missing {
         _ if !state.is_up(at) => (Colour::Soft, "crashed".to_owned()),
         _ if at == store.fallback() => match store.replicas().find(|owner| state.is_owed(*owner)) {
             Some(owner) => (Colour::Wait, format!("hint for {owner}")),

@@ -1,6 +1,6 @@
 //! The servers of the latest write and of the read after it, as two rows that overlap or do not.
 
-use super::{Layout, READ, WRITE};
+use super::{Layout, READ, WRITE, went_back};
 use crate::replicated_store::model::{Phase, ReplicatedStore};
 use crate::replicated_store::version::Siblings;
 use crate::replicated_store::words::{CLIENT, Fact, Node};
@@ -120,7 +120,7 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, layout: &Layout, area: Rect) -> 
         let column = Rect { height: rows.bottom() - column.y, ..column };
         column.inset(-4.0, -4.0).draw(Fill::Wash.class(Colour::Soft), 9.0)
     };
-    let (verdict, colour) = verdict(store, &quorums, both.as_deref());
+    let (verdict, colour) = verdict(frame, &quorums, both.as_deref());
     let ReplicatedStore { r, w, n, .. } = *store;
     let sign = if r + w > n { ">" } else { "≤" };
     let sum = format!("R + W {sign} N: {r} + {w} {sign} {n} replicas");
@@ -165,13 +165,16 @@ fn set(layout: &Layout, band: Rect, quorum: Option<&Quorum>, colour: Colour, ver
 }
 
 fn verdict(
-    store: &ReplicatedStore,
+    frame: &Frame<'_, ReplicatedStore>,
     quorums: &[Option<Quorum>; 2],
     both: Option<&[Node]>,
 ) -> (String, Colour) {
-    let [write, read] = quorums;
+    let (store, [write, read]) = (frame.model, quorums);
     let needed = if read.is_some() { store.r } else { store.w };
     let Some(last) = read.as_ref().or(write.as_ref()) else { return (String::new(), Colour::Soft) };
+    if let (Outcome::Answered, Some(missing)) = (last.outcome, went_back(frame)) {
+        return (format!("The read went back: the one before had {missing}"), Colour::Lost);
+    }
     match (last.outcome, both) {
         (Outcome::Refused(at, 1), _) if at.0 != CLIENT => {
             (format!("{at} needs {needed} servers, and reaches only itself"), Colour::Lost)
