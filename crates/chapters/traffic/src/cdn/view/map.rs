@@ -52,11 +52,26 @@ pub fn trace(trace: &Trace, layout: &Layout) -> Tag {
     tag!(g, class: "trace").children(trace.legs.iter().map(leg)).child(words.bold().halo())
 }
 
-/// The messages on their way, each on the right side of its link.
+/// Where a message is: on the right side of its link.
+fn position(token: &Token, layout: &Layout) -> String {
+    let (at, (x, y)) = layout.way(token.from, token.to).at(token.part);
+    moved(at.x - 3.0 * y, at.y + 3.0 * x)
+}
+
+/// The messages on their way. They pass below the words on the map.
+pub fn marks(shown: &Shown, layout: &Layout) -> Tag {
+    let mark = |token: &Token| {
+        tag!(g, transform: position(token, layout))
+            .key(token.number)
+            .child(signs::mark(token.sign, layout.side() / 6.0))
+    };
+    tag!(g).children(shown.tokens.iter().map(mark))
+}
+
+/// The captions and buttons of those messages.
 pub fn tokens(shown: &Shown, layout: &Layout, pick: &Pick, picked: Option<What>) -> Tag {
     let token = |(nth, token): (usize, &Token)| {
         let way = layout.way(token.from, token.to);
-        let (at, (x, y)) = way.at(token.part);
         // On the last mile there is no room for words.
         let caption = token.caption.clone().filter(|_| way.length() > 100.0);
         let caption = caption.map(|text| label(Place::new(0.0, -18.0), text).bold().halo());
@@ -65,9 +80,8 @@ pub fn tokens(shown: &Shown, layout: &Layout, pick: &Pick, picked: Option<What>)
             tabindex: if nth == 0 { "0" } else { "-1" },
             "aria-label": [&token.name, ". What can be done"].concat());
         let class = (picked == Some(what)).then_some("picked");
-        tag!(g, class: class, transform: moved(at.x - 3.0 * y, at.y + 3.0 * x))
+        tag!(g, class: class, transform: position(token, layout))
             .key(token.number)
-            .child(signs::mark(token.sign, layout.side() / 6.0))
             .maybe(caption)
             .child(picks(button, what, pick))
     };

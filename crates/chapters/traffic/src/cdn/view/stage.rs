@@ -35,6 +35,7 @@ fn Stage(props: &StageProps) -> Html {
         .child(html!(<Land map={layout.map()} />))
         .child(map::links(shown, &layout))
         .maybe(shown.trace.as_ref().map(|trace| map::trace(trace, &layout)))
+        .child(map::marks(shown, &layout))
         .child(parties::parties(shown, &layout, pick))
         .child(map::tokens(shown, &layout, pick, picked))
         .maybe((canvas.is_wide && !shown.is_close_up).then(map::key))

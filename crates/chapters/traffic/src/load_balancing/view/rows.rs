@@ -40,6 +40,11 @@ impl Layout {
         Layout { canvas, servers: servers.into(), clients, balancer }
     }
 
+    /// The name below the clients, which messages keep clear of.
+    fn clients_name(&self) -> Rect {
+        Rect::around(self.clients.at(0.5, self.canvas.pick(1.1, 1.18)), 40.0, 12.0)
+    }
+
     /// A server's queue with its icon at the right end.
     fn lane(&self, server: u8) -> Rect {
         let all = self
@@ -93,6 +98,7 @@ pub fn rows(frame: &Frame<'_>, canvas: Canvas, summary: String, hand: &Callbacks
     let lanes = servers.clone().map(|server| layout.lane(server).inset(0.0, -above));
     let sheets = [layout.clients, layout.balancer].into_iter().chain(lanes).collect();
     let mut places = Places::new((canvas.width, canvas.height), canvas.is_wide, sheets);
+    places.sheets.push(layout.clients_name());
     places.routes.extend(servers.map(|server| (BALANCER, node(&server), layout.way(server))));
     let entry = Way::straight(layout.clients.at(1.0, 0.5), layout.balancer.at(0.0, 0.5));
     places.routes.push((CLIENTS, BALANCER, entry));
@@ -126,7 +132,7 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
     let (Layout { canvas, clients, balancer, .. }, model) = (*layout, frame.model);
     let client = |(right, down)| icon(Icon::Client, clients.at(right, down), clients.width * 0.62);
     let office = format!("{} % from one office", model.office);
-    let office = label(clients.at(0.5, 0.0).moved(0.0, -42.0), office).note().within(66.0, 2);
+    let office = label(clients.at(0.5, 0.0).moved(0.0, -26.0), office).note().within(66.0, 2);
     let first = canvas.pick(balancer.at(0.25, 1.0).moved(0.0, 16.0), Place::new(152.0, 14.0));
     let line = |down: f64, words: String| {
         let words = label(first.moved(0.0, down), words);
@@ -144,7 +150,7 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
     let name = label(balancer.at(0.5, 0.0).moved(0.0, -12.0), "balancer").bold();
     tag!(g)
         .children([(0.3, 0.35), (0.7, 0.35), (0.5, 0.68)].map(client))
-        .child(label(canvas.pick(clients.at(0.5, -0.2), clients.at(0.5, 1.18)), "clients").note())
+        .child(label(layout.clients_name().centre(), "clients").note())
         .maybe((model.office > 0 && canvas.is_wide).then_some(office))
         .child(
             icon(Icon::Balancer, balancer.centre(), balancer.width)
@@ -156,14 +162,14 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
         .maybe(choice)
 }
 
-/// What the clients see: the longest wait, and errors.
+/// What the clients see: the longest wait of an open request, and errors.
 fn totals(frame: &Frame<'_>, longest_s: f64, canvas: Canvas) -> Tag {
     let failed = frame.state.sums.0.failed;
     let (wait, word) = (fixed(longest_s, 1) + " s", if failed == 1 { "error" } else { "errors" });
     let errors = (failed > 0).then(|| failed.to_string());
     if canvas.is_wide {
         let errors = errors.map(|it| figure(Place::new(96.0, 440.0), it, word, Colour::Lost));
-        return figure(Place::new(96.0, 52.0), wait, "longest wait", wait_colour(longest_s))
+        return figure(Place::new(96.0, 52.0), wait, "longest wait now", wait_colour(longest_s))
             .maybe(errors);
     }
     let errors = errors.map(|it| label(Place::new(332.0, 66.0), [&it, " ", word].concat()));
@@ -249,13 +255,13 @@ fn queue(on: &Server, rect: Rect, canvas: Canvas) -> Tag {
         .child(tag!(g).children(on.queue.iter().take(places + 1).enumerate().map(request)))
 }
 
-/// The percentage, the words and the colour of a server's share. A few requests are counted.
+/// The percentage, the words and the colour of a server's share of first tries. A few are counted.
 fn share_bar(frame: &Frame<'_>, own: u8, share: f64, colour: Colour) -> (f64, String, Colour) {
     let state = frame.state;
     let all: u32 = state.servers.iter().map(|on| on.chosen.0).sum();
     match all {
         _ if state.balancer.is_out(at(own)) => (0.0, "gets no more".to_owned(), Colour::Lost),
-        ..10 => (share, format!("{} of {all} requests", state.servers[at(own)].chosen.0), colour),
+        ..10 => (share, format!("first try: {} of {all}", state.servers[at(own)].chosen.0), colour),
         _ => (share, fixed(share, 0) + " % of requests", colour),
     }
 }
