@@ -31,7 +31,12 @@ pub fn shown(frame: &Frame<'_, Chat>, layout: &Layout) -> Shown {
         let event = booked.map(|booked| &booked.event);
         if let Some(name) = event.and_then(carried) {
             message.class = AUTHORS[usize::from(name.0 % 4)];
-            if layout.is_large() && message.from != store {
+            let is_resent = matches!(event, Some(Event::Up(..)))
+                && frame.recent.iter().any(|told| told.fact == Fact::SaidAgain(name));
+            if is_resent {
+                let to = if layout.is_large() { " to the server" } else { "" };
+                message.text = [&word(name), " resent", to].concat();
+            } else if layout.is_large() && message.from != store {
                 message.text = [&word(name), " ", text(name)].concat();
             }
         } else if let Some(Event::Append(_, _, 1)) = event {

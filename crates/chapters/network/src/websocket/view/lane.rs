@@ -299,9 +299,12 @@ impl<'a> Lane<'a> {
             let class = ["missed ", &Fill::Dashed.class(Colour::Lost)].concat();
             return Some(tag!(circle, class: class, cx: on.x, cy: on.y, r: "6"));
         }
-        let delay = millis(at - ended.said.as_secs_f64());
+        // Of those, the first has taken longest.
+        let delay = millis(at - first.said.as_secs_f64());
+        let is_alone = first.number == ended.number;
         let words = match (self.is_large, self.is_tall) {
-            (true, _) => ["arrives after ", &delay].concat(),
+            (true, _) if is_alone => ["arrives after ", &delay].concat(),
+            (true, _) => format!("{}{} arrives after {delay}", telling::text(party), first.number),
             (false, true) => delay,
             (false, false) => names,
         };
