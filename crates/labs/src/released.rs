@@ -41,8 +41,7 @@ pub use labs_storage::{index_pages, merkle};
 pub use labs_traffic::{cdn, load_balancing};
 #[doc(hidden)]
 pub use labs_transactions::{
-    cluster, commit_race, saga, shop, textbook_two_phase_commit, three_phase_commit,
-    two_phase_commit,
+    commit_race, saga, shop, textbook_two_phase_commit, three_phase_commit, two_phase_commit,
 };
 #[doc(hidden)]
 pub use tables as table;
@@ -80,4 +79,11 @@ pub mod real {
 #[doc(hidden)]
 pub mod trial {
     pub use lab_kit::check::Trial;
+}
+
+#[doc(hidden)]
+pub mod cluster {
+    pub use labs_transactions::cluster::*;
+    #[cfg(feature = "view")]
+    pub use labs_transactions::shop::view;
 }

@@ -30,6 +30,12 @@ impl Size {
     pub fn line(self) -> f64 {
         self.units() * 1.3
     }
+
+    /// The first of some wordings that has room within a width, in bold letters of this size.
+    pub fn fitting<'a>(self, texts: &[&'a str], width: f64) -> Option<&'a str> {
+        let wide = |text: &str| label(Place::new(0.0, 0.0), text).size(self).bold().width();
+        texts.iter().copied().find(|text| wide(text) <= width)
+    }
 }
 
 /// A text at a place. It goes into a [`Tag`] as it is.

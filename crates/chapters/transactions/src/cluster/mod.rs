@@ -12,7 +12,7 @@
 mod action;
 mod detector;
 mod driver;
-mod fact;
+pub(crate) mod fact;
 mod history;
 pub mod knobs;
 mod links;
@@ -26,8 +26,6 @@ mod state;
 mod telling;
 #[cfg(test)]
 mod tests;
-#[cfg(feature = "view")]
-pub mod view;
 
 pub use action::{Action, Ways};
 pub use detector::Notice;

@@ -152,7 +152,7 @@ fn an_election_stands_on_the_shared_stage() {
     let frame =
         World::<Cluster<Election>>::frame(&world, world.now()).expect("it is of this model");
     #[expect(deprecated, reason = "it is released")]
-    let shown = super::view::plain(&frame);
+    let shown = crate::shop::view::plain(&frame);
     assert_eq!((shown.wires.len(), shown.messages.len()), (3, 3));
     for (node, name) in shown.nodes.iter().zip(NAMES) {
         assert_eq!((&*node.status.1, &*node.words[0].value), ("◷ candidate 0.00 s", name));

@@ -15,6 +15,8 @@ pub(crate) mod outcomes;
 mod shelf;
 mod stock;
 mod trade;
+#[cfg(feature = "view")]
+pub mod view;
 
 pub(crate) use blocked::blocked;
 pub(crate) use common_rules::common_rules;

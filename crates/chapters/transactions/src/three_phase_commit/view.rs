@@ -4,10 +4,10 @@ use super::ThreePhaseCommit;
 use super::laws::{counter, desk, store};
 use super::protocol::{Message, News, Stage, Why};
 use super::rules::ThreePhase;
-use crate::cluster::view::board::{Board, PRE_COMMIT, colour_of};
-use crate::cluster::view::signs::{self, message};
-use crate::cluster::view::{self, Shown, Source, picture};
 use crate::cluster::{Envelope, Fact};
+use crate::shop::view::board::{Board, PRE_COMMIT, colour_of};
+use crate::shop::view::signs::{self, message};
+use crate::shop::view::{self, Shown, Source, picture};
 use kernel::Frame;
 use lab_kit::Lab;
 use lab_kit::view::{Scene, View};
@@ -119,7 +119,7 @@ fn note(board: &mut Board, fact: &Fact<ThreePhase>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::view::tests::{act, first, one_order};
+    use crate::shop::view::tests::{act, first, one_order};
     use kernel::World;
 
     /// Plays until the verdict begins so.

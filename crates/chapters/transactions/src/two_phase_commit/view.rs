@@ -7,9 +7,9 @@ use super::laws::{desk, store};
 use super::protocol::{Message, News, Why};
 use super::real::REAL;
 use super::rules::{Agreement, Mistake, Presumption, TwoPhase};
-use crate::cluster::view::board::{Board, colour_of};
-use crate::cluster::view::{Shown, Source, picture, signs};
 use crate::cluster::{Envelope, Fact};
+use crate::shop::view::board::{Board, colour_of};
+use crate::shop::view::{Shown, Source, picture, signs};
 use crate::shop::{COORDINATOR, Outcome};
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
@@ -26,7 +26,7 @@ const PREPARED: &str = "prepared";
 
 impl View for TwoPhaseCommit {
     const STYLE: &'static str =
-        concat!(include_str!("../cluster/view/style.css"), include_str!("style.css"));
+        concat!(include_str!("../shop/view/style.css"), include_str!("style.css"));
     const SIGNS: &'static [Sign] = signs::LOCKING;
     const COLOURS: &'static [(&'static str, Colour)] = &[
         ("lock", Colour::Lock),
@@ -193,7 +193,7 @@ fn row(cost: &Cost, is_here: bool) -> Tag {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::view::tests::{act, first, one_order};
+    use crate::shop::view::tests::{act, first, one_order};
     use kernel::World;
 
     /// Plays until the verdict begins so.

@@ -12,7 +12,7 @@ const LOWEST: f64 = 40.0;
 /// The widest card.
 const WIDEST: f64 = 250.0;
 /// Between ranks on a narrow stage: room for messages.
-const BETWEEN: f64 = 52.0;
+const BETWEEN: f64 = 50.0;
 /// Between two columns on a narrow stage: room for a short message.
 const AISLE: f64 = 80.0;
 

@@ -213,9 +213,8 @@ impl Pane<'_> {
 
     /// The first of these wordings that has room.
     fn fitting(&self, at: Place, wordings: [&str; 3]) -> Label {
-        let sized = |words: &str| label(at, words).size(self.note);
-        let fits = |words: &&str| sized(words).bold().width() <= self.rect.width + 4.0;
-        sized(wordings.into_iter().find(fits).unwrap_or_default())
+        let words = self.note.fitting(&wordings, self.rect.width + 4.0).unwrap_or_default();
+        label(at, words).size(self.note)
     }
 }
 

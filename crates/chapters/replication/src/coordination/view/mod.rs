@@ -12,7 +12,7 @@ use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Rect, Size, label};
+use widgets::diagram::{Canvas, Colour, Rect, Size};
 use widgets::{legend::Sign, tag, way::Way};
 use yew::Html;
 
@@ -76,8 +76,7 @@ const fn colour_of(broker: u8) -> Colour {
 
 /// The first of some texts that has room in bold letters of a size.
 fn fitting<'a>(texts: &[&'a str], size: Size, width: f64) -> &'a str {
-    let fits = |text: &&str| label(Place::new(0.0, 0.0), *text).size(size).bold().width() <= width;
-    texts.iter().copied().find(fits).unwrap_or_default()
+    size.fitting(texts, width).unwrap_or_default()
 }
 
 /// How much is drawn. The story adds one thing after the other.

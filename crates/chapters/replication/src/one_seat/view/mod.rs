@@ -67,8 +67,7 @@ const fn colour_of(who: Who) -> Colour {
 
 /// The first of some texts that has room in bold letters of a size.
 fn fitting<'a>(texts: &[&'a str], size: Size, width: f64) -> &'a str {
-    let fits = |text: &&str| label(Place::new(0.0, 0.0), *text).size(size).bold().width() <= width;
-    texts.iter().copied().find(fits).unwrap_or_default()
+    size.fitting(texts, width).unwrap_or_default()
 }
 
 /// Three bands, one below the other.

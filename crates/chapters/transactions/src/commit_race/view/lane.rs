@@ -201,7 +201,7 @@ impl Lane {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::view::tests::{first, one_order};
+    use crate::shop::view::tests::{first, one_order};
 
     #[test]
     fn without_a_rider_only_the_saga_takes_the_dish() {

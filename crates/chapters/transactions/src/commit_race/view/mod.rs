@@ -13,7 +13,7 @@ use yew::Html;
 
 impl View for CommitRace {
     const STYLE: &'static str =
-        concat!(include_str!("../../cluster/view/style.css"), include_str!("../style.css"));
+        concat!(include_str!("../../shop/view/style.css"), include_str!("../style.css"));
     const COLOURS: &'static [(&'static str, Colour)] = &[
         ("lock", Colour::Lock),
         ("locks", Colour::Lock),

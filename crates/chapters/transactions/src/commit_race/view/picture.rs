@@ -1,11 +1,11 @@
 //! Draws the lanes: over time, or with the messages that each has sent.
 
 use super::lane::{Bar, Held, Lane, lanes};
-use crate::cluster::view::board::Remark;
-use crate::cluster::view::parts::remark;
-use crate::cluster::view::things::{padlock, thing};
 use crate::cluster::{Fact, Node, Power};
 use crate::commit_race::model::{CommitRace, Of};
+use crate::shop::view::board::Remark;
+use crate::shop::view::parts::remark;
+use crate::shop::view::things::{padlock, thing};
 use crate::shop::{Outcome, Service, Shop};
 use kernel::world::RECENT;
 use kernel::{Frame, Time};

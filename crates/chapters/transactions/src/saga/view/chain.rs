@@ -1,7 +1,5 @@
 //! The order that the picture follows: how each of its steps and compensations stands.
 
-use crate::cluster::view::board::Remark;
-use crate::cluster::view::{Shown, Source};
 use crate::cluster::{Envelope, Event, Fact, Node};
 use crate::saga::coordinator::Phase;
 use crate::saga::journal::{Mark, Record};
@@ -9,6 +7,8 @@ use crate::saga::laws::{desk, is_half_done, ledger, numbers, store};
 use crate::saga::protocol::{Message, Timer};
 use crate::saga::rules::{Mistake, Sagas};
 use crate::saga::telling::name_progress;
+use crate::shop::view::board::Remark;
+use crate::shop::view::{Shown, Source};
 use crate::shop::{Number, Outcome, Service};
 use widgets::diagram::Colour;
 
@@ -226,8 +226,8 @@ fn undo(source: &Source<'_, Sagas>, order: Number, node: Node) -> Undo {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::view::tests::{first, one_order};
     use crate::saga::Saga;
+    use crate::shop::view::tests::{first, one_order};
     use kernel::World;
 
     fn until(world: &mut World<Saga>, is_so: impl Fn(&Chain) -> bool) -> Chain {

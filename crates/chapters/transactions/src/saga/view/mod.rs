@@ -4,7 +4,7 @@ mod chain;
 mod picture;
 
 use super::Saga;
-use crate::cluster::view::{self, Source, signs};
+use crate::shop::view::{self, Source, signs};
 use chain::Chain;
 use kernel::Frame;
 use lab_kit::Lab;

@@ -2,12 +2,10 @@
 
 use super::chain::{Chain, Link, Step, Undo};
 use crate::cluster::Node;
-use crate::cluster::view::parts::{
-    ground, name, rack, remark, status, ticket, timer_names, verdict,
-};
-use crate::cluster::view::things::{self, Marks};
-use crate::cluster::view::{Shown, over};
 use crate::saga::coordinator::Phase;
+use crate::shop::view::parts::{ground, name, rack, remark, status, ticket, timer_names, verdict};
+use crate::shop::view::things::{self, Marks};
+use crate::shop::view::{Shown, over};
 use crate::shop::{COORDINATOR, Outcome, Service};
 use lab_kit::view::Scene;
 use lab_kit::view::stage::layout::Places;

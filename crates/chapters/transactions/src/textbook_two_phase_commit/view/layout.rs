@@ -58,14 +58,8 @@ impl Layout {
 
     /// The first of some words that has room in a column, or else the last.
     pub fn fitting(&self, words: &[&str]) -> String {
-        let fits = |words: &&&str| {
-            label(self.head.centre(), **words).note().bold().width() <= self.column - 7.0
-        };
-        words
-            .iter()
-            .find(fits)
-            .or(words.last())
-            .map_or_else(String::new, |words| (*words).to_owned())
+        let fitting = Size::Small.fitting(words, self.column - 7.0);
+        fitting.or(words.last().copied()).unwrap_or_default().to_owned()
     }
 
     /// The size of the words that matter most in a column.

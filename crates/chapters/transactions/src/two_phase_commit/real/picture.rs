@@ -4,11 +4,11 @@
 use super::mail::{Flight, LOSS_SHOWN_MS, Loss as Lost};
 use super::run::{Phase, Run, Server as Real};
 use super::told::Portrait;
-use crate::cluster::view::shown::{
+use crate::cluster::{Action, Line, Node, Power, Protocol, Shelf, Ways};
+use crate::shop::view::shown::{
     Carries, Choice, Doubt, Link, Lock, Loss, Message, Server, Shown, Slip, Status, Wait,
 };
-use crate::cluster::view::since;
-use crate::cluster::{Action, Line, Node, Power, Protocol, Shelf, Ways};
+use crate::shop::view::since;
 use crate::two_phase_commit::TwoPhaseCommit;
 use kernel::{Model, Span};
 

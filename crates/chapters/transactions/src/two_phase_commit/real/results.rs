@@ -3,8 +3,8 @@
 use super::picture::span;
 use super::run::{Phase, Run};
 use super::verdict::Sentence;
-use crate::cluster::view::since;
 use crate::cluster::{Node, Power, Protocol};
+use crate::shop::view::since;
 use kernel::decimal::thousands;
 use widgets::tag;
 use widgets::tag::Tag;

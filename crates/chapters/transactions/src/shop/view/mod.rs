@@ -24,8 +24,8 @@ pub use stage::draw;
 pub(crate) use stage::over;
 pub use words::since;
 
-use super::Cluster;
-use super::protocol::Protocol;
+use crate::cluster::Cluster;
+use crate::cluster::protocol::Protocol;
 use board::Board;
 use kernel::{Frame, Row};
 use lab_kit::Lab;
