@@ -2,6 +2,7 @@
 #![cfg(target_arch = "wasm32")]
 
 use kernel::{Run, Time};
+use lab_kit::guide::Stop;
 use lab_kit::view::{Callbacks, Scene};
 use lab_kit::{Entry, Preset};
 use wasm_bindgen::JsCast;
@@ -35,13 +36,24 @@ fn Picture(props: &PictureProps) -> Html {
     props.html.clone()
 }
 
-/// The run of a preset, two seconds in: past most of what its cues do.
-fn run(entry: &Entry, preset: &Preset) -> Run {
-    let recipe = entry.recipe(preset);
-    let machine = entry.machine(&recipe, None).expect("every preset makes a machine");
-    let mut run = Run::new(machine, recipe);
-    run.advance(Time::from_micros(2_000_000), 10_000);
+/// The run of a preset, so many milliseconds in.
+fn run(entry: &Entry, preset: &Preset, ms: u64) -> Run {
+    let mut run = entry.start(entry.recipe(preset)).expect("every preset makes a machine");
+    run.advance(Time::from_micros(1_000 * ms), 10_000);
     run
+}
+
+/// The runs whose pictures are looked at, each with a name: every preset early and late, and all things to try.
+fn runs(entry: &Entry) -> Vec<(String, Run)> {
+    let of_preset = |preset: &Preset| {
+        [200, 2_000, 20_000]
+            .map(|ms| (format!("{} at {ms} ms", preset.key), run(entry, preset, ms)))
+    };
+    let of_try = |stop: &[Stop]| {
+        (stop[0].say.to_owned(), Stop::reach(entry, stop).expect("every stop is reached").0)
+    };
+    let presets = entry.presets.iter().flat_map(of_preset);
+    presets.chain(entry.guide.tries.chunks(1).map(of_try)).collect()
 }
 
 /// Draws a run into an element of its own.
@@ -65,11 +77,10 @@ fn all(root: &Element, selector: &str) -> Vec<Element> {
 #[wasm_bindgen_test]
 async fn pictures_have_names_and_stay_within_their_bounds() {
     for entry in labs::entries() {
-        for preset in entry.presets {
-            let run = run(entry, preset);
+        for (name, run) in runs(entry) {
             for width in WIDTHS {
                 let root = draw(entry, &run, width, false).await;
-                let what = format!("{} · {} · {width} pixels", entry.card.slug, preset.key);
+                let what = format!("{} · {name} · {width} pixels", entry.card.slug);
                 let pictures = all(&root, PICTURES);
                 assert_eq!(pictures.len(), 1, "{what}");
                 for picture in &pictures {
@@ -95,7 +106,7 @@ async fn pictures_have_names_and_stay_within_their_bounds() {
 #[wasm_bindgen_test]
 async fn small_pictures_have_no_controls() {
     for entry in labs::entries() {
-        let run = run(entry, &entry.presets[0]);
+        let run = run(entry, &entry.presets[0], 2_000);
         let root = draw(entry, &run, 320, true).await;
         assert_eq!(all(&root, PICTURES).len(), 1, "{}", entry.card.slug);
         let found = all(&root, ":is(button, input, select, a, [tabindex]):not([inert] *)");

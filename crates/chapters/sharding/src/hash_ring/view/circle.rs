@@ -124,9 +124,10 @@ impl<'a> Dial<'a> {
 
     /// The arcs, as one path for each paint. Those that have a new owner are thick.
     fn band(&self, arcs: &[Arc]) -> Tag {
-        let mut paths: Vec<((Colour, bool), String)> = Vec::new();
+        let mut paths: Vec<((&str, bool), String)> = Vec::new();
         for arc in arcs {
-            let paint = (self.still.shown.colour(arc.owner), arc.was.is_some());
+            // Colours repeat, so two owners may have one path.
+            let paint = (self.still.shown.colour(arc.owner).class(), arc.was.is_some());
             let data = self.ring.arc(arc.from, arc.to);
             match paths.iter_mut().find(|(other, _)| *other == paint) {
                 Some((_, path)) => *path += &data,
@@ -134,8 +135,8 @@ impl<'a> Dial<'a> {
             }
         }
         let width = self.still.canvas.pick(12.0, 9.0);
-        let draw = |((colour, has_moved), data): ((Colour, bool), String)| {
-            let class = [if has_moved { "arc moved " } else { "arc " }, colour.class()].concat();
+        let draw = |((colour, has_moved), data): ((&str, bool), String)| {
+            let class = [if has_moved { "arc moved " } else { "arc " }, colour].concat();
             let width = if has_moved { 2.0 * width } else { width };
             tag!(path, class: class.clone(), d: data, "stroke-width": width).key(class)
         };
