@@ -30,7 +30,7 @@ const STORY: &[Stop] = &[
         &[From(SMALL_PAGES), Said("UUIDv4: row 17,"), Skip, Said("UUIDv4*1 page split")],
         Look::Topic("random"),
         "A random key, a UUIDv4, may belong in any leaf. When that leaf is full, it is split into \
-         two half-empty leaves.",
+         two leaves with free room.",
     ),
     Stop::new(
         &[From(SMALL_POOL), Said("UUIDv4: row 32,"), Skip, Said("UUIDv4*row*, 1 page read")],
