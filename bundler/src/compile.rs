@@ -53,6 +53,9 @@ impl Build {
         let mut arguments = vec!["build", "--locked", "--target", TARGET];
         arguments.extend(["--profile", self.profile().0]);
         arguments.extend(["--package", "faultline-app", "--package", "edge-worker"]);
+        if self != Self::Quick {
+            arguments.push("--no-default-features");
+        }
         if self == Self::Split {
             arguments.extend(["--features", "faultline-app/split"]);
         }

@@ -17,8 +17,8 @@ use flate2::write::GzEncoder;
 /// Names the folder of a built site.
 const PACK: &str = "FAULTLINE_PACK";
 
-/// Names a target folder in which much of the page may be compiled already.
-const PAGE_TARGET: &str = "FAULTLINE_PAGE_TARGET";
+/// Names a target folder in which the page is compiled already.
+const COMPILED_PAGE: &str = "FAULTLINE_COMPILED_PAGE";
 
 /// What the site is made of.
 const INPUTS: [&str; 15] = [
@@ -60,21 +60,14 @@ fn main() -> Result<()> {
     Ok(())
 }
 
-/// Compiles the page, as carefully as the program around it, and makes its site.
+/// Makes the site of a page that is compiled as carefully as the program around it.
 fn make(root: &Path, out: &Path) -> Result<PathBuf> {
-    get_library()?;
     let is_release = env::var("PROFILE").as_deref() == Ok("release");
     let build = if is_release { Build::Whole } else { Build::Quick };
-    let target = env::var_os(PAGE_TARGET).map_or_else(|| out.join("target"), PathBuf::from);
-    let status = Command::new(env::var_os("CARGO").context("cargo names itself")?)
-        .current_dir(root)
-        .args(build.arguments())
-        .env("CARGO_TARGET_DIR", &target)
-        // They are meant for the program around the page.
-        .env_remove("CARGO_ENCODED_RUSTFLAGS")
-        .env_remove("CARGO_BUILD_TARGET")
-        .status()?;
-    ensure!(status.success(), "the page could not be compiled");
+    let target = match env::var_os(COMPILED_PAGE) {
+        Some(folder) => PathBuf::from(folder),
+        None => compile(root, out, build)?,
+    };
     let site = out.join("site");
     if site.exists() {
         fs::remove_dir_all(&site)?;
@@ -85,10 +78,27 @@ fn make(root: &Path, out: &Path) -> Result<PathBuf> {
     Ok(site)
 }
 
+/// Compiles the page, and returns its target folder.
+fn compile(root: &Path, out: &Path, build: Build) -> Result<PathBuf> {
+    get_library()?;
+    let target = out.join("target");
+    let status = Command::new(env::var_os("CARGO").context("cargo names itself")?)
+        .current_dir(root)
+        .args(build.arguments())
+        .env("CARGO_TARGET_DIR", &target)
+        // They are meant for the program around the page.
+        .env_remove("CARGO_ENCODED_RUSTFLAGS")
+        .env_remove("CARGO_BUILD_TARGET")
+        .status()?;
+    ensure!(status.success(), "the page could not be compiled");
+    Ok(target)
+}
+
 /// Makes sure that the compiler has a standard library for browsers.
 fn get_library() -> Result<()> {
     let rustc = env::var_os("RUSTC").context("cargo names the compiler")?;
-    let folder = Command::new(rustc).args(["--print", "target-libdir", "--target", TARGET]).output()?;
+    let folder =
+        Command::new(rustc).args(["--print", "target-libdir", "--target", TARGET]).output()?;
     let folder = String::from_utf8(folder.stdout)?;
     if Path::new(folder.trim()).is_dir() {
         return Ok(());
@@ -110,11 +120,8 @@ fn packed(site: &Path, folder: &Path) -> Result<String> {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::best());
         gzip.write_all(&plain)?;
         let small = gzip.finish()?;
-        let (bytes, unpacked) = if small.len() < plain.len() {
-            (small, Some(plain.len()))
-        } else {
-            (plain, None)
-        };
+        let (bytes, unpacked) =
+            if small.len() < plain.len() { (small, Some(plain.len())) } else { (plain, None) };
         let file = folder.join(number.to_string());
         fs::write(&file, bytes)?;
         let name = path.strip_prefix(site)?.to_string_lossy().replace('\\', "/");
@@ -132,8 +139,10 @@ fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).with_context(|| format!("no site in {}", folder.display()))? {
         let path = entry?.path();
-        let is_hidden = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
-        let is_copy = path.extension().and_then(OsStr::to_str).is_some_and(|end| COPIES.contains(&end));
+        let is_hidden =
+            path.file_name().is_some_and(|name| name.to_string_lossy().starts_with('.'));
+        let is_copy =
+            path.extension().and_then(OsStr::to_str).is_some_and(|end| COPIES.contains(&end));
         if path.is_dir() {
             files.extend(self::files(&path)?);
         } else if !is_hidden && !is_copy {

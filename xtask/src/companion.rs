@@ -1,6 +1,7 @@
 //! Building and starting the companion, the program `faultline`.
 
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::io::{BufRead, BufReader};
+use std::net::{SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread;
@@ -21,6 +22,9 @@ pub const EDGE: &str = "127.0.0.1:3001";
 
 /// Where trunk serves the page to those who build it, by Trunk.toml.
 pub const TRUNK: &str = "http://127.0.0.1:8080";
+
+/// The system chooses the port.
+const ANY_PORT: &str = "127.0.0.1:0";
 
 /// How long a started companion may take until it listens.
 const START_LIMIT: Duration = Duration::from_secs(20);
@@ -81,6 +85,12 @@ fn command(program: PathBuf, listen: &str, edge: &str) -> Command {
     command
 }
 
+/// The address in the line of the log that says where the site is served.
+fn listening_at(line: &str) -> Option<SocketAddr> {
+    let (_, rest) = line.split_once("companion: listening address=")?;
+    rest.split_whitespace().next()?.parse().ok()
+}
+
 /// A running companion, which ends with this value.
 pub struct Running {
     child: Child,
@@ -90,14 +100,26 @@ pub struct Running {
 impl Running {
     /// Starts the companion on a free port of this machine and waits until it listens.
     pub fn on_free_port(project: &Project, program: PathBuf) -> Result<Self> {
-        let address = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?.local_addr()?;
-        let mut command =
-            serve_command(&project.site(), program, &address.to_string(), "127.0.0.1:0");
+        let mut command = serve_command(&project.site(), program, ANY_PORT, ANY_PORT);
         // Tests leave nothing in the data folder of the person who runs them.
-        command.env("FAULTLINE_HISTORY", "memory");
+        command.env("FAULTLINE_HISTORY", "memory").env("FAULTLINE_LOG", "info");
+        let mut child = command
+            .stdin(Stdio::null())
+            .stderr(Stdio::piped())
+            .spawn()
+            .with_context(|| format!("could not start `{}`", run::display(&command)))?;
+        let log = BufReader::new(child.stderr.take().context("standard error is piped")?);
         // Thousands of requests would bury what the tests say.
-        command.env("FAULTLINE_LOG", "warn");
-        Self::start(command, address)
+        let mut log = log.lines().map_while(Result::ok).inspect(|line| {
+            if !line.contains(" INFO ") {
+                eprintln!("{line}");
+            }
+        });
+        let Some(address) = log.find_map(|line| listening_at(&line)) else {
+            bail!("the companion ended immediately with {}", child.wait()?);
+        };
+        thread::spawn(move || log.for_each(drop));
+        Ok(Self { child, address })
     }
 
     /// Starts it where Trunk.toml expects it. The site is Trunk's matter.

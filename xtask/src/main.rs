@@ -49,7 +49,7 @@ fn work() -> Result<ExitCode> {
             site::for_host(&project, &tools)?;
         }
         Task::Package { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Site, std_from)?;
+            let tools = setup::ensure(&project, Purpose::Package, std_from)?;
             package::package(&project, &tools)?;
         }
         Task::Serve { std_from } => {

@@ -1,10 +1,12 @@
 //! `cargo xtask package`: what a release offers, below the target folder. One archive has the program with
 //! the site inside, one the site for a host, and a list has their digests.
+//!
+//! Before that the program is installed as the README says, which is too slow for each run of the tests.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
@@ -12,7 +14,7 @@ use sha2::{Digest, Sha256};
 use crate::parts::{self, part};
 use crate::project::Project;
 use crate::setup::Toolbox;
-use crate::{run, site};
+use crate::{run, site, test};
 
 /// The package whose program contains the site.
 pub const MANIFEST: &str = "crates/faultline/Cargo.toml";
@@ -33,11 +35,17 @@ const DIGESTS: &str = "SHA256SUMS";
 
 /// Makes the archives.
 pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
-    site::for_host(project, tools)?;
-    let program =
-        part("compile the program with the site inside", "about 5 min the first time", || {
-            program(project, &project.target.join("package"))
+    let target = project.target.join("package");
+    let installed =
+        part("install the program as the README says", "about 15 min the first time", || {
+            install(project, tools, &target)
         })?;
+    must_work(project, tools, &installed)?;
+    site::for_host(project, tools)?;
+    let program = part("compile the program with the released site inside", "about 3 min", || {
+        program(project, tools, &target)
+    })?;
+    must_work(project, tools, &program)?;
     let folder = project.target.join("archives");
     if folder.exists() {
         fs::remove_dir_all(&folder)?;
@@ -69,11 +77,28 @@ pub fn with_program(project: &Project, program: &Path, folder: &Path) -> Result<
     archive(folder, &name, &files)
 }
 
+/// Has cargo install the program, which compiles its own page, into a target folder of its own.
+fn install(project: &Project, tools: &Toolbox, target: &Path) -> Result<PathBuf> {
+    let root = target.join("installed");
+    let folder = project.root.join(MANIFEST).with_file_name("");
+    let mut cargo = tools.web_command("cargo");
+    cargo.args(["install", "--locked", "--path"]).arg(folder).arg("--root").arg(&root);
+    run::run(cargo.env("CARGO_TARGET_DIR", target).env_remove(PACK))?;
+    Ok(root.join("bin").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
+}
+
+fn must_work(project: &Project, tools: &Toolbox, program: &Path) -> Result<()> {
+    let counts = test::try_program(project, tools, program)?;
+    ensure!(counts.failed == 0, "{} does not work: {counts}", program.display());
+    ensure!(counts.skipped == 0, "a program that was not tried is not released");
+    Ok(())
+}
+
 /// Builds the program around the site that stands, into a target folder of its own.
-fn program(project: &Project, target: &Path) -> Result<PathBuf> {
+fn program(project: &Project, tools: &Toolbox, target: &Path) -> Result<PathBuf> {
     run::run(
-        project
-            .cargo()
+        tools
+            .web_command("cargo")
             .args(["build", "--release", "--locked", "--manifest-path", MANIFEST])
             .env("CARGO_TARGET_DIR", target)
             .env(PACK, project.site()),

@@ -7,7 +7,6 @@ use std::sync::mpsc;
 use std::thread;
 
 use anyhow::{Context, Result, bail};
-use bundler::Build;
 
 use crate::companion::{self, Profile, Running};
 use crate::host::Host;
@@ -22,7 +21,7 @@ pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {
         let (ready, bundler) = mpsc::channel();
         let companion = scope.spawn(move || {
             // The receiver may have given up.
-            let _ = ready.send(site::bundler(project, Build::Quick));
+            let _ = ready.send(site::quick_bundler(project));
             timed("compile the companion, after the bundler", || {
                 companion::build(project, Profile::Quick)
             })

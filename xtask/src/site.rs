@@ -5,7 +5,7 @@ use std::env;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Child, Command, Stdio};
 use std::thread;
 
 use anyhow::{Context, Result};
@@ -60,23 +60,29 @@ const COMPRESSED: &str = ".compressed";
 const COMPRESSIBLE: [&str; 9] =
     ["css", "html", "js", "json", "mjs", "svg", "txt", "wasm", "webmanifest"];
 
-/// The program that makes the site of a page that is compiled so.
-pub fn bundler(project: &Project, build: Build) -> Result<PathBuf> {
-    let mut cargo = project.cargo();
-    cargo.args(["build", "--package", BUNDLER]);
-    if build != Build::Split {
-        // What takes the program apart is not needed, nor compiled.
-        cargo.args(["--no-default-features", "--features", "bind"]);
-    }
-    run::run(&mut cargo)?;
-    Ok(project.target.join("debug").join(BUNDLER).with_extension(env::consts::EXE_EXTENSION))
+/// The program that makes the site of the quick page. What takes a page apart is not needed, nor compiled.
+pub fn quick_bundler(project: &Project) -> Result<PathBuf> {
+    let mut cargo = package_alone(project, BUNDLER);
+    cargo.args(["--no-default-features", "--features", "bind"]);
+    built(project, cargo, BUNDLER)
 }
 
-/// Draws the static pages of the labs into a file for the bundler.
-fn lab_pages(project: &Project) -> Result<PathBuf> {
-    run::run(project.cargo().args(["build", "--package", LAB_PAGES]))?;
-    let program = project.target.join("debug").join(LAB_PAGES);
-    let pages = run::read(&mut Command::new(program.with_extension(env::consts::EXE_EXTENSION)))?;
+fn package_alone(project: &Project, name: &str) -> Command {
+    let mut cargo = project.cargo();
+    cargo.args(["build", "--package", name]);
+    cargo
+}
+
+/// Runs cargo, and returns the program that it builds.
+fn built(project: &Project, mut cargo: Command, name: &str) -> Result<PathBuf> {
+    run::run(&mut cargo)?;
+    Ok(project.target.join("debug").join(name).with_extension(env::consts::EXE_EXTENSION))
+}
+
+/// Draws the static pages of the labs into a file for the bundler. `cargo` builds the program that draws them.
+fn lab_pages(project: &Project, cargo: Command) -> Result<PathBuf> {
+    let program = built(project, cargo, LAB_PAGES)?;
+    let pages = run::read(&mut Command::new(&program))?;
     let file = program.with_extension("json");
     fs::write(&file, pages)?;
     Ok(file)
@@ -93,6 +99,15 @@ pub fn quick(project: &Project) -> PathBuf {
 
 /// Builds the site that is released.
 pub fn release(project: &Project, tools: &Toolbox) -> Result<()> {
+    release_with(project, tools, |name| package_alone(project, name))
+}
+
+/// The same, for a caller that has compiled much already: `cargo` builds a program of the workspace by its name.
+pub fn release_with(
+    project: &Project,
+    tools: &Toolbox,
+    cargo: impl Fn(&str) -> Command + Sync,
+) -> Result<()> {
     let build = for_release(tools);
     if build == Build::Whole {
         println!(
@@ -101,10 +116,34 @@ pub fn release(project: &Project, tools: &Toolbox) -> Result<()> {
         );
     }
     thread::scope(|scope| {
-        let bundler = scope.spawn(|| bundler(project, build));
+        let bundler = scope.spawn(|| built(project, cargo(BUNDLER), BUNDLER));
         let bundler = || bundler.join().expect("a build does not panic");
-        make(project, tools, build, &project.site(), bundler)
+        make(project, tools, build, &project.site(), Some(cargo(LAB_PAGES)), bundler)
     })
+}
+
+/// The released page, being compiled in the background. That ends with this value.
+pub struct Ahead(Child);
+
+impl Drop for Ahead {
+    fn drop(&mut self) {
+        // It may have ended by itself; either way nothing is left to do.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+/// Starts to compile the released page, with what other work leaves of the cores: its link can use only one.
+/// [`release`] waits for it by cargo's lock, and shows its errors.
+pub fn compile_ahead(project: &Project, tools: &Toolbox) -> Result<Option<Ahead>> {
+    let build = for_release(tools);
+    if is_current(&project.site(), &record(project, tools, build)?) {
+        return Ok(None);
+    }
+    println!("The released page is compiled in the background.");
+    let mut cargo = tools.web_command_behind_others("cargo");
+    cargo.args(build.arguments()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
+    Ok(Some(Ahead(cargo.spawn().context("could not start cargo")?)))
 }
 
 /// Builds what a host serves: the released site, with compressed copies.
@@ -126,7 +165,7 @@ pub fn for_here(
         }
     }
     let site = quick(project);
-    make(project, tools, Build::Quick, &site, bundler)?;
+    make(project, tools, Build::Quick, &site, None, bundler)?;
     Ok(site)
 }
 
@@ -156,6 +195,7 @@ fn make(
     tools: &Toolbox,
     build: Build,
     site: &Path,
+    build_lab_pages: Option<Command>,
     bundler: impl FnOnce() -> Result<PathBuf>,
 ) -> Result<()> {
     let record = record(project, tools, build)?;
@@ -163,10 +203,10 @@ fn make(
         println!("The site is up to date.");
         return Ok(());
     }
-    let usual = if build == Build::Quick { "about 90 s" } else { "about 3 min" };
+    let usual = if build == Build::Quick { "about 2 min" } else { "about 7 min" };
     let labs = thread::scope(|scope| {
         // Linking the page keeps one core busy, and leaves the others to the labs.
-        let labs = (build != Build::Quick).then(|| scope.spawn(|| lab_pages(project)));
+        let labs = build_lab_pages.map(|cargo| scope.spawn(|| lab_pages(project, cargo)));
         part("compile the page", usual, || {
             run::run(tools.web_command("cargo").args(build.arguments()))
         })?;
@@ -175,7 +215,7 @@ fn make(
         })
     })?;
     let bundler = timed("wait for the bundler", bundler)?;
-    part("put the site together", "a few seconds", || {
+    part("put the site together", "up to a minute", || {
         let fresh = site.with_extension("new");
         if fresh.exists() {
             fs::remove_dir_all(&fresh)?;

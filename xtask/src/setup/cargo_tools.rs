@@ -55,6 +55,11 @@ impl Tool {
         Self::new("cargo-deny", "cargo-deny", "0.19.0", "4 min")
     }
 
+    /// Runs each native test in a process of its own, and tells its time.
+    pub fn nextest() -> Self {
+        Self::new("cargo-nextest", "cargo-nextest", "0.9.132", "4 min")
+    }
+
     fn geckodriver() -> Self {
         Self::new("geckodriver", "geckodriver", "0.37.1", "1 min")
     }
@@ -206,6 +211,7 @@ pub fn folders(project: &Project) -> Result<Vec<PathBuf>> {
         Tool::wasm_bindgen(project)?,
         Tool::wasm_pack(),
         Tool::cargo_deny(),
+        Tool::nextest(),
         Tool::geckodriver(),
     ];
     let tools = tools.iter().filter(|tool| tool.is_in_cache(project));

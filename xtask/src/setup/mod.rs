@@ -36,6 +36,8 @@ pub enum Purpose {
     Play,
     /// To build the site for a host.
     Site,
+    /// To make a release, and try its program in a browser.
+    Package,
     /// To run Trunk.
     Trunk,
     /// To run wasm-pack.
@@ -75,17 +77,19 @@ fn find_missing(
         return Ok(missing);
     }
     missing.extend(node::missing(project)?);
-    if purpose != Purpose::Site {
+    if !matches!(purpose, Purpose::Site | Purpose::Package) {
         missing.extend(Tool::wasm_bindgen(project)?.missing(project, false));
     }
     match purpose {
         Purpose::Play | Purpose::Site => {}
+        Purpose::Package => missing.extend(browsers::missing()),
         Purpose::Trunk => missing.extend(Tool::trunk().missing(project, false)),
         Purpose::WasmPack => missing.extend(Tool::wasm_pack().missing(project, false)),
         Purpose::Tests => {
             missing.extend(Tool::trunk().missing(project, true));
             missing.extend(Tool::wasm_pack().missing(project, true));
             missing.extend(Tool::cargo_deny().missing(project, true));
+            missing.extend(Tool::nextest().missing(project, true));
             missing.extend(components::missing());
             missing.extend(browsers::missing());
             missing.extend(servers::missing());

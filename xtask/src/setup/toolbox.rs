@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 
 use super::wasm_std::{self, StdFrom, Toolchain};
 use super::{browsers, cargo_tools, node};
-use crate::project::Project;
+use crate::project::{self, Project};
 
 /// The tools of this machine.
 #[derive(Debug, Clone)]
@@ -47,6 +47,14 @@ impl Toolbox {
     /// A command that compiles for wasm32.
     pub fn web_command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = self.command(program);
+        wasm_std::select(&mut command, self.toolchain);
+        command
+    }
+
+    /// The same with a low priority.
+    pub fn web_command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
+        let mut command = project::behind_others(program);
+        command.current_dir(&self.root).env("PATH", &self.path);
         wasm_std::select(&mut command, self.toolchain);
         command
     }

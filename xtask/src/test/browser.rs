@@ -88,6 +88,11 @@ pub fn trunk(context: &Context<'_>) -> Result<Outcome> {
     Ok(Outcome::Counted(cases(&mut node, count::in_node_output)?))
 }
 
+/// Builds the site that is released, unless it stands already.
+pub fn released_site(context: &Context<'_>) -> Result<()> {
+    site::release_with(context.project, context.tools, |name| native::program(context, name))
+}
+
 /// The built site, served by the companion and as plain files, driven by Node.
 pub fn end_to_end(context: &Context<'_>) -> Result<Outcome> {
     if !context.tools.has_node_packages() {
@@ -98,9 +103,8 @@ pub fn end_to_end(context: &Context<'_>) -> Result<Outcome> {
     let Some(chromium) = context.tools.headless_chromium() else {
         return Ok(Outcome::Skipped("no chromium to drive".to_owned()));
     };
-    site::release(context.project, context.tools)?;
-    // Cargo puts the companion where its tests find it.
-    run::run(native::tests(context).args(["--test", "serve", "--no-run"]))?;
+    released_site(context)?;
+    run::run(&mut native::program(context, "faultline"))?;
     let program = companion::program(context.project)?;
     let companion = Running::on_free_port(context.project, program.clone())?;
     let (alone, together): (Vec<_>, Vec<_>) = test_files(context)?

@@ -1,7 +1,9 @@
-//! Counting test cases in what the runners print, and naming those that failed.
+//! Counting test cases in what the runners print, and naming those that failed or were slow.
 
+use std::cmp::Reverse;
 use std::fmt;
 use std::ops::AddAssign;
+use std::time::Duration;
 
 /// How many cases passed, failed and were skipped.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -14,6 +16,8 @@ pub struct Counts {
     pub skipped: u64,
     /// The names of those that failed, where the runner tells them.
     pub failures: Vec<String>,
+    /// How long each case that passed took, with its name, where the runner tells it.
+    pub times: Vec<(Duration, String)>,
 }
 
 impl Counts {
@@ -27,12 +31,26 @@ impl Counts {
     pub const SKIPPED: Self = Self::of(0, 0, 1);
 
     const fn of(passed: u64, failed: u64, skipped: u64) -> Self {
-        Self { passed, failed, skipped, failures: Vec::new() }
+        Self { passed, failed, skipped, failures: Vec::new(), times: Vec::new() }
     }
 
     /// One case that did not hold, by its name.
     pub fn failed(name: &str) -> Self {
         Self { failures: vec![name.to_owned()], ..Self::FAILED }
+    }
+
+    /// A line for each of the slowest cases.
+    pub fn slowest(&self, count: usize) -> String {
+        let mut times: Vec<_> = self.times.iter().collect();
+        times.sort_by_key(|(took, _)| Reverse(*took));
+        let line =
+            |(took, name): &(Duration, String)| format!("{:>7.1} s  {name}\n", took.as_secs_f64());
+        times.into_iter().take(count).map(line).collect()
+    }
+
+    fn note_time(&mut self, seconds: Option<f64>, name: &str) {
+        let took = seconds.and_then(|seconds| Duration::try_from_secs_f64(seconds).ok());
+        self.times.extend(took.map(|took| (took, name.to_owned())));
     }
 }
 
@@ -42,6 +60,7 @@ impl AddAssign for Counts {
         self.failed += other.failed;
         self.skipped += other.skipped;
         self.failures.extend(other.failures);
+        self.times.extend(other.times);
     }
 }
 
@@ -81,6 +100,11 @@ pub fn in_nextest_output(text: &str) -> Counts {
             counts.passed = number_before(line, " passed");
             counts.failed = number_before(line, " failed") + number_before(line, " timed out");
             counts.skipped = number_before(line, " skipped");
+        } else if let Some((time, case)) =
+            line.strip_prefix("PASS [").and_then(|rest| rest.split_once("s] "))
+        {
+            let name = case.split_once(") ").map_or(case, |(_, name)| name);
+            counts.note_time(time.trim().parse().ok(), name);
         } else if ["FAIL [", "TIMEOUT [", "SIGABRT [", "SIGSEGV ["]
             .iter()
             .any(|s| line.starts_with(s))
@@ -104,6 +128,12 @@ pub fn in_node_output(text: &str) -> Counts {
             let name = case.rsplit_once(" (").map_or(case, |(name, _)| name);
             counts.failures.push(format!("{place} {name}"));
             continue;
+        }
+        if let Some((name, time)) =
+            line.trim_start().strip_prefix("✔ ").and_then(|case| case.rsplit_once(" ("))
+        {
+            let ms = time.trim_end_matches("ms)").parse::<f64>().ok();
+            counts.note_time(ms.map(|ms| ms / 1000.0), name);
         }
         let words: Vec<&str> = line.split_whitespace().collect();
         let ["#" | "ℹ", kind, number] = words[..] else {
@@ -143,7 +173,7 @@ mod tests {
             test page::opens ... FAIL\n\
             test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 filtered out; finished in 0.10s\n";
         let failures = vec!["room::loses_nothing".to_owned(), "page::opens".to_owned()];
-        let expected = Counts { passed: 15, failed: 2, skipped: 1, failures };
+        let expected = Counts { passed: 15, failed: 2, skipped: 1, failures, times: Vec::new() };
         assert_eq!(in_cargo_output(text), expected);
     }
 
@@ -154,7 +184,7 @@ mod tests {
             \x20    Summary [  74.201s] 1395 tests run: 1394 passed (1 slow), 1 failed, 2 skipped\n\
             \x20       FAIL [   0.008s] (   2/1395) labs hash_ring::tests::a_law\n";
         let failures = vec!["labs hash_ring::tests::a_law".to_owned()];
-        let expected = Counts { passed: 1394, failed: 1, skipped: 2, failures };
+        let expected = Counts { passed: 1394, failed: 1, skipped: 2, failures, times: Vec::new() };
         assert_eq!(in_nextest_output(text), expected);
     }
 
@@ -180,8 +210,17 @@ mod tests {
             ✖ opens (a lab) (1.5ms)\n\
               'test failed'\n";
         let failures = vec!["tests/e2e/lab.test.mjs:12:3 opens (a lab)".to_owned()];
-        let expected = Counts { passed: 4, failed: 1, skipped: 0, failures };
+        let expected = Counts { passed: 4, failed: 1, skipped: 0, failures, times: Vec::new() };
         assert_eq!(in_node_output(text), expected);
+    }
+
+    #[test]
+    fn the_slowest_cases_of_both_runners_are_named() {
+        let mut counts = in_nextest_output(
+            "  PASS [   0.100s] (1/2) kernel quick\n  PASS [  12.300s] (2/2) server slow\n",
+        );
+        counts += in_node_output("  ✔ opens (a lab) (2500.5ms)\n");
+        assert_eq!(counts.slowest(2), "   12.3 s  server slow\n    2.5 s  opens (a lab)\n");
     }
 
     #[test]

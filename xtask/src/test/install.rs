@@ -6,10 +6,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, Result};
+use bundler::Build;
 use flate2::read::GzDecoder;
 
 use super::count::Counts;
 use super::{Context, Outcome, cases, count};
+use crate::parts::timed;
+use crate::project::Project;
+use crate::setup::Toolbox;
 use crate::{package, run};
 
 /// What a newcomer does with it, by Node and Chromium.
@@ -25,38 +29,46 @@ pub fn install(context: &Context<'_>) -> Result<Outcome> {
     let mut counts = Counts::PASSED;
     let program = from_package(context, &program, &folder.join("package"))?;
     counts += Counts::PASSED;
-    let (Some(chromium), true) =
-        (context.tools.headless_chromium(), context.tools.has_node_packages())
-    else {
-        println!("The installed program is not tried: that needs Node and Chromium.");
-        counts += Counts::SKIPPED;
-        return Ok(Outcome::Counted(counts));
-    };
-    let elsewhere = folder.join("elsewhere");
-    fs::create_dir_all(&elsewhere)?;
-    let mut node = context.tools.command("node");
-    node.args(["--test", "--test-reporter=spec"])
-        .arg(context.project.root.join(TRIALS))
-        .current_dir(&elsewhere)
-        .env("HOME", &elsewhere)
-        .env("FAULTLINE_PROGRAM", &program)
-        .env("CHROMIUM", chromium);
-    counts += cases(&mut node, count::in_node_output)?;
+    counts += try_program(context.project, context.tools, &program)?;
     Ok(Outcome::Counted(counts))
 }
 
-/// Has cargo install it from this repository, as it would from any address, but for how carefully it is
-/// compiled.
+/// Uses an installed program as a newcomer does, in an empty folder.
+pub fn try_program(project: &Project, tools: &Toolbox, program: &Path) -> Result<Counts> {
+    let (Some(chromium), true) = (tools.headless_chromium(), tools.has_node_packages()) else {
+        println!("The installed program is not tried: that needs Node and Chromium.");
+        return Ok(Counts::SKIPPED);
+    };
+    let elsewhere = project.target.join("xtask").join("elsewhere");
+    if elsewhere.exists() {
+        fs::remove_dir_all(&elsewhere)?;
+    }
+    fs::create_dir_all(&elsewhere)?;
+    let mut node = tools.command("node");
+    node.args(["--test", "--test-reporter=spec"])
+        .arg(project.root.join(TRIALS))
+        .current_dir(&elsewhere)
+        .env("HOME", &elsewhere)
+        .env("FAULTLINE_PROGRAM", program)
+        .env("CHROMIUM", chromium);
+    cases(&mut node, count::in_node_output)
+}
+
+/// Has cargo install it from this repository, as it would from any address, but unoptimised and around the
+/// quick page. `cargo xtask package` tries the optimised one.
 fn from_git(context: &Context<'_>, root: &Path) -> Result<PathBuf> {
-    let address = format!("file://{}", context.project.root.display());
-    run::run(
-        context
-            .project
-            .cargo()
-            .args(["install", "--profile", "trial", "--locked", "--git", &address, "--root"])
-            .args([root.as_os_str(), OsStr::new("faultline")])
-            .env("FAULTLINE_PAGE_TARGET", &context.project.target),
-    )?;
+    let Context { project, tools } = context;
+    run::run(tools.web_command("cargo").args(Build::Quick.arguments()))?;
+    let address = format!("file://{}", project.root.display());
+    let mut cargo = project.cargo();
+    cargo
+        .args(["install", "--debug", "--locked", "--git", &address, "--root"])
+        .args([root.as_os_str(), OsStr::new("faultline")])
+        .env("FAULTLINE_COMPILED_PAGE", &project.target)
+        // It shares other people's packages with the tests, but must not replace their `faultline`.
+        .env("CARGO_BUILD_BUILD_DIR", &project.target)
+        .env("CARGO_TARGET_DIR", root.join("target"));
+    timed("compile the program that is installed", || run::run(&mut cargo))?;
     Ok(root.join("bin").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
 }
 

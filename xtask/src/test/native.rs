@@ -3,33 +3,55 @@
 use std::fs;
 use std::path::Path;
 use std::process::Command;
+use std::thread;
 
 use anyhow::Result;
 
 use super::count::Counts;
 use super::{Context, Outcome, cases, count};
+use crate::parts::timed;
+use crate::run;
 
-/// What is tested here: every crate, of the page only what needs no browser. The labs are tested with their
-/// views, whose measures need none. All is selected so: of a crate with other features there would be another
-/// compilation.
-const ALL: [&str; 3] = ["--workspace", "--features", "labs/view"];
+/// The one build for this machine: every crate, of the page only what needs no browser. The labs have their
+/// views, whose measures need none. Other features or settings would compile all labs again.
+const BUILD: [&str; 5] =
+    ["--workspace", "--features", "labs/view", "--config", "xtask/optimised.toml"];
+
+/// The program with the tests that every lab must pass.
+const LABS: &str = "labs";
 
 /// The variable that names the file of skipped tests.
 const SKIPS: &str = "FAULTLINE_SKIPPED_TESTS";
 
-/// Cargo with tests of every crate.
-pub fn tests(context: &Context<'_>) -> Command {
+fn tests(context: &Context<'_>) -> Command {
     let mut cargo = context.tools.command("cargo");
-    cargo.arg("test").args(ALL);
+    cargo.args(["test", "--no-fail-fast"]).args(BUILD);
     cargo
 }
 
-/// All but those that are left out of the others. nextest runs them faster, where it is installed: each in a
-/// process of its own, so that a slow one holds up no other. It leaves out the examples in the documentation.
+/// Cargo that makes a program of what the tests have compiled. The examples bring the tests' features.
+pub fn program(context: &Context<'_>, name: &str) -> Command {
+    let mut cargo = context.tools.command("cargo");
+    cargo.arg("build").args(BUILD).args(["--examples", "--bin", name]);
+    cargo
+}
+
+/// All tests but those of `interleavings`.
 pub fn unit(context: &Context<'_>) -> Result<Outcome> {
+    if context.tools.find("cargo-nextest").is_none() {
+        return Ok(Outcome::Skipped("cargo-nextest is not installed".to_owned()));
+    }
+    timed("compile the native tests", || run::run(tests(context).arg("--no-run")))?;
     let skips = context.project.target.join("skipped-tests");
     fs::write(&skips, "")?;
-    let mut counts = run_unit(context, &skips)?;
+    // The companion's tests wait much, and those of the labs only compute.
+    let (labs, others) = thread::scope(|scope| {
+        let labs = scope.spawn(|| in_one_process(context));
+        let others = in_own_processes(context, &skips);
+        (labs.join().expect("a run does not panic"), others)
+    });
+    let mut counts = labs?;
+    counts += others?;
     for line in fs::read_to_string(&skips)?.lines() {
         println!("SKIPPED {line}; `cargo xtask setup --tests` installs it");
         counts.passed = counts.passed.saturating_sub(1);
@@ -38,21 +60,21 @@ pub fn unit(context: &Context<'_>) -> Result<Outcome> {
     Ok(Outcome::Counted(counts))
 }
 
-/// A test that lacks a server passes, because libtest cannot skip at run time. It writes a line to `skips`.
-fn run_unit(context: &Context<'_>, skips: &Path) -> Result<Counts> {
-    if context.tools.find("cargo-nextest").is_none() {
-        return cases(
-            tests(context).arg("--no-fail-fast").env(SKIPS, skips),
-            count::in_cargo_output,
-        );
-    }
-    let mut nextest = context.tools.command("cargo");
-    nextest.args(["nextest", "run", "--no-fail-fast"]).args(ALL).env(SKIPS, skips);
-    let mut counts = cases(&mut nextest, count::in_nextest_output)?;
-    let mut examples = tests(context);
-    examples.args(["--doc", "--no-fail-fast"]);
-    counts += cases(&mut examples, count::in_cargo_output)?;
+/// The tests of all labs, which share what they have computed, and the examples in the documentation, which
+/// nextest cannot run.
+fn in_one_process(context: &Context<'_>) -> Result<Counts> {
+    let mut counts = cases(tests(context).args(["--test", LABS]), count::in_cargo_output)?;
+    counts += cases(tests(context).arg("--doc"), count::in_cargo_output)?;
     Ok(counts)
+}
+
+/// The others, each in a process, so that a slow one holds up no other. A test that lacks a server passes,
+/// because libtest cannot skip at run time. It writes a line to `skips`.
+fn in_own_processes(context: &Context<'_>, skips: &Path) -> Result<Counts> {
+    let mut nextest = context.tools.command("cargo");
+    nextest.args(["nextest", "run", "--no-fail-fast"]).args(BUILD).env(SKIPS, skips);
+    nextest.arg("--filterset").arg(format!("not binary_id(labs::{LABS})"));
+    cases(&mut nextest, count::in_nextest_output)
 }
 
 /// The proofs of what threads share, whose test targets are left out of the others.

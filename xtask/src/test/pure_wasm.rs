@@ -1,4 +1,4 @@
-//! The crates that know no browser, alone for wasm32: they build, they depend on nothing of a
+//! The crates that know no browser, alone for wasm32: they compile, they depend on nothing of a
 //! browser, and their golden traces are the same there.
 
 use std::process::Command;
@@ -19,10 +19,10 @@ const OF_A_BROWSER: [&str; 5] = ["getrandom", "wasm-bindgen", "web-sys", "js-sys
 /// The test target of each crate whose cases also run in wasm.
 const GOLDEN: &str = "golden";
 
-/// Builds them, looks at their dependencies, and runs their golden traces in Node.
+/// Checks them alone, looks at their dependencies, and runs their golden traces in Node.
 pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
     let mut counts = Counts::default();
-    run::run(&mut pure(context, "build"))?;
+    run::run(&mut pure(context, "check"))?;
     counts += Counts::PASSED;
     for package in PURE {
         let tree = run::read(
@@ -42,9 +42,10 @@ pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
         counts += Counts::SKIPPED;
         return Ok(Outcome::Counted(counts));
     }
+    // With the page they are the very build that its tests run.
     counts += cases(
         pure(context, "test")
-            .args(["--test", GOLDEN])
+            .args(["--package", "faultline-app", "--test", GOLDEN])
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner"),
         count::in_cargo_output,
     )?;

@@ -2,13 +2,14 @@
 
 use std::process::Command;
 
-use anyhow::{Result, bail, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
+use cargo_metadata::MetadataCommand;
 
 use super::count::Counts;
 use super::{Context, Outcome, one_case};
 use crate::setup::WASM_TARGET;
 use crate::tidy::{self, Verdict};
-use crate::{notices, run, setup, site, size};
+use crate::{notices, package, run, setup, size};
 
 /// The rules of the house, one case each.
 pub fn tidy(context: &Context<'_>) -> Result<Outcome> {
@@ -41,7 +42,13 @@ pub fn format(context: &Context<'_>) -> Result<Outcome> {
     if !setup::cargo_brings("fmt") {
         return Ok(Outcome::Skipped("this toolchain has no rustfmt".to_owned()));
     }
-    one_case(context.tools.command("cargo").args(["fmt", "--all", "--check"]))
+    let check = || {
+        let mut cargo = context.tools.command("cargo");
+        cargo.args(["fmt", "--check"]);
+        cargo
+    };
+    run::run(check().arg("--all"))?;
+    one_case(check().args(["--manifest-path", package::MANIFEST]))
 }
 
 /// Clippy for this machine; the page compiles here too, so nothing is left out.
@@ -77,22 +84,32 @@ pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
     )
 }
 
-/// The documentation of all crates.
+/// The documentation of all crates. With the examples, other people's packages have the features under which
+/// clippy has checked them.
 pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
-    one_case(
-        context
-            .tools
-            .command("cargo")
-            .args(["doc", "--workspace", "--no-deps"])
-            .env("RUSTDOCFLAGS", "--deny warnings"),
-    )
+    let mut cargo = context.tools.command("cargo");
+    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--examples"]);
+    let metadata = MetadataCommand::new().current_dir(&context.project.root).no_deps().exec()?;
+    let targets = || metadata.packages.iter().flat_map(|package| &package.targets);
+    for program in targets().filter(|target| target.is_bin()) {
+        // A program of the same name would overwrite a library's pages.
+        if !targets().any(|target| target.is_lib() && target.name == program.name) {
+            cargo.args(["--bin", &program.name]);
+        }
+    }
+    one_case(cargo.env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
-/// The notices of what is passed on.
+/// What follows from the lock file: the notices of what is passed on, and the installed program's own lock file.
 pub fn notices(context: &Context<'_>) -> Result<Outcome> {
     if !notices::are_current(context.project)? {
         bail!("{} is out of date; `cargo xtask notices` updates it", notices::FILE);
     }
+    // `cargo install --locked` does not refuse a lock file that lacks something.
+    let mut cargo = context.tools.command("cargo");
+    cargo.args(["tree", "--locked", "--depth", "0", "--manifest-path", package::MANIFEST]);
+    run::read(&mut cargo)
+        .context("`cargo xtask notices` updates the installed program's lock file")?;
     Ok(Outcome::Counted(Counts::PASSED))
 }
 
@@ -142,7 +159,7 @@ pub fn javascript(context: &Context<'_>) -> Result<Outcome> {
 
 /// The weight of the release site.
 pub fn size(context: &Context<'_>) -> Result<Outcome> {
-    site::release(context.project, context.tools)?;
+    super::browser::released_site(context)?;
     size::check(context.project)?;
     Ok(Outcome::Counted(Counts::PASSED))
 }

@@ -15,8 +15,8 @@ use crate::run;
 
 const FILE: &str = "/trace.txt";
 
-/// Branches that may be the main one, the remote's first.
-const MAIN: [&str; 2] = ["origin/main", "main"];
+/// Branches that may be the main one, the remote's first. A clone without one has its own history.
+const MAIN: [&str; 3] = ["origin/main", "main", "HEAD"];
 
 /// Compares the traces with those of the main branch's history.
 pub fn check(project: &Project, sources: &[Source]) -> Result<Verdict> {
