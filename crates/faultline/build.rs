@@ -21,7 +21,7 @@ const PACK: &str = "FAULTLINE_PACK";
 const PAGE_TARGET: &str = "FAULTLINE_PAGE_TARGET";
 
 /// What the site is made of.
-const INPUTS: [&str; 15] = [
+const INPUTS: [&str; 16] = [
     "Cargo.lock",
     "Cargo.toml",
     "THIRD-PARTY.txt",
@@ -31,6 +31,7 @@ const INPUTS: [&str; 15] = [
     "crates/kernel",
     "crates/lab_kit",
     "crates/labs",
+    "crates/lesson_macro",
     "crates/libs",
     "crates/widgets",
     "index.html",

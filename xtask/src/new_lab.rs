@@ -79,7 +79,10 @@ impl Names {
         template
             .replace("my-lab", &self.slug)
             .replace("MyLab", &self.name)
+            .replace("my_lab", &self.folder)
             .replace("My lab", &self.title)
+            // The lesson links to other labs, and the copy stands among the chapters.
+            .replace("(../../../chapters/", "(../../../")
     }
 }
 
@@ -136,6 +139,17 @@ mod tests {
     #[test]
     fn a_list_of_another_shape_is_an_error() {
         assert!(listed("pub mod lab;\n", &Names::of("cdn").unwrap()).is_err());
+    }
+
+    #[test]
+    fn the_copy_reads_its_own_lesson_and_its_link_leads_to_a_lab() {
+        let (root, names) = (Project::locate().unwrap().root, Names::of("my-queue").unwrap());
+        let copy = |file| names.fill(&fs::read_to_string(root.join(TEMPLATE).join(file)).unwrap());
+        assert!(copy("mod.rs").contains("include_lesson!(\"src/my_queue/lesson.md\")"));
+        let lesson = copy("lesson.md");
+        assert!(lesson.starts_with("# My queue"));
+        let link = lesson.split(['(', ')']).find(|part| part.ends_with("/lesson.md")).unwrap();
+        assert!(root.join(CHAPTERS).join("storage/src/merkle").join(link).is_file(), "{link}");
     }
 
     #[test]

@@ -21,7 +21,7 @@ use crate::run;
 use crate::setup::Toolbox;
 
 /// Everything that the site is made of.
-const INPUTS: [&str; 20] = [
+const INPUTS: [&str; 21] = [
     "Cargo.toml",
     "Cargo.lock",
     "build.rs",
@@ -37,6 +37,7 @@ const INPUTS: [&str; 20] = [
     "crates/lab_kit",
     "crates/lab_pages",
     "crates/labs",
+    "crates/lesson_macro",
     "crates/libs",
     "crates/widgets",
     "bundler",

@@ -31,3 +31,5 @@ pub use lab::listing::Listing;
 #[doc(hidden)]
 pub use lab::preset;
 pub use lab::source::Source;
+#[doc(hidden)]
+pub use lesson_macro::include_lesson;

@@ -28,7 +28,7 @@ pub trait Lab: Model {
     /// The released name of [`Lab::COUNTEREXAMPLES`].
     #[doc(hidden)]
     const WAYS: &'static [PinnedTrace] = Self::COUNTEREXAMPLES;
-    /// The text below the stage.
+    /// The text below the stage. A lab writes it in its `lesson.md`, as `docs/teaching.md` describes.
     const LESSON: Lesson;
     /// Story, challenges, and what comes after them.
     const GUIDE: Guide = Guide::NONE;

@@ -1,6 +1,7 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::guide::{GUIDE, STRIPE, TRIES};
+use super::guide::GUIDE;
+use super::lesson;
 use super::model::{Action, DONE, MyLab, ONCE, State};
 use kernel::Knob;
 use lab_kit::check::{Coverage, Mean, Mistake, Trial};
@@ -11,19 +12,6 @@ lab_kit::presets! { MyLab::KNOBS;
     "careful", "A careful server", "seed=1", "Lose an acknowledgement, and watch the resend.";
     "careless", "A careless server", "deduplicate=off&seed=1", "The server charges every request.";
 }
-
-const LESSON: Lesson = Lesson {
-    what: "A client resends a request until it is acknowledged. The server ignores duplicates.",
-    why: "A client cannot tell a lost request from a lost acknowledgement.",
-    when: &["Use it when a request must take effect once."],
-    when_not: &["A read can be repeated without harm."],
-    wrong: &["The server does not deduplicate. A resend charges the customer twice."],
-    trade_offs: &["A short time-out recovers sooner, and sends more duplicates."],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &["Lost, late and duplicated messages."],
-    not_modelled: &["Crashes, and more than one client."],
-    sources: &[STRIPE],
-};
 
 const COVERAGE: Coverage = Coverage {
     size: &["payments"],
@@ -48,7 +36,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for MyLab {
     const CARD: Card = Card {
         slug: "my-lab",
-        title: "My lab",
+        title: lesson::TITLE,
         question: "How is a payment charged once, when messages get lost?",
         chapter: crate::TITLE,
         sabotage: "Resends a payment",
@@ -58,7 +46,7 @@ impl Lab for MyLab {
     const KNOBS: &'static [Knob] = MyLab::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &[(&str, &str)] = &[(

@@ -1,18 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
+use super::lesson;
 use super::model::{DONE, ONCE};
-use lab_kit::Source;
 use lab_kit::guide::Go::{From, Judged, Lose, Rest, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
-
-pub const STRIPE: Source = Source {
-    title: "Stripe: idempotent requests",
-    url: "https://docs.stripe.com/api/idempotent_requests",
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(&[From("careless"), Said("sends")], Named("Client"), "The client sends a payment."),
@@ -90,11 +83,6 @@ pub const SCENARIO: Scenario = Scenario::new("payments", &[Work::Seen(DONE)]);
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A lost acknowledgement caused a resend. Only the id prevented a second charge.",
-    remember: &[
-        "Without a resend, requests are lost.",
-        "With a resend, requests arrive twice.",
-        "An id lets the server ignore the duplicate.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -108,16 +96,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &["careful", "careless"],
-    next: &[("two-phase-commit", "See how several servers agree on one order.")],
-    systems: &[System {
-        name: "Stripe",
-        setting: "The header Idempotency-Key carries the id.",
-        symptom: "A resend with a new key makes a second payment.",
-        source: STRIPE,
-    }],
-    interview: Interview {
-        question: "How do you retry a payment safely?",
-        answer: &["The client resends with the same id. The server stores the id with the charge."],
-        follow_ups: &[("How long does the server keep ids?", "Longer than any client resends.")],
-    },
+    ..lesson::GUIDE
 };

@@ -16,7 +16,7 @@ use lab_kit::{Card, Data, Lab, Lesson, Preset};
 impl Lab for BlockingQueue {
     const CARD: Card = Card {
         slug: "blocking-queue",
-        title: "Bounded blocking queue",
+        title: lesson::TITLE,
         question: "Why does a full queue make the fast side wait, and when does it wait for ever?",
         chapter: crate::TITLE,
         sabotage: "Kills the thread that holds the lock, so that all other threads wait for ever",

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{From, Judged, Rest, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const ONE_AND_ONE: &str =
     "full-queue&grain=sections&producers=1&consumers=1&capacity=2&arrivals=constant";
@@ -186,77 +184,6 @@ const SHIELDS: &[Shield] = &[Shield {
     without: TRIES[1],
 }];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Java",
-        setting: "`ArrayBlockingQueue(capacity, fair)` has one lock and two conditions. `put` \
-                  blocks, and `offer` rejects or takes a time-out. `fair` serves the thread that \
-                  has waited longest.",
-        symptom: "A thread dump shows producers waiting in `put`, and `remainingCapacity()` stays \
-                  0.",
-        source: Source {
-            title: "Java API, ArrayBlockingQueue",
-            url: "https://docs.oracle.com/en/java/javase/21/docs/api/java.base/java/util/concurrent/ArrayBlockingQueue.html",
-        },
-    },
-    System {
-        name: "Python",
-        setting: "In `queue.Queue`, `maxsize` is “capacity”. Its default of 0 means no bound. The \
-                  `timeout` of `put` is “time-out of a put”.",
-        symptom: "With a bound, a put that times out raises `queue.Full`. Without one, `qsize()` \
-                  and the memory keep growing.",
-        source: Source {
-            title: "Python documentation, queue",
-            url: "https://docs.python.org/3/library/queue.html",
-        },
-    },
-    System {
-        name: "Go",
-        setting: "`make(chan T, n)` is a queue of capacity n. A send in a `select` with `default` \
-                  rejects instead of waiting. `close` closes the queue.",
-        symptom: "Senders wait for ever when no receiver is left. A send to a closed channel \
-                  panics.",
-        source: Source {
-            title: "The Go specification, Channel types",
-            url: "https://go.dev/ref/spec#Channel_types",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How would you implement a bounded blocking queue?",
-    answer: &[
-        "I would use a ring buffer, one lock and two condition variables: “not full” and “not \
-         empty”. A put takes the lock. While the buffer is full, it waits on “not full”, which \
-         releases the lock. Then it adds its item, signals “not empty” and releases the lock. A \
-         get does the opposite.",
-        "Two details matter. The test must be a while loop. Another thread may take the item before the \
-    woken thread gets the lock, and threads can wake without a signal. And producers and consumers \
-    need separate conditions. With only one, a signal can wake the wrong kind of thread, and all \
-    may end up asleep.",
-        "The bound gives backpressure: fast producers wait instead of filling the memory. I would make \
-    the queue large enough for one burst. If producers must not wait, I would reject items and \
-    count them.",
-    ],
-    follow_ups: &[
-        (
-            "Can it work with one condition variable?",
-            "Yes, if every signal wakes all waiting threads. Most of them then go back to sleep, \
-             which wastes time.",
-        ),
-        (
-            "How do you shut it down?",
-            "Set a flag under the lock and wake all threads. Puts fail, and consumers take what is \
-             left before they end.",
-        ),
-        (
-            "The queue is always full. Should it be larger?",
-            "No. The consumers are too slow, so a larger queue only adds waiting. Add consumers, \
-             or accept less work.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario = Scenario::new(
     "producers stages arrivals arrival services service slowness step grain items memory",
     &[Work::Count("finished")],
@@ -266,22 +193,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A full queue made the producer wait for the consumer, which protects the memory. The \
              wait became endless when a signal woke the wrong thread.",
-    remember: &[
-        "A bound slows fast producers to the pace of the consumers.",
-        "A sleeping thread releases the lock, and must test again when it wakes.",
-        "Use two condition variables, or wake all waiting threads.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["one-condition", "if-instead-of-while"],
-    next: &[
-        ("threads", "What locks protect, and how two locks make a deadlock."),
-        (
-            "load-balancing",
-            "Several servers have a queue each. Which one should get the next request?",
-        ),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

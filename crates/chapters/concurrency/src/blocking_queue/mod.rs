@@ -32,7 +32,6 @@ mod grids;
 mod guide;
 mod knobs;
 pub mod laws;
-mod lesson;
 mod life;
 mod locks;
 mod metrics;
@@ -51,6 +50,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/blocking_queue/lesson.md");
+}
 
 pub use parameters::BlockingQueue;
 #[cfg(not(target_arch = "wasm32"))]

@@ -19,7 +19,7 @@ use super::telling;
 impl Lab for Threads {
     const CARD: Card = Card {
         slug: "threads",
-        title: "Threads, races and deadlock",
+        title: lesson::TITLE,
         question: "Do more threads make a program faster, and how can they disturb each other?",
         chapter: crate::TITLE,
         sabotage: "Switches off all locks, or crashes a thread where there are none",

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{NO_DEADLOCK, NO_UPDATE_IS_LOST};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -162,72 +160,6 @@ const SHIELDS: &[Shield] = &[Shield {
     without: STORY[2],
 }];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Python",
-        setting: "In the usual CPython build, `threading` is “threads-with-gil”, and \
-                  `multiprocessing` is “processes”. `sys.setswitchinterval` is the knob “quantum”.",
-        symptom: "A program that computes in many threads keeps only one core busy.",
-        source: Source {
-            title: "Python documentation, threading",
-            url: "https://docs.python.org/3/library/threading.html",
-        },
-    },
-    System {
-        name: "Java",
-        setting: "`synchronized` is “mutex”. `AtomicInteger.compareAndSet` is “compare-and-swap”. \
-                  `ReentrantLock.tryLock` is “try-lock”.",
-        symptom: "Requests hang while the cores are idle. `jstack` prints “Found one Java-level \
-                  deadlock”, with the threads and their locks.",
-        source: Source {
-            title: "Java Troubleshooting Guide, Process Hangs and Loops",
-            url: "https://docs.oracle.com/en/java/javase/21/troubleshoot/troubleshoot-process-hangs-and-loops.html",
-        },
-    },
-    System {
-        name: "Go",
-        setting: "`GOMAXPROCS` is the knob “cores”. `sync.Mutex` is “mutex”, and channels are \
-                  “messages”.",
-        symptom: "`go test -race` prints “WARNING: DATA RACE” with both accesses. It finds only \
-                  races in the code that ran.",
-        source: Source {
-            title: "Go documentation, Data Race Detector",
-            url: "https://go.dev/doc/articles/race_detector",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "When do more threads make a program faster, and what can go wrong?",
-    answer: &[
-        "It depends on the work. Work that computes gets faster up to the number of cores. Its \
-         serial part sets a limit: if a tenth is serial, ten times as fast is the most. That is \
-         Amdahl’s law. Work that waits gains even on one core, because the waits overlap.",
-        "Threads share memory, and the scheduler can switch between any two steps. Two threads can read \
-    the same counter, and both write it back. One update is lost. I would prevent that with a lock \
-    or an atomic operation, or give the data to a single thread.",
-        "Locks have their own danger. Two threads that take two locks in opposite orders can wait for \
-    each other for ever. So all threads take locks in one fixed order, and hold them briefly. \
-    Tests rarely find these bugs, because they try few schedules.",
-    ],
-    follow_ups: &[
-        (
-            "What is the difference between a thread and a process?",
-            "Threads share one memory and crash together. A process has its own memory, and costs \
-             more to start and to talk to.",
-        ),
-        (
-            "Does an interpreter lock make code thread-safe?",
-            "No. It can pass to another thread between a read and the write that depends on it.",
-        ),
-        (
-            "How do deadlock and starvation differ?",
-            "In a deadlock, none of the threads can continue. A starved thread could continue, but \
-             others are always preferred.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario = Scenario::new(
     "program threads cores scheduler quantum switch start copy io serial work scaled uneven \
      additions",
@@ -238,11 +170,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Four threads made the job twice as fast. Shared memory lost an update, a lock \
              prevented that, and locks in a circle stopped every thread.",
-    remember: &[
-        "The serial part of a job limits what more cores can gain.",
-        "Another thread can run between any two steps, so shared data needs protection.",
-        "Take locks in one fixed order, and they cannot deadlock.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -255,10 +182,5 @@ pub(super) const GUIDE: Guide = Guide {
         "detached",
         "work-after-cancel",
     ],
-    next: &[
-        ("blocking-queue", "How threads pass work to each other safely."),
-        ("one-seat", "What becomes of a lock when its holder is on another machine."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -34,7 +34,6 @@ mod guide;
 pub mod job;
 mod knobs;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod model;
 mod presets;
@@ -54,5 +53,9 @@ pub mod timing;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/threads/lesson.md");
+}
 
 pub use model::Threads;

@@ -123,7 +123,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for DatabaseScaling {
     const CARD: Card = Card {
         slug: "database-scaling",
-        title: "Read replicas and sharding",
+        title: lesson::TITLE,
         question: "One database is full: what next?",
         chapter: crate::TITLE,
         sabotage: "Doubles the load, at most twice. Without a load, Ann likes a post and reads it at once",

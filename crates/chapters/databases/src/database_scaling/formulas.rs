@@ -2,7 +2,7 @@
 
 use super::knobs::{Layout, Mistake, Settings, Workload};
 use super::laws::{MONOTONIC, OWN_WRITES};
-use super::sources::{MYSQL, SHARD_KEY, TERRY};
+use super::lesson::sources::{MYSQL, SHARD_KEY, TERRY};
 use super::words::{READS, WRITES};
 use kernel::Budget;
 use lab_kit::check::grid::{Axis, Claim, Grid};

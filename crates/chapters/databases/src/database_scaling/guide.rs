@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{MONOTONIC, NO_LOSS, OWN_WRITES};
-use super::sources::{HASHED, POSTGRESQL, VITESS};
+use super::lesson;
 use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 /// By then the bars have settled.
 const SETTLED: Go = Reaches("answered", 400.0);
@@ -198,11 +196,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A larger machine changes nothing for the application. Replicas share reads, but lag. Shards share \
              writes too, but some queries must ask them all.",
-    remember: &[
-        "Replicas share the reads, but every copy applies every write.",
-        "A replica lags, so a user can miss their own write.",
-        "The shard key decides which shard gets hot, and which queries ask every shard.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -225,63 +218,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("live-migration", "Move a whole database with the same copy, stream and cutover."),
-        ("hash-ring", "See how few keys need to move when a shard joins."),
-        ("blog", "Build timelines from many shards, and move users between them."),
-        ("replicated-store", "Replicate without a primary, with quorums."),
-        ("failover", "See a replica take over when the primary crashes."),
-    ],
-    systems: &[
-        System {
-            name: "PostgreSQL",
-            setting: "A hot standby is a read replica. By default it answers with what it has replayed so far, \
-             as with the mistake “any-replica”.",
-            symptom: "The same query gives different results on the primary and on the standby.",
-            source: POSTGRESQL,
-        },
-        System {
-            name: "MongoDB",
-            setting: "The shard key { _id: 1 } is the layout “range”, and { _id: \"hashed\" } is “hash”. The \
-             router is mongos.",
-            symptom: "With a rising key, one shard gets all inserts. With a hashed key, a range query is likely \
-             to ask every shard.",
-            source: HASHED,
-        },
-        System {
-            name: "Vitess",
-            setting: "Reshard splits a shard, and SwitchTraffic is its cutover. Vitess stops the writes until the \
-             new shards have caught up.",
-            symptom: "SwitchTraffic fails if catching up takes longer than its time-out, 30 seconds by default.",
-            source: VITESS,
-        },
-    ],
-    interview: Interview {
-        question: "Your database is at its limit. How do you scale it?",
-        answer: &[
-            "First I measure what is full, and fix slow queries and indexes. Then I take a larger machine, \
-             because the application stays the same.",
-            "If most requests read, I add a cache or read replicas. Replicas lag, so a session carries its log \
-             position, or reads from the primary.",
-            "If the writes or the data outgrow one machine, I move tables apart, and then shard. I choose a \
-             shard key that spreads the load, and that most queries name.",
-        ],
-        follow_ups: &[
-            (
-                "Range or hash?",
-                "Range keeps neighbouring keys together, but sends rising keys to one shard. Hash spreads them, \
-                 but a range query asks every shard.",
-            ),
-            (
-                "How do you split a shard without downtime?",
-                "Copy the rows, and stream the later changes. Pause the writes to these rows until the new \
-                 shard has caught up. Then switch the router.",
-            ),
-            (
-                "What if one row is hot?",
-                "No shard key divides one row. Cache or replicate it for reads. For a counter, spread the \
-                 writes over several rows and add them up.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -9,13 +9,11 @@ mod formulas;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod observer;
 mod query;
 mod router;
 mod serve;
-mod sources;
 mod split;
 mod state;
 mod table;
@@ -24,5 +22,9 @@ mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/database_scaling/lesson.md");
+}
 
 pub use knobs::DatabaseScaling;

@@ -126,7 +126,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Databases {
     const CARD: Card = Card {
         slug: "databases",
-        title: "SQL or NoSQL",
+        title: lesson::TITLE,
         question: "Which database finds your answer without reading everything?",
         chapter: crate::TITLE,
         sabotage: "Writes an order, and skips the indexes",

@@ -1,11 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{MISSES, SAME};
-use super::sources::{CASSANDRA, MONGODB, PGVECTOR, ROCKSDB};
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::Stage;
-use lab_kit::guide::{Challenge, Guess, Guide, Interview, Scenario, Stop, System, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -177,75 +177,9 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "No layout won every question. Pages are only one part of the choice: transactions, operations and \
              scaling out count too.",
-    remember: &[
-        "A question is cheap if the store keeps its data together, and knows where.",
-        "An index is one more layout: it saves reads, and each write pays for it.",
-        "Start with a general database and the right indexes. Add a special store when one kind of request dominates.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[],
     paced: &[],
-    next: &[
-        ("index-pages", "See the pages of a B+ tree split, and what random keys do to them."),
-        ("isolation", "See what transactions promise, which page counts leave out."),
-        ("database-scaling", "See what happens when one machine is no longer enough."),
-        ("bloom-filter", "See how a few bits let a read skip a run of an LSM tree."),
-        ("search", "See how a text index is built, and how it ranks what it finds."),
-    ],
-    systems: &[
-        System {
-            name: "PostgreSQL with pgvector",
-            setting: "CREATE INDEX adds an index, as the knob Indexes does. For an ivfflat index, ivfflat.probes is \
-                      Probes.",
-            symptom: "After an approximate index is added, the same query can return other rows.",
-            source: PGVECTOR,
-        },
-        System {
-            name: "MongoDB",
-            setting: "Embedded documents keep related data in one record, as Documents does with the dishes.",
-            symptom: "An embedded list that keeps growing reaches the limit of 16 MiB for a document.",
-            source: MONGODB,
-        },
-        System {
-            name: "Cassandra",
-            setting: "It writes to a memtable, and flushes sorted files called SSTables. Each has a Bloom filter.",
-            symptom: "Compaction writes the same data several times, which adds disk traffic in the background.",
-            source: CASSANDRA,
-        },
-        System {
-            name: "RocksDB",
-            setting: "Its default compaction is leveled. Its universal compaction is of the tiered kind.",
-            symptom: "Universal compaction writes less. But reads search more runs, and the data take more space.",
-            source: ROCKSDB,
-        },
-    ],
-    interview: Interview {
-        question: "Would you use SQL or NoSQL for this system?",
-        answer: &[
-            "I first list the requests, how often each comes, and how much data there is. Then I ask which changes \
-             must be atomic.",
-            "My default is a relational database. It has transactions, constraints and joins, and indexes serve new \
-             questions later.",
-            "I add a special store if one kind of request dominates: columns for reports, or wide columns for many \
-             writes by key. That store is a second copy, which I must keep in step.",
-        ],
-        follow_ups: &[
-            (
-                "Is NoSQL faster?",
-                "Not in general. A key-value store finds an id in about one page, but so does a table with its \
-                 index in memory. For other questions the key-value store scans.",
-            ),
-            (
-                "B+ tree or LSM tree?",
-                "With random keys and data far larger than memory, an LSM tree usually writes fewer pages. A B+ \
-                 tree reads a key in one place, and suits ascending keys.",
-            ),
-            (
-                "Do you need a graph database for friends of friends?",
-                "Seldom for two steps. An index that holds customer and friend needs one look-up for each friend. A \
-                 graph database follows pointers instead, and makes long paths easier to ask for.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -1,10 +1,10 @@
 //! Metrics, figures, and the closed form of write amplification.
 
 use super::knobs::{Compaction, Compare, Key, Settings};
+use super::lesson::sources::{ROCKSDB, SQLITE};
 use super::model::{Databases, Disks, Fact, State};
 use super::order::ORDERS_PER_PAGE;
 use super::question::{NEAREST, Topic};
-use super::sources::ROCKSDB;
 use super::store::Layout;
 use super::trees::{B_TREE, LSM_TREE};
 use kernel::{Figure, Fold, Metric};
@@ -176,7 +176,7 @@ pub const FORMULAS: &[Formula] = &[
             "Only leaves are counted.",
             DERIVED,
         ],
-        source: super::sources::SQLITE,
+        source: SQLITE,
         value: |knobs| {
             let Settings { sort_key, orders, memory, .. } = of_trees(knobs)?;
             let holds = sort_key == Key::Id

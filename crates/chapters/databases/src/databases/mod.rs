@@ -9,7 +9,6 @@ mod file;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod lsm;
 mod measures;
 mod model;
@@ -18,7 +17,6 @@ mod question;
 mod ranking;
 mod reader;
 mod shop;
-mod sources;
 mod store;
 #[cfg(test)]
 mod tests;
@@ -26,5 +24,9 @@ mod trees;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/databases/lesson.md");
+}
 
 pub use model::Databases;

@@ -3,10 +3,10 @@
 use super::examples::Example;
 use super::knobs::{KNOBS, Order, SETTINGS, Settings};
 use super::laws::*;
+use super::lesson::sources::BERENSON;
 use super::model::{Action, Isolation, State};
 use super::program::{NAMES, Reading};
 use super::rules::{Engine, Level};
-use super::sources::BERENSON;
 use super::sql::Sql;
 use super::{grids, guide, lesson, own, published, rules};
 use kernel::Knob;
@@ -135,7 +135,7 @@ fn lost_share(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
 impl Lab for Isolation {
     const CARD: Card = Card {
         slug: "isolation",
-        title: "Isolation levels",
+        title: lesson::TITLE,
         question: "What can two transactions do to each other, and which level prevents it?",
         chapter: crate::TITLE,
         sabotage: "Plays the statements in their worst order",

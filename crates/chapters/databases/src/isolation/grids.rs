@@ -3,10 +3,10 @@
 use super::examples::Example::{self, *};
 use super::knobs::{SETTINGS, Settings};
 use super::laws::SERIAL;
+use super::lesson::sources::{BERENSON, HERMITAGE};
 use super::program::Reading;
 use super::rules::Engine;
 use super::rules::Level::*;
-use super::sources::{BERENSON, HERMITAGE};
 use kernel::Budget;
 use lab_kit::check::grid::{Axis, Claim, Grid};
 

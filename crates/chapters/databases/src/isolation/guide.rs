@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{ALL_COMMIT, NO_LOST_UPDATE, SERIAL};
-use super::sources::{HERMITAGE, POSTGRESQL};
+use super::lesson;
 use lab_kit::guide::Go::{self, From, Sabotage, Said, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const END: Go = Said("the round ends");
 
@@ -194,11 +192,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Overlapping transactions read stale or uncommitted rows. Each level prevents some of \
              that, and pays with waits or refusals.",
-    remember: &[
-        "Serializable means: the results are those of some serial order.",
-        "Read committed loses updates. Snapshot isolation allows write skew.",
-        "The same name means different things in different databases.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -216,62 +209,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("locks", "See how locks give a serial order, and when starting over is faster."),
-        ("write-ahead-log", "See how a database keeps the other letters of ACID."),
-        ("two-phase-commit", "See how one transaction commits on several databases."),
-    ],
-    systems: &[
-        System {
-            name: "PostgreSQL",
-            setting: "Engine “versions”. The default is read committed. REPEATABLE READ is snapshot isolation.",
-            symptom: "A refused transaction gets SQLSTATE 40001, “could not serialize access”.",
-            source: POSTGRESQL,
-        },
-        System {
-            name: "MySQL",
-            setting: "Engine “innodb”. The default is repeatable read. SERIALIZABLE adds read locks.",
-            symptom: "At the default, a lost update gives no error. A deadlock gives error 1213.",
-            source: HERMITAGE,
-        },
-        System {
-            name: "SQL Server",
-            setting: "Engine “locks”. The default is read committed. SNAPSHOT must be enabled for the database.",
-            symptom: "Readers wait for writers. One transaction is chosen as the deadlock victim.",
-            source: HERMITAGE,
-        },
-    ],
-    interview: Interview {
-        question: "What are isolation levels, and which one would you choose?",
-        answer: &[
-            "Serializable transactions give the results of some serial order. Weaker levels allow \
-             anomalies, and wait or refuse less often.",
-            "Read committed hides uncommitted data, but allows non-repeatable reads and lost updates. \
-             Snapshot isolation prevents both, but allows write skew.",
-            "I start with read committed, atomic updates and constraints. Where a rule spans several \
-             rows, I use serializable and retry refused transactions.",
-        ],
-        follow_ups: &[
-            (
-                "What is MVCC?",
-                "Multi-version concurrency control. A write adds a version of the row, and a reader \
-                 picks the version of its snapshot.",
-            ),
-            (
-                "Does SELECT … FOR UPDATE prevent write skew?",
-                "It does for the rows that it returns. In PostgreSQL it locks no other row, so a double \
-                 booking remains possible.",
-            ),
-            (
-                "Is a higher level always safer?",
-                "No. A program that locks a row and then reads others is right at read committed. At \
-                 PostgreSQL’s repeatable read, its snapshot is older than its lock.",
-            ),
-            (
-                "Is serializable the same as linearizable?",
-                "No. Serializable allows any serial order. Linearizable requires that the order \
-                 follows real time, for single objects.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -13,7 +13,6 @@ mod grids;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod observer;
 mod orders;
@@ -25,7 +24,6 @@ pub mod real;
 mod round;
 mod rules;
 mod serial;
-mod sources;
 mod sql;
 mod ssi;
 mod step;
@@ -33,5 +31,9 @@ mod step;
 mod tests;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/isolation/lesson.md");
+}
 
 pub use model::Isolation;

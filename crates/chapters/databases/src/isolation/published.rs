@@ -1,8 +1,8 @@
 //! The counts of orders that PostgreSQL's own tests name.
 
+use super::lesson::sources::POSTGRESQL_TESTS;
 use super::model::Isolation;
 use super::orders::{self, Counts};
-use super::sources::POSTGRESQL_TESTS;
 use lab_kit::check::{Counter, Printed, Trial};
 
 pub const COUNTS: &[Counter] = &[

@@ -2,9 +2,9 @@
 
 use super::knobs::{Capture, LiveMigration, Mistake as Rule};
 use super::laws::*;
+use super::lesson::sources::DBLOG;
 use super::migration::Progress;
 use super::names::{Side, capital};
-use super::sources::DBLOG;
 use super::state::State;
 use super::words::Action;
 use super::{formulas, guide, lesson};
@@ -207,7 +207,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for LiveMigration {
     const CARD: Card = Card {
         slug: "live-migration",
-        title: "Change data capture and live migration",
+        title: lesson::TITLE,
         question: "How does a shop move to another database while its clients keep writing?",
         chapter: crate::TITLE,
         sabotage: "Changes the row that the copier carries, or renames a shared column",

@@ -1,7 +1,7 @@
 //! The closed forms. Picture and *Many runs* lay them beside what the model measures.
 
 use super::knobs::{Capture, LiveMigration, Plan, Routing};
-use super::sources::{AVAILABILITY, GH_OST, STRANGLER};
+use super::lesson::sources::{AVAILABILITY, GH_OST, STRANGLER};
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
 

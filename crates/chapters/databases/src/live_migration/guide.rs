@@ -1,15 +1,13 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::knobs::LiveMigration;
 use super::laws::{ANSWERED, COMPLETE, MONOTONIC, MOVED, STALE};
+use super::lesson;
 
-use super::sources::{CUT_OVER, DEBEZIUM, STRIPE, VITESS};
 use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{Avoid, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Hazard, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Hazard, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
 const DIVERGED: Go =
@@ -222,11 +220,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A copy alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
              databases together, for a move or for ever.",
-    remember: &[
-        "Start the capture before the copy, and never let the copy overwrite the stream.",
-        "Hold the writes, empty the stream, and only then switch.",
-        "Write to one database, and let the other follow in commit order.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -256,76 +249,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("merkle", "Find the rows in which two large tables differ."),
-        ("two-phase-commit", "See what it costs to write to two databases atomically."),
-        ("saga", "Keep an order right when each service has its own database."),
-        ("isolation", "See what transactions can do to each other within one database."),
-    ],
-    systems: &[
-        System {
-            name: "gh-ost",
-            setting: "Capture “log”, to change a table’s schema within one MySQL server. Its code copies rows with \
-                      INSERT IGNORE. A lock and an atomic rename take the place of the proxy.",
-            symptom: "If the switch times out, the old table stays in use, and gh-ost tries again.",
-            source: CUT_OVER,
-        },
-        System {
-            name: "Debezium",
-            setting: "Capture “log”. An incremental snapshot copies chunks while the stream runs. It drops a copied \
-                      row if the log changes that row meanwhile.",
-            symptom: "A consumer can get an update or a delete for a row that it has not seen yet.",
-            source: DEBEZIUM,
-        },
-        System {
-            name: "Vitess",
-            setting: "MoveTables copies and streams. SwitchTraffic is step 5, and starts reverse replication by \
-                      default. ReverseTraffic goes back.",
-            symptom: "SwitchTraffic is refused while the lag is above --max-replication-lag-allowed.",
-            source: VITESS,
-        },
-        System {
-            name: "Stripe",
-            setting: "Capture “dual-writes”, in four phases: write to both tables, move the reads, move the writes, \
-                      remove the old data.",
-            symptom: "Stripe read from both tables and compared the results, to be alerted when they differ.",
-            source: STRIPE,
-        },
-    ],
-    interview: Interview {
-        question: "How do you move a busy table to another database without downtime?",
-        answer: &[
-            "I start change data capture first, and then copy the existing rows in chunks. The copy never overwrites \
-             what the stream has brought. When the stream has caught up, I compare both tables.",
-            "The clients move to a proxy. The proxy holds writes for a moment, waits until the stream is empty, and \
-             switches. Then the clients go direct, and I remove the proxy.",
-            "From the switch on, I capture in the other direction. So I can go back until I remove the old database.",
-        ],
-        follow_ups: &[
-            (
-                "Why not write to both databases?",
-                "No transaction covers both writes. A crash loses the second one, and two writers can arrive in \
-                 different orders. Dual writes need a comparison and a repair.",
-            ),
-            (
-                "What if a row is deleted during the copy?",
-                "The copier could bring that row back. So I keep a marker for each deleted row until the copy ends. \
-                 Or I drop every copied row that the log has changed meanwhile.",
-            ),
-            (
-                "Log or trigger?",
-                "The log, if I may read it: it adds no work to the writer’s transaction. A trigger slows each write, \
-                 and its ids are not in commit order.",
-            ),
-            (
-                "How do you send 10 % to the new system?",
-                "By user, not by request. Otherwise a user jumps between a fresh and a stale database.",
-            ),
-            (
-                "One shared database, or one for each service?",
-                "A shared one gives joins and transactions, but couples schemas and outages. Own databases separate \
-                 them, unless the services must call each other for every request.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

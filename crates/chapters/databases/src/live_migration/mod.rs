@@ -8,14 +8,12 @@ mod formulas;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod migration;
 mod model;
 mod names;
 mod observer;
 mod rules;
 mod services;
-mod sources;
 mod state;
 mod stream;
 #[cfg(test)]
@@ -23,5 +21,9 @@ mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/live_migration/lesson.md");
+}
 
 pub use knobs::LiveMigration;

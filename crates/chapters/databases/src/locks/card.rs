@@ -2,8 +2,8 @@
 
 use super::knobs::{Settings, Workload};
 use super::laws::*;
+use super::lesson::sources::ALLOCATOR;
 use super::model::{Action, Locks};
-use super::sources::ALLOCATOR;
 use super::state::{Phase, State, deadlock};
 use super::{guide, lesson, metrics};
 use kernel::sweep::Length;
@@ -171,7 +171,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Locks {
     const CARD: Card = Card {
         slug: "locks",
-        title: "Two-phase locking and optimistic control",
+        title: lesson::TITLE,
         question: "When transactions want the same row, is it better to wait or to start over?",
         chapter: crate::TITLE,
         sabotage: "Lets the transactions ask for the same rows in opposite orders",

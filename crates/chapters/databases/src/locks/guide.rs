@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{ALL_COMMIT, CLEAN};
-use super::sources::{INNODB, POSTGRESQL, ROCKSDB, SPANNER};
+use super::lesson;
 use lab_kit::guide::Go::{self, Do, From, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, See};
 use lab_kit::guide::Look::{Figure, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const END: Go = Said("all transactions have committed");
 
@@ -202,11 +200,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Locks make a transaction wait, and waits can deadlock or pile up. Optimistic control makes it start over, \
              which wastes work. So locks suit busy CPUs, and optimistic control suits idle ones.",
-    remember: &[
-        "Two-phase locking takes no lock after its first release. Strict locking releases at the commit.",
-        "A deadlock is a cycle of waits. Abort one transaction, or prevent cycles by age or by lock order.",
-        "Optimistic control pays with restarts. It can win when CPUs and disks have time to spare.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -238,73 +231,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("write-ahead-log", "See how a commit survives a power cut."),
-        (
-            "isolation",
-            "See what goes wrong when a database holds fewer locks, or keeps versions instead.",
-        ),
-        (
-            "two-phase-commit",
-            "Two-phase commit is another protocol: it ends one transaction on several databases.",
-        ),
-        ("threads", "Threads deadlock in the same way, and cannot be rolled back."),
-    ],
-    systems: &[
-        System {
-            name: "MySQL",
-            setting: "InnoDB detects deadlocks by the graph. With innodb_deadlock_detect off, it relies on \
-                      innodb_lock_wait_timeout.",
-            symptom: "InnoDB rolls back a victim, preferably one that has changed few rows.",
-            source: INNODB,
-        },
-        System {
-            name: "PostgreSQL",
-            setting: "A transaction looks for a cycle after it has waited for deadlock_timeout, one second by default.",
-            symptom: "The victim gets “deadlock detected”. With log_lock_waits, long waits appear in the log.",
-            source: POSTGRESQL,
-        },
-        System {
-            name: "Spanner",
-            setting: "Read-write transactions take shared and exclusive locks, with wound-wait.",
-            symptom: "A younger transaction is aborted although there was no deadlock.",
-            source: SPANNER,
-        },
-        System {
-            name: "RocksDB",
-            setting: "It offers both: pessimistic transactions lock, and optimistic transactions validate at the \
-                      commit. Unlike here, both guard only the keys that are written or read with GetForUpdate.",
-            symptom: "An optimistic commit fails on a conflict, and the application must retry. A plain Get is not \
-                      validated, so write skew passes.",
-            source: ROCKSDB,
-        },
-    ],
-    interview: Interview {
-        question: "Would you use pessimistic or optimistic concurrency control?",
-        answer: &[
-            "Pessimistic control locks a row before it uses it. With strict two-phase locking the commits are \
-             serializable, but transactions wait and can deadlock.",
-            "Optimistic control works on private copies, and checks at the end that nothing it read has changed. \
-             It never waits for a lock, but a conflict throws the whole attempt away.",
-            "With rare conflicts both perform alike. With frequent conflicts on busy CPUs I lock, keep \
-             transactions short, and limit how many run at once. In both cases the client must retry.",
-        ],
-        follow_ups: &[
-            (
-                "Is two-phase locking the same as two-phase commit?",
-                "No. Two-phase locking keeps concurrent transactions apart. Two-phase commit makes several databases \
-                 agree on the end of one transaction.",
-            ),
-            (
-                "How do wait-die and wound-wait differ?",
-                "In wait-die only an older transaction may wait, and a younger one aborts. In wound-wait a younger one \
-                 waits, and an older one aborts the younger holder. A restart keeps its age.",
-            ),
-            (
-                "How do you find a deadlock across several sites?",
-                "One site collects the waits of all sites, and looks for a cycle. Many systems avoid that by \
-                 time-outs or wound-wait.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -2,8 +2,8 @@
 
 use super::fact::{Effort, Fact, What};
 use super::knobs::{Control, Deadlocks, Managers, Mistake, Release, Settings, Workload};
+use super::lesson::sources::{GRAY, MANAGERS};
 use super::model::Locks;
-use super::sources::{GRAY, MANAGERS};
 use kernel::{Fold, Metric};
 use lab_kit::measure::Formula;
 use std::borrow::Cow;

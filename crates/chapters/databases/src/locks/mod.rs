@@ -12,13 +12,11 @@ mod fact;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod locking;
 mod machines;
 mod metrics;
 mod model;
 mod observer;
-mod sources;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -27,5 +25,9 @@ mod timeline;
 #[cfg(feature = "view")]
 mod view;
 mod workload;
+
+mod lesson {
+    lab_kit::include_lesson!("src/locks/lesson.md");
+}
 
 pub use model::Locks;

@@ -5,9 +5,9 @@ use super::disk::Fate;
 use super::fact::{Fact, counted};
 use super::knobs::{Drive, Fsync, Settings};
 use super::laws::*;
+use super::lesson::sources::POSTGRESQL;
 use super::model::WriteAheadLog;
 use super::page::Page;
-use super::sources::POSTGRESQL;
 use super::state::{Before, Phase, State};
 use super::{guide, lesson, measures};
 use kernel::sweep::Length;
@@ -202,7 +202,7 @@ const DURABILITY: Grid = Grid {
 impl Lab for WriteAheadLog {
     const CARD: Card = Card {
         slug: "write-ahead-log",
-        title: "ACID and the write-ahead log",
+        title: lesson::TITLE,
         question: "What does “committed” mean when the power fails?",
         chapter: crate::TITLE,
         sabotage: "Pulls the plug",

@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{ATOMIC, CUT_OFF, DURABLE, ONCE};
-use super::sources::{MARIADB, POSTGRESQL, SQLITE};
+use super::lesson;
 use lab_kit::guide::Go::{self, Do, From, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const OPENS: Go = Said("the database opens");
 const CONFIRMED: Go = Said("confirmed");
@@ -189,11 +187,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A synced commit record made the transfer durable, and the log made it atomic. For the C and \
              the I of ACID, overdraw an account or read during a transfer.",
-    remember: &[
-        "Log before page: a change’s record is synced before its page is written.",
-        "A commit is durable when fsync has stored its commit record.",
-        "Recovery redoes the log since the last checkpoint, and undoes what has no commit.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -227,67 +220,5 @@ pub const GUIDE: Guide = Guide {
         "wrong-end",
         "wal-reset",
     ],
-    next: &[
-        ("database-scaling", "See how replicas replay such a log, and fall behind it."),
-        (
-            "isolation",
-            "See the I of ACID in full: what overlapping transactions can do to each other.",
-        ),
-        ("two-phase-commit", "See how several databases, each with its own log, commit together."),
-        ("failover", "See how a log on several servers survives the loss of a whole disk."),
-    ],
-    systems: &[
-        System {
-            name: "PostgreSQL",
-            setting: "synchronous_commit = off is Fsync at later. full_page_writes is Full-page images. \
-                      checkpoint_timeout and max_wal_size set the checkpoint interval.",
-            symptom: "With synchronous_commit off, a crash loses the commits of up to three times \
-                      wal_writer_delay. The data stay consistent.",
-            source: POSTGRESQL,
-        },
-        System {
-            name: "SQLite",
-            setting: "With journal_mode = WAL, synchronous = FULL syncs each commit. NORMAL syncs the log \
-                      at checkpoints.",
-            symptom: "At NORMAL, a power cut can lose confirmed commits. The command “faultline power-cut” \
-                      shows it on real SQLite.",
-            source: SQLITE,
-        },
-        System {
-            name: "MariaDB",
-            setting: "innodb_flush_log_at_trx_commit = 1 syncs at each commit. The value 0 is Fsync at \
-                      later, with a window of one second.",
-            symptom: "At 0, a crash can lose the last second of commits. At 2, only a power cut or a \
-                      crash of the operating system can.",
-            source: MARIADB,
-        },
-    ],
-    interview: Interview {
-        question: "What does ACID mean, and how does a database survive a power cut?",
-        answer: &[
-            "A transaction is atomic: all or nothing. It is consistent: it keeps the constraints. It is \
-             isolated from other transactions. Once confirmed, it is durable.",
-            "A write-ahead log gives atomicity and durability. The database syncs a change’s record before \
-             it writes the page. It syncs the commit record before it confirms.",
-            "After a crash, recovery redoes the log from the last checkpoint. Then it undoes the \
-             transactions without a commit.",
-        ],
-        follow_ups: &[
-            (
-                "Why is writing twice faster than writing once?",
-                "A commit waits for one sequential write of the log. The scattered pages are written later, \
-                 once for many changes.",
-            ),
-            (
-                "What if the power fails during recovery?",
-                "Recovery starts again. Each page has the number of its last record, so redo skips what is \
-                 done. Undo is logged too.",
-            ),
-            (
-                "What should a database do when fsync fails?",
-                "It should stop, and recover from the log. A second fsync can report success although the \
-                 data are gone.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -2,7 +2,7 @@
 
 use super::fact::Fact;
 use super::knobs::{Drive, Fsync, Mistake, Settings};
-use super::sources::POSTGRESQL;
+use super::lesson::sources::POSTGRESQL;
 use kernel::metric::Edge;
 use kernel::{Fold, Metric, Model, Span};
 use lab_kit::measure::Formula;

@@ -11,18 +11,20 @@ mod fact;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod log;
 mod measures;
 mod model;
 mod observer;
 mod page;
 mod recovery;
-mod sources;
 mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/write_ahead_log/lesson.md");
+}
 
 pub use model::WriteAheadLog;

@@ -3,11 +3,10 @@
 use super::action::Action;
 use super::grids::GRIDS;
 use super::knobs::KNOBS;
-use super::lesson::LESSON;
 use super::model::{Chat, Policy};
 use super::presets::{COUNTEREXAMPLES, PRESETS};
 use super::state::State;
-use super::{guide, laws, telling, trials};
+use super::{guide, laws, lesson, telling, trials};
 use kernel::Knob;
 use kernel::sweep::Length;
 use lab_kit::check::Trial;
@@ -18,7 +17,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Chat {
     const CARD: Card = Card {
         slug: "chat",
-        title: "Chat: lost and duplicate messages",
+        title: lesson::TITLE,
         question: "Why does a chat lose, duplicate or reorder messages?",
         chapter: crate::TITLE,
         sabotage: "Crashes the server that most people are connected to",
@@ -51,7 +50,7 @@ impl Lab for Chat {
          is lost, but Ada’s client cannot tell the two cases apart.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;

@@ -1,12 +1,11 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{NO_DOUBLE, NO_GAP, NO_LOSS, SAME_ORDER};
+use super::lesson;
 use super::model::{Chat, Policy};
-use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Hazard, Interview, Look, Scenario, Shield, Stop, System, Task,
-    Work,
+    Challenge, Goal, Guess, Guide, Hazard, Look, Scenario, Shield, Stop, Task, Work,
 };
 
 /// A1 has reached the server when the connection breaks, and A2 has not.
@@ -215,11 +214,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "After a disconnect, a client cannot know what arrived. The author’s number made \
              resending safe, and the server’s position gave everybody the same conversation.",
-    remember: &[
-        "Store a message first, and acknowledge it afterwards.",
-        "Resend with the same number, so that the server can drop duplicates.",
-        "Deliver and resume by position in the room’s stream, not by time.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -235,68 +229,5 @@ pub(super) const GUIDE: Guide = Guide {
         "by-hand",
         "two-by-hand",
     ],
-    next: &[
-        (
-            "failover",
-            "This chat trusts its log. See how a log survives the crash of its own server.",
-        ),
-        ("saga", "Resending and duplicates matter even more when the message is an order."),
-        ("message-queue", "See the same resends and duplicates between a queue and its workers."),
-    ],
-    systems: &[
-        System {
-            name: "Apache Kafka",
-            setting: "`enable.idempotence=true` is “Resend” with same-number. A partition is a \
-                      room’s stream, and an offset is a position.",
-            symptom: "Without idempotence, retries can write duplicates. With `acks=1`, an \
-                      acknowledged record is lost if the leader fails before it is copied.",
-            source: Source {
-                title: "Kafka, “Producer Configs”",
-                url: "https://kafka.apache.org/documentation/#producerconfigs",
-            },
-        },
-        System {
-            name: "NATS JetStream",
-            setting: "The header `Nats-Msg-Id` is the message’s number. `duplicate_window` is \
-                      like “In memory”, but a time: two minutes by default.",
-            symptom: "A message that is resent after that window is stored twice.",
-            source: Source {
-                title: "NATS, “JetStream Model Deep Dive”",
-                url: "https://docs.nats.io/using-nats/developer/develop_jetstream/model_deep_dive",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How does your chat show every message exactly once, and in order?",
-        answer: &[
-            "A network cannot deliver exactly once. When a connection breaks, the client does not \
-             know whether the message or its acknowledgement was lost. So I deliver at least once \
-             and remove duplicates.",
-            "The client numbers each message and keeps it until it is acknowledged. After a \
-             reconnect it resends the message with the same number. The server remembers recent \
-             numbers for each author, and stores each message once.",
-            "Each room is one log. Storing a message gives it a position, and that position is \
-             the order for everybody. Only then does the server acknowledge and broadcast it. A \
-             reader remembers its last position and resumes from there, on any server that has \
-             caught up.",
-            "The price is that every message waits for a write, and one room is limited by one \
-             log. Rooms are independent, so I would shard by room.",
-        ],
-        follow_ups: &[
-            (
-                "Why not order by timestamp?",
-                "Clocks differ, and an older message may be stored later. A client that resumes \
-                 by time would skip it.",
-            ),
-            (
-                "What about a client that reads too slowly?",
-                "Limit its send queue, and disconnect it when the queue is full. It resumes from \
-                 its position.",
-            ),
-            (
-                "Does “is typing” need all this?",
-                "No. The next value replaces the last one, so send it once and do not store it.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -12,7 +12,6 @@ pub mod journal;
 pub mod judge;
 mod knobs;
 pub mod laws;
-mod lesson;
 pub mod message;
 mod metrics;
 pub mod model;
@@ -29,6 +28,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/chat/lesson.md");
+}
 
 #[cfg(feature = "serde")]
 pub use chat_room::protocol;

@@ -4,9 +4,9 @@ use super::grids::GRIDS;
 use super::guide::{ANSWERS, GUIDE, SCENARIO};
 use super::knobs::Login;
 use super::laws::*;
-use super::lesson::LESSON;
+use super::lesson;
+use super::lesson::sources::JWT;
 use super::message::Action;
-use super::sources::JWT;
 use super::state::State;
 use super::step::HOP;
 use kernel::sweep::Length;
@@ -181,7 +181,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Login {
     const CARD: Card = Card {
         slug: "login",
-        title: "OAuth and tokens",
+        title: lesson::TITLE,
         question: "What can a thief do with a stolen password, token or login code?",
         chapter: crate::TITLE,
         sabotage: "Lets Mallory steal and use Alice’s next code, token or password",
@@ -198,7 +198,7 @@ impl Lab for Login {
         ("Where state and PKCE fail", &["leaked-request", "phishing"]),
         ("Passwords and tokens", &["password", "token", "forged", "wrong-site", "removed"]),
     ];
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;

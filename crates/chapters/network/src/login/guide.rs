@@ -1,15 +1,13 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{
     AT_ONCE, EXPIRES, LURE_REFUSED, NO_CSRF, NO_TAKEOVER, NO_TOKEN, REMOVED_REFUSED, UNCHANGED,
 };
-use super::sources::{AUTH0, PYJWT};
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -208,11 +206,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Each check makes a stolen secret worth less. Expiry limits a token’s time, and the audience limits its \
              place. State and PKCE tie a code to one login.",
-    remember: &[
-        "A stolen token works until it expires. Check its signature, its expiry and its audience.",
-        "State ties the response to the browser that began the login. It does not protect a stolen code.",
-        "PKCE ties a code to one login. Still keep codes secret: use TLS, and match redirect addresses exactly.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -223,59 +216,5 @@ pub const GUIDE: Guide = Guide {
         expiry_shield("login=single-sign-on"),
     ],
     paced: &[],
-    next: &[
-        (
-            "rate-limiter",
-            "Mallory guesses nothing here. A rate limiter slows down an attacker who guesses passwords.",
-        ),
-        (
-            "cache-strategies",
-            "Rights in a token are a cached copy. See how cached copies go stale.",
-        ),
-    ],
-    systems: &[
-        System {
-            name: "Auth0",
-            setting: "An API’s token expiration is the “Token lifetime”. Its default is 86,400 seconds, or 24 hours.",
-            symptom: "A removed user’s token keeps its rights for up to a day.",
-            source: AUTH0,
-        },
-        System {
-            name: "PyJWT",
-            setting: "jwt.decode takes the allowed algorithms and the audience. The option verify_signature=False is \
-                      the mistake no-signature.",
-            symptom: "A refused token raises InvalidSignatureError, ExpiredSignatureError or InvalidAudienceError.",
-            source: PYJWT,
-        },
-    ],
-    interview: Interview {
-        question: "How does “Log in with another site” work, and what keeps it safe?",
-        answer: &[
-            "The app sends the browser to the authorization server, with a random state and a PKCE challenge. The \
-             user enters the password only there. The server sends the browser back with a one-time code. It \
-             does so only over TLS, and only to an address that matches a registered one exactly.",
-            "The app checks the state. Then it trades the code and the PKCE verifier for tokens, in a direct call. \
-             So no token appears in an address, and a leaked code alone is not enough. For a login the app uses \
-             OpenID Connect: it learns the user from an ID token issued for this app, never from an access token.",
-            "Each service checks the token’s signature with an algorithm of its own choice, then issuer, expiry and \
-             audience. Tokens should live for minutes, because a stolen one works until it expires.",
-        ],
-        follow_ups: &[
-            (
-                "Why PKCE, if the app has a client secret?",
-                "A thief can bring the stolen code to the real app, which adds its secret. PKCE binds the code to \
-                 one login.",
-            ),
-            (
-                "How do you revoke a signed token?",
-                "Either wait for its expiry, or look it up at each request. The look-up gives up the token’s \
-                 main advantage.",
-            ),
-            (
-                "What is the difference between authentication and authorization?",
-                "Authentication finds out who the user is. Authorization decides what that user may do, for example \
-                 by an access control list.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

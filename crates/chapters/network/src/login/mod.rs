@@ -14,7 +14,6 @@ mod guide;
 mod jwt;
 mod knobs;
 mod laws;
-mod lesson;
 mod message;
 mod model;
 mod policy;
@@ -28,5 +27,9 @@ mod step;
 mod tests;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/login/lesson.md");
+}
 
 pub use knobs::Login;

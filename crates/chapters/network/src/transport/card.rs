@@ -1,11 +1,10 @@
 //! Card and presets.
 
-use super::guide::{ANSWERS, GUIDE, SCENARIO, TRIES};
+use super::guide::{ANSWERS, GUIDE, SCENARIO};
 use super::knobs::{Example, Transport};
 use super::laws::{self, State};
-use super::lesson::LESSON;
 use super::words::Action;
-use super::{metrics, trials};
+use super::{lesson, metrics, trials};
 use kernel::Knob;
 use kernel::sweep::Length;
 use lab_kit::check::grid::Grid;
@@ -49,7 +48,7 @@ lab_kit::presets! { Transport::KNOBS;
 impl Lab for Transport {
     const CARD: Card = Card {
         slug: "transport",
-        title: "TCP and UDP",
+        title: lesson::TITLE,
         question: "What does TCP do for you, and what does it cost?",
         chapter: crate::TITLE,
         sabotage: "Loses a data packet",
@@ -67,7 +66,7 @@ impl Lab for Transport {
         ("Peer to peer", &["call", "relay"]),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = Lesson { try_this: lab_kit::lines!(TRIES), ..LESSON };
+    const LESSON: Lesson = lesson::LESSON;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;

@@ -1,12 +1,10 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{AGREE, ARRIVES, CONNECT, DIRECT, ORDER, TIMED_OUT};
-use super::sources::{DATA_CHANNEL, LINUX};
+use super::lesson;
 use lab_kit::guide::Go::{From, Judged, Reaches, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -163,55 +161,6 @@ pub const ANSWERS: &[(&str, &str)] = &[(
     "Slow start sends 10, 20, 40 and 80 packets in four round trips. That is only 150.",
 )];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Linux",
-        setting: "net.ipv4.tcp_rmem bounds the receive buffer, and so the window. tcp_syn_retries says how often \
-                  a SYN is resent.",
-        symptom: "A connection to a silent host hangs for about two minutes. The sixth resend leaves after about \
-                  one minute.",
-        source: LINUX,
-    },
-    System {
-        name: "WebRTC",
-        setting: "A data channel is reliable and ordered by default. With “ordered: false” and “maxRetransmits: 0” \
-                  it behaves much like UDP.",
-        symptom: "With the defaults, a game stutters after each loss. Without resends, some messages never arrive.",
-        source: DATA_CHANNEL,
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "When would you choose TCP, and when UDP?",
-    answer: &[
-        "TCP gives me an ordered stream of bytes. It numbers the data, resends what is not acknowledged, and slows \
-         down for the receiver and for the network. That is my default for APIs, files and mail.",
-        "It costs time. The handshake takes a round trip, and slow start fits only about 14 kB into the next one, \
-         so I reuse connections. A loss blocks all data behind it, and its repair takes a round trip or more.",
-        "I choose UDP when late data is useless, as in games and calls. Then I must handle loss, order and \
-         congestion myself, or use WebRTC or QUIC, which do that on top of UDP.",
-    ],
-    follow_ups: &[
-        (
-            "Why does the handshake have three packets?",
-            "The server cannot tell a new SYN from an old one. The third packet confirms that the client means it.",
-        ),
-        (
-            "Flow control or congestion control?",
-            "Flow control protects the receiver’s buffer. Congestion control protects the network. The smaller \
-             window counts.",
-        ),
-        (
-            "Does an acknowledgement mean that the request was processed?",
-            "No. It means that the data is in the server’s buffer. The application may crash before it reads it.",
-        ),
-        (
-            "What do STUN and TURN do?",
-            "STUN tells a browser its public address. TURN relays the data when the routers allow no direct path.",
-        ),
-    ],
-};
-
 pub const SCENARIO: Scenario =
     Scenario::new("example loss packets round-trip reading overtaking", &[Work::Count("read")]);
 
@@ -219,11 +168,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with waiting: for the \
              handshake, for resends, and for its window. UDP never waits, and promises nothing.",
-    remember: &[
-        "TCP repairs a loss with sequence numbers, acknowledgements and resends.",
-        "Order has a price: one lost packet blocks all data behind it.",
-        "TCP sends one window in each round trip, and a new connection starts with a small one.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -237,14 +181,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &["back-off", "old-syn", "two-way", "wrap", "slow-reader"],
-    next: &[
-        (
-            "websocket",
-            "A WebSocket keeps one TCP connection open, so it pays for the handshake once.",
-        ),
-        ("chat", "TCP’s promise ends with its connection. A chat needs its own acknowledgements."),
-        ("cdn", "TCP waits in round trips. A server near the user makes each one shorter."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

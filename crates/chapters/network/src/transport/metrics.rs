@@ -2,8 +2,8 @@
 
 use super::knobs::{Example, Mistake, Transport};
 use super::laws::State;
+use super::lesson::sources::{INITIAL_WINDOW_RFC, MATHIS};
 use super::sender::INITIAL_WINDOW;
-use super::sources::{INITIAL_WINDOW_RFC, MATHIS};
 use kernel::{Figure, Span};
 use lab_kit::measure::Formula;
 use std::borrow::Cow;

@@ -13,7 +13,6 @@ mod guide;
 mod history;
 mod knobs;
 mod laws;
-mod lesson;
 mod metrics;
 mod model;
 mod packet;
@@ -25,11 +24,14 @@ mod router;
 #[cfg(test)]
 mod scenarios;
 mod sender;
-mod sources;
 mod transfer;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/transport/lesson.md");
+}
 
 pub use knobs::Transport;

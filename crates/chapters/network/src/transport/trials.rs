@@ -5,8 +5,8 @@ use super::laws::{
     AGREE, ARRIVES, BLOCKED, CAN_FINISH, CONNECT, DIRECT, DUPLICATE, ONCE, ORDER, RESET, ROOM,
     TIMED_OUT, UDP_ARRIVES, UDP_ORDER,
 };
+use super::lesson::sources::{NAT_RFC, SPECIFICATION};
 use super::router::Nat;
-use super::sources::{NAT_RFC, SPECIFICATION};
 use lab_kit::check::Trial::{self, Breaks, Broken, Counted, Grids, Proved, Shows};
 use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::check::tally::{Published, Tally};

@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for WebSocket {
     const CARD: Card = Card {
         slug: "websocket",
-        title: "WebSockets and polling",
+        title: lesson::TITLE,
         question: "How does a server send a page something that it has not asked for?",
         chapter: crate::TITLE,
         sabotage: "Breaks every connection",

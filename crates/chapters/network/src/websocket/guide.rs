@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{LONG_POLLING, NOTHING, SERVER, SOCKET};
+use super::lesson;
 use super::model::Link;
 use super::way::Way;
-use lab_kit::Source;
 use lab_kit::guide::Go::{self, Do, Fire, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const LOST: Stop = Stop::new(
     &[From("back-without-a-word"), Said("sends 101"), Skip, Judged(SOCKET)],
@@ -212,84 +210,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The server could send at once only over a connection that the page had opened and \
              left open. When that connection broke, only a cursor saved the news.",
-    remember: &[
-        "Polling trades delay against requests.",
-        "A WebSocket is one open connection on which both sides send at any time.",
-        "A WebSocket resends nothing after a reconnect: number the messages, and resume by cursor.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["between-two-polls", "back-without-a-word", "sent-is-not-heard"],
-    next: &[
-        ("chat", "Build on these connections: a room that loses and duplicates nothing."),
-        ("load-balancing", "See how long, idle connections mislead a load balancer."),
-        ("transport", "See what the TCP connection below costs."),
-    ],
-    systems: &[
-        System {
-            name: "nginx",
-            setting: "It passes a WebSocket on only if `proxy_set_header` forwards `Upgrade` and \
-                      `Connection`.",
-            symptom: "Quiet connections close after 60 seconds. Send pings, or raise \
-                      `proxy_read_timeout`.",
-            source: Source {
-                title: "nginx, “WebSocket proxying”",
-                url: "https://nginx.org/en/docs/http/websocket.html",
-            },
-        },
-        System {
-            name: "Socket.IO",
-            setting: "`transports` is the knob “Transport”, and `reconnectionDelay` is “Reconnects after”, but doubles up to `reconnectionDelayMax`. `connectionStateRecovery` adds the cursor.",
-            symptom: "A client stays away longer than `maxDisconnectionDuration`. Then \
-                      `socket.recovered` is false, and missed events are not resent.",
-            source: Source {
-                title: "Socket.IO, “Connection state recovery”",
-                url: "https://socket.io/docs/v4/connection-state-recovery",
-            },
-        },
-        System {
-            name: "EventSource in browsers",
-            setting: "An event’s `id` comes back as the header `Last-Event-ID`: the cursor. The \
-                      field `retry` is “Reconnects after”.",
-            symptom: "The server sends no ids. The browser still reconnects, but the events in \
-                      between are missing.",
-            source: Source {
-                title: "HTML Standard, “Server-sent events”",
-                url: "https://html.spec.whatwg.org/multipage/server-sent-events.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How would you push live updates to a browser?",
-        answer: &[
-            "A server cannot call a browser, so the browser has to ask or to keep a connection \
-             open. If updates may be late, I would poll. That is simple and can be cached. But \
-             news waits half an interval on average, and most answers are empty.",
-            "If only the server sends, I would use server-sent events. They are one long HTTP \
-             answer, and the browser reconnects by itself. If both sides send often, I would use \
-             a WebSocket. After one HTTP upgrade, each message costs only a few extra bytes. Long \
-             polling is the fallback where a proxy blocks both.",
-            "Every connection breaks at some time. So messages get numbers, and the client \
-             resumes from the last one that it received. Pings find dead connections. The price \
-             is state: each open page holds a socket and a send queue on a server.",
-        ],
-        follow_ups: &[
-            (
-                "TCP is reliable. How can a message be lost?",
-                "TCP resends only within one connection. When that breaks, the application does \
-                 not know what arrived.",
-            ),
-            (
-                "What happens when a server restarts?",
-                "All its clients reconnect at once. Let each wait a random time, and longer after \
-                 each failure.",
-            ),
-            (
-                "How does news reach a client on another server?",
-                "The servers subscribe to a shared log or broker. Each forwards the news to its \
-                 own clients.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -23,7 +23,6 @@ mod grids;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod model;
 pub mod past;
@@ -40,6 +39,10 @@ mod trials;
 mod view;
 pub mod way;
 pub mod wire;
+
+mod lesson {
+    lab_kit::include_lesson!("src/websocket/lesson.md");
+}
 
 pub use model::WebSocket;
 pub use ws_protocol::{frame, handshake, request};

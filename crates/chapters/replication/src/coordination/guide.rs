@@ -1,13 +1,10 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
-use super::card::GUIDEBOOK;
 use super::laws::{FENCED, LED, LISTED, NEXT};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -150,11 +147,6 @@ pub const SCENARIO: Scenario =
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The tree said who is a member and who is next. It could not stop a replaced controller from acting: the epoch did that.",
-    remember: &[
-        "An ephemeral node lives as long as its session, so the tree lists the members.",
-        "The lowest number leads, and each broker watches only the node just ahead.",
-        "A replaced leader may not know it, so receivers must check its epoch.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -172,60 +164,5 @@ pub const GUIDE: Guide = Guide {
         ),
     ],
     paced: &["members", "herd", "leaders", "paused", "lost", "forgetful"],
-    next: &[
-        (
-            "failover",
-            "ZooKeeper's own servers have no tree to ask. See how servers elect a leader by majority.",
-        ),
-        (
-            "failure-detector",
-            "A session time-out is the simplest failure detector. See better ones.",
-        ),
-    ],
-    systems: &[
-        System {
-            name: "ZooKeeper",
-            setting: "EPHEMERAL_SEQUENTIAL creates a place in the line. By default, Session time-out lies between 2 and 20 times tickTime.",
-            symptom: "After a long pause the client reconnects and gets SessionExpiredException. Its ephemeral nodes are gone.",
-            source: GUIDEBOOK,
-        },
-        System {
-            name: "Kafka before 4.0",
-            setting: "zookeeper.session.timeout.ms is Session time-out. Members are under /brokers/ids, and the epoch is in /controller_epoch.",
-            symptom: "Brokers answer STALE_CONTROLLER_EPOCH. The sum of ActiveControllerCount over all brokers is not 1.",
-            source: Source {
-                title: "Kafka 3.9 documentation",
-                url: "https://kafka.apache.org/39/documentation.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How do you elect a leader with ZooKeeper, and what can go wrong?",
-        answer: &[
-            "Each server opens a session and creates an ephemeral, sequential node under one path. The server with the \
-            lowest number leads. Every other server watches the node just ahead of its own. That node may vanish before \
-            the watch is set. The server then reads the list again, or it would wait for ever. When the leader's heartbeats \
-            stop, its session expires and ZooKeeper deletes its node. One server wakes, reads the list again, and leads \
-            if it is first.",
-            "An expired session does not prove a crash. The old leader may have paused, and can resume without knowing \
-            that it was replaced. So each leader gets a higher epoch and sends it with every command. Receivers reject \
-            epochs below the highest that they have seen, and keep that number on disk.",
-            "The session time-out is the trade-off. A short one gives a fast takeover, but more needless elections. I keep \
-            only metadata in the tree: members, the epoch, and the leader of each partition.",
-        ],
-        follow_ups: &[
-            (
-                "Why not let all servers watch the leader?",
-                "Each change would wake them all. For 100 servers in turn, that is 4,950 wake-ups instead of 99.",
-            ),
-            (
-                "What if the answer to create is lost?",
-                "The node may exist. Put a unique id in its name, and look for that id before creating another.",
-            ),
-            (
-                "Why read the list again after waking?",
-                "The deleted node may have belonged to another waiting server. Then the leader is still there.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

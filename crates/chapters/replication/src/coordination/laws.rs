@@ -1,6 +1,6 @@
 //! What must hold, what must be seen, and what is measured.
 
-use super::card::{GUIDEBOOK, RECIPES};
+use super::lesson::sources::{GUIDEBOOK, RECIPES};
 use super::model::{Coordination, State, WIRE, Watch};
 use super::words::Fact;
 use kernel::{Edge, Fold, Holds, Law, Metric};

@@ -22,4 +22,8 @@ mod tree;
 mod view;
 mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/coordination/lesson.md");
+}
+
 pub use model::Coordination;

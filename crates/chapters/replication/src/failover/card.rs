@@ -1,8 +1,10 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::formulas::{FORMULAS, ONGARO};
-use super::guide::{GUIDE, TRIES};
+use super::formulas::FORMULAS;
+use super::guide::GUIDE;
 use super::laws::{DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
+use super::lesson;
+use super::lesson::sources::ONGARO;
 use super::model::{Failover, Role, State};
 use super::words::Action;
 use kernel::sweep::Length;
@@ -10,7 +12,7 @@ use kernel::{Knob, Span};
 use lab_kit::check::{Mean, Printed, Small, Trial};
 use lab_kit::guide::Guide;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Source};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { Failover::KNOBS;
     "takeover", "Leaders come and go", "seed=1",
@@ -33,55 +35,6 @@ lab_kit::presets! { Failover::KNOBS;
     "five", "Five servers", "servers=5&every=0&lifetime=180&seed=1",
         "Elections only, to be measured. Ongaro’s formulas give 5.2 % split votes and 183 ms without a leader.";
 }
-
-const LESSON: Lesson = Lesson {
-    what: "One server, the leader, puts all writes into a log. The others, its followers, copy that log. \
-        When the leader falls silent, the followers elect a new one: a failover. Each election has a number, its \
-        term. The rules here are those of Raft, a consensus algorithm.",
-    why: "One leader gives all writes one order. Failover keeps the service running when that server fails. \
-        Writes and elections both need a majority, and any two majorities share a server. That server refuses to \
-        vote for a candidate that lacks an acknowledged write.",
-    when: &[
-        "Writes need one order: balances, locks, configuration.",
-        "A short pause is acceptable, and a lost write is not.",
-    ],
-    when_not: &[
-        "Both sides of a partition must accept writes. Use a store without a leader.",
-        "There are only two servers. One of two is no majority.",
-    ],
-    wrong: &[
-        "The leader acknowledges before it copies (early-ack). It crashes. The write is gone.",
-        "Servers vote without comparing logs (blind-vote). A lagging server wins and overwrites the others.",
-        "The leader counts copies of an earlier term’s write (old-copies). A log that ends in a later term can \
-         still win. The write is safe only once a write of the leader’s own term follows it on a majority.",
-        "A follower takes over without votes (no-vote). Another does the same, and one term has two leaders.",
-        "All servers use the same time-out. They become candidates together, and the vote splits.",
-    ],
-    trade_offs: &[
-        "A short time-out notices a crash sooner. It also deposes a leader that is only slow.",
-        "More jitter means fewer split votes, and a longer wait for the first candidate.",
-        "Waiting for a majority costs each write one round trip.",
-        "Three servers survive one crash, and so do four. Five survive two.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "Every heartbeat, copy, vote request and vote is a message. Term, vote and log survive a crash.",
-        "A crash loses the server’s messages that have not arrived. Clients reach a leader at once.",
-        "Check lets any message take any time. So a silent leader covers what a crashed leader does to the others.",
-    ],
-    not_modelled: &[
-        "Raft sends only the missing part of a log, and answers requests that it rejects. Here a copy carries the whole log.",
-        "Raft’s new leader writes an empty entry at once. Here earlier writes wait for the next client’s write.",
-        "Reads, snapshots, changes of membership, and the trial election called pre-vote.",
-    ],
-    sources: &[
-        Source {
-            title: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC 2014",
-            url: "https://raft.github.io/raft.pdf",
-        },
-        ONGARO,
-    ],
-};
 
 const TRIALS: &[Trial] = &[
     Trial::Proved("old-copies&mistake=none", "writes=2", 51_962),
@@ -128,7 +81,7 @@ const fn split_votes(scene: &'static str, seeds: u64, value: f64) -> Trial {
 impl Lab for Failover {
     const CARD: Card = Card {
         slug: "failover",
-        title: "Raft: election and failover",
+        title: lesson::TITLE,
         question: "Who takes over when the leader is gone, and is everything still there?",
         chapter: crate::TITLE,
         sabotage: "Crashes the leader, or another server while there is no leader",
@@ -154,7 +107,7 @@ impl Lab for Failover {
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -1,15 +1,10 @@
 //! Split votes and the time without a leader, after chapter 9 of Ongaro's dissertation.
 
+use super::lesson::sources::ONGARO;
 use super::model::{Failover, Mistake};
 use kernel::Span;
-use lab_kit::Source;
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
-
-pub const ONGARO: Source = Source {
-    title: "Ongaro, Consensus: Bridging Theory and Practice, Stanford 2014, chapter 9",
-    url: "https://github.com/ongardie/dissertation",
-};
 
 const ALIKE: &str =
     "Only the leader is down, all logs are equal, and all messages take equally long.";

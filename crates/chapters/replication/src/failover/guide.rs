@@ -1,12 +1,10 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -145,11 +143,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A follower took over with the votes of a majority. Acknowledged writes survived only when a majority \
         stored them and voters compared logs.",
-    remember: &[
-        "Acknowledge a write only when a majority has it.",
-        "Vote once in a term, and never for a server whose log is older.",
-        "Every failover is a pause of about one time-out.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -178,63 +171,5 @@ pub const GUIDE: Guide = Guide {
         "no-majority",
         "five",
     ],
-    next: &[
-        ("coordination", "Most services leave their elections to ZooKeeper or etcd."),
-        ("replicated-store", "Without a leader there is no pause, but copies can conflict."),
-        ("failure-detector", "A time-out only guesses that a server is dead."),
-    ],
-    systems: &[
-        System {
-            name: "etcd",
-            setting: "--election-timeout (1,000 ms) is “election time-out”. --heartbeat-interval (100 ms) is “heartbeat every”.",
-            symptom: "A slow disk delays heartbeats. Requests time out and the leader changes, although no server crashed.",
-            source: Source { title: "etcd, Tuning", url: "https://etcd.io/docs/v3.5/tuning/" },
-        },
-        System {
-            name: "MongoDB",
-            setting: "The write concern w: 1 is the mistake early-ack. With w: \"majority\" the primary waits for copies.",
-            symptom: "A former primary rejoins and rolls writes back. They remain only as files in its rollback directory.",
-            source: Source {
-                title: "MongoDB, Rollbacks During Replica Set Failover",
-                url: "https://www.mongodb.com/docs/manual/core/replica-set-rollbacks/",
-            },
-        },
-        System {
-            name: "Kafka",
-            setting: "acks=1 is early-ack. unclean.leader.election.enable=true lets a lagging replica lead, as blind-vote does.",
-            symptom: "After a change of leader, records that producers saw acknowledged are missing.",
-            source: Source {
-                title: "Apache Kafka, Broker Configs",
-                url: "https://kafka.apache.org/documentation/#brokerconfigs_unclean.leader.election.enable",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "The primary of your database dies. What happens, and can you lose data?",
-        answer: &[
-            "The followers stop receiving heartbeats. After a random time-out, one of them raises the term and asks \
-             for votes. Each server votes once in a term, so at most one candidate gets a majority. Until then writes \
-             fail, and clients must retry. The pause is about one election time-out.",
-            "Whether data is lost depends on when the leader acknowledged. With asynchronous replication it answers \
-             first and copies later. Then the last writes die with it. To lose nothing, the leader waits until a \
-             majority has each write. Voters also refuse a candidate whose log is older than their own. Any two \
-             majorities overlap, so the winner has every acknowledged write.",
-            "The price is one round trip for each write, and no writes at all without a majority. I would run three \
-             or five servers in separate zones, and make retries idempotent.",
-        ],
-        follow_ups: &[
-            (
-                "What if the old leader was only disconnected?",
-                "It still takes writes, but reaches no majority and acknowledges none. It steps down when it sees a higher term.",
-            ),
-            (
-                "Is a write that timed out gone?",
-                "The client cannot know. The next leader may have the write or not. The client retries with an idempotency key.",
-            ),
-            (
-                "Why five servers, and not four or fifty?",
-                "Four survive one crash, as three do. Five survive two. Each further server is one more copy for the leader to send.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -19,4 +19,8 @@ mod tests;
 mod view;
 pub mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/failover/lesson.md");
+}
+
 pub use model::Failover;

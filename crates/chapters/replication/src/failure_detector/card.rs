@@ -1,9 +1,9 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::formulas::{ACCRUAL, FORMULAS, RUMOURS, SWIM, XEROX};
-use super::guide::{GUIDE, TRIES};
+use super::formulas::{FORMULAS, RUMOURS};
+use super::guide::GUIDE;
 use super::model::{ACCURATE, CLEARED, COMPLETE, KNOWN, REJOINS, SPREAD};
-use super::{FailureDetector, rules::State, words::Action};
+use super::{FailureDetector, lesson, rules::State, words::Action};
 use kernel::{Knob, Standing, sweep::Length};
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
@@ -33,51 +33,6 @@ lab_kit::presets! { FailureDetector::KNOBS;
     "phi", "Phi accrual", "detector=phi&jitter=1000&seed=1",
         "Heartbeats arrive unevenly, so each server lengthens its own time-out.";
 }
-
-const LESSON: Lesson = Lesson {
-    what: "A failure detector guesses from silence which servers have crashed. Servers send \
-        heartbeats, or they ping each other and wait for an acknowledgement, the ack. In SWIM, each \
-        server pings one other in a period, and gossip spreads the result.",
-    why: "Failover and load balancing begin when a server is declared dead. A late verdict loses \
-        requests. A wrong verdict removes a healthy server.",
-    when: &[
-        "Use heartbeats to all in a small cluster. With n servers they cost n(n − 1) messages a period.",
-        "Use SWIM in a large cluster. Its pings and acks cost about 2n messages a period. Consul’s gossip adds a multiple \
-         of log n messages for each server and rumour.",
-        "Use phi accrual when delays vary. It computes the time-out from recent gaps between heartbeats.",
-    ],
-    when_not: &[
-        "Do not let a detector alone decide who may write. The dead server may only be paused.",
-    ],
-    wrong: &[
-        "The time-out is shorter than a period plus the jitter. Healthy servers are declared dead.",
-        "One server decides alone. Then one bad link looks like a crash.",
-        "Servers stop their gossip too soon. Some servers never get the rumour.",
-        "Rumours carry no incarnation number. An old “dead” then beats every new “alive”.",
-    ],
-    trade_offs: &[
-        "A longer time-out survives longer pauses, and finds every real crash later.",
-        "Gossip is quick only with high probability. Check also finds the unlucky runs.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "What all servers believe about one server, s1. Every other server would be watched in the same way.",
-        "Rounds that all servers share. Gossip that brings no news is counted, but not drawn.",
-        "Gossip is Consul’s variant, with messages of its own. In the SWIM paper, rumours travel only on pings and acks.",
-        "Both send a rumour a multiple of log n times, as “Gossip stops” does at log-n. At never, gossip goes on for ever.",
-        "In SWIM, the fault “crash” comes just as a period begins. The paper’s mean of 1.58 periods needs that alignment here.",
-        "Phi accrual assumes a standard deviation of at least a tenth of the mean gap. Steady heartbeats therefore \
-         give a time-out of 1.6 periods.",
-        "Gossip may also go to s1. If s1 is silent, that message is wasted.",
-        "A higher incarnation number also overrules “dead”, as in Consul. In the SWIM paper, “dead” is final.",
-    ],
-    not_modelled: &[
-        "Akka’s acceptable-heartbeat-pause. It adds 3 s to the time-out, so Akka survives a pause of 2 s.",
-        "Several failures at once, and servers that join.",
-        "The heartbeats that carry a majority’s suspicions. They are counted once a period, without loss.",
-    ],
-    sources: &[SWIM, XEROX, ACCRUAL],
-};
 
 const TRIALS: &[Trial] = &[
     Proved("servers=3", "crashes=1&pauses=1", 339),
@@ -154,7 +109,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for FailureDetector {
     const CARD: Card = Card {
         slug: "failure-detector",
-        title: "Gossip and failure detection",
+        title: lesson::TITLE,
         question: "How do a thousand servers learn that one is dead, when silence may be slowness?",
         chapter: crate::TITLE,
         sabotage: "Freezes s1 for ten seconds",
@@ -181,7 +136,7 @@ impl Lab for FailureDetector {
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -2,23 +2,11 @@
 
 use super::knobs::Detector::{Gossip, Phi, Swim};
 use super::knobs::{FailureDetector, Fault, ROUNDS, Stops};
+use super::lesson::sources::{ACCRUAL, SWIM, XEROX};
 use lab_kit::Source;
 use lab_kit::check::{Printed, Trial};
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
-
-pub const SWIM: Source = Source {
-    title: "Das, Gupta and Motivala, SWIM, DSN 2002",
-    url: "https://doi.org/10.1109/DSN.2002.1028914",
-};
-pub const XEROX: Source = Source {
-    title: "Demers and others, Epidemic Algorithms for Replicated Database Maintenance, PODC 1987",
-    url: "https://doi.org/10.1145/41840.41841",
-};
-pub const ACCRUAL: Source = Source {
-    title: "Hayashibara, Défago, Yared and Katayama, The φ Accrual Failure Detector, SRDS 2004",
-    url: "https://doi.org/10.1109/RELDIS.2004.1353004",
-};
 
 /// Tables 1 (counter) and 2 (coin) of [`XEROX`], for k from 1 to 5: per cent missed, messages a server, rounds.
 const TABLES: [[[f64; 5]; 3]; 2] = [

@@ -1,14 +1,12 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
-use super::FailureDetector;
 use super::model::{ACCURATE, CLEARED, KNOWN};
+use super::{FailureDetector, lesson};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
-use lab_kit::{Source, until};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::until;
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -156,11 +154,6 @@ pub const SCENARIO: Scenario =
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A few pings noticed the silence, and gossip told a thousand servers. Suspicion saved the slow server, and delayed the verdict on the dead one.",
-    remember: &[
-        "No time-out can tell a slow server from a dead one.",
-        "Gossip reaches a thousand servers in about 18 rounds.",
-        "Suspect first, and let the suspect refute with a higher incarnation number.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -174,59 +167,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &["helpers"],
-    next: &[
-        ("failover", "See what a cluster does once its leader is declared dead."),
-        ("merkle", "Gossip can miss a server. See how replicas find what they missed."),
-    ],
-    systems: &[
-        System {
-            name: "Consul",
-            setting: "It runs SWIM, with extra gossip messages. In gossip_lan, probe_interval is the period and gossip_interval the round. The time-out grows with suspicion_mult, and retransmit_mult is the k of log-n.",
-            symptom: "An overloaded or badly connected agent logs “Refuting a suspect message” again and again.",
-            source: Source {
-                title: "Consul: gossip parameters",
-                url: "https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file/gossip",
-            },
-        },
-        System {
-            name: "Redis Cluster",
-            setting: "The time-out is cluster-node-timeout. A suspicion, PFAIL, becomes FAIL when a majority of masters report it.",
-            symptom: "Without a majority of masters, a dead node stays at PFAIL, and no replica takes over.",
-            source: Source {
-                title: "Redis: CLUSTER COUNT-FAILURE-REPORTS",
-                url: "https://redis.io/commands/cluster-count-failure-reports/",
-            },
-        },
-        System {
-            name: "Akka Cluster",
-            setting: "It uses phi accrual. The threshold is akka.cluster.failure-detector.threshold, 8 by default. Its min-std-deviation is 100 ms. This lab uses a tenth of the mean gap. Unlike this lab, Akka adds acceptable-heartbeat-pause, 3 s, to the time-out.",
-            symptom: "A long garbage collection gets a node marked UNREACHABLE, and soon reachable again.",
-            source: Source {
-                title: "Akka: Phi Accrual Failure Detector",
-                url: "https://doc.akka.io/libraries/akka-core/current/typed/failure-detector.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How do you detect failed servers in a cluster of a thousand?",
-        answer: &[
-            "A detector only sees silence. Silence may be a crash, a pause or a bad link. So I choose between quick verdicts and few false ones, and I make a false verdict harmless.",
-            "Heartbeats from all to all would cost a million messages a period. I would use SWIM. Each server pings one random server in a period. If no ack comes, it asks three others to try, which rules out one bad link. The load on a server stays constant as the cluster grows. A crash is first noticed after about two periods: half a period until the next pings, then 1.6 on average.",
-            "The silent server is first only suspected. Gossip spreads the suspicion in a logarithmic number of rounds. A live suspect refutes it with a higher incarnation number. Otherwise it is declared dead after a time-out. Storage still checks fencing tokens, because that server may wake up.",
-        ],
-        follow_ups: &[
-            (
-                "How long should the time-out be?",
-                "Longer than the period, the jitter and the longest usual pause together. Phi accrual estimates it from recent heartbeats.",
-            ),
-            (
-                "Can random pings miss a server for long?",
-                "Yes. Round robin over a shuffled list of n servers bounds the gap at 2n − 1 periods.",
-            ),
-            (
-                "What if gossip misses a server?",
-                "Pairs of servers also exchange their whole member lists, at a much lower rate.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -21,4 +21,8 @@ mod tests;
 mod view;
 mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/failure_detector/lesson.md");
+}
+
 pub use knobs::FailureDetector;

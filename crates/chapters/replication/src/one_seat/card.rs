@@ -1,7 +1,8 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::guide::{GUIDE, TRIES};
+use super::guide::GUIDE;
 use super::laws::{ENDS, ONCE, OWN, REJECTED, SOLD_OUT, TWO};
+use super::lesson;
 use super::model::State;
 use super::rules::{Guard, Lock, OneSeat};
 use super::words::Action;
@@ -10,7 +11,7 @@ use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
 use lab_kit::guide::Guide;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Source};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { OneSeat::KNOBS;
     "key", "A key with a lifetime", "seats=18&seed=1",
@@ -37,69 +38,6 @@ lab_kit::presets! { OneSeat::KNOBS;
     "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
         "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
 }
-
-pub(super) const REDIS: Source = Source {
-    title: "Redis, Distributed Locks with Redis",
-    url: "https://redis.io/docs/latest/develop/clients/patterns/distributed-locks/",
-};
-pub(super) const POSTGRES: Source = Source {
-    title: "PostgreSQL manual, Explicit Locking",
-    url: "https://www.postgresql.org/docs/current/explicit-locking.html",
-};
-
-const LESSON: Lesson = Lesson {
-    what: "A buyer locks a seat, reads that it is free, pays, and writes its name. A lock with a lifetime, or lease, \
-        expires by itself. Redlock takes such a lock on a majority of independent Redis servers. A fencing token is a \
-        number that grows with each grant of the lock.",
-    why: "Without a lifetime, a crashed buyer blocks its seat for ever. With a lifetime, a paused buyer loses the lock \
-        and does not notice. So the database must check each write itself.",
-    when: &[
-        "Use a row lock when the work takes milliseconds, inside one database.",
-        "Use a status or a key with a lifetime when a person needs minutes to pay.",
-        "Use fencing tokens when the storage cannot check the condition itself, but can compare a number.",
-    ],
-    when_not: &[
-        "Do not rely on a lease alone where two holders cause damage.",
-        "Skip the lock if a refund is cheap. One conditional write already sells each seat once.",
-    ],
-    wrong: &[
-        "The database trusts the lock. A buyer pauses, the lock expires, and two buyers write.",
-        "The database checks tokens on writes only. Both buyers read a free seat, then write in token order. Both succeed.",
-        "Redlock trusts its servers’ clocks. One clock jumps forward, and a key expires early. A second buyer gets a majority.",
-        "The operator restarts a crashed Redis server at once, without its keys. A second buyer gets a majority. \
-         Redlock forbids this: a server must force each write to disk, or stay down for longer than one lifetime.",
-        "A buyer deletes the lock without comparing its owner. After an expiry, that lock belongs to the next buyer.",
-        "The cron job stops. The seats of crashed buyers stay reserved.",
-        "Two buyers lock two seats in opposite orders. The result is a deadlock.",
-    ],
-    trade_offs: &[
-        "A short lifetime frees abandoned seats sooner, but takes the lock from more slow buyers.",
-        "A delayed restart keeps a crashed server down until its lost locks have expired. If a majority crashes, \
-         no buyer can lock for one lifetime. The delay does not help against pauses or clock jumps.",
-        "One lock for the stadium cannot deadlock, but lets only one buyer pay at a time.",
-        "A rejected write saves the seat, but its buyer has paid and needs a refund.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "Four kinds of lock, three checks in the database, pauses, crashes, clock jumps and restarts.",
-        "A request and its answer are one step. The answer waits while its buyer is paused.",
-    ],
-    not_modelled: &[
-        "Renewing a lease. A paused buyer cannot renew it either.",
-        "Deadlock detection. A real database aborts one of the buyers.",
-        "The delayed restart. Here a server returns at once. The command in the tab For real runs both kinds.",
-        "A lost token counter. Here the counter survives every restart.",
-        "A Redis replica that takes over without the key. The effect is that of a restart.",
-    ],
-    sources: &[
-        Source {
-            title: "Kleppmann, How to do distributed locking, 2016",
-            url: "https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html",
-        },
-        Source { title: "Sanfilippo, Is Redlock safe?, 2016", url: "https://antirez.com/news/101" },
-        REDIS,
-    ],
-};
 
 const TRIALS: &[Trial] = &[
     Broken("seats=1&lock=none", "", ONCE, 8),
@@ -172,7 +110,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for OneSeat {
     const CARD: Card = Card {
         slug: "one-seat",
-        title: "Distributed locks",
+        title: lesson::TITLE,
         question: "How is a seat sold only once, when its buyer may pause for a minute?",
         chapter: crate::TITLE,
         sabotage: "Pauses the buyer who holds the lock, during its payment",
@@ -190,7 +128,7 @@ impl Lab for OneSeat {
         "The lock expires on all five servers during the pause. Buyer B then gets a majority and buys, and A still writes afterwards.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

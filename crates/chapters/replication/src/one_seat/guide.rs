@@ -1,14 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
-use super::card::{POSTGRES, REDIS};
 use super::laws::{ENDS, ONCE, OWN, SOLD_OUT};
+use super::lesson;
 use super::rules::{OneSeat, Phase};
-use lab_kit::Source;
 use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 /// Plays on until no buyer is releasing a lock.
 const ANSWERED: Go =
@@ -170,11 +167,6 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The lock expired during a pause, and two buyers believed that they held it. Only a check in the database sold the seat once.",
-    remember: &[
-        "A lock with a lifetime frees itself after a crash, but its holder can lose it without noticing.",
-        "Fencing tokens must cover the read as well as the write.",
-        "The lock avoids wasted payments. The conditional write keeps the data right.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -215,65 +207,5 @@ pub(super) const GUIDE: Guide = Guide {
         "crosswise",
         "stadium",
     ],
-    next: &[
-        (
-            "coordination",
-            "A leader is a server that holds a lock, and its epoch is a fencing token.",
-        ),
-        ("saga", "The refund after a rejected write is a compensation."),
-    ],
-    systems: &[
-        System {
-            name: "Redis",
-            setting: "SET key value NX PX 10000 is the key, and PX is Lifetime. A script compares the value before it deletes.",
-            symptom: "The release script returns 0: the lock expired while its holder was still working.",
-            source: REDIS,
-        },
-        System {
-            name: "PostgreSQL",
-            setting: "SELECT … FOR UPDATE is the row lock. UPDATE … WHERE owner IS NULL is only-if-free.",
-            symptom: "Sessions queue behind one that is idle in transaction. After deadlock_timeout, crosswise locks end in “deadlock detected”.",
-            source: POSTGRES,
-        },
-        System {
-            name: "etcd",
-            setting: "The TTL of a lease is Lifetime. The revision of the lock's key can serve as a fencing token.",
-            symptom: "Two clients hold the lock at once. Jepsen found that etcd’s locks cannot guarantee mutual exclusion.",
-            source: Source {
-                title: "Jepsen, etcd 3.4.3, 2020",
-                url: "https://jepsen.io/analyses/etcd-3.4.3",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Design seat booking for a stadium. How do you prevent a double sale?",
-        answer: &[
-            "I separate reserving a seat from selling it. A payment takes minutes, so I do not keep a row lock open for \
-            it. I reserve each seat with a lifetime: a status with an expiry time, or a Redis key. If the buyer \
-            disappears, the seat becomes free by itself.",
-            "That reservation is not a guarantee. A buyer can pause, lose the reservation, and continue without \
-            noticing. More lock servers do not change this. So the sale is a conditional write: set the owner only \
-            where there is none. If no row changes, I cancel or refund the payment.",
-            "Where the storage cannot check that condition, I use fencing tokens on reads and writes. I lock single \
-            seats, so that buyers pay in parallel. For several seats I lock in a fixed order, which avoids deadlocks.",
-        ],
-        follow_ups: &[
-            (
-                "Why not check the lock just before the write?",
-                "The pause can come between that check and the write.",
-            ),
-            (
-                "What does Redlock add?",
-                "Locking goes on while a minority of servers is down. It still depends on timing, and gives no tokens.",
-            ),
-            (
-                "What if a Redis server restarts?",
-                "It may have lost locks that are still valid. Keep it down for longer than one lifetime, or force each write to disk.",
-            ),
-            (
-                "Do you need a cron job?",
-                "No. Treat an expired reservation as free when you read it. A job adds half its period on average.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -1,6 +1,6 @@
 //! Figures, metrics, and their closed forms.
 
-use super::card::{POSTGRES, REDIS};
+use super::lesson::sources::{POSTGRES, REDIS};
 use super::model::{State, WIRE};
 use super::rules::{Lock, Mistake, OneSeat, Scope, Wants};
 use super::words::Fact;

@@ -20,4 +20,8 @@ mod scenarios;
 mod view;
 pub mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/one_seat/lesson.md");
+}
+
 pub use rules::OneSeat;

@@ -1,9 +1,11 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::guide::{GUIDE, TRIES};
+use super::guide::GUIDE;
 use super::laws::{EQUAL, FRESH, HANDED, KEPT, MONOTONIC, READABLE, REPAIRED, SIBLINGS, WRITABLE};
+use super::lesson;
+use super::lesson::sources::PBS;
 use super::model::{Repair, ReplicatedStore, State};
-use super::published::{DYNAMO, FORMULAS, GRIDS, PBS};
+use super::published::{FORMULAS, GRIDS};
 use super::version::Conflicts;
 use super::words::Action;
 use kernel::Knob;
@@ -11,7 +13,7 @@ use lab_kit::check::grid::Grid;
 use lab_kit::check::{Printed, Small, Trial};
 use lab_kit::guide::Guide;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Source};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { ReplicatedStore::KNOBS;
     "quorums", "Two of three", "seed=1",
@@ -33,63 +35,6 @@ lab_kit::presets! { ReplicatedStore::KNOBS;
     "slow-writes", "Stale reads: slow writes", "r=1&w=1&repair=none&coordinator=client&write-latency=200&long-tail=on&seed=1",
         "Writes take ten times as long as other messages. Bailis et al. found 41 % of reads fresh.";
 }
-
-const LESSON: Lesson = Lesson {
-    what: "N servers, the replicas, each hold a copy of a key. There is no leader: any replica can coordinate a \
-        request. A write waits for W replicas, and a read for R. If R + W > N, these two quorums share a replica, \
-        so the read finds the write.",
-    why: "The store keeps working while servers fail, without waiting for an election. During a partition it must \
-        choose: refuse some requests, or allow stale reads. That is the CAP theorem: consistency or availability \
-        under a partition. R and W make the choice.",
-    when: &[
-        "A refused write costs more than a conflict: carts, sessions, sensor data.",
-        "Conflicting values can be merged, as sets can.",
-    ],
-    when_not: &[
-        "A write depends on the latest value: a balance, a unique name, the last seat.",
-        "Several keys must change together.",
-    ],
-    wrong: &[
-        "The operator chooses R + W ≤ N. A read asks only replicas that the write has not reached. The read is stale.",
-        "The store keeps only the later of two conflicting versions. An acknowledged write vanishes, even with perfect clocks.",
-        "The store repairs the replicas after a read has returned, or never. One read returns an unfinished write, \
-         and the next read misses that write.",
-        "The client writes without reading first, and the last write wins. A coordinator that is behind overwrites \
-         the client’s own earlier write. A quorum read before each write avoids this case, but not concurrent writes.",
-        "A sloppy quorum counts a fallback server. Reads and writes need not overlap, although R + W > N.",
-        "The store repairs only on reads. A replica that missed a write stays behind until a read notices.",
-    ],
-    trade_offs: &[
-        "A larger quorum waits for a slower replica, and tolerates fewer failures.",
-        "Vector clocks lose no write, but the application must merge. A merge by union brings deleted items back.",
-        "Blocking read repair writes back before the read returns. Reads from a strict majority then never go back, but may take longer.",
-        "Hinted handoff keeps W copies during a failure, on servers that a read may not ask.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "One key, and one request at a time. A write adds a letter to the coordinator’s copy, until the alphabet ends.",
-        "Read repair is blocking, as in Cassandra. Dynamo and Riak repair after they answer, so their reads can still go back.",
-        "A coordinator knows which servers it reaches, and refuses at once if they are too few.",
-        "A partition separates one replica from the others. The client can use either side.",
-        "There is one fallback server. It stays with the partitioned replica, unless you partition that replica “alone”.",
-        "The picture marks as a quorum the first servers that stored the write, or that replied with the read’s result.",
-        "Disks survive a crash, and so do messages on their way. A background repair is one step.",
-    ],
-    not_modelled: &[
-        "The ring that gives each key its preference list: the replicas first, then the fallback servers.",
-        "The read before each write. In Dynamo, a write carries the version that its client has read. Here only a merge does.",
-        "Deletes, clock skew, and the pruning of long vector clocks.",
-    ],
-    sources: &[
-        DYNAMO,
-        Source {
-            title: "Gilbert and Lynch, Brewer’s Conjecture and the Feasibility of Consistent, Available, \
-                Partition-Tolerant Web Services, SIGACT News 2002",
-            url: "https://doi.org/10.1145/564585.564601",
-        },
-        PBS,
-    ],
-};
 
 const TRIALS: &[Trial] = &[
     Trial::Proved("rounds=0", "writes=1&reads=2&crashes=1", 15_222),
@@ -133,7 +78,7 @@ const fn fresh_reads(scene: &'static str, seeds: u64, value: f64) -> Trial {
 impl Lab for ReplicatedStore {
     const CARD: Card = Card {
         slug: "replicated-store",
-        title: "Quorums, CAP and vector clocks",
+        title: lesson::TITLE,
         question: "What do you read when one copy was away while another was written?",
         chapter: crate::TITLE,
         sabotage: "Partitions one replica from the others, while the client uses both sides",
@@ -160,7 +105,7 @@ impl Lab for ReplicatedStore {
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const GRIDS: &'static [Grid] = GRIDS;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -1,12 +1,10 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Named, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -197,11 +195,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums \
         answered on both sides. The price was a conflict, which vector clocks revealed.",
-    remember: &[
-        "A write waits for W of N servers, a read for R. If R + W > N, they share a server.",
-        "CAP: during a partition, a server must refuse requests or risk stale reads and conflicts.",
-        "Vector clocks keep both sides of a conflict. Last write wins drops one.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -211,61 +204,5 @@ pub const GUIDE: Guide = Guide {
         without: BOTH_SIDES,
     }],
     paced: &["quorums", "cart", "last-wins", "available", "consistent", "hints", "goes-back"],
-    next: &[
-        (
-            "hash-ring",
-            "A key’s preference list on the ring says which servers are its replicas, and which is the fallback.",
-        ),
-        ("merkle", "Background repair must find the few keys that differ among millions."),
-        ("failover", "One leader avoids conflicts, but writes pause when it fails."),
-    ],
-    systems: &[
-        System {
-            name: "Riak KV",
-            setting: "n_val, r and w are N, R and W. Quorums are sloppy unless pr and pw are set. allow_mult keeps conflicting versions. \
-                Read repair runs after the answer.",
-            symptom: "A read returns several values, called siblings. They pile up if clients never merge them.",
-            source: Source {
-                title: "Riak KV, Replication",
-                url: "https://docs.riak.com/riak/kv/2.1.4/developing/usage/replication.1.html",
-            },
-        },
-        System {
-            name: "Cassandra",
-            setting: "The consistency levels ONE, QUORUM and ALL set R and W. The last write wins. \
-                The table option read_repair = 'BLOCKING' repairs before the read returns, as here.",
-            symptom: "With read_repair = 'NONE', a quorum read can return an older value than the read before it.",
-            source: Source {
-                title: "Apache Cassandra, Read repair",
-                url: "https://cassandra.apache.org/doc/latest/operating/read_repair.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Design a key-value store that accepts writes while servers fail. What does a read return?",
-        answer: &[
-            "I put each key on N servers, chosen by consistent hashing. Any of them can coordinate a request. A write \
-             waits for W replicas, and a read for R. With R + W > N, every read overlaps every acknowledged write. \
-             The usual choice is two of three, which tolerates one failure.",
-            "During a partition the small side has no quorum. It must refuse, or I accept stale reads. For a cart I \
-             choose availability: a sloppy quorum writes to fallback servers, which hand the data back later.",
-            "Then two writes can conflict. Vector clocks tell a conflict from an old version. A read returns both \
-             versions, and the application merges them. Last write wins is simpler, but silently drops one write. \
-             Replicas catch up through read repair, and through a background comparison with Merkle trees.",
-        ],
-        follow_ups: &[
-            (
-                "Does R + W > N make the store behave like one copy?",
-                "No. An unfinished write can appear in one read and be missing from the next. Majority reads with blocking repair prevent that. Concurrent writes still conflict.",
-            ),
-            (
-                "Is a write that failed undone?",
-                "No. It stays on the replicas that it reached, and repair spreads it. The client must treat the outcome as unknown.",
-            ),
-            (
-                "When is last write wins safe?",
-                "When each key is written only once, or when a new value does not depend on the old one.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

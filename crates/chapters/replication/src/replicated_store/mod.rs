@@ -19,4 +19,8 @@ pub mod version;
 mod view;
 pub mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/replicated_store/lesson.md");
+}
+
 pub use model::ReplicatedStore;

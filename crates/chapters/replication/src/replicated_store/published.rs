@@ -1,23 +1,14 @@
 //! What the literature says: CAP as grids for the search, and the share of fresh reads as a formula.
 
 use super::laws::{FRESH, READABLE, WRITABLE};
+use super::lesson::sources::{DYNAMO, PBS};
 use super::model::{Coordinator, Repair, ReplicatedStore};
 use super::version::Conflicts;
 use super::words::{PARTITIONS, READS, WRITES};
 use kernel::Budget;
-use lab_kit::Source;
 use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
-
-pub const DYNAMO: Source = Source {
-    title: "DeCandia et al., Dynamo: Amazon’s Highly Available Key-value Store, SOSP 2007",
-    url: "https://doi.org/10.1145/1294261.1294281",
-};
-pub const PBS: Source = Source {
-    title: "Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, VLDB 2012",
-    url: "https://arxiv.org/abs/1204.6082",
-};
 
 const SIDES: Axis = Axis {
     knob: "coordinator",

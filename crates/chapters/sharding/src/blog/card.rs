@@ -18,7 +18,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, ReadData};
 impl Lab for Blog {
     const CARD: Card = Card {
         slug: "blog",
-        title: "Sharding a blog",
+        title: lesson::TITLE,
         question: "How does a blog on many machines keep every timeline in order, when nobody \
                    numbers all posts?",
         chapter: crate::TITLE,

@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{COMPLETE, IDS_ARE_UNIQUE, IDS_GO_UP, NO_REPEAT, NO_SKIP};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const HOLE: Stop = Stop::new(
     &[From("hasty"), Judged(COMPLETE)],
@@ -190,11 +188,6 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "No server numbered all posts. Ids that begin with the time were enough to merge a timeline, to page through it, and to move a user.",
-    remember: &[
-        "Ids made of time and shard number are unique, and sort by time as far as the clocks agree.",
-        "Fetch the next page by the last id, not by a number of rows.",
-        "To move a user, copy the posts first and switch the readers afterwards.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -209,53 +202,5 @@ pub(super) const GUIDE: Guide = Guide {
         "skew",
         "floor",
     ],
-    next: &[
-        ("snowflake", "Look inside these ids, and see what happens when a clock goes back."),
-        ("failover", "Here nothing replaces a crashed shard. See how a replica takes over."),
-        ("database-scaling", "See when replicas are enough, and when a table needs shards."),
-        ("live-migration", "See how a whole table moves while clients keep writing."),
-    ],
-    systems: &[
-        System {
-            name: "Elasticsearch",
-            setting: "`from` and `size` fetch the next page by offset. `search_after` is the cursor.",
-            symptom: "Each shard must load all earlier pages too. So offsets beyond `index.max_result_window`, 10,000 by default, are refused.",
-            source: Source {
-                title: "Elasticsearch, “Paginate search results”",
-                url: "https://www.elastic.co/docs/reference/elasticsearch/rest-apis/paginate-search-results",
-            },
-        },
-        System {
-            name: "Redis Cluster",
-            setting: "`MIGRATE` moves the keys of a slot. `CLUSTER SETSLOT … NODE` then switches the directory, as with copy-first. Unlike here, the new shard serves each key as soon as it has moved.",
-            symptom: "A client that ignores redirections sees `ASK` errors during the move, and `MOVED` errors after it.",
-            source: Source {
-                title: "Redis cluster specification",
-                url: "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Design a timeline for more posts than one database can hold.",
-        answer: &[
-            "I would shard the posts by author. A new post then needs one shard, and so does an author’s own page.",
-            "Each shard makes its own ids from the time, its number and a sequence. They are unique without a shared counter. Sorting by id sorts by time, as far as the clocks agree.",
-            "For a home timeline, the application asks the shards of all followed authors in parallel. It merges their newest posts by id. The next page uses the last id as a cursor, because offsets repeat and skip rows while users write. If a shard does not answer in time, the page comes without it and says so.",
-            "To add a shard, I move users one by one. Their writes pause, their posts are copied, and then the directory is switched. The price of this design is in reading: every page waits for the slowest shard.",
-        ],
-        follow_ups: &[
-            (
-                "What if readers follow thousands of authors?",
-                "Store each timeline ready to read, and add every new post to its followers’ timelines. That is fan-out on write.",
-            ),
-            (
-                "And an author with millions of followers?",
-                "One post would cause millions of writes. Merge such authors in when the timeline is read.",
-            ),
-            (
-                "Why not shard by time?",
-                "All new posts and most reads would go to the newest shard.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -33,7 +33,6 @@ mod judge;
 pub mod keys;
 mod knobs;
 mod laws;
-mod lesson;
 pub mod message;
 mod metrics;
 pub mod model;
@@ -51,5 +50,9 @@ pub mod timeline;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/blog/lesson.md");
+}
 
 pub use model::Blog;

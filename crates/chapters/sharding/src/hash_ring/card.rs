@@ -74,7 +74,7 @@ pub(super) fn is_seeded(knobs: &[i64]) -> bool {
 impl Lab for HashRing {
     const CARD: Card = Card {
         slug: "hash-ring",
-        title: "Consistent hashing",
+        title: lesson::TITLE,
         question: "When a shard joins or leaves, which keys have to move?",
         chapter: crate::TITLE,
         sabotage: "Kills the shard with the most keys; with a replication factor of 1, look-ups of \

@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{ANSWERED, STANDS_IN, WHEN_JOINING};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Sabotage, Said, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 /// The ring alone, without the shares of the shards.
 const RING: Look = Look::Topic("ring");
@@ -199,75 +197,9 @@ pub(super) const SCENARIO: Scenario =
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow without copying nearly all its data.",
-    remember: &[
-        "On a ring, only the keys of the shard that joins or leaves move.",
-        "Virtual nodes make the load even.",
-        "Replicas on the next shards keep a key readable when its owner crashes.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[],
-    next: &[
-        (
-            "blog",
-            "Here keys move in an instant. See what happens to writes while real data is being copied.",
-        ),
-        (
-            "replicated-store",
-            "The shards that hold a key are its preference list. See how reads and writes use that list.",
-        ),
-    ],
-    systems: &[
-        System {
-            name: "Apache Cassandra",
-            setting: "`num_tokens` is the knob “Virtual nodes”. Each keyspace has a replication factor, and racks are the zones.",
-            symptom: "With few random tokens, `nodetool status` shows uneven ownership. After a node joins, the old nodes keep the moved data until `nodetool cleanup`.",
-            source: Source {
-                title: "Cassandra, “Adding, replacing, moving and removing nodes”",
-                url: "https://cassandra.apache.org/doc/latest/cassandra/managing/operating/topo_changes.html",
-            },
-        },
-        System {
-            name: "nginx",
-            setting: "`hash $request_uri` behaves like the strategy modulo. `hash $request_uri consistent` is a ring of 160 points a server, like ketama. But nginx hashes with CRC32 instead of MD5. So it places keys differently from libketama and from this lab.",
-            symptom: "Without `consistent`, one more cache server remaps most keys, and the hit ratio drops.",
-            source: Source {
-                title: "nginx, the directive “hash”",
-                url: "https://nginx.org/en/docs/http/ngx_http_upstream_module.html#hash",
-            },
-        },
-        System {
-            name: "Envoy",
-            setting: "`minimum_ring_size` counts the virtual nodes of all hosts together. Maglev’s `table_size` is the knob “Maglev table”.",
-            symptom: "With a ring that is too small, the gauge `min_hashes_per_host` is low, and hosts get uneven traffic.",
-            source: Source {
-                title: "Envoy, “Supported load balancers”",
-                url: "https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/load_balancing/load_balancers",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How do you spread keys over servers so that adding a server is cheap?",
-        answer: &[
-            "With N servers, the simple way is the key’s hash modulo N. The load is even. But when N changes, nearly every key moves. For a cache, that means a wave of misses at the database.",
-            "I would use consistent hashing. Servers and keys are hashed onto a ring, and a key belongs to the next server clockwise. A new server takes over only the arc before its point. On average one key in N + 1 moves, which is just the new server’s share.",
-            "One point for each server gives very uneven arcs. So each server gets many points, called virtual nodes. With 100 of them the load varies by about 10 %. A larger machine gets more points.",
-            "To survive crashes, each key is also stored on the next servers clockwise, in different zones. The price is that clients must agree on the list of servers, and range queries ask every server.",
-        ],
-        follow_ups: &[
-            (
-                "What if one key gets most of the traffic?",
-                "Hashing cannot divide a key. Cache it, read it from several replicas, or split it by adding a suffix.",
-            ),
-            (
-                "Should a crashed server leave the ring at once?",
-                "Usually not. Replicas answer for it. Removing it copies all its data, and it may be back in a minute.",
-            ),
-            (
-                "What could you use instead of a ring?",
-                "Rendezvous hashing for a few servers, jump hashing for numbered shards, or fixed slots with a directory.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -30,7 +30,6 @@ mod guide;
 mod hands;
 pub mod key_file;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod model;
 pub mod movement;
@@ -45,6 +44,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/hash_ring/lesson.md");
+}
 
 pub use card::Setup;
 pub use lab_kit::measure::numbers as words;

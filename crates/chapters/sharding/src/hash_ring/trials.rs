@@ -1,7 +1,7 @@
 //! What the lab claims of itself.
 
 use super::laws;
-use super::lesson::GRYSKI;
+use super::lesson::sources::GRYSKI;
 use lab_kit::check::Printed;
 use lab_kit::check::Trial::{self, AllSeen, Breaks, Counted, Shortest};
 

@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for IdSchemes {
     const CARD: Card = Card {
         slug: "id-schemes",
-        title: "UUIDs and other id schemes",
+        title: lesson::TITLE,
         question: "What do a counter, ranges, strides, UUIDs and Snowflake ids each pay for the \
                    same requests?",
         chapter: crate::TITLE,

@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{COUNTER, LEASES, RANDOM, SNOWFLAKE, STRIDE};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const FORGETS: Stop = Stop::new(
     &[From("forgetful-counter"), Judged(COUNTER)],
@@ -198,74 +196,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Every scheme paid something. The counter needs a round trip, ranges lose the exact \
              order, and strides resist growth. UUIDs are long, and ids by time trust clocks.",
-    remember: &[
-        "Only one central counter gives an exact order, and every write then depends on it.",
-        "Leased ranges hide round trips and short outages, but leave gaps.",
-        "Ids made locally need no server, but good random bits or clocks and worker numbers.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["forgetful-counter", "hurried-shard", "forgetful-worker", "two-random-bits"],
-    next: &[(
-        "index-pages",
-        "Random ids look free here. See what they cost in the database’s index.",
-    )],
-    systems: &[
-        System {
-            name: "PostgreSQL",
-            setting: "A sequence is the central counter. `CACHE` is “Ids a range”: each session \
-                      takes that many numbers at once.",
-            symptom: "A session that ends loses its unused numbers. Ids have gaps, and are out of \
-                      order between sessions.",
-            source: Source {
-                title: "PostgreSQL, “CREATE SEQUENCE”",
-                url: "https://www.postgresql.org/docs/current/sql-createsequence.html",
-            },
-        },
-        System {
-            name: "MySQL",
-            setting: "`auto_increment_increment` is the stride. `auto_increment_offset` says \
-                      where each server begins.",
-            symptom: "Two servers with the same offset can give the same id. Replication between \
-                      them then stops with a “Duplicate entry” error.",
-            source: Source {
-                title: "MySQL, “Replication Source Options and Variables”",
-                url: "https://dev.mysql.com/doc/refman/8.4/en/replication-options-source.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Auto-increment, UUID or Snowflake: which id would you choose?",
-        answer: &[
-            "With one database I would use its auto-increment. The ids are short and ordered, and \
-             the write needs that database anyway.",
-            "With many databases, a central counter adds a round trip to every write and stops \
-             all writes when it fails. Leasing ranges removes most trips and survives short \
-             outages. But the ids then have gaps and lose their exact order.",
-            "My default there is UUIDv7. Every server makes it alone, nothing has to be \
-             configured, and it sorts roughly by time. It takes 16 bytes, in the row and wherever \
-             the row is referred to. If that is too much, Snowflake ids need only 8 bytes. Then I \
-             have to assign worker numbers and watch the clocks.",
-            "Both reveal when a row was made. Where an id must reveal nothing, I would show a \
-             random UUIDv4 and keep the ordered key inside.",
-        ],
-        follow_ups: &[
-            (
-                "Can two random UUIDs collide?",
-                "With 122 good random bits, an even chance takes about 2.7 × 10¹⁸ ids. A badly \
-                 seeded generator is the real danger.",
-            ),
-            (
-                "What if invoice numbers must have no gaps?",
-                "Update a counter row in the same transaction as the invoice. All invoices then \
-                 wait for that row’s lock.",
-            ),
-            (
-                "How do you add a shard under a stride?",
-                "Let all shards skip past the greatest id before they use the new stride. Or \
-                 begin with a stride that leaves room.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -24,7 +24,6 @@ pub mod id;
 mod knobs;
 mod laws;
 mod leases;
-mod lesson;
 mod local;
 mod metrics;
 pub mod model;
@@ -41,5 +40,9 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/id_schemes/lesson.md");
+}
 
 pub use model::IdSchemes;

@@ -14,7 +14,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Snowflake {
     const CARD: Card = Card {
         slug: "snowflake",
-        title: "Snowflake ids",
+        title: lesson::TITLE,
         question: "Can many machines make unique ids in the order of time without asking each \
                    other?",
         chapter: crate::TITLE,

@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::UNIQUE;
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -183,83 +181,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The workers made unique ids without a single message, nearly in the order of time. \
              That holds while their numbers differ and each remembers its last id.",
-    remember: &[
-        "A Snowflake id is time, worker and sequence, in that order.",
-        "While its clock is behind its last id, a worker must refuse, wait or borrow.",
-        "Two running workers must never have the same number.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["reset", "forgotten", "waited-a-tick"],
-    next: &[
-        ("id-schemes", "Compare Snowflake ids with counters and UUIDs on the same requests."),
-        (
-            "coordination",
-            "See how servers agree on who holds what, as workers must for their numbers.",
-        ),
-    ],
-    systems: &[
-        System {
-            name: "Twitter’s Snowflake",
-            setting: "It is the layout twitter, with “Clock goes back” set to refuse. \
-                      `datacenterId` and `workerId` together are the worker’s number.",
-            symptom: "After a clock is stepped back, requests fail with “Clock moved backwards”.",
-            source: Source {
-                title: "twitter-archive/snowflake, IdWorker.scala",
-                url: "https://github.com/twitter-archive/snowflake/tree/snowflake-2010",
-            },
-        },
-        System {
-            name: "Sonyflake",
-            setting: "`StartTime` is the epoch. `MachineID` is the worker’s number, by default \
-                      the lower 16 bits of the private IP address.",
-            symptom: "Containers on two hosts may have the same private address. Their ids can \
-                      then collide. Sonyflake checks the number only if you supply \
-                      `CheckMachineID`.",
-            source: Source { title: "sony/sonyflake", url: "https://github.com/sony/sonyflake" },
-        },
-        System {
-            name: "chrony",
-            setting: "`makestep` says when the clock may be stepped. Otherwise chrony slews it, \
-                      no faster than `maxslewrate`.",
-            symptom: "A step while the workers run can send their clock back. They then refuse \
-                      requests or stall.",
-            source: Source {
-                title: "chrony.conf(5)",
-                url: "https://chrony-project.org/doc/4.5/chrony.conf.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Design a service that makes unique 64-bit ids, sorted by time.",
-        answer: &[
-            "I would let every server make ids by itself. An id has 41 bits of milliseconds, 10 \
-             bits for the worker and 12 bits of sequence. That gives 69 years, 1,024 workers, and \
-             4,096 ids a millisecond for each worker.",
-            "Ids of different workers differ in the worker’s number. Ids of one worker differ in \
-             time or sequence. When the sequence is used up, the worker waits for the next \
-             millisecond. The time comes first, so ids sort by time as far as the clocks agree.",
-            "Three things can cause a duplicate. A clock can go back, so the worker compares it \
-             with its last id and waits or refuses. A worker can forget that id in a crash, so it \
-             stores how far it has come. And two workers can get the same number, so I would \
-             lease the numbers from a coordination service.",
-        ],
-        follow_ups: &[
-            (
-                "Does a greater id mean a later event?",
-                "Only on one worker. Between workers the order can be wrong by the difference of \
-                 their clocks, plus one tick.",
-            ),
-            (
-                "Must every id be written to disk?",
-                "No. Store a time a few seconds ahead, and stay below it. After a restart, wait \
-                 until that time has passed.",
-            ),
-            (
-                "Why do APIs send these ids as text?",
-                "JavaScript rounds numbers above 2⁵³, which would change the id.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

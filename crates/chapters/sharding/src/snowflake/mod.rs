@@ -32,7 +32,6 @@ mod issuing;
 mod knobs;
 mod laws;
 pub mod ledger;
-mod lesson;
 mod metrics;
 pub mod model;
 pub mod overtaking;
@@ -45,6 +44,10 @@ mod trials;
 #[cfg(feature = "view")]
 mod view;
 pub mod worker;
+
+mod lesson {
+    lab_kit::include_lesson!("src/snowflake/lesson.md");
+}
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use ids::id;

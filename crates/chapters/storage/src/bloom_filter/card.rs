@@ -3,9 +3,9 @@
 use super::guide::{ANSWERS, GUIDE, SCENARIO};
 use super::knobs::{BloomFilter, Settings};
 use super::laws::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN, SAVES};
-use super::lesson::LESSON;
+use super::lesson;
+use super::lesson::sources::{CASSANDRA_TABLE, ROCKSDB};
 use super::rates::{COUNTED, FORMULAS};
-use super::sources::{CASSANDRA_TABLE, ROCKSDB};
 use super::state::{State, Step};
 use super::words::Action;
 use kernel::Knob;
@@ -149,7 +149,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for BloomFilter {
     const CARD: Card = Card {
         slug: "bloom-filter",
-        title: "Bloom filter",
+        title: lesson::TITLE,
         question: "How can a few bits know that a user name is free?",
         chapter: crate::TITLE,
         sabotage: "Takes a name out of the filter, and asks for a name that shares a bit with it",
@@ -164,7 +164,7 @@ impl Lab for BloomFilter {
         ("Large filters", &["million", "blocked"]),
         ("Mistakes", &["clear-bits", "wrap", "race", "trust-filter"]),
     ];
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;

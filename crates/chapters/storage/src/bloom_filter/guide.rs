@@ -1,14 +1,12 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN};
+use super::lesson;
 use super::rates::{EXPECTED, FREE, MEMORY, REPLIES};
-use super::sources::{CASSANDRA, REDIS, ROCKSDB};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{AtMost, Break, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -166,73 +164,10 @@ pub const ANSWERS: &[(&str, &str)] = &[(
 pub const SCENARIO: Scenario =
     Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]);
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Apache Cassandra",
-        setting: "Each data file has a filter of its keys. The table option bloom_filter_fp_chance sets the wanted \
-                  rate: 0.01 by default, and 0.1 with leveled compaction.",
-        symptom: "With a high rate, reads open files that do not have the key. With a low rate, the filters take more \
-                  memory.",
-        source: CASSANDRA,
-    },
-    System {
-        name: "RocksDB",
-        setting: "Its Bloom filter is blocked, with 512 bits in a block. You set the bits per key. For 10, it chooses \
-                  6 hashes.",
-        symptom: "False positives are about 0.957 % there, and not the 0.84 % of the usual formula.",
-        source: ROCKSDB,
-    },
-    System {
-        name: "Redis",
-        setting: "BF.RESERVE key 0.01 1000000 makes a filter for 1 % and a million names.",
-        symptom: "Past that capacity, Redis adds a further filter, which costs memory and time. With NONSCALING, it \
-                  returns an error instead.",
-        source: REDIS,
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How do you check whether a user name is taken, among a billion names?",
-    answer: &[
-        "The database has a unique index, and decides each sign-up. One look-up in that index may well be fast enough.",
-        "If the checks overload it, I put a Bloom filter in memory before it. Each name sets 7 bits. If one bit of a \
-         name is 0, the name is free. If all are 1, I ask the database.",
-        "For 1 % false positives I need 9.6 bits per name, which is 1.2 GB. Then 99 % of the checks for free names \
-         never reach the database. Checks for taken names all do.",
-    ],
-    follow_ups: &[
-        (
-            "How do you delete a name?",
-            "I leave its bits, and rebuild the filter from time to time. A counting filter can delete, at four times \
-             the memory.",
-        ),
-        (
-            "What if the names outgrow the filter?",
-            "False positives rise, but no taken name is called free. The bits cannot give the names back, so I build a \
-             larger filter from the database.",
-        ),
-        (
-            "How many hashes do you use?",
-            "About 0.7 times the bits per name. One or two fewer are faster, and a little worse. \
-             Many more fill the filter.",
-        ),
-        (
-            "Where do databases use them?",
-            "Cassandra and RocksDB can keep a filter for each data file. A read skips the files that certainly lack \
-             the key.",
-        ),
-    ],
-};
-
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "One bit that is 0 proves that a name is free. Bits that are 1 prove nothing, so the database decides. Now \
              type a name of your own. On the tab Play, a calculator below the picture sizes a filter for you.",
-    remember: &[
-        "A Bloom filter says “certainly not” or “perhaps”. The database settles each “perhaps”.",
-        "Ten bits per name and seven hashes give less than 1 % false positives.",
-        "Never clear a bit: other names may need it.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -246,12 +181,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &[],
-    next: &[
-        ("index-pages", "See what the look-up in the database costs, which the filter saves."),
-        ("threads", "See the lost update of two writers, step by step."),
-        ("merkle", "See hashes find the one row in which two copies differ."),
-        ("databases", "See an LSM tree skip files with a Bloom filter for each."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -7,7 +7,6 @@ mod filter;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod names;
 mod rates;
@@ -17,12 +16,15 @@ mod sabotage;
 #[cfg(test)]
 mod scenarios;
 mod server;
-mod sources;
 mod state;
 #[cfg(feature = "view")]
 mod units;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/bloom_filter/lesson.md");
+}
 
 pub use knobs::BloomFilter;

@@ -1,7 +1,7 @@
 //! The false positive rate: as it is counted, and by its formulas.
 
 use super::knobs::{BloomFilter, Kind, Mistake, Settings};
-use super::sources::{CAO, CHRISTENSEN};
+use super::lesson::sources::{CAO, CHRISTENSEN};
 use super::state::Tally;
 use bloom::sizing::usual_rate;
 use kernel::Figure;

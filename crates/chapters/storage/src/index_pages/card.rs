@@ -2,13 +2,12 @@
 
 use super::action::{Action, Which};
 use super::formulas::FORMULAS;
-use super::lesson::LESSON;
 use super::metrics::FAMILIES;
 use super::model::{IndexPages, State};
 use super::presets::PRESETS;
 use super::setup::{KNOBS, Setup};
 use super::tree::Split;
-use super::{guide, laws, telling, trials};
+use super::{guide, laws, lesson, telling, trials};
 use kernel::sweep::Length;
 use kernel::{Knob, Span, Stop, Time};
 use lab_kit::check::Trial;
@@ -22,7 +21,7 @@ const BROKEN_POOL: u32 = 6;
 impl Lab for IndexPages {
     const CARD: Card = Card {
         slug: "index-pages",
-        title: "B+ tree indexes",
+        title: lesson::TITLE,
         question: "Why does a random key make an index slow, and when does it not?",
         chapter: crate::TITLE,
         sabotage: "Shrinks each pool to six pages, so that random keys wait for the disk; then \
@@ -51,7 +50,7 @@ impl Lab for IndexPages {
         "Counted keys use only the path from the root to the last leaf. These few pages stay in \
          memory, even in a pool of eight.",
     )];
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;

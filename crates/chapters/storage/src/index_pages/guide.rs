@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::READ;
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const THOUSAND: &str = "four-keys&rows=1000&batch=20";
 
@@ -179,78 +177,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Random keys became slow when their index outgrew memory. A test with a small table \
              would never have shown that.",
-    remember: &[
-        "Ascending keys write to the last page. Random keys write to any page.",
-        "Random keys cost disk reads once the index is larger than memory.",
-        "Ids that begin with the time behave like a counter, and need no central server.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["every-order"],
-    next: &[
-        ("id-schemes", "See what each kind of id costs before it reaches the index."),
-        ("cdn", "The pool is a cache. See the same limits in caches around the world."),
-        (
-            "write-ahead-log",
-            "Changed pages wait in the pool. See how a log protects them from a power cut.",
-        ),
-        ("database-scaling", "A rising key suits one index, and overloads one shard. See why."),
-        ("databases", "See a B+ tree beside an LSM tree, and which pages a question reads."),
-    ],
-    systems: &[
-        System {
-            name: "MySQL’s InnoDB",
-            setting: "Rows are stored by primary key. `innodb_page_size` is the knob “Page”, and \
-                      `innodb_buffer_pool_size` is “Pool”, in bytes.",
-            symptom: "With random keys, pages are between half and 15/16 full. \
-                      `Innodb_buffer_pool_reads` climbs once the table outgrows the pool.",
-            source: Source {
-                title: "MySQL, “The Physical Structure of an InnoDB Index”",
-                url: "https://dev.mysql.com/doc/refman/8.4/en/innodb-physical-structure.html",
-            },
-        },
-        System {
-            name: "PostgreSQL",
-            setting: "An index’s `fillfactor`, 90 by default, is “Fill factor”. `shared_buffers` \
-                      is the pool, and `REINDEX` rebuilds a tree.",
-            symptom: "Random keys split pages all over the index, and `pgstatindex` shows a low \
-                      `avg_leaf_density`. The table itself is not sorted by key.",
-            source: Source {
-                title: "PostgreSQL, “CREATE INDEX”",
-                url: "https://www.postgresql.org/docs/current/sql-createindex.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Inserts became slow as the table grew. Its primary key is a random UUID. Why?",
-        answer: &[
-            "The primary key is a B+ tree, which keeps its entries sorted in pages of a fixed \
-             size. The database holds recently used pages in memory, in the buffer pool.",
-            "An ascending key always goes to the last page. That page is in memory, and one write \
-             stores many rows. A random key goes to any page. While the whole index fits in \
-             memory, that costs little. Once it is much larger, nearly every insert reads one \
-             page from disk and writes another back.",
-            "Random inserts also split pages in the middle, so pages are only about 69 % full. \
-             With a key of 16 bytes, the index outgrows memory even sooner.",
-            "I would confirm this by comparing the size of the index with the pool, and by \
-             watching the disk reads. More memory buys time. The cure is a key that begins with \
-             the time, such as UUIDv7.",
-        ],
-        follow_ups: &[
-            (
-                "Does rebuilding the index help?",
-                "Only briefly. It packs the pages, but new random keys split them again.",
-            ),
-            (
-                "When are ascending keys worse?",
-                "In a store that is sharded by ranges of keys. All inserts go to the last shard.",
-            ),
-            (
-                "Why does the key’s length matter?",
-                "Fewer keys fit on a page. In InnoDB every secondary index also repeats the \
-                 primary key.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -26,7 +26,6 @@ mod guide;
 pub mod history;
 pub mod keys;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod model;
 pub mod predict;
@@ -40,6 +39,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/index_pages/lesson.md");
+}
 
 pub use btree::{pool, sheaf, tree};
 pub use keys::{KeyKind, Source};

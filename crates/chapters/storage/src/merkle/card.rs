@@ -1,13 +1,15 @@
-//! Card, presets, lesson, formulas and trials.
+//! Card, presets, formulas and trials.
 
-use super::guide::{CASSANDRA, GUIDE, TRIES};
+use super::guide::GUIDE;
+use super::lesson;
+use super::lesson::sources::{CASSANDRA, DYNAMO};
 use super::model::{Action, FOUND, Knobs, Merkle, Mistake, REPAIRED, SOUND, State, THRIFTY};
 use kernel::Knob;
 use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
 use lab_kit::guide::Guide;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Source};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 use std::borrow::Cow;
 
 lab_kit::presets! { Knobs::KNOBS;
@@ -19,47 +21,6 @@ lab_kit::presets! { Knobs::KNOBS;
     "big-leaves", "Big leaves", "depth=15&seed=1", "The tree is 32 times smaller. One missed write costs 32 keys.";
     "xor", "Hashes without keys", "keys=16&missed=3&mistake=xor&seed=1", "The hashes leave out the keys. Two equal changes get the same hash, and cancel under XOR.";
 }
-
-const DYNAMO: Source = Source {
-    title: "DeCandia and others, Dynamo, SOSP 2007, section 4.7",
-    url: "https://doi.org/10.1145/1294261.1294281",
-};
-
-const LESSON: Lesson = Lesson {
-    what: "A hash is a short fingerprint of data. In a Merkle tree, each leaf is the hash of a range of \
-        keys. Each parent is the hash of its children. Two replicas compare their roots, and descend only \
-        where hashes differ.",
-    why: "Replicas miss writes, and disks damage data. A background repair, called anti-entropy, must find \
-        these few keys among millions.",
-    when: &["Use it when two large copies are nearly equal, and no log says what changed."],
-    when_not: &[
-        "Copy everything to an empty replica. A tree would only add hashes.",
-        "Replay the log if the replica knows its offset in it.",
-    ],
-    wrong: &[
-        "A replica hashes values without their keys. Two equal changes then cancel under XOR. With the keys \
-         in the hashes, XOR works: Cassandra uses it.",
-        "A replica caches its tree and never rebuilds it. A flipped bit on the disk stays hidden.",
-        "A leaf covers many keys. One difference sends them all, which is called overstreaming.",
-    ],
-    trade_offs: &[
-        "Smaller leaves send fewer keys, and the tree needs more memory.",
-        "More children a node save round trips, and cost more hashes.",
-        "The tree saves traffic, not reading. To build it, a replica reads all its data.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "Hashes of 64 bits. The picture shows their first digits.",
-        "All keys start with the value 0. Untouched ranges of one size share a hash, which is computed once.",
-        "A repair compares snapshots. A change during a repair starts another one.",
-    ],
-    not_modelled: &[
-        "Sending the whole tree at once, as Cassandra does. That costs all hashes, but only one round trip.",
-        "Which value is newer. Here replica A always wins.",
-        "The time to build a tree, lost messages, and attackers who forge hashes.",
-    ],
-    sources: &[DYNAMO, CASSANDRA],
-};
 
 const RANDOM: &str = "It needs missed writes at random keys, and trees without a mistake.";
 
@@ -157,7 +118,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Merkle {
     const CARD: Card = Card {
         slug: "merkle",
-        title: "Merkle trees",
+        title: lesson::TITLE,
         question: "How do two copies find what differs without sending everything?",
         chapter: crate::TITLE,
         sabotage: "Flips a bit on the disk of replica B",
@@ -172,7 +133,7 @@ impl Lab for Merkle {
          need ten more levels: 41 hashes in all.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -1,18 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
+use super::lesson;
 use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
-use lab_kit::Source;
 use lab_kit::guide::Go::{Do, From, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
-
-pub const CASSANDRA: Source = Source {
-    title: "DataStax, Cassandra 3: anti-entropy repair",
-    url: "https://docs.datastax.com/en/cassandra-oss/3.x/cassandra/operations/opsRepairNodesManualRepair.html",
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -129,11 +122,6 @@ pub const SCENARIO: Scenario = Scenario::new("missed keys neighbours", &[Work::S
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "One equal hash rules out a whole range. So 41 hashes found one key in a million, and only that key was sent.",
-    remember: &[
-        "Equal roots mean equal data, after one comparison.",
-        "Twice as many leaves cost only two more hashes for each difference.",
-        "The leaf is the unit of repair: a smaller tree sends more keys.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -147,48 +135,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &["small", "everything", "xor"],
-    next: &[
-        ("replicated-store", "See how replicas come to differ, and which value wins."),
-        ("hash-ring", "See which replicas share a range of keys."),
-        ("bloom-filter", "See another summary by hashes: a few bits that stand for a set."),
-    ],
-    systems: &[
-        System {
-            name: "Cassandra",
-            setting: "The command nodetool repair builds and compares the trees. Its classic depth is 15, as in “Big leaves”. Replicas send whole trees, not the 31 hashes of a descent. Hashes are combined by XOR, but include the keys.",
-            symptom: "Building the trees loads the disks. Among a million partitions, one damaged partition streams about 30.",
-            source: CASSANDRA,
-        },
-        System {
-            name: "Riak KV",
-            setting: "With anti_entropy = active, trees are cached on disk. They are rebuilt after anti_entropy.tree.expiry, one week by default.",
-            symptom: "The trees miss silent disk damage until they are rebuilt. The command riak-admin aae-status shows their age.",
-            source: Source {
-                title: "Riak KV: managing active anti-entropy",
-                url: "https://docs.riak.com/riak/kv/2.2.3/using/cluster-operations/active-anti-entropy/",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "Two replicas hold a terabyte each. How do you find where they differ?",
-        answer: &[
-            "I would use Merkle trees. Both replicas split their keys into the same ranges, and hash the keys and values of each range. These hashes are the leaves. Each parent is the hash of its children, up to one root.",
-            "The replicas compare their roots. If the roots are equal, they are done. Otherwise they compare the children, and descend only where hashes differ. At the leaves they exchange the keys. One difference among a million leaves costs 41 hashes. Traffic grows with the number of differences, and only logarithmically with the data.",
-            "There are two costs. Building a tree reads all data, so I would throttle it, or update the tree on every write. And memory limits the number of leaves, so a leaf also sends keys that were equal. For an empty replica I would just copy everything.",
-        ],
-        follow_ups: &[
-            (
-                "Which replica has the right value?",
-                "The tree does not say. Timestamps or vector clocks decide, and checksums reveal damage.",
-            ),
-            (
-                "What happens to deleted keys?",
-                "A deletion must stay as a marker, a tombstone. Otherwise the repair brings the key back.",
-            ),
-            (
-                "Why one tree for each range of the ring?",
-                "Two servers share only some ranges. Trees can be compared only if they cover the same keys.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

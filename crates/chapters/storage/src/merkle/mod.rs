@@ -20,4 +20,8 @@ pub mod tree;
 #[cfg(feature = "view")]
 mod view;
 
+mod lesson {
+    lab_kit::include_lesson!("src/merkle/lesson.md");
+}
+
 pub use model::Merkle;

@@ -3,8 +3,8 @@
 use super::collection::Collection;
 use super::knobs::Settings;
 use super::laws::*;
+use super::lesson::sources::{EXPLAIN, EXPLAIN_6, NEAR_REAL_TIME, RANK_BM25};
 use super::model::{Focus, FullTextSearch, State};
-use super::sources::{EXPLAIN, EXPLAIN_6, NEAR_REAL_TIME, RANK_BM25};
 use super::steps::{Action, named, texts};
 use super::{guide, lesson};
 use kernel::Knob;
@@ -158,7 +158,7 @@ fn cursors(model: &FullTextSearch, state: &State) -> Option<String> {
 impl Lab for FullTextSearch {
     const CARD: Card = Card {
         slug: "search",
-        title: "Inverted index and full-text search",
+        title: lesson::TITLE,
         question: "How does a search find texts without reading them, and why does one rank first?",
         chapter: crate::TITLE,
         sabotage: "Writes a text that says one word 100 times",

@@ -1,13 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{FOUND, SAME_AS_READING, SATURATES, STAYS_DELETED, STUFFED_WINS};
-use super::sources::{FTS5, NEAR_REAL_TIME, POSTGRESQL};
+use super::lesson;
 use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const ALL_WRITTEN: Go = Said("text 6 is written");
 
@@ -173,11 +171,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The index did the reading when the texts were written. A query only walked two lists, and BM25 \
              ordered the hits.",
-    remember: &[
-        "An inverted index lists, for each word, the texts that have it.",
-        "BM25 prefers rare words and short texts. Each repeat of a word adds less.",
-        "A new text waits for a refresh. A deleted text takes space until a merge.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -195,58 +188,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("index-pages", "See how a B+ tree finds a row by its key."),
-        (
-            "live-migration",
-            "See how change data capture keeps a second store, such as a search index, up to date.",
-        ),
-        ("write-ahead-log", "See how a log keeps the writes in a buffer through a power cut."),
-        ("databases", "See a text index beside eight other layouts of the same data."),
-    ],
-    systems: &[
-        System {
-            name: "Elasticsearch",
-            setting: "Ranking “bm25”. “Refresh every” is index.refresh_interval, by default 1 s while searches come.",
-            symptom: "A test writes a document, searches at once, and finds nothing.",
-            source: NEAR_REAL_TIME,
-        },
-        System {
-            name: "SQLite FTS5",
-            setting: "Ranking “fts5”, with k₁ fixed at 1.2 and b at 0.75. The function bm25() negates the score.",
-            symptom: "A word in half of the rows or more scores almost 0.",
-            source: FTS5,
-        },
-        System {
-            name: "PostgreSQL",
-            setting: "A GIN index on a tsvector is the inverted index. The text search configuration is the analyzer.",
-            symptom: "A query with another configuration than the stored tsvector misses rows.",
-            source: POSTGRESQL,
-        },
-    ],
-    interview: Interview {
-        question: "How would you add search to a shop with millions of products?",
-        answer: &[
-            "I would build an inverted index. An analyzer cuts each description into terms. Each term has a sorted \
-             list of the products that contain it.",
-            "A query goes through the same analyzer. It intersects the lists for AND, and joins them for OR. BM25 \
-             ranks the hits by rarity, repeats and length.",
-            "The database stays the source of truth, and change data capture feeds the index. Search may lag by \
-             seconds, so the checkout reads price and stock from the database.",
-        ],
-        follow_ups: &[
-            (
-                "How is a document updated?",
-                "The old version gets a delete mark, and the new one goes into a new segment. A merge frees the space.",
-            ),
-            (
-                "How does the index grow beyond one server?",
-                "Each shard indexes some of the documents. A query goes to all shards, and their best hits are combined.",
-            ),
-            (
-                "How does BM25 differ from TF-IDF?",
-                "Both weigh rare words more. In BM25 the gain from repeats has a limit, and b sets the cost of length.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -9,7 +9,6 @@ mod guide;
 mod index;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod observer;
 #[cfg(any(test, feature = "view"))]
@@ -17,12 +16,15 @@ mod published;
 mod query;
 #[cfg(feature = "view")]
 mod real;
-mod sources;
 mod steps;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod walk;
+
+mod lesson {
+    lab_kit::include_lesson!("src/search/lesson.md");
+}
 
 pub use model::FullTextSearch;

@@ -2,8 +2,8 @@
 
 use super::collection::{Collection, Operator};
 use super::knobs::{Mistake, Scoring, Settings};
+use super::lesson::sources::{BOOK, EXPLAIN, EXPLAIN_6, FTS5, LUCENE, OLD_EXPLAIN, RANK_BM25};
 use super::model::State;
-use super::sources::{BOOK, EXPLAIN, EXPLAIN_6, FTS5, LUCENE, OLD_EXPLAIN, RANK_BM25};
 use kernel::decimal::fixed;
 use lab_kit::Source;
 use text_index::DocId;

@@ -1,14 +1,14 @@
 //! Card, presets, coverage and trials.
 
 use super::briefs::{ANSWERS, SCENARIO, explain};
-use super::caveats;
 use super::formulas::FORMULAS;
-use super::guide::{GUIDE, TRIES};
+use super::guide::GUIDE;
 use super::knobs::{Architecture, Design, SHEET_KNOBS};
 use super::laws;
 use super::parts::Part;
 use super::state::State;
 use super::words::{Action, Whole};
+use super::{caveats, lesson};
 use kernel::decimal::fixed;
 use kernel::sweep::Length;
 use kernel::{Knob, Span};
@@ -118,7 +118,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for Architecture {
     const CARD: Card = Card {
         slug: "architecture",
-        title: "Design a whole system",
+        title: lesson::TITLE,
         question: "Where does it break first?",
         chapter: crate::whole_system::TITLE,
         sabotage: "Kills the cache, or else another machine",
@@ -136,7 +136,7 @@ impl Lab for Architecture {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = Lesson { try_this: lab_kit::lines!(TRIES), ..super::lesson::LESSON };
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: Scenario = SCENARIO;

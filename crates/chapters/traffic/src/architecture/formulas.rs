@@ -1,6 +1,7 @@
 //! Closed forms: the load of each part, and the mean latency of a Jackson network.
 
 use super::knobs::{Design, FanOut, Fault, Mistake, Redirect, Traffic};
+use super::lesson::sources::JACKSON;
 use super::parts::Part;
 use balance::Policy;
 use kernel::Span;
@@ -9,11 +10,6 @@ use lab_kit::measure::Formula;
 use std::borrow::Cow;
 
 type Value<T = f64> = Result<T, Cow<'static, str>>;
-
-pub const JACKSON: Source = Source {
-    title: "Jackson, Networks of Waiting Lines, Operations Research 5(4), 1957",
-    url: "https://doi.org/10.1287/opre.5.4.518",
-};
 
 const OPERATIONAL: Source = Source {
     title: "Denning and Buzen, The Operational Analysis of Queueing Network Models, 1978",

@@ -1,11 +1,11 @@
-//! Story, things to try, and what comes next.
+//! Story and things to try.
 
 #[cfg(test)]
 mod tests;
 
 use super::briefs::BRIEFS;
 use super::laws::{CACHE, DATABASE, KEPT};
-use super::lesson::{INTERVIEW, SYSTEMS};
+use super::lesson;
 use kernel::Machine;
 use lab_kit::guide::Go::{From, Judged, Tab, Until};
 use lab_kit::guide::{Guide, Look, Shield, Stop};
@@ -181,27 +181,9 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The system serves 32 times as many users as at first. Each new part removed one bottleneck, and the \
              next one appeared. The CDN, the load balancer and the queue are still single points of failure.",
-    remember: &[
-        "The part with the highest utilisation breaks first. Only a change that relieves this part helps.",
-        "Caches and replicas take reads, shards divide writes, and a queue moves slow work out of the request.",
-        "A part is a single point of failure unless the remaining machines can do its work.",
-    ],
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,
-    next: &[
-        (
-            "load-balancing",
-            "The load balancer’s choice of a server decides how long requests wait.",
-        ),
-        (
-            "cache-strategies",
-            "Here a hit is a chance. A real cache must be filled, and can be stale.",
-        ),
-        ("database-scaling", "Replicas lag behind their primary, and shards split your queries."),
-        ("failover", "Here a replica simply takes over. Raft shows how machines agree on that."),
-    ],
     paced: &[],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

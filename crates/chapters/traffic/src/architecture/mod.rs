@@ -14,7 +14,6 @@ mod guide;
 mod headroom;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod observer;
 mod parts;
@@ -27,5 +26,9 @@ mod state;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/architecture/lesson.md");
+}
 
 pub use knobs::Architecture;

@@ -161,7 +161,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for CacheStrategies {
     const CARD: Card = Card {
         slug: "cache-strategies",
-        title: "Caching strategies",
+        title: lesson::TITLE,
         question: "Does a write go to the cache or the database first, and what can go wrong?",
         chapter: crate::TITLE,
         sabotage: "Crashes a cache",

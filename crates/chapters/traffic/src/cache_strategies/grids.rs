@@ -2,7 +2,7 @@
 
 use super::knobs::Workload;
 use super::laws::AGREES;
-use super::sources::{AZURE, LAMPORT, MEMCACHE};
+use super::lesson::sources::{AZURE, LAMPORT, MEMCACHE};
 use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::check::tally::{Published, Tally};
 

@@ -1,14 +1,12 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::knobs::CacheStrategies;
 use super::laws::{AGREES, KEPT, ONE_FETCH};
-use super::sources::{COHERENCE, DAX, MEMCACHE, REDIS};
+use super::lesson;
 use lab_kit::guide::Go::{Do, Fire, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
 const STORY: &[Stop] = &[
@@ -181,11 +179,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Cache and database cannot change in the same step. The order of their steps decides what can be stale, \
              and what a crash loses.",
-    remember: &[
-        "Write the database, then delete the key. A lease keeps a slow reader’s old value out.",
-        "Write-back acknowledges before the database has the write, so a crash can lose it.",
-        "A TTL limits staleness. Single flight stops the stampede when a key expires.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -204,62 +197,5 @@ pub const GUIDE: Guide = Guide {
         },
     ],
     paced: &[],
-    next: &[
-        ("cdn", "See caches near their users, with the rules of HTTP."),
-        ("retry-storm", "See how a short overload, such as a stampede, can last for ever."),
-        ("hash-ring", "See why a ring moves few keys, and a modulo moves most."),
-        ("bloom-filter", "See how to keep reads of missing keys away from the database."),
-        ("architecture", "See what happens to a whole system when its cache dies."),
-    ],
-    systems: &[
-        System {
-            name: "Memcache at Facebook",
-            setting: "Strategy “cache-aside” with Protection “lease”. The lease is a 64-bit token for one key.",
-            symptom: "Without leases, old values are set after a delete, and database queries peak.",
-            source: MEMCACHE,
-        },
-        System {
-            name: "Redis",
-            setting: "Slots is maxmemory. Eviction is maxmemory-policy: allkeys-lru or allkeys-lfu, both approximate.",
-            symptom: "Under the policy noeviction, a full Redis answers new writes with an error.",
-            source: REDIS,
-        },
-        System {
-            name: "Amazon DAX",
-            setting: "Strategy “write-through”. An application that writes DynamoDB directly uses write-around.",
-            symptom: "After a direct write, readers of the cache keep getting the old item.",
-            source: DAX,
-        },
-        System {
-            name: "Oracle Coherence",
-            setting: "Write-back is called write-behind. The refresh-ahead-factor is 0.5 here.",
-            symptom: "Under write-behind, the database lags behind the cache by the configured delay.",
-            source: COHERENCE,
-        },
-    ],
-    interview: Interview {
-        question: "How do you keep a cache consistent with its database?",
-        answer: &[
-            "I start with cache-aside. Readers fill the cache on a miss. Writers write the database, and then \
-             delete the key.",
-            "One race remains: a slow reader can store an old value after the delete. A lease prevents that. A TTL \
-             limits the damage of a lost delete.",
-            "Against stampedes I add single flight, in the cache if many servers read the key. I use write-back \
-             only where losing the latest writes is acceptable.",
-        ],
-        follow_ups: &[
-            (
-                "Why delete the key instead of setting the new value?",
-                "Two sets can arrive in the wrong order, and the older value stays. Deletes work in any order.",
-            ),
-            (
-                "Is write-through always consistent?",
-                "No. A slow fetch can still overwrite a newer value. The cache needs a lease, or a lock for each key.",
-            ),
-            (
-                "What happens when the cache dies?",
-                "Its reads go to the database. After a hit ratio of 99 %, that is up to 100 times as many reads.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

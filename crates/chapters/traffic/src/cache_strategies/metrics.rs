@@ -1,7 +1,7 @@
 //! What many runs measure, and what theory says of it.
 
 use super::knobs::{CacheStrategies, Mistake, Settings, Workload, weight};
-use super::sources::{COHERENCE, VATTANI};
+use super::lesson::sources::{COHERENCE, VATTANI};
 use super::words::Fact;
 use crate::arrivals::Arrivals;
 use crate::caching::{Eviction, Protection, Strategy};

@@ -9,19 +9,21 @@ mod guide;
 mod knobs;
 mod lamport;
 mod laws;
-mod lesson;
 mod metrics;
 mod model;
 mod observer;
 #[cfg(feature = "view")]
 mod real;
 mod rules;
-mod sources;
 mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/cache_strategies/lesson.md");
+}
 
 pub use knobs::CacheStrategies;

@@ -5,11 +5,10 @@ use super::catalogue::Kind;
 use super::formulas::FORMULAS;
 use super::grids::GRIDS;
 use super::knobs::KNOBS;
-use super::lesson::LESSON;
 use super::model::{Cdn, Mistake};
 use super::presets::{COUNTEREXAMPLES, PRESETS};
 use super::state::{Health, State};
-use super::{guide, laws, telling, trials};
+use super::{guide, laws, lesson, telling, trials};
 use kernel::sweep::Length;
 use kernel::{Knob, Span};
 use lab_kit::check::Trial;
@@ -21,7 +20,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Cdn {
     const CARD: Card = Card {
         slug: "cdn",
-        title: "CDN: a content delivery network",
+        title: lesson::TITLE,
         question: "Why is the second visitor so much faster?",
         chapter: crate::TITLE,
         sabotage: "Stops the edge that serves most people",
@@ -74,7 +73,7 @@ impl Lab for Cdn {
     const PICTURE: &'static str =
         "An edge near the visitors answers from its copy, far from the origin";
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;

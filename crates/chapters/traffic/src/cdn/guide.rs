@@ -1,11 +1,9 @@
-//! Story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{LANGUAGE, PRIVATE, PURGED};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const WRONG_COPY: Stop = Stop::new(
     &[From("purge-race"), Judged(PURGED)],
@@ -189,11 +187,6 @@ pub(super) const SCENARIO: Scenario =
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The second visitor was eight times faster, because the first one left a copy nearby. The price is that a copy can be old, or meant for another person.",
-    remember: &[
-        "A hit is fast because the answer travels a short way.",
-        "A copy may be out of date until its lifetime ends or a purge removes it.",
-        "A shared cache must not keep what was made for one person.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -206,51 +199,5 @@ pub(super) const GUIDE: Guide = Guide {
         "refresh",
         "by-hand",
     ],
-    next: &[
-        ("load-balancing", "Misses still reach the origin. See how its servers share them."),
-        ("hash-ring", "See how an edge chooses the machine for each object."),
-        ("cache-strategies", "See a cache in front of a database, where writes come too."),
-    ],
-    systems: &[
-        System {
-            name: "nginx",
-            setting: "`proxy_cache_lock` is the knob “Collapsing”, but only for objects that are not cached yet. `max_size` of `proxy_cache_path` is the room. `proxy_cache_use_stale` allows stale copies.",
-            symptom: "The lock is off by default. A crowd then shows as many lines with `$upstream_cache_status` MISS for one address.",
-            source: Source {
-                title: "nginx, the proxy module",
-                url: "https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_cache_lock",
-            },
-        },
-        System {
-            name: "Amazon CloudFront",
-            setting: "`MinTTL` and `MaxTTL` limit the knob “Lifetime”. An invalidation is a purge, and Origin Shield is the shield.",
-            symptom: "With `MinTTL` above 0, even answers marked `private` are cached. Visitors may then see each other’s pages.",
-            source: Source {
-                title: "CloudFront, “CachePolicyConfig”",
-                url: "https://docs.aws.amazon.com/cloudfront/latest/APIReference/API_CachePolicyConfig.html",
-            },
-        },
-    ],
-    interview: Interview {
-        question: "How does a CDN make a site faster, and how do you keep its content right?",
-        answer: &[
-            "Distance costs time, however fast the servers are. A CDN puts caches, its edges, near the visitors. On a miss the edge fetches the object from the origin and keeps a copy. Later visitors get that copy after a short trip, and the origin sees only the misses.",
-            "The origin controls this with Cache-Control. I would give scripts and pictures a new address for each version, and a lifetime of a year. Pages get a short lifetime, and a purge when a change is urgent. Personal answers are marked private. Answers that depend on the language say so with Vary.",
-            "The danger for the origin is many misses at once. So an edge collapses equal requests into one, and a shield does the same for all edges. Where old content is acceptable, edges serve a stale copy while they refresh it or while the origin is down.",
-        ],
-        follow_ups: &[
-            (
-                "The hit ratio falls from 99 % to 98 %. Does that matter?",
-                "Yes. The misses double, and so does the load on the origin.",
-            ),
-            (
-                "Why prefer new addresses to purges?",
-                "A purge takes time, can race with a fetch, and does not reach browsers’ caches.",
-            ),
-            (
-                "How does a visitor find the nearest edge?",
-                "DNS answers with a nearby address. Or all edges announce the same address, which is called anycast.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

@@ -13,7 +13,6 @@ mod guide;
 mod http;
 mod knobs;
 pub mod laws;
-mod lesson;
 pub mod message;
 mod metrics;
 pub mod model;
@@ -32,6 +31,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/cdn/lesson.md");
+}
 
 pub use cache_sim::{eviction, trace};
 #[cfg(feature = "serde")]

@@ -1,9 +1,10 @@
-//! Card, presets, lesson and trials.
+//! Card, presets and trials.
 
-use super::guide::{GUIDE, TRIES};
+use super::guide::GUIDE;
 use super::knobs::LoadBalancing;
 use super::laws::{self, ANSWERED, BUSIEST, MOVED, ONCE, SAVED, STICKY, TURNS, UNEVEN};
-use super::metrics::{FORMULAS, MITZENMACHER, NGINX};
+use super::lesson;
+use super::metrics::FORMULAS;
 use super::model::FEW;
 use super::rules::{Mode, State};
 use super::words::Action;
@@ -13,7 +14,7 @@ use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shows};
 use lab_kit::check::{Mean, Small};
 use lab_kit::guide::Guide;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset, Source};
+use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { LoadBalancing::KNOBS;
     "slow", "One slow server", "speed=25&load=80&seed=1",
@@ -37,62 +38,6 @@ lab_kit::presets! { LoadBalancing::KNOBS;
     "by-hand", "One POST", "load=0&servers=3&clients=3&seed=1&cues=Spost",
         "A client sends one POST. Send more requests, and crash a server while it works.";
 }
-
-const LESSON: Lesson = Lesson {
-    what: "A load balancer is a reverse proxy in front of several servers. A policy chooses the server for each \
-           request. Health checks take dead servers out.",
-    why: "One server has a limit, and it can crash. With several servers behind one address, clients notice neither.",
-    when: &[
-        "Round robin takes the servers in turn. It fits equal servers and similar requests.",
-        "Weights give a faster server more turns. They fit speeds that you know in advance.",
-        "Least connections takes the server with the fewest open connections. It adapts to slow servers and requests.",
-        "Two choices draws two servers and takes the emptier one. It fits many balancers, or counts that are old.",
-        "IP hash computes the server from the client’s address. It fits servers that keep sessions in memory.",
-    ],
-    when_not: &[
-        "Only one server has the data. Route by key instead, with consistent hashing.",
-        "The database behind the servers is the limit. More servers only add to its load.",
-    ],
-    wrong: &[
-        "Round robin gives a slow server as much as the others. Its queue grows while they are idle.",
-        "An office sends all requests through one forward proxy. IP hash sees one client, and overloads one server.",
-        "The balancer counts idle connections. A new server has none, and gets far too many requests.",
-        "A broken server answers errors at once. It looks idle, so least connections prefers it.",
-        "The balancer uses old counts. All requests go to the server that was emptiest, until the next refresh.",
-        "The balancer resends a POST after a crash. The first server had carried it out, so the client pays twice.",
-    ],
-    trade_offs: &[
-        "Frequent health checks find a crash sooner. They also take a healthy server out for a short pause.",
-        "A second try hides a crash, but only an idempotent request may be repeated. It also adds load.",
-        "A choice per connection is cheap. A choice per request is more even, but the balancer must decrypt TLS.",
-    ],
-    try_this: lab_kit::lines!(TRIES),
-    modelled: &[
-        "Requests arrive at random, steadily or in bursts. Their work is exponentially distributed.",
-        "Every policy gets the same requests.",
-        "A server works on one request at a time. With 250 requests in its queue, it answers further ones with errors.",
-        "A refused request goes to the next server. A GET that a crash interrupts is resent once. An error is passed on.",
-        "The response time is measured at the balancer, for requests that succeed.",
-        "The p99 is the response time that 99 of 100 requests stay within. Like p50 and p95, it includes the warm-up.",
-    ],
-    not_modelled: &[
-        "The balancer never fails. Real systems run several, behind DNS or a shared address.",
-        "A crash closes connections at once, and a health check takes no time. A silent machine needs time-outs.",
-        "Behind a real network balancer, the client has to resend an interrupted request.",
-    ],
-    sources: &[
-        MITZENMACHER,
-        NGINX,
-        Source {
-            title: "Google, Site Reliability Engineering, chapter 20: Load Balancing in the Datacenter",
-            url: "https://sre.google/sre-book/load-balancing-datacenter/",
-        },
-        Source {
-            title: "RFC 9110, HTTP Semantics, sections 3.7 (intermediaries) and 9.2.2 (idempotent methods)",
-            url: "https://www.rfc-editor.org/rfc/rfc9110",
-        },
-    ],
-};
 
 const TRIALS: &[Trial] = &[
     Proved("by-hand&fall=1&rise=1", "requests=2&crashes=1", 4_982),
@@ -169,7 +114,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for LoadBalancing {
     const CARD: Card = Card {
         slug: "load-balancing",
-        title: "Load balancing",
+        title: lesson::TITLE,
         question: "Which server should answer the next request?",
         chapter: crate::TITLE,
         sabotage: "Makes a server answer errors at once",
@@ -190,7 +135,7 @@ impl Lab for LoadBalancing {
          The balancer sends it about half of all requests.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

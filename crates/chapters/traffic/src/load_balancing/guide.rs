@@ -1,13 +1,10 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
-use super::LoadBalancing;
 use super::laws::{ANSWERED, BUSIEST, ONCE, SAVED, STICKY, UNSURE};
-use super::metrics::NGINX;
+use super::{LoadBalancing, lesson};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
-use lab_kit::{Source, until};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::until;
 
 const FIRST: Look = Look::Named("server 1");
 
@@ -150,67 +147,6 @@ const CHALLENGES: &[Challenge] = &[
     },
 ];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "nginx",
-        setting: "An upstream block uses weighted round robin, or least_conn, ip_hash or “random \
-                  two”. “proxy_next_upstream error timeout non_idempotent” is the mistake \
-                  resend-posts.",
-        symptom: "When all servers count as failed, the log says “no live upstreams”, and clients get 502.",
-        source: NGINX,
-    },
-    System {
-        name: "HAProxy",
-        setting: "“balance” is the policy: roundrobin, leastconn, source or random. Its random is two choices. By default, source is the mistake hash-modulo: add “hash-type consistent”. “check inter 2s fall 3 rise 2” \
-                  tests the port. “option httpchk” sends a request.",
-        symptom: "After a crash the log says “is DOWN, reason: Layer4 connection problem”. A port check leaves \
-                  a server UP that answers only errors.",
-        source: Source {
-            title: "HAProxy, Configuration Manual",
-            url: "https://docs.haproxy.org/3.0/configuration.html",
-        },
-    },
-    System {
-        name: "Envoy",
-        setting: "LEAST_REQUEST is two choices if the weights are equal. Outlier detection takes a server out \
-                  after consecutive_5xx errors in a row.",
-        symptom: "Errors go on when many servers fail, because max_ejection_percent limits how many are taken out.",
-        source: Source {
-            title: "Envoy, Outlier detection",
-            url: "https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/outlier",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How would you spread requests over several servers, and what happens when one fails?",
-    answer: &[
-        "I keep the servers stateless and put an application load balancer in front of them. For equal servers \
-         and similar requests, round robin is enough. If speeds or requests differ, I use least connections, \
-         because a slow server then gets less work by itself.",
-        "With many balancers, each one has only partial or old counts. They would all pick the same server. So \
-         each draws two servers at random and takes the emptier one. In the standard model at 90 % load, that cuts \
-         the response time from 10 service times to 2.6, compared with one random choice.",
-        "Health checks take a dead server out after a few failures. They must send a real request, because a server \
-         that fails fast looks idle and attracts traffic. Until the checks notice, the balancer resends idempotent \
-         requests once. It never resends a POST that may have arrived.",
-    ],
-    follow_ups: &[
-        (
-            "Layer 4 or layer 7?",
-            "Layer 4 chooses once per connection and is cheap. Layer 7 reads HTTP, so it can route by path and resend.",
-        ),
-        (
-            "How does a user stay on one server?",
-            "Use a cookie: many users can share one address. Better, keep sessions in a shared store.",
-        ),
-        (
-            "What if the balancer fails?",
-            "Run at least two. A floating IP address, anycast or DNS leads clients to one that works.",
-        ),
-    ],
-};
-
 pub const SCENARIO: Scenario = Scenario::new(
     "load speed clients office sleeping posts wire requests arrivals",
     &[Work::Count("answered")],
@@ -220,11 +156,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A healthy server with little work should answer. Counts find that server, but fast errors and \
              old counts mislead. Health checks and two random choices limit the damage.",
-    remember: &[
-        "Round robin shares requests equally, even if the servers are not equal.",
-        "A server that fails fast looks idle, so a health check must send a real request.",
-        "The better of two random servers is a good choice, even with counts that are a little old.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
@@ -238,13 +169,5 @@ pub const GUIDE: Guide = Guide {
         ),
     }],
     paced: &["by-hand"],
-    next: &[
-        ("hash-ring", "When each server holds other data, the key has to choose the server."),
-        ("failure-detector", "A health check cannot tell a dead server from a slow one."),
-        ("cdn", "A reverse proxy with a cache answers many requests without any server."),
-        ("retry-storm", "A retry is more load. See how retries keep a server down."),
-        ("architecture", "Put a load balancer into a whole system, and see what breaks next."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -1,11 +1,11 @@
 //! What many runs measure, and what theory says of it.
 
 use super::knobs::{LoadBalancing, home};
+use super::lesson::sources::{MITZENMACHER, NGINX};
 use super::words::Fact;
 use crate::arrivals::Arrivals;
 use balance::Policy;
 use kernel::{Fold, Metric, Span};
-use lab_kit::Source;
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
 
@@ -38,16 +38,6 @@ pub const METRICS: &[Metric<LoadBalancing>] = &[
         }),
     },
 ];
-
-pub const MITZENMACHER: Source = Source {
-    title: "Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS 2001",
-    url: "https://doi.org/10.1109/71.963420",
-};
-
-pub const NGINX: Source = Source {
-    title: "nginx, Module ngx_http_upstream_module",
-    url: "https://nginx.org/en/docs/http/ngx_http_upstream_module.html",
-};
 
 pub const FORMULAS: &[Formula] = &[
     Formula {

@@ -19,4 +19,8 @@ mod scenarios;
 mod view;
 mod words;
 
+mod lesson {
+    lab_kit::include_lesson!("src/load_balancing/lesson.md");
+}
+
 pub use knobs::{LoadBalancing, Mistake, Probe};

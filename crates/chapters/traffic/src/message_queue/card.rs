@@ -1,10 +1,10 @@
 //! Card, presets, mistakes and trials.
 
 use super::formulas::FORMULAS;
-use super::guide::{ANSWERS, GUIDE, SCENARIO, TRIES};
+use super::guide::{ANSWERS, GUIDE, SCENARIO};
 use super::knobs::MessageQueue;
 use super::laws::{AGAIN, DEAD, ENDS, FULL, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
-use super::lesson::LESSON;
+use super::lesson;
 use super::state::{State, Worker};
 use super::words::Action;
 use kernel::Knob;
@@ -138,7 +138,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for MessageQueue {
     const CARD: Card = Card {
         slug: "message-queue",
-        title: "Message queues",
+        title: lesson::TITLE,
         question: "What becomes of a message when its worker dies?",
         chapter: crate::TITLE,
         sabotage: "Crashes a worker that holds a message",
@@ -155,7 +155,7 @@ impl Lab for MessageQueue {
         ("Load", &["full", "deadline"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
-    const LESSON: Lesson = Lesson { try_this: lab_kit::lines!(TRIES), ..LESSON };
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: Scenario = SCENARIO;

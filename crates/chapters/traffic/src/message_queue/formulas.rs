@@ -1,7 +1,7 @@
 //! What theory says of the measured figures.
 
 use super::knobs::{MessageQueue, Mistake, WorkTimes};
-use super::sources::{DEAD_LETTERS, MM1, VISIBILITY};
+use super::lesson::sources::{DEAD_LETTERS, MM1, VISIBILITY};
 use crate::arrivals::Arrivals;
 use kernel::Span;
 use lab_kit::Source;

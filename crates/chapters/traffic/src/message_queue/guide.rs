@@ -1,7 +1,7 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{ENDS, IGNORED, KEPT, ONCE, ORDERED};
-use super::lesson::{INTERVIEW, SYSTEMS};
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
@@ -200,11 +200,6 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A crashed worker’s message comes back after the visibility time-out. So does a slow worker’s message. \
              That is why workers must be idempotent, and why receives need a limit.",
-    remember: &[
-        "Delete a message after the work, and expect to receive it twice.",
-        "Order holds within one key, and only while that key stays in one queue partition.",
-        "A dead-letter queue keeps a poison message from stopping its key for ever.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
@@ -214,15 +209,5 @@ pub const GUIDE: Guide = Guide {
         deletes_last("mistake=no-drain"),
     ],
     paced: &[],
-    next: &[
-        (
-            "retry-storm",
-            "Retries add load. See when they keep a server down, and which cures work.",
-        ),
-        ("saga", "A saga sends its steps as messages, so each step must survive a duplicate."),
-        ("blocking-queue", "The same backpressure, between the threads of one program."),
-        ("hash-ring", "Consistent hashing moves fewer keys than a hash modulo a number does."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -7,7 +7,6 @@ mod formulas;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod message;
 mod model;
 mod observer;
@@ -16,12 +15,15 @@ mod picture;
 #[cfg(feature = "view")]
 mod real;
 mod rules;
-mod sources;
 mod state;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/message_queue/lesson.md");
+}
 
 pub use knobs::MessageQueue;

@@ -5,7 +5,7 @@ use super::knobs::RateLimiter;
 use super::laws::{
     self, COUNTER, DELAYED, FIXED, LEAKY, LOG, MISJUDGED, REFUSED, SAVED_UP, TOKENS, TWICE,
 };
-use super::lesson::LESSON;
+use super::lesson;
 use super::metrics::FORMULAS;
 use super::state::State;
 use super::words::{Action, seconds};
@@ -94,7 +94,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for RateLimiter {
     const CARD: Card = Card {
         slug: "rate-limiter",
-        title: "Rate limiting",
+        title: lesson::TITLE,
         question: "How many requests does a rate limit really let pass?",
         chapter: crate::TITLE,
         sabotage: "Sends the whole limit twice, just before and at the end of a window",
@@ -104,7 +104,7 @@ impl Lab for RateLimiter {
         "Five algorithms judge the same requests, and one passes twice the limit";
     const KNOBS: &'static [Knob] = RateLimiter::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
-    const LESSON: Lesson = LESSON;
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;

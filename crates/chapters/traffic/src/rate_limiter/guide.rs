@@ -1,30 +1,11 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
-use super::RateLimiter;
 use super::laws::{FIXED, TWICE};
-use super::metrics::REDIS;
-use lab_kit::Source;
+use super::{RateLimiter, lesson};
 use lab_kit::guide::Go::{From, Reaches, Skip, Tab, Until};
 use lab_kit::guide::Goal::{AtLeast, AtMost, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{
-    Challenge, Guess, Guide, Interview, Scenario, Shield, Stop, System, Task, Work,
-};
-
-pub const NGINX: Source = Source {
-    title: "nginx, Module ngx_http_limit_req_module",
-    url: "https://nginx.org/en/docs/http/ngx_http_limit_req_module.html",
-};
-
-pub const CLOUDFLARE: Source = Source {
-    title: "Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017",
-    url: "https://blog.cloudflare.com/counting-things-a-lot-of-different-things/",
-};
-
-pub const ENVOY: Source = Source {
-    title: "Envoy, Local rate limit",
-    url: "https://www.envoyproxy.io/docs/envoy/v1.17.2/configuration/http/http_filters/local_rate_limit_filter",
-};
+use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -238,76 +219,9 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The same limit let 5, 9, 10 or 15 requests pass. The algorithm decides how large a burst can be. Several \
              servers keep its bound when they change one shared count atomically.",
-    remember: &[
-        "A fixed window can pass twice its limit around an edge.",
-        "A token bucket passes at most its size plus rate × time. A leaky bucket can spread the burst out.",
-        "Servers that share a limit must read and write its count in one atomic step.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[],
-    next: &[
-        ("load-balancing", "See how a client’s requests reach different servers."),
-        ("threads", "See the same race between read and write in one program."),
-        ("retry-storm", "A refused client tries again. See when that keeps a server down."),
-        ("login", "A limit for each user needs a login. See what a token proves."),
-    ],
-    systems: &[
-        System {
-            name: "nginx",
-            setting: "limit_req_zone sets the rate and the key. limit_req sets burst, and delay or nodelay.",
-            symptom: "Refused requests get the status 503, unless limit_req_status says 429. The error log says \
-                      “limiting requests, excess”.",
-            source: NGINX,
-        },
-        System {
-            name: "Envoy",
-            setting: "The local rate limit is a token bucket. max_tokens is its size. tokens_per_fill and \
-                      fill_interval give the rate.",
-            symptom: "Each Envoy process counts alone, so the total grows with their number. Refused requests get 429.",
-            source: ENVOY,
-        },
-        System {
-            name: "Redis",
-            setting: "A fixed window is one key for each client and window. INCR counts atomically. Send it with \
-                      EXPIRE in one MULTI or script.",
-            symptom: "Redis warns that a key without its EXPIRE stays for ever. This lab shows another race, GET and \
-                      then SET. To avoid it, decide by the number that INCR returns.",
-            source: REDIS,
-        },
-    ],
-    interview: Interview {
-        question: "Design a rate limiter for a public API.",
-        answer: &[
-            "First ask what is limited: a user, an API key or an address. Ask whether bursts are allowed, and how \
-             exact the limit must be.",
-            "A token bucket is a good default. It stores two numbers for each client. Its size bounds the burst, and \
-             its rate bounds the average.",
-            "Put the limiter in the gateway. Keep the buckets in a shared store such as Redis. Refill, test and take a \
-             token in one atomic script.",
-            "Answer a refused request with the status 429 and the header Retry-After.",
-        ],
-        follow_ups: &[
-            (
-                "Why not a fixed window?",
-                "It can pass twice the limit around an edge. For a daily quota, that may be fine.",
-            ),
-            (
-                "What if the shared store is down?",
-                "Decide in advance. Let requests pass under a local limit to stay available. Refuse them where abuse \
-                 costs more, as at a login.",
-            ),
-            (
-                "Is the sliding counter exact?",
-                "No. After an uneven window, almost twice the limit can pass. It can also refuse too early, most of \
-                 all at a small limit.",
-            ),
-            (
-                "Is a client below the rate never refused?",
-                "It can be refused. Random requests come in clusters that exceed the limit. A sliding counter can \
-                 even refuse a steady client near the limit.",
-            ),
-        ],
-    },
+    ..lesson::GUIDE
 };

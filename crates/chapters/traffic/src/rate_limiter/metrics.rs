@@ -1,6 +1,7 @@
 //! Figures, what many runs measure, and what theory says of it.
 
 use super::knobs::{Mistake, RateLimiter, Traffic};
+use super::lesson::sources::{ERLANG, REDIS};
 use super::state::State;
 use super::words::Fact;
 use crate::arrivals::Arrivals;
@@ -9,7 +10,6 @@ use crate::limits::Algorithm::{
 };
 use crate::limits::Decision;
 use kernel::{Figure, Fold, Metric};
-use lab_kit::Source;
 use lab_kit::measure::Formula;
 use std::borrow::Cow;
 
@@ -61,16 +61,6 @@ pub fn figures(lab: &RateLimiter, state: &State) -> Vec<Figure> {
     }
     figures
 }
-
-pub const ERLANG: Source = Source {
-    title: "Moreno Marzolla, the queueing package of GNU Octave: the Erlang B formula",
-    url: "https://mmarzolla.github.io/queueing/erlangb.html",
-};
-
-pub const REDIS: Source = Source {
-    title: "Redis, INCR: the pattern of a rate limiter",
-    url: "https://redis.io/commands/incr",
-};
 
 const RANDOM: &str = "Requests arrive at random, and all servers change one count atomically.";
 

@@ -6,7 +6,6 @@ mod card;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod metrics;
 mod model;
 mod observer;
@@ -19,5 +18,9 @@ mod state;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/rate_limiter/lesson.md");
+}
 
 pub use knobs::RateLimiter;

@@ -1,9 +1,11 @@
 //! Card, presets, coverage and trials.
 
-use super::formulas::{AMAZON, FORMULAS};
-use super::guide::{ANSWERS, GUIDE, SCENARIO, TRIES};
+use super::formulas::FORMULAS;
+use super::guide::{ANSWERS, GUIDE, SCENARIO};
 use super::knobs::RetryStorm;
 use super::laws::{self, AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, RECOVERS, SAVED, STOPPED};
+use super::lesson;
+use super::lesson::sources::AMAZON;
 use super::state::State;
 use super::words::Action;
 use kernel::sweep::Length;
@@ -120,7 +122,7 @@ const TRIALS: &[Trial] = &[
 impl Lab for RetryStorm {
     const CARD: Card = Card {
         slug: "retry-storm",
-        title: "Retry storms and circuit breakers",
+        title: lesson::TITLE,
         question: "Why does a system stay down when the cause is gone?",
         chapter: crate::TITLE,
         sabotage: "Pauses the server",
@@ -135,7 +137,7 @@ impl Lab for RetryStorm {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
-    const LESSON: Lesson = Lesson { try_this: lab_kit::lines!(TRIES), ..super::lesson::LESSON };
+    const LESSON: Lesson = lesson::LESSON;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: Scenario = SCENARIO;

@@ -1,6 +1,7 @@
 //! Closed forms: whether a storm lasts, and the latencies of one queue.
 
 use super::knobs::{Cure, RetryStorm};
+use super::lesson::sources::{AMAZON, METASTABLE};
 use crate::arrivals::{Arrivals, BURST};
 use kernel::Span;
 use lab_kit::Source;
@@ -9,16 +10,6 @@ use std::borrow::Cow;
 use std::f64::consts::{LN_2, LN_10};
 
 type Value<T = f64> = Result<T, Cow<'static, str>>;
-
-pub const METASTABLE: Source = Source {
-    title: "Huang and others, Metastable Failures in the Wild, OSDI 2022",
-    url: "https://www.usenix.org/conference/osdi22/presentation/huang-lexiang",
-};
-
-pub const AMAZON: Source = Source {
-    title: "Brooker, Timeouts, retries, and backoff with jitter, Amazon Builders’ Library",
-    url: "https://aws.amazon.com/builders-library/timeouts-retries-and-backoff-with-jitter/",
-};
 
 const QUEUEING: Source = Source {
     title: "Jain, The Art of Computer Systems Performance Analysis, 1991, chapter 31 (M/M/1 and G/M/1)",

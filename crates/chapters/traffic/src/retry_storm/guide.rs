@@ -1,7 +1,7 @@
-//! Story, things to try, challenges, and what comes next.
+//! Story, things to try, and challenges.
 
 use super::laws::{AWAITED, BUDGETED, IN_TIME};
-use super::lesson::{INTERVIEW, SYSTEMS};
+use super::lesson;
 use kernel::Machine;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab, Until};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
@@ -241,25 +241,9 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The pause only started the outage. Retries kept it going, because the server worked on tries that nobody \
              waited for. A cure must send fewer tries, or skip the late ones.",
-    remember: &[
-        "Above a load of 1 / (1 + retries), a retry storm sustains itself.",
-        "Back-off delays retries. A retry budget or a circuit breaker reduces them.",
-        "Deadlines and a short queue keep the server from wasting work on late tries.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["by-hand"],
-    next: &[
-        ("load-balancing", "With several servers, a retry can go to one that is healthy."),
-        (
-            "blocking-queue",
-            "A bounded queue can also make the sender wait, instead of refusing it.",
-        ),
-        ("failure-detector", "A time-out cannot tell a dead server from a slow one."),
-        ("rate-limiter", "A rate limit refuses excess load before it reaches the server."),
-        ("architecture", "See a short spike start a retry storm in a whole system."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

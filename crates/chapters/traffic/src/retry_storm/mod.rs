@@ -9,7 +9,6 @@ mod guide;
 mod history;
 mod knobs;
 mod laws;
-mod lesson;
 mod model;
 mod observer;
 mod rules;
@@ -21,5 +20,9 @@ mod study;
 #[cfg(feature = "view")]
 mod view;
 mod words;
+
+mod lesson {
+    lab_kit::include_lesson!("src/retry_storm/lesson.md");
+}
 
 pub use knobs::RetryStorm;

@@ -13,7 +13,7 @@ use lab_kit::{Card, Data, Lab, Lesson, Preset};
 impl Lab for CommitRace {
     const CARD: Card = Card {
         slug: "commit-race",
-        title: "2PC, 3PC and saga compared",
+        title: lesson::TITLE,
         question: "What do two-phase commit, three-phase commit and a saga each pay for the same \
                    orders under the same faults?",
         chapter: crate::TITLE,

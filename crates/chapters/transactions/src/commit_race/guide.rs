@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 /// A scene with a single order, in which nothing fails or is repaired by itself.
 macro_rules! one_order {
@@ -187,65 +185,6 @@ const SHIELDS: &[Shield] = &[Shield {
     without: STORY[5],
 }];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Apache Seata",
-        setting: "It offers both choices. `data-source-proxy-mode: XA` is two-phase commit. Its \
-                  Saga mode runs steps and compensations from a state machine.",
-        symptom: "With XA, other transactions wait for locks. With sagas, they can read changes \
-                  that are later compensated.",
-        source: Source {
-            title: "Apache Seata, Saga Mode",
-            url: "https://seata.apache.org/docs/user/mode/saga/",
-        },
-    },
-    System {
-        name: "Vitess",
-        setting: "The transaction mode Single refuses a transaction over several shards. Multi \
-                  commits them without a protocol. TwoPC is two-phase commit.",
-        symptom: "With Multi, a failure can leave some shards committed and others not. TwoPC \
-                  prevents that, and commits take longer.",
-        source: Source {
-            title: "Vitess, RFC: Atomic Distributed Transactions",
-            url: "https://github.com/vitessio/vitess/issues/16245",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "Two-phase commit or a saga: how do you choose?",
-    answer: &[
-        "First I would try to need neither. If the data can live in one database, a local \
-         transaction is simpler and faster than both.",
-        "Otherwise I ask whether others may see a half-done transaction. If not, I need locks, and so \
-    two-phase commit. It costs two rounds of messages, and it blocks while the coordinator is \
-    down. That is acceptable when the servers are close together and the coordinator is \
-    replicated.",
-        "If steps take long or belong to other companies, I cannot hold their locks. Then I use a saga. \
-    It needs fewer messages, and only one service at a time. But I have to write a compensation \
-    for each step, and handle data that is later undone.",
-        "I would not choose three-phase commit. It avoids blocking after a crash, but a partition can \
-    make it commit and abort the same transaction.",
-    ],
-    follow_ups: &[
-        (
-            "Is a saga always faster?",
-            "No. Its steps run one after the other, while two-phase commit asks all services at \
-             once. With many services, the saga answers later.",
-        ),
-        (
-            "What happens to one very popular row?",
-            "Two-phase commit locks it for several round trips, which limits the orders per \
-             second. A saga locks it only for a local commit.",
-        ),
-        (
-            "Can you combine them?",
-            "Yes. One step of a saga can use two-phase commit between the shards of its own \
-             database.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario = Scenario::new(
     crate::shop::SCENARIO_KNOBS,
     &[Work::Count("two_committed"), Work::Count("three_committed"), Work::Count("saga_committed")],
@@ -255,22 +194,9 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Each wish had another winner. Choose a protocol by the price that you can accept: \
              waiting, disagreement in a partition, or visible half-done orders.",
-    remember: &[
-        "Two-phase commit always agrees, but may wait with its locks held.",
-        "Three-phase commit does not wait for a crashed server, but can disagree in a partition.",
-        "A saga needs the fewest messages, but shows half-done orders.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &["cut-off"],
-    next: &[
-        (
-            "failover",
-            "A replicated coordinator need not block. See how a majority replaces a leader.",
-        ),
-        ("locks", "See why the time for which locks are held limits the commits a second."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -18,7 +18,6 @@ mod card;
 mod guide;
 mod knobs;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod model;
 mod presets;
@@ -29,5 +28,9 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/commit_race/lesson.md");
+}
 
 pub use model::CommitRace;

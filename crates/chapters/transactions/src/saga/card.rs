@@ -12,7 +12,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for Saga {
     const CARD: Card = Card {
         slug: "saga",
-        title: "Sagas: undo instead of locks",
+        title: lesson::TITLE,
         question: "How do several servers complete an order, or undo it, without holding locks \
                    while they wait?",
         chapter: crate::TITLE,

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{ALL_DONE, ALL_UNDONE, STEPS_ONCE, WHAT_ENDED_IS_WHOLE};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -198,77 +196,6 @@ const SHIELDS: &[Shield] = &[
     },
 ];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Temporal",
-        setting: "A workflow is the coordinator, and activities are the steps. A retry policy’s \
-                  Initial Interval is “retry after”. Maximum Attempts of 1 on a compensation is \
-                  the mistake “one-try”.",
-        symptom: "By default, an activity is retried without limit. The workflow stays open, and \
-                  its count of attempts grows.",
-        source: Source {
-            title: "Temporal documentation, Retry Policies",
-            url: "https://docs.temporal.io/encyclopedia/retry-policies",
-        },
-    },
-    System {
-        name: "AWS Step Functions",
-        setting: "`IntervalSeconds` under `Retry` is “retry after”, but by default doubles with each \
-                  retry. `TimeoutSeconds` is like “give \
-                  up after”, but for each attempt. `Catch` leads to the compensations.",
-        symptom: "When `MaxAttempts` is used up and no `Catch` applies, the execution fails. Its \
-                  earlier steps stay done.",
-        source: Source {
-            title: "AWS Step Functions, Handling errors",
-            url: "https://docs.aws.amazon.com/step-functions/latest/dg/concepts-error-handling.html",
-        },
-    },
-    System {
-        name: "Stripe",
-        setting: "The header `Idempotency-Key` does what the order’s number does here. Stripe \
-                  keeps a key for at least 24 hours.",
-        symptom: "A resent request without the same key can charge the customer twice: the mistake \
-                  “keyless”.",
-        source: Source {
-            title: "Stripe API, Idempotent requests",
-            url: "https://docs.stripe.com/api/idempotent_requests",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How do you keep an order consistent across several services, each with its own \
-               database?",
-    answer: &[
-        "I would use a saga. It splits the order into local transactions, one for each service. \
-         Each commits at once, so no lock is held while messages travel. Each also has a \
-         compensation, such as a refund. If a step is refused, the earlier steps are compensated \
-         in reverse order.",
-        "Three things make that reliable. The coordinator writes its progress to disk before it acts, \
-    so it can continue after a crash. It resends every step and every compensation until it gets \
-    an answer. And each service remembers an idempotency key, so a resent request takes effect \
-    only once.",
-        "The price is isolation. Other orders can see a half-done order, and act on data that is later \
-    undone. So I would mark such data as pending. A step that cannot be undone comes last.",
-    ],
-    follow_ups: &[
-        (
-            "Orchestration or choreography?",
-            "An orchestrator knows the state of every order, and can give up on a step. \
-             Choreography has no central leader, but is harder to follow.",
-        ),
-        (
-            "What if a compensation arrives before its step?",
-            "The service stores a tombstone for that order, and refuses the step when it arrives.",
-        ),
-        (
-            "How do you commit a step and send its message together?",
-            "Write the message to an outbox table in the same transaction. Send it from there \
-             until it is acknowledged.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
@@ -276,11 +203,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Each step committed at once, and a compensation undid it when a later step failed. No \
              order waited for a lock, but a second order saw the first half done.",
-    remember: &[
-        "A saga is a sequence of local commits, each with a compensation.",
-        "Steps and compensations are resent until answered, so they must be idempotent.",
-        "A saga has no isolation: other orders see what is later undone.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -293,13 +215,5 @@ pub(super) const GUIDE: Guide = Guide {
         "no-tombstone",
         "forgetful",
     ],
-    next: &[
-        (
-            "commit-race",
-            "All three protocols get the same orders and faults. See what each one pays.",
-        ),
-        ("isolation", "A saga has no isolation. See the anomalies that a database prevents."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

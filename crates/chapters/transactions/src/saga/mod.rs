@@ -30,7 +30,6 @@ mod coverage;
 mod guide;
 pub mod journal;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod participant;
 mod presets;
@@ -43,6 +42,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/saga/lesson.md");
+}
 
 pub(crate) use laws::{held_up, what_ended_is_whole};
 #[cfg(feature = "view")]

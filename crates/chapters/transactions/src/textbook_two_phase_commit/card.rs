@@ -28,7 +28,7 @@ pub(super) const KNOBS: &[Knob] = Values::KNOBS;
 impl Lab for TextbookTwoPhaseCommit {
     const CARD: Card = Card {
         slug: "textbook-two-phase-commit",
-        title: "Two-phase commit in TLA+",
+        title: lesson::TITLE,
         question: "What does it take to prove that all commit or all abort?",
         chapter: crate::TITLE,
         sabotage: "Takes the worst step that is allowed: an abort, a commit that does not wait, or a \

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{CAN_ABORT, CAN_COMMIT, CONSISTENT};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Rest, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const TWO: &str = "managers=2";
 
@@ -163,75 +161,12 @@ const SHIELDS: &[Shield] = &[
     },
 ];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "TLA+ and its model checker TLC",
-        setting: "The constant `RM` of the module `TwoPhase` is the knob “Resource managers”. The \
-                  condition `tmPrepared = RM` is “Commit waits for all”.",
-        symptom: "Without that condition, the invariant `TCConsistent` of the module `TCommit` \
-                  fails. Check `TC!TCConsistent` as an invariant, and TLC prints a counterexample.",
-        source: Source {
-            title: "TLA+ Examples, TwoPhase.tla",
-            url: "https://github.com/tlaplus/Examples/blob/master/specifications/transaction_commit/TwoPhase.tla",
-        },
-    },
-    System {
-        name: "MySQL",
-        setting: "Each MySQL server is a resource manager. `XA PREPARE` is the step RMPrepare. The \
-                  client is the transaction manager, and sends `XA COMMIT` or `XA ROLLBACK`.",
-        symptom: "If the client never decides, the transaction stays prepared. `XA RECOVER` lists \
-                  it.",
-        source: Source {
-            title: "MySQL manual, XA Transaction States",
-            url: "https://dev.mysql.com/doc/refman/8.4/en/xa-states.html",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How would you show that a commit protocol is correct?",
-    answer: &[
-        "First I would say what correct means, as a sentence that must hold in every state: an \
-         invariant. Here it is that no participant has committed while another has aborted.",
-        "Then I would describe the protocol as states and steps. A participant may prepare, or abort \
-    before that. The coordinator may abort until it has decided. It may commit only when all are \
-    prepared. Any message may arrive late, twice or never.",
-        "A test tries a few orders of these steps. A model checker visits every reachable state, and \
-    prints the shortest way to a violation. With three participants there are only 288 states. I \
-    would also remove a rule on purpose, to see that the checker notices.",
-        "The result holds for that model and that size. It does not show that the code follows the \
-    model, or that the protocol ever finishes.",
-    ],
-    follow_ups: &[
-        (
-            "What is the difference between safety and liveness?",
-            "Safety says that something bad never happens. Liveness says that something good \
-             happens in the end. This specification promises only safety.",
-        ),
-        (
-            "Why are three participants enough?",
-            "They prove nothing about four. But most design errors already appear in small \
-             systems. Every size at once needs a proof by induction.",
-        ),
-        (
-            "Where are the crashes in this model?",
-            "A crashed server simply takes no steps. The model assumes that its state is on disk, \
-             so it forgets nothing.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario = Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]);
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "One rule kept the managers together: commit only when all are prepared. One bad run \
              disproves a protocol, but a proof needs every reachable state.",
-    remember: &[
-        "A prepared manager has given up its right to abort alone.",
-        "The transaction manager may commit only when all managers are prepared.",
-        "A test tries some runs. A model checker visits every state.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -242,10 +177,5 @@ pub(super) const GUIDE: Guide = Guide {
         "abort-after-all-prepared",
         "commit-too-early",
     ],
-    next: &[
-        ("two-phase-commit", "The same protocol in a shop, with locks, disks and crashes."),
-        ("isolation", "Commit is only one half. See what transactions may read of each other."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

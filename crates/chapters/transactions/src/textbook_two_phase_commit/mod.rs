@@ -19,7 +19,6 @@ mod counts;
 mod coverage;
 mod guide;
 mod laws;
-mod lesson;
 pub mod model;
 mod presets;
 mod telling;
@@ -28,6 +27,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/textbook_two_phase_commit/lesson.md");
+}
 
 pub use model::TextbookTwoPhaseCommit;
 pub use two_phase_spec as spec;

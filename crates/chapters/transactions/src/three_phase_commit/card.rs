@@ -11,7 +11,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for ThreePhaseCommit {
     const CARD: Card = Card {
         slug: "three-phase-commit",
-        title: "Three-phase commit",
+        title: lesson::TITLE,
         question: "Can a shop go on when its coordinator is down, and still never do half an order?",
         chapter: crate::TITLE,
         sabotage: "Crashes the coordinator, or the next running server",

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{ALL_AGREE, COMMIT_ALONE, COMMITTED};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -163,66 +161,6 @@ const SHIELDS: &[Shield] = &[
     },
 ];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "Spanner",
-        setting: "It does not use three-phase commit. It runs two-phase \
-                  commit, and replicates each coordinator and participant by consensus.",
-        symptom: "When a leader crashes, commits pause until another replica takes over. A side \
-                  without a majority waits instead of deciding.",
-        source: Source {
-            title: "J. Corbett and others, Spanner, OSDI 2012",
-            url: "https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett",
-        },
-    },
-    System {
-        name: "Pacemaker",
-        setting: "This cluster manager builds the perfect failure detector. With \
-                  `stonith-enabled`, it fences a silent server before another takes over. It switches that server off, or cuts its access to network or disk. \
-                  Without fencing, Pacemaker has only time-outs.",
-        symptom: "Without fencing, both sides of a partition can run the same service and damage \
-                  its data.",
-        source: Source {
-            title: "Pacemaker Explained, Fencing",
-            url: "https://clusterlabs.org/projects/pacemaker/doc/2.1/Pacemaker_Explained/html/fencing.html",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "Three-phase commit does not block. Why is it hardly used?",
-    answer: &[
-        "Two-phase commit blocks because a participant that voted yes cannot know whether another \
-         has already committed. Three-phase commit adds a round between the votes and the commit. \
-         In it, the coordinator tells all participants that every vote was yes. No server commits \
-         until all running participants have this pre-commit.",
-        "If the coordinator crashes, the others choose a backup and compare their states. If all are \
-    uncertain, no server has committed, so they abort. If one is pre-committed, the backup brings \
-    the rest to that state, and they commit.",
-        "This works only if the servers know who has crashed. On a real network, a partition looks the \
-    same as a crash. One side may then commit while the other aborts. That is worse than waiting, \
-    and every transaction pays for the extra round. So real systems keep two phases, and replicate \
-    the coordinator by consensus.",
-    ],
-    follow_ups: &[
-        (
-            "Would a longer time-out make it safe?",
-            "Only if delays and pauses have a known limit. Otherwise it makes the error rarer, and \
-             recovery slower.",
-        ),
-        (
-            "How does consensus avoid two decisions?",
-            "Only a majority may decide, and a partition leaves at most one majority. The other \
-             side waits.",
-        ),
-        (
-            "What if all servers crash?",
-            "Then it blocks too. The last server to crash may have decided, so the others must \
-             wait for it.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
@@ -230,11 +168,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The pre-commit let the services finish without their coordinator. But when they \
              mistook a partition for a crash, they did half an order.",
-    remember: &[
-        "No server commits while a running service is still uncertain.",
-        "So after a crash, the running services can decide together.",
-        "A time-out cannot tell a crash from a partition, and then three-phase commit is not safe.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -248,15 +181,5 @@ pub(super) const GUIDE: Guide = Guide {
         "silence",
         "hasty",
     ],
-    next: &[
-        ("saga", "A saga holds no locks. It undoes what was done instead."),
-        (
-            "failure-detector",
-            "How servers decide that another one has crashed, and how often they are wrong.",
-        ),
-        ("failover", "How a majority replaces a leader safely."),
-        ("write-ahead-log", "See how one server recovers its state after a crash."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

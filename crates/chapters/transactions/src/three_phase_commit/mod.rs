@@ -27,7 +27,6 @@ mod coverage;
 mod guide;
 pub mod journal;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod participant;
 mod presets;
@@ -41,6 +40,10 @@ mod tests;
 mod trials;
 #[cfg(feature = "view")]
 mod view;
+
+mod lesson {
+    lab_kit::include_lesson!("src/three_phase_commit/lesson.md");
+}
 
 pub(crate) use laws::blocked;
 pub use rules::ThreePhase;

@@ -12,7 +12,7 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 impl Lab for TwoPhaseCommit {
     const CARD: Card = Card {
         slug: "two-phase-commit",
-        title: "Two-phase commit",
+        title: lesson::TITLE,
         question: "How do several servers all do something, or none of them, when any may crash?",
         chapter: crate::TITLE,
         sabotage: "Crashes the coordinator, or a service if the coordinator is down",

@@ -1,11 +1,9 @@
-//! The story, things to try, challenges, and what comes after them.
+//! Story, things to try, and challenges.
 
 use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, NO_LOCK_STAYS};
-use lab_kit::Source;
+use super::lesson;
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
-use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Interview, Look, Scenario, Shield, Stop, System, Task, Work,
-};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
 
 const ONE_ORDER: &str = "one-order&refusals=0";
 
@@ -212,75 +210,6 @@ const SHIELDS: &[Shield] = &[
     },
 ];
 
-const SYSTEMS: &[System] = &[
-    System {
-        name: "PostgreSQL",
-        setting: "`PREPARE TRANSACTION` is a service’s vote. `COMMIT PREPARED` and `ROLLBACK \
-                  PREPARED` are the decision. They need `max_prepared_transactions` above 0, and a \
-                  coordinator of your own.",
-        symptom: "Old rows stay in `pg_prepared_xacts`. Queries wait for their locks, even after a \
-                  restart, and `VACUUM` cannot free space.",
-        source: Source {
-            title: "PostgreSQL manual, PREPARE TRANSACTION",
-            url: "https://www.postgresql.org/docs/current/sql-prepare-transaction.html",
-        },
-    },
-    System {
-        name: "MySQL",
-        setting: "The work stands between `XA START` and `XA END`. `XA PREPARE` is the vote. `XA \
-                  COMMIT` and `XA ROLLBACK` are the decision.",
-        symptom: "`XA RECOVER` lists the transactions in doubt. An operator who rolls one back \
-                  without reading the coordinator’s log makes the mistake “impatient”.",
-        source: Source {
-            title: "MySQL manual, XA Transaction States",
-            url: "https://dev.mysql.com/doc/refman/8.4/en/xa-states.html",
-        },
-    },
-    System {
-        name: "Kafka",
-        setting: "A coordinator writes its decision to a replicated log, then a marker to each \
-                  partition. `transaction.timeout.ms` is the knob “time-out”.",
-        symptom: "A partition that gets no marker has a hanging transaction. Consumers with \
-                  `read_committed` stop there, and `LastStableOffsetLag` grows.",
-        source: Source {
-            title: "Apache Kafka, KIP-664: hanging transactions",
-            url: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-664%3A+Provide+tooling+to+detect+and+abort+hanging+transactions",
-        },
-    },
-];
-
-const INTERVIEW: Interview = Interview {
-    question: "How does two-phase commit work, and what happens when the coordinator fails?",
-    answer: &[
-        "Two-phase commit makes several servers all commit a transaction, or all abort it. In \
-         phase one, a coordinator asks each participant to prepare. The participant writes its \
-         changes to its log, keeps its locks and votes yes. From then on it may not decide alone.",
-        "In phase two, the coordinator decides. If all voted yes, it writes “commit” to its own log. \
-    That write is the commit point. Then it resends the decision until all have acknowledged it. \
-    One no, or one missing vote, means abort.",
-        "If the coordinator crashes after the votes, the participants are in doubt. They cannot know \
-    the decision, so they hold their locks until it is back. The protocol stays correct, but it \
-    blocks. I would use it between the shards of one database, with a replicated coordinator. \
-    Between independent services I would prefer a saga.",
-    ],
-    follow_ups: &[
-        (
-            "Why can a participant not time out and abort?",
-            "Before its vote it can. After a yes, another participant may already have committed.",
-        ),
-        (
-            "What if a participant crashes after its vote?",
-            "It finds the prepared record in its log, takes its locks again and asks the \
-             coordinator.",
-        ),
-        (
-            "Is two-phase commit the same as consensus?",
-            "No. A commit needs a yes from every participant. Consensus needs only a majority, so \
-             it can keep the coordinator’s decision available.",
-        ),
-    ],
-};
-
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
@@ -288,11 +217,6 @@ pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Without a protocol, one crash left half an order. With two-phase commit the services \
              always agreed, but they had to wait for a crashed coordinator.",
-    remember: &[
-        "A yes vote is a promise: the service keeps its locks until it learns the decision.",
-        "One write to the coordinator’s disk decides for all servers.",
-        "If the coordinator crashes after the votes, the services are blocked until it is back.",
-    ],
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
@@ -312,15 +236,5 @@ pub(super) const GUIDE: Guide = Guide {
         "hopeful",
         "repeating",
     ],
-    next: &[
-        ("three-phase-commit", "One more phase lets the services decide without the coordinator."),
-        ("saga", "A saga holds no locks. It undoes what was done instead."),
-        (
-            "write-ahead-log",
-            "Each server forces its log. See what that means when the power fails.",
-        ),
-        ("locks", "A prepared service keeps its locks. See how locks work, and what they cost."),
-    ],
-    systems: SYSTEMS,
-    interview: INTERVIEW,
+    ..lesson::GUIDE
 };

@@ -34,7 +34,6 @@ mod guide;
 mod host_tests;
 pub mod journal;
 mod laws;
-mod lesson;
 mod metrics;
 pub mod participant;
 mod presets;
@@ -51,6 +50,10 @@ mod trials;
 #[cfg(feature = "view")]
 mod view;
 mod wire;
+
+mod lesson {
+    lab_kit::include_lesson!("src/two_phase_commit/lesson.md");
+}
 
 use crate::cluster::Cluster;
 

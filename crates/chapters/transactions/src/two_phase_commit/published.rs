@@ -2,15 +2,10 @@
 
 use super::TwoPhaseCommit;
 use super::costs::{Cost, costs};
+use super::lesson::sources::MOHAN;
 use crate::shop::Outcome;
+use lab_kit::Lab;
 use lab_kit::check::{Counter, Printed, Trial};
-use lab_kit::{Lab, Source};
-
-pub const MOHAN: Source = Source {
-    title: "C. Mohan, B. Lindsay, R. Obermarck, Transaction Management in the R* \
-            Distributed Database Management System, ACM TODS 11(4), 1986",
-    url: "https://doi.org/10.1145/7239.7266",
-};
 
 pub const COUNTS: &[Counter] = &[
     ("coordinator", |knobs| Ok(commit(knobs)?.coordinator.forced.into())),

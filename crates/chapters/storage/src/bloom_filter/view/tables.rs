@@ -1,6 +1,6 @@
 //! Published false positive rates, beside those of the lab's formulas.
 
-use crate::bloom_filter::sources::{CASSANDRA_TABLE, CHRISTENSEN, ROCKSDB};
+use crate::bloom_filter::lesson::sources::{CASSANDRA_TABLE, CHRISTENSEN, ROCKSDB};
 use crate::bloom_filter::units::percent;
 use bloom::sizing::{blocked_rate, exact_rate, usual_rate};
 use kernel::decimal::significant;

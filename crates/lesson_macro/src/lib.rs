@@ -1,0 +1,67 @@
+//! Turns a lab's `lesson.md` into constants at build time, so the page carries no parser.
+//!
+//! `docs/teaching.md` describes the format. A file goes through four modules: `encoding` makes text of its bytes,
+//! `blocks` reads the Markdown, `lesson` checks the sections, and `code` writes Rust.
+
+mod blocks;
+mod code;
+mod encoding;
+mod lesson;
+#[cfg(test)]
+mod tests;
+
+use std::path::Path;
+use std::{env, fs};
+
+use proc_macro::TokenStream;
+
+/// The constants of a lesson. The argument is the file's path in its crate: `"src/saga/lesson.md"`.
+///
+/// A lab calls this in its module `lesson`, which then has these items:
+///
+/// | item | what it is |
+/// | --- | --- |
+/// | `TITLE` | the title, for the lab's `Card` |
+/// | `LESSON` | the `Lesson`, with the texts of the lab's `guide::TRIES` as its things to try |
+/// | `GUIDE` | a `Guide` with only `remember`, `interview`, `systems` and `next` |
+/// | `sources::LITTLES_LAW` | the `Source` of the link `[Title][littles-law]`, for formulas and trials |
+///
+/// A mistake in the file is a compile error that names file and line.
+#[doc(hidden)]
+#[proc_macro]
+#[allow(clippy::disallowed_methods, reason = "this runs in the compiler, not in a model")]
+pub fn include_lesson(path: TokenStream) -> TokenStream {
+    let package = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default();
+    let file = Path::new(&package).join(path.to_string().trim_matches('"'));
+    let code = fs::read(&file)
+        .map_err(|why| format!("{}: {why}", file.display()))
+        .and_then(|bytes| expand(&file, &bytes))
+        .unwrap_or_else(|message| format!("compile_error!({message:?});"));
+    code.parse().expect("all texts are written as string literals")
+}
+
+/// The Rust code for a file with these bytes, or the message about its first mistake.
+fn expand(file: &Path, bytes: &[u8]) -> Result<String, String> {
+    let lesson = read(bytes, &|link| file.with_file_name(link).is_file())
+        .map_err(|Mistake { line, what }| format!("{}:{line}: {what}", file.display()))?;
+    Ok(code::constants(&lesson, file))
+}
+
+/// `exists` says whether a relative link leads to a file.
+fn read(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Result<lesson::Lesson, Mistake> {
+    lesson::read(&blocks::read(&encoding::decode(bytes)?)?, exists)
+}
+
+/// What is wrong in a file, and what would be right.
+#[derive(Debug, PartialEq)]
+struct Mistake {
+    /// Counted from one.
+    line: usize,
+    what: String,
+}
+
+impl Mistake {
+    fn at(line: usize, what: impl Into<String>) -> Self {
+        Self { line, what: what.into() }
+    }
+}
