@@ -1,4 +1,4 @@
-// The site's service worker; static/register.js starts it. It has two jobs.
+// The site's service worker; static/register.js starts it. A scope can have only one, so it has two jobs.
 //
 // It adds the headers of cross-origin isolation where a static host cannot set them.
 //

@@ -1,5 +1,9 @@
 //! The static page of each lab, `lab/SLUG/index.html`: the front page, with the lab's words and picture in the
 //! place of the loading screen. The app starts in it.
+//!
+//! Its `<base>` is the site, so the app resolves addresses against `document.baseURI`, never against `location`. The
+//! app reads its route from the fragment alone. The path serves previews and crawlers, and is dropped when the route
+//! leaves that lab.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;

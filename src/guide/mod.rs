@@ -1,5 +1,8 @@
 //! The guide beside a session: it leads through the story, sets the scenes of *Try this*, judges tasks, and
 //! says what came of *Break it*. All that it knows of a lab is in [`lab_kit::guide`].
+//!
+//! It computes the run to a stop, and then replays it. It comes in the chunk of the lab's page, because a lab's first
+//! picture is a stop.
 
 mod attempt;
 mod bar;

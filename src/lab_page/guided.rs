@@ -1,4 +1,7 @@
 //! What a user or an address asks goes through the guide, and from there to the session. The tab follows.
+//!
+//! All tabs share one run. A story shows only on *Story*, and a task only on *Practice*. A user who changes the
+//! story's run comes to *Play*.
 
 use super::{LabPage, sharing};
 use crate::guide::{Ask, Guide, Mode};

@@ -1,4 +1,8 @@
 //! The chapters *Traffic and caching* and *The whole system*.
+//!
+//! The labs share their policies: `limits`, `retries`, `caching` and `delivery` are pure modules, as are `arrivals`,
+//! `station` and `latencies`. They know no lab and no view, so the tab *For real* can run them on real logs, workers
+//! and tabs.
 
 mod architecture;
 mod arrivals;

@@ -1,4 +1,7 @@
 //! How a lab teaches, as plain data beside its presets: a story, things to try, challenges, and what comes next.
+//!
+//! A stop is reached by scenes, actions and what the log says, so it survives a change of timing. A task is judged
+//! from a recipe alone, under fixed seeds, so the page and the command line agree.
 
 mod assignment;
 mod goal;

@@ -1,6 +1,8 @@
 //! The rows of the page “Check our numbers”: what sources and formulas say, beside what the models give.
 //!
 //! `table.tsv` is generated from the labs' trials, tallies and grids, so the page lists it without loading a lab.
+//! No lab's chunk carries its trials, and a worker loads a lab only to compute one of its rows.
+//!
 //! The test `numbers_are_current` computes each row again. It writes the file with
 //! `UPDATE_NUMBERS=1 cargo test -p labs --test labs numbers`.
 

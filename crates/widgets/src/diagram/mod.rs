@@ -1,6 +1,8 @@
 //! The parts of a lab's picture: a canvas of a fixed size, and the shapes that stand on it.
 //!
 //! A picture is laid out once for a laptop and once for a phone, and the page scales it to its place.
+//! It is one SVG, so the same drawing serves story, card, preview and export. Charts and tools stand below the
+//! player, unless a stop names them as its topic.
 //!
 //! | a picture wants | it draws |
 //! | --- | --- |

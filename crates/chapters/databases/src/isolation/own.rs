@@ -1,4 +1,6 @@
-//! The reader's own transactions. Each statement is two knobs, a kind and a number, so that a link carries them.
+//! The reader's own transactions. Each statement is two knobs, a kind and a number. So links, searches,
+//! sweeps and the command line take them as they are. `Lab::EDITED_KNOBS` keeps them out of the page's lists, and the
+//! lab's editor turns them.
 
 use super::program::Filter::{AtLeast, Id};
 use super::program::Statement::{Commit, Delete, If, Insert, Rollback, Select, Update};

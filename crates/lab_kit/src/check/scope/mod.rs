@@ -1,5 +1,10 @@
 //! The scope of a verdict: size, faults allowed, faults not tried, and mistakes that are switched on. The page
 //! and the command line print the same lines.
+//!
+//! A lab declares these in [`Lab::COVERAGE`](crate::Lab::COVERAGE). Its default budgets stay as released, because
+//! scripts rely on their counts and exit codes. What a declaration can forget is computed after a proof. Separate
+//! searches try one more fault of each kind, and each other value of each switch. A few runs at full size test each
+//! tick.
 
 pub mod beyond;
 mod budgets;
