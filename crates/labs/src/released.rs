@@ -87,3 +87,15 @@ pub mod cluster {
     #[cfg(feature = "view")]
     pub use labs_transactions::shop::view;
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::{Lab, Way, saga::Saga};
+
+    #[test]
+    fn a_labs_pinned_traces_keep_their_released_name() {
+        let traces: &[Way] = Saga::WAYS;
+        assert!(!traces.is_empty());
+        assert_eq!(traces.len(), crate::find("saga").unwrap().ways.len());
+    }
+}

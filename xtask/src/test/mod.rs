@@ -1,5 +1,6 @@
 //! `cargo xtask test`: every check that the project has, cheapest first, each runnable alone.
 
+mod api;
 mod browser;
 mod changed;
 mod count;
@@ -78,6 +79,11 @@ const STAGES: &[Stage] = &[
         name: "doc",
         about: "the documentation builds without a warning",
         run: static_checks::documentation,
+    },
+    Stage {
+        name: "api",
+        about: "released public items keep their signatures, and new ones are listed",
+        run: api::api,
     },
     Stage {
         name: "unit",

@@ -1,0 +1,124 @@
+//! A list of public items, each with the facts that a program may rely on.
+//!
+//! ```text
+//! struct kernel::Span
+//!     also labs::Span
+//!     fn Span::millis(u64) -> Self
+//!     is Clone + Copy + Send
+//! ```
+//!
+//! A change is compatible if every fact stays, and no released trait requires more.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::{self, Write as _};
+
+/// The start of the fact that a type implements a trait. In a file, all such facts of a type share a line.
+pub const IS: &str = "is ";
+
+/// The start of the fact that a trait's item has no default. It may go, but must not come.
+pub const REQUIRES: &str = "requires ";
+
+const INDENT: &str = "    ";
+
+/// Facts by the name of their item. A name is a kind and a path.
+#[derive(Debug, Default)]
+pub struct List(BTreeMap<String, BTreeSet<String>>);
+
+impl List {
+    /// Reads what [`fmt::Display`] writes.
+    pub fn parse(text: &str) -> Self {
+        let mut list = Self::default();
+        let mut name = "";
+        for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            let Some(fact) = line.strip_prefix(INDENT) else {
+                name = line;
+                list.add(name, []);
+                continue;
+            };
+            match fact.strip_prefix(IS) {
+                Some(traits) => list.add(name, traits.split(" + ").map(|one| format!("{IS}{one}"))),
+                None => list.add(name, [fact.to_owned()]),
+            }
+        }
+        list
+    }
+
+    /// Lists an item, if it is not there yet, and adds facts to it.
+    pub fn add(&mut self, name: &str, facts: impl IntoIterator<Item = String>) {
+        self.0.entry(name.to_owned()).or_default().extend(facts);
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.0.contains_key(name)
+    }
+
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str)
+    }
+
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The items and facts that the other list lacks.
+    pub fn without(&self, other: &Self) -> Self {
+        let rest = self.0.iter().filter_map(|(name, facts)| match other.0.get(name) {
+            Some(others) if facts.is_subset(others) => None,
+            Some(others) => Some((name.clone(), facts - others)),
+            None => Some((name.clone(), facts.clone())),
+        });
+        Self(rest.collect())
+    }
+
+    /// The names of the released items that a program can no longer use as it did.
+    pub fn broken_by<'a>(&'a self, public: &Self) -> Vec<&'a str> {
+        let is_demand = |fact: &String| fact.starts_with(REQUIRES);
+        let broken = self.0.iter().filter(|(name, released)| {
+            public.0.get(*name).is_none_or(|facts| {
+                !released.difference(facts).all(is_demand)
+                    || facts.difference(released).any(is_demand)
+            })
+        });
+        broken.map(|(name, _)| name.as_str()).collect()
+    }
+
+    /// What went and what came of the named items, for a reader.
+    pub fn diff<'a>(went: &Self, came: &Self, names: impl Iterator<Item = &'a str>) -> String {
+        let mut text = String::new();
+        for name in names.collect::<BTreeSet<_>>() {
+            let _ = writeln!(text, "{name}");
+            for (sign, list) in [('-', went), ('+', came)] {
+                for fact in list.0.get(name).into_iter().flatten() {
+                    let _ = writeln!(text, "  {sign} {fact}");
+                }
+            }
+        }
+        text
+    }
+}
+
+impl fmt::Display for List {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "# Generated. src/main.rs says how.")?;
+        let mut items: Vec<_> = self.0.iter().collect();
+        items.sort_by_key(|(name, _)| name.split_once(' ').map(|(_kind, path)| path));
+        for (name, facts) in items {
+            writeln!(f, "{name}")?;
+            let mut traits = Vec::new();
+            for fact in facts {
+                match fact.strip_prefix(IS) {
+                    Some(one) => traits.push(one),
+                    None => writeln!(f, "{INDENT}{fact}")?,
+                }
+            }
+            if !traits.is_empty() {
+                writeln!(f, "{INDENT}{IS}{}", traits.join(" + "))?;
+            }
+        }
+        Ok(())
+    }
+}

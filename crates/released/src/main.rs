@@ -1,0 +1,114 @@
+//! Programs that were written against the release keep compiling. The stage `api` of `cargo xtask test` has
+//! rustdoc describe every library crate in JSON. This program compares that with two lists:
+//!
+//! | list | holds | written by |
+//! | --- | --- | --- |
+//! | `released.txt` | what was public at commit d0872f40 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
+//! | `added.txt` | what is public beyond that, so that it shows in a diff | `UPDATE_API=1 cargo xtask test api` |
+//!
+//! Items under `#[doc(hidden)]` count as public: released paths and exported macros lead to them. An item may move
+//! to another module or crate if its paths stay. A signature stays as it is written, but for the names of its
+//! parameters.
+//!
+//! The lists do not show what a macro accepts, the values of constants, or which feature an item needs.
+//!
+//! cargo-semver-checks cannot do this: it compares no types, and follows no re-export from another crate.
+
+mod facts;
+mod list;
+mod paths;
+
+use std::path::Path;
+use std::{env, fs};
+
+use anyhow::{Context, Result, bail, ensure};
+use list::List;
+use rustdoc_types::{Crate, FORMAT_VERSION};
+
+const RELEASED: &str = "released.txt";
+const ADDED: &str = "added.txt";
+
+fn main() -> Result<()> {
+    let arguments: Vec<String> = env::args().skip(1).collect();
+    let [task, json, lists] = &arguments[..] else {
+        bail!("usage: released check|update|release FOLDER_OF_JSON FOLDER_OF_LISTS");
+    };
+    let (json, lists) = (Path::new(json), Path::new(lists));
+    match task.as_str() {
+        "check" => is_current(&additions(json, lists)?, &lists.join(ADDED)),
+        "update" => write(&additions(json, lists)?, &lists.join(ADDED)),
+        "release" => write(&public_items(json, &List::default())?, &lists.join(RELEASED)),
+        _ => bail!("there is no task `{task}`; the tasks are check, update and release"),
+    }
+}
+
+/// What is public beyond the release. It is an error if anything of the release is broken.
+fn additions(json: &Path, lists: &Path) -> Result<List> {
+    let released = read(&lists.join(RELEASED))?;
+    let public = public_items(json, &released)?;
+    let added = public.without(&released);
+    let broken = released.broken_by(&public);
+    ensure!(
+        broken.is_empty(),
+        "programs that use the release would break. Keep these items as they were, and add new ones \
+         beside them.\n\n{}",
+        List::diff(&released.without(&public), &added, broken.into_iter())
+    );
+    println!("  {} released items are kept; {} are new or have grown", released.len(), added.len());
+    Ok(added)
+}
+
+fn is_current(added: &List, path: &Path) -> Result<()> {
+    let listed = read(path)?;
+    let (gone, new) = (listed.without(added), added.without(&listed));
+    ensure!(
+        gone.is_empty() && new.is_empty(),
+        "{ADDED} is out of date. Make these items private, or list them with \
+         `UPDATE_API=1 cargo xtask test api`.\n\n{}",
+        List::diff(&gone, &new, gone.names().chain(new.names()))
+    );
+    Ok(())
+}
+
+/// The items of all crates that a folder describes. Those of the release keep its names for them.
+fn public_items(json: &Path, released: &List) -> Result<List> {
+    let mut crates = Vec::new();
+    for entry in fs::read_dir(json).with_context(|| format!("could not read {}", json.display()))? {
+        let path = entry?.path();
+        if path.extension().is_some_and(|end| end == "json") {
+            crates.push(read_crate(&path)?);
+        }
+    }
+    ensure!(!crates.is_empty(), "rustdoc has described no crate in {}", json.display());
+    let (names, mut list) = paths::name_items(&crates, released)?;
+    for (krate, names) in crates.into_iter().zip(&names) {
+        facts::add(krate, names, &json.join("renamed.tmp"), &mut list)?;
+    }
+    Ok(list)
+}
+
+fn read_crate(path: &Path) -> Result<Crate> {
+    let text = fs::read_to_string(path)?;
+    serde_json::from_str(&text).with_context(|| {
+        let json: serde_json::Value = serde_json::from_str(&text).unwrap_or_default();
+        format!(
+            "could not read {}. It has version {} of rustdoc's format, and rustdoc-types has \
+             {FORMAT_VERSION}. Use Rust {}, or update public-api and rustdoc-types",
+            path.display(),
+            json["format_version"],
+            env!("CARGO_PKG_RUST_VERSION"),
+        )
+    })
+}
+
+fn read(path: &Path) -> Result<List> {
+    let text = fs::read_to_string(path);
+    Ok(List::parse(&text.with_context(|| format!("could not read {}", path.display()))?))
+}
+
+fn write(list: &List, path: &Path) -> Result<()> {
+    fs::write(path, list.to_string())
+        .with_context(|| format!("could not write {}", path.display()))?;
+    println!("  Wrote {}.", path.display());
+    Ok(())
+}
