@@ -34,6 +34,9 @@ pub fn add(mut krate: Crate, names: &Names, scratch: &Path, list: &mut List) -> 
         let item = &krate.index[&line.id()];
         let (text, own) = within_module(&line.to_string(), name);
         match (&item.inner, &krate.index[&parent].inner) {
+            (ItemEnum::Impl(block), _) if block.is_synthetic => {
+                list.add(name, [implements(&sort_conditions(&text), own)]);
+            }
             (ItemEnum::Impl(block), _) => {
                 list.add(name, block.trait_.is_some().then(|| implements(&text, own)));
                 header = text;
@@ -65,6 +68,14 @@ fn implements(header: &str, own: &str) -> String {
         ["impl", name, "for", implementer] if implementer == own => format!("{IS}{name}"),
         _ => header.to_owned(),
     }
+}
+
+/// The header of an auto trait's `impl`, whose conditions come in an order of the compiler's choice.
+fn sort_conditions(header: &str) -> String {
+    let Some((start, conditions)) = header.split_once(" where ") else { return header.to_owned() };
+    let mut conditions: Vec<&str> = conditions.split(", ").collect();
+    conditions.sort_unstable();
+    format!("{start} where {}", conditions.join(", "))
 }
 
 /// A signature. That a function is `const` is a fact of its own, so that it may become so.

@@ -1,7 +1,7 @@
 //! The public paths of each item, through the re-exports of all crates.
 //!
 //! rustdoc calls an item by the place of its definition, which may change. Here it is called by one of its public
-//! paths, and by the same as in the release.
+//! paths, and by the same as in the release. A type without one is called `its_crate::_::Name`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -52,7 +52,8 @@ struct Workspace<'a> {
 pub fn name_items(crates: &[Crate], released: &List) -> Result<(Vec<Names>, List)> {
     let workspace = Workspace::of(crates);
     let mut list = List::default();
-    let mut all_paths = BTreeMap::<Definition, BTreeSet<String>>::new();
+    let mut all_paths: BTreeMap<Definition, BTreeSet<String>> =
+        workspace.types().map(|item| (item, BTreeSet::new())).collect();
     for (path, export) in workspace.public_paths()? {
         match export {
             // Only what is in a module matters, so each of its paths stands alone.
@@ -69,20 +70,22 @@ pub fn name_items(crates: &[Crate], released: &List) -> Result<(Vec<Names>, List
     for (item, paths) in &all_paths {
         let name = |path: &str| format!("{} {path}", keyword(workspace.item(*item)));
         let home = workspace.crate_name(item.krate);
-        let best = paths.iter().min_by_key(|path| {
+        let pathless = format!("{home}::_::{}", workspace.name(*item));
+        let best = paths.iter().chain([&pathless]).min_by_key(|path| {
             let is_at_home = path.split("::").next() == Some(home);
-            (!released.has(&name(path)), !is_at_home, path.matches("::").count())
+            let depth = path.matches("::").count();
+            (!released.has(&name(path)), **path == pathless, !is_at_home, depth)
         });
-        let Some(best) = best else { continue };
+        let best = best.unwrap_or(&pathless);
         let others = paths.iter().filter(|path| *path != best);
         list.add(&name(best), others.map(|path| format!("also {path}")));
         names[item.krate].own.insert(item.id, name(best));
-        chosen.insert(*item, best);
+        chosen.insert(*item, best.clone());
     }
     for (krate, names) in names.iter_mut().enumerate() {
         for (id, summary) in &crates[krate].paths {
             let public = workspace.definition(krate, *id).and_then(|item| chosen.get(&item));
-            names.paths.insert(*id, public.map_or_else(|| short(summary), |&path| path.clone()));
+            names.paths.insert(*id, public.cloned().unwrap_or_else(|| short(summary)));
         }
     }
     Ok((names, list))
@@ -110,7 +113,17 @@ impl<'a> Workspace<'a> {
     }
 
     fn crate_name(&self, krate: usize) -> &'a str {
-        self.item(self.root(krate)).name.as_deref().unwrap_or_default()
+        self.name(self.root(krate))
+    }
+
+    fn name(&self, item: Definition) -> &'a str {
+        self.item(item).name.as_deref().unwrap_or_default()
+    }
+
+    /// The types that rustdoc describes. Some have no public path, but a field or a function hands them out.
+    fn types(&self) -> impl Iterator<Item = Definition> {
+        let is_type = |kind| matches!(kind, ItemKind::Struct | ItemKind::Enum);
+        self.definitions.iter().filter(move |((_, kind), _)| is_type(*kind)).map(|(_, item)| *item)
     }
 
     /// The item that a crate means by an id, if it is one of ours.

@@ -168,6 +168,17 @@ fn a_hidden_re_export_keeps_leading_to_the_same_item() {
 }
 
 #[test]
+fn a_type_without_a_path_is_guarded_and_may_get_one() {
+    let code =
+        |field: &str| format!("mod m {{ pub struct S {{ {field} }} }} pub fn f(_: m::S) {{}}");
+    let workspace = Workspace::released(&code("pub a: u8"), "");
+    workspace.write(&code(""), "");
+    assert!(workspace.run("update").unwrap_err().contains("- S::a: u8"));
+    workspace.write(&format!("{} pub use m::S;", code("pub a: u8")), "");
+    workspace.run("update").unwrap();
+}
+
+#[test]
 fn an_unknown_format_is_named() {
     let workspace = Workspace::released("", "");
     fs::write(workspace.0.path().join("json/top.json"), r#"{"format_version":999}"#).unwrap();
