@@ -3,6 +3,7 @@
 //! Compiling is most of the time, so the stages share four builds of the labs: for this machine, the same with
 //! their unit tests, the quick page, and the released page. Only `install` has a fifth, as a user gets it.
 
+mod api;
 mod browser;
 mod changed;
 mod count;
@@ -97,6 +98,12 @@ const STAGES: &[Stage] = &[
         about: "the documentation builds without a warning",
         seconds: 80,
         run: static_checks::documentation,
+    },
+    Stage {
+        name: "api",
+        about: "released public items keep their signatures, and new ones are listed",
+        seconds: 40,
+        run: api::api,
     },
     Stage {
         name: "unit",
