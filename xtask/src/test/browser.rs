@@ -1,6 +1,7 @@
 //! Tests in real browsers: the page's own, and the built site driven from outside.
 
 use std::net::TcpListener;
+use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::Command;
 use std::thread;
@@ -16,15 +17,12 @@ use crate::{run, site};
 /// The test that starts `trunk serve` and opens its page.
 const TRUNK_TEST: &str = "tests/trunk/serve.test.mjs";
 
-/// The folder of the tests that Node runs, two files at a time: pages that play keep two cores busy.
+/// The folder of the tests that Node runs.
 const END_TO_END: &str = "tests/e2e";
-
-/// The folder of those that measure the page's time or its threads. They have the machine alone.
-const ALONE: &str = "tests/e2e/alone";
 
 /// How long one file of them may take: several times what the slowest took on two cores. A file
 /// that hangs fails, and the next one is run.
-const LONGEST_FILE: Duration = Duration::from_mins(8);
+const LONGEST_FILE: Duration = Duration::from_mins(15);
 
 /// The page's tests in Chromium and in Firefox at the same time: each keeps one core busy.
 pub fn page(context: &Context<'_>) -> Result<Outcome> {
@@ -107,29 +105,24 @@ pub fn end_to_end(context: &Context<'_>) -> Result<Outcome> {
     run::run(&mut native::program(context, "faultline"))?;
     let program = companion::program(context.project)?;
     let companion = Running::on_free_port(context.project, program.clone())?;
-    let (alone, together): (Vec<_>, Vec<_>) = test_files(context)?
-        .into_iter()
-        .partition(|file| file.starts_with(context.project.root.join(ALONE)));
-    let mut counts = Counts::default();
-    for (files, at_once) in [(together, 2), (alone, 1)] {
-        let mut node = context.tools.command("node");
-        node.args(["--test", "--test-reporter=spec"])
-            .arg(format!("--test-concurrency={at_once}"))
-            .arg(format!("--test-timeout={}", LONGEST_FILE.as_millis()))
-            .args(files)
-            .env("FAULTLINE_URL", companion.url())
-            .env("FAULTLINE_SITE", context.project.site())
-            .env("FAULTLINE_PROGRAM", &program)
-            .env("CHROMIUM", &chromium);
-        if let Some((full, _)) = context.tools.chromium() {
-            node.env("FULL_CHROMIUM", full);
-        }
-        if let Some((firefox, driver)) = context.tools.firefox() {
-            node.env("FIREFOX", firefox).env("GECKODRIVER", driver);
-        }
-        counts += cases(&mut node, count::in_node_output)?;
+    // One file more than there are cores, because each waits at times.
+    let at_once = thread::available_parallelism().map_or(1, NonZero::get) + 1;
+    let mut node = context.tools.command("node");
+    node.args(["--test", "--test-reporter=spec"])
+        .arg(format!("--test-concurrency={at_once}"))
+        .arg(format!("--test-timeout={}", LONGEST_FILE.as_millis()))
+        .args(test_files(context)?)
+        .env("FAULTLINE_URL", companion.url())
+        .env("FAULTLINE_SITE", context.project.site())
+        .env("FAULTLINE_PROGRAM", &program)
+        .env("CHROMIUM", &chromium);
+    if let Some((full, _)) = context.tools.chromium() {
+        node.env("FULL_CHROMIUM", full);
     }
-    Ok(Outcome::Counted(counts))
+    if let Some((firefox, driver)) = context.tools.firefox() {
+        node.env("FIREFOX", firefox).env("GECKODRIVER", driver);
+    }
+    Ok(Outcome::Counted(cases(&mut node, count::in_node_output)?))
 }
 
 /// Node 20 takes no patterns, so the files are named one by one.

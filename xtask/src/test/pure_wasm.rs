@@ -45,7 +45,7 @@ pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
     // With the page they are the very build that its tests run.
     counts += cases(
         pure(context, "test")
-            .args(["--package", "faultline-app", "--test", GOLDEN])
+            .args(["--package", "faultline-app", "--features", "labs/view", "--test", GOLDEN])
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner"),
         count::in_cargo_output,
     )?;
