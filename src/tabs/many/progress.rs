@@ -48,6 +48,8 @@ pub fn progress(engine: &Engine, introduction: &'static str) -> Tag {
                 .text(format!("The runs failed: {why}. Run them again to retry."));
         }
         Phase::Running => "Running",
+        // The numbers of the last runs are worked out in the frames after them.
+        Phase::Done if engine.sheets.iter().any(Sheet::is_behind) => "Running",
         Phase::Done => "Done",
         Phase::Cancelled => "Cancelled: these are the runs that were finished",
     };
