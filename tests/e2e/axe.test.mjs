@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { launch, loadAnew, open, started } from "./support/chromium.mjs";
 import { SLUG } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -40,9 +40,7 @@ for (const colorScheme of ["light", "dark"]) {
     test(`axe finds nothing, ${colorScheme}, ${viewport.width} pixels wide`, async () => {
       const { page, close } = await open(browser, { colorScheme, viewport, reducedMotion: "reduce" });
       for (const [name, address, sign] of PAGES) {
-        await page.goto(site + address);
-        await page.reload();
-        await started(page);
+        await loadAnew(page, site, address);
         await page.locator(sign).first().waitFor();
         assert.deepEqual(await violations(page), [], name);
         assert.equal(await overflow(page), 0, `${name} is wider than the screen`);

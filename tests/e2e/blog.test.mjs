@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 
-import { violations } from "./support/axe.mjs";
+import { smallTexts, violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -166,26 +166,25 @@ test("posts come from a file whose bad line is named, and go to a file that is r
 });
 
 test("the picture is accessible in both themes, with a menu, and on a phone", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-      const { page, complaints, close } = await open(browser, { colorScheme, viewport });
-      await openLab(page, `${CALM}&keys=auto-increment`);
-      await press(page, "Read the home timeline of Eve");
-      await until(page, /page 1|complete|✕/);
-      await page.locator('.stage .press[aria-label^="Shard 1"]').focus();
-      await page.keyboard.press("Enter");
-      await page.locator(".stage .pick").getByRole("button", { name: "Crash" }).waitFor();
+  for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+    const { page, complaints, close } = await open(browser, { viewport });
+    await openLab(page, `${CALM}&keys=auto-increment`);
+    await press(page, "Read the home timeline of Eve");
+    await until(page, /page 1|complete|✕/);
+    await page.locator('.stage .press[aria-label^="Shard 1"]').focus();
+    await page.keyboard.press("Enter");
+    await page.locator(".stage .pick").getByRole("button", { name: "Crash" }).waitFor();
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
       const what = `${colorScheme}, ${viewport.width} pixels`;
       assert.deepEqual(await violations(page, ".stage"), [], what);
       assert.deepEqual(await violations(page, ".blog-below"), [], `${what}, below`);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
-      const small = await page
-        .locator(".stage text, .stage button, .blog-below button")
-        .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
+      const small = await smallTexts(page, ".stage text, .stage button, .blog-below button");
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
-      assert.deepEqual(complaints, []);
-      await close();
     }
+    assert.deepEqual(complaints, []);
+    await close();
   }
 });

@@ -61,6 +61,7 @@ test("a list has as many false positives as the formula says, and a wrong file n
   await says(/for 100,000 names gave .* The formula says 0\.819.* It holds for both filters/);
   assert.deepEqual(await row("Your names called free"), [0, 0]);
   const [counted, expected] = [await row("False positives in a million"), await row("By the formula")];
+  assert.equal(counted.length, 2);
   counted.forEach((count, nth) => assert.ok(Math.abs(count / expected[nth] - 1) < 0.06, `${counted} ${expected}`));
   assert.deepEqual(await violations(page, ".bloom-list"), []);
 

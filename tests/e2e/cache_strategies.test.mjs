@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { violations } from "./support/axe.mjs";
 import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { until } from "./support/waits.mjs";
 
 /**
  * The panel of the tab For real.
@@ -25,7 +26,7 @@ test("write-back loses acknowledged writes, write-through loses none, and no dat
   const { page, complaints, panel } = await real(t);
   await panel.getByRole("button", { name: "Kill five workers at random times" }).click();
   // All five kills would have to come just after a flush for nothing to be lost.
-  await panel.getByRole("group", { name: /write-back, 5 kills lost [1-9]/ }).waitFor({ timeout: 60_000 });
+  await panel.getByRole("group", { name: /write-back, 5 kills lost [1-9]/ }).waitFor();
 
   await panel.getByLabel("Strategy of the worker").selectOption("write-through");
   await panel.getByRole("button", { name: "Start a worker" }).click();
@@ -35,7 +36,7 @@ test("write-back loses acknowledged writes, write-through loses none, and no dat
 
   // A deletion is asked for before the result is shown, and ends a little later.
   const left = () => page.evaluate(async () => (await indexedDB.databases()).length);
-  for (const end = Date.now() + 20_000; (await left()) > 0; ) assert.ok(Date.now() < end, "a database is left");
+  await until(async () => (await left()) === 0);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
 });

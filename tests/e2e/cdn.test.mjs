@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { violations } from "./support/axe.mjs";
+import { smallTexts, violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { pause, preset } from "./support/lab.mjs";
 
@@ -93,26 +93,25 @@ test("a cache that does not look at Vary answers in another language", async () 
 });
 
 test("the stage is accessible in both themes and on a phone", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    const { page, complaints, close } = await open(browser, { colorScheme });
-    await openLab(page, "shield=on&lifetime=1&stale=5&changes=1");
-    await faster(page);
-    await page.getByRole("button", { name: "Break it" }).click();
-    await page.locator(".cdn .cache.down").waitFor();
-    await pause(page);
-    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-      await page.setViewportSize(viewport);
-      await page.locator(`.cdn > svg[viewBox^="0 0 ${viewport === PHONE ? 340 : 700} "]`).waitFor();
+  const { page, complaints, close } = await open(browser);
+  await openLab(page, "shield=on&lifetime=1&stale=5&changes=1");
+  await faster(page);
+  await page.getByRole("button", { name: "Break it" }).click();
+  await page.locator(".cdn .cache.down").waitFor();
+  await pause(page);
+  for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+    await page.setViewportSize(viewport);
+    await page.locator(`.cdn > svg[viewBox^="0 0 ${viewport === PHONE ? 340 : 700} "]`).waitFor();
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
       const what = `${colorScheme}, ${viewport.width} pixels`;
       assert.deepEqual(await violations(page, ".stage"), [], what);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
-      const small = await page
-        .locator(".cdn text, .cdn-totals :is(dt, dd)")
-        .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
+      const small = await smallTexts(page, ".cdn text, .cdn-totals :is(dt, dd)");
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
     }
-    assert.deepEqual(complaints, []);
-    await close();
   }
+  assert.deepEqual(complaints, []);
+  await close();
 });

@@ -155,10 +155,15 @@ test("below its folder there is the site alone, and of that what may be kept", a
   };
   const status = (path) => tab.evaluate(fetched, `../../site/${path}`);
   assert.equal(await status("favicon.svg"), 200);
-  const strangers = ["data:text/html,<h1>strange</h1>", "//example.org/", "https://example.org/"];
+  // This host would answer, if it were asked.
+  const asked = [];
+  const other = await serveFolder(process.env.FAULTLINE_SITE, "/", (path) => asked.push(path));
+  const strangers = ["data:text/html,<h1>strange</h1>", other.url.replace("http:", ""), other.url];
   for (const path of strangers) {
     assert.equal(await status(path), 404, path);
   }
+  assert.deepEqual(asked, []);
+  await other.close();
   // A stream of events has no end, and is passed on as it comes.
   assert.equal(await status("edge/events"), 200);
   assert.equal(await status("edge/about"), 200);

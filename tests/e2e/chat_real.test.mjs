@@ -2,11 +2,13 @@
 // Whoever is cut off misses nothing and says nothing twice, and the model finds nothing to object to.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { isDeepStrictEqual } from "node:util";
 
 import { violations } from "./support/axe.mjs";
 import { cable } from "./support/cable.mjs";
 import { fresh, launch, open, started } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -58,10 +60,8 @@ const texts = (page, nth = 0) => seat(page, nth).locator(".chat-log .chat-text")
 
 // Waits until a person sees just these messages, in this order.
 async function sees(page, expected, nth = 0) {
-  const end = Date.now() + 120_000;
-  while (JSON.stringify(await texts(page, nth)) !== JSON.stringify(expected) && Date.now() < end) {
-    await page.waitForTimeout(50);
-  }
+  // Where they do not come, the assertion says what is seen instead.
+  await until(async () => isDeepStrictEqual(await texts(page, nth), expected)).catch(() => {});
   assert.deepEqual(await texts(page, nth), expected);
 }
 
@@ -294,17 +294,17 @@ test("what a server refuses, or cannot store yet, is told with a way on", async 
   await say(page, "once");
   const says = () => heard.flatMap(({ say }) => say ?? []);
   const refuse = (why) => server.tell({ refused: { room, mine: says().at(-1).mine, why, text: "Why" } });
+  await until(() => says().length === 1);
   refuse("too-fast");
   await status("◷ Refused for now: Why.");
-  while (says().length < 2) {
-    await page.waitForTimeout(50);
-  }
+  await until(() => says().length >= 2);
   assert.equal(says()[1].mine, says()[0].mine);
   refuse("unknown");
   await seat(page).getByText(/^✕ The server cannot know whether this message arrived/).waitFor();
   assert.deepEqual(await violations(page), []);
   await button(seat(page), "Send again").click();
   await seat(page).getByText("◷ pending").waitFor();
+  await until(() => says().length >= 3);
   assert.notEqual(says()[2].mine, says()[0].mine);
   server.tell({ stored: { room, mine: says()[2].mine, at: { seq: 1, id: "70" } } });
   await seat(page).getByText("✓ stored").waitFor();

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { ROUTED, launch, open } from "./support/chromium.mjs";
-import { link, tab } from "./support/lab.mjs";
-import { allow, begin, openCheck } from "./support/searches.mjs";
+import { link, step, tab } from "./support/lab.mjs";
+import { allow, begin, openCheck, searchWithoutEnd, seenMore } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -35,12 +35,12 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
     assert.ok(y >= 0 && y + height <= page.viewportSize().height + 1, part);
   }
   // It stands at the last step of the way, and the address is the link to it.
-  const step = (await page.locator(".transport .step").innerText()).split(" ").at(-1);
+  const last = await step(page);
   await tab(page, "Play");
   const broken = page.locator(".side .laws li", { has: page.locator(".tone-lost") }).first();
   await broken.waitFor();
   assert.equal((await broken.innerText()).split("\n")[1], law);
-  assert.match(await broken.innerText(), new RegExp(`step ${step}:`));
+  assert.match(await broken.innerText(), new RegExp(`step ${last}:`));
   assert.ok(link(page).get("cues"));
   await page.goBack();
   await page.waitForFunction(() => !/cues=/.test(location.hash));
@@ -119,6 +119,25 @@ test("a large system stops at the limit of memory, and its small system is prove
   await page.getByRole("button", { name: /^Watch how to see/ }).first().click();
   await page.waitForFunction(() => /edges=1/.test(location.hash));
   assert.ok(await small.isChecked());
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("while a worker searches the page answers, and a cancelled search can be begun again", async () => {
+  const { page, complaints, close } = await open(browser);
+  await searchWithoutEnd(page, site);
+  const before = await step(page);
+  await page.getByRole("button", { name: "Step", exact: true }).click();
+  assert.equal(await step(page), before + 1);
+  await seenMore(page, await seenMore(page, 1));
+
+  assert.equal(page.workers().length, 1);
+  const ended = page.workers()[0].waitForEvent("close");
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await ended;
+  assert.match(await page.locator(".check-outcome").innerText(), /no proof/);
+  await begin(page).click();
+  await page.locator(".check-progress [role=status]", { hasText: "Searching" }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -57,6 +57,7 @@ test("every card has a picture without its lab, and plays under the pointer", as
   await page.goto(`${site}#/`);
   await started(page);
   await page.locator(".hero .live svg").first().waitFor();
+  assert.equal(slugs.length, await page.locator(".cards a.card").count());
   for (const slug of slugs) {
     const picture = card(page, slug).locator("img:visible");
     await picture.scrollIntoViewIfNeeded();

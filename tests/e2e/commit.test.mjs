@@ -2,9 +2,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { violations } from "./support/axe.mjs";
+import { smallTexts, violations } from "./support/axe.mjs";
 import { launch, open } from "./support/chromium.mjs";
-import { openServers } from "./support/lab.mjs";
+import { openServers, tab } from "./support/lab.mjs";
+import { begin } from "./support/searches.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
@@ -168,11 +169,12 @@ test("a timer rings when its clock is pressed, and what is held says for how lon
 });
 
 test("the picture is accessible in both themes, with and without a menu, and on a phone", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-      const { page, complaints, close } = await open(browser, { colorScheme, viewport });
-      await openServers(page, site, `${CALM}&services=3&cooperative=on`);
-      await goTo(page, 9);
+  for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+    const { page, complaints, close } = await open(browser, { viewport });
+    await openServers(page, site, `${CALM}&services=3&cooperative=on`);
+    await goTo(page, 9);
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
       const what = `${colorScheme}, ${viewport.width} pixels`;
       assert.deepEqual(await violations(page, ".stage"), [], what);
       await thing(page, "Coordinator:").focus();
@@ -181,12 +183,41 @@ test("the picture is accessible in both themes, with and without a menu, and on 
       assert.deepEqual(await violations(page, ".stage"), [], `${what}, with a menu`);
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
-      const small = await page
-        .locator(".net text, .net .pick button")
-        .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
+      const small = await smallTexts(page, ".net text, .net .pick button");
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
-      assert.deepEqual(complaints, []);
-      await close();
+      await page.keyboard.press("Escape");
+      await menu(page).waitFor({ state: "detached" });
     }
+    assert.deepEqual(complaints, []);
+    await close();
   }
+});
+
+test("seven nodes and their messages play in a picture that is not drawn anew", async () => {
+  const { page, complaints, close } = await open(browser);
+  await openServers(page, site, "services=5&cooperative=on&order-every=100&at-once=4&riders=8&dishes=4&seed=7");
+  await page.waitForFunction(() => document.querySelectorAll(".net .message").length >= 5);
+  const servers = await page.locator(".cluster .server").elementHandles();
+  assert.ok(servers.length >= 6, "a coordinator and five services");
+  await page.locator(".transport .step", { hasNotText: await page.locator(".transport .step").textContent() }).waitFor();
+  assert.ok(await page.evaluate((servers) => servers.every((server) => server.isConnected), servers));
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("two crashes and two losses are proved in the tab", async () => {
+  const { page, complaints, close } = await open(browser);
+  const small = "dishes=1&stock=1&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=100";
+  await openServers(page, site, `${small}&seed=1`);
+  await tab(page, "Check");
+  for (const [budget, limit] of [["Crashes", 2], ["Messages lost", 2], ["Orders", 1]]) {
+    const field = page.locator(".check-form").getByLabel(budget, { exact: true });
+    await field.fill(String(limit));
+    await field.press("Tab");
+  }
+  await begin(page).click();
+  // As the unit test has it.
+  assert.match(await page.locator(".check-report").innerText(), /proved for the small system: holds in all 100,344 states/);
+  assert.deepEqual(complaints, []);
+  await close();
 });

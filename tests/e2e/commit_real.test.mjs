@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { ROUTED, fresh, launch, open, started } from "./support/chromium.mjs";
+import { hasWorkers, until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -126,20 +127,12 @@ const folders = (page) =>
     return names;
   });
 
-async function folderCount(page, wanted) {
-  const end = Date.now() + 120_000;
-  let names = await folders(page);
-  while (names.length !== wanted && Date.now() < end) {
-    await page.waitForTimeout(100);
-    names = await folders(page);
-  }
-  assert.equal(names.length, wanted);
-}
+const folderCount = (page, wanted) => until(async () => (await folders(page)).length === wanted);
 
 test("orders are committed by workers whose logs are files, and the model agrees with each step", async (t) => {
   const { page, complaints, close } = await open(browser);
   await start(page, { "A message takes": "20 ms", "An order every": "300 ms" });
-  assert.equal(page.workers().length, 3);
+  await hasWorkers(page, 3);
   await committed(page, 5);
   await folderCount(page, 1);
   const rows = await judge(page);
@@ -162,7 +155,7 @@ test("orders are committed by workers whose logs are files, and the model agrees
   await button(page, "End the run, delete the files").click();
   await said(page, /^Nothing runs yet/);
   await folderCount(page, 0);
-  assert.equal(page.workers().length, 0);
+  await hasWorkers(page, 0);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -174,22 +167,19 @@ test("a coordinator that crashes leaves the services in doubt until it has read 
   // Where the page has hardly any time, a yes comes later than the coordinator waits, and it gives the
   // order up, as it should: then another one is placed.
   const crashed = panel(page).getByRole("button", { name: /^Coordinator: .*crashed/ });
-  const end = Date.now() + 120_000;
   let givenUp = 0;
   await button(page, "Order ramen").click();
-  while ((await crashed.count()) === 0 && Date.now() < end) {
+  await until(async () => {
     if ((await count(page, "Aborted")) > givenUp) {
       givenUp += 1;
       await button(page, "Order ramen").click();
     }
-    await page.waitForTimeout(50);
-  }
-  assert.equal(await crashed.count(), 1, "the coordinator crashes");
+    return (await crashed.count()) === 1;
+  });
   await said(page, /has voted yes and waits for the decision.*Down: Coordinator/);
   // They stay so: longer than they would wait for an answer, and ask for it, several times.
-  await page.waitForTimeout(2_500);
   for (const name of ["InventoryService", "DeliveryService"]) {
-    await isSo(page, name, /in doubt [2-9]/);
+    await isSo(page, name, /in doubt ([3-9]|\d\d)/);
   }
   assert.equal(await count(page, "In doubt now"), 2);
   assert.deepEqual([await count(page, "Committed"), await count(page, "Aborted")], [0, givenUp]);
@@ -297,11 +287,7 @@ test("a worker that cannot open its log says so in place", async () => {
   await openPanel(page);
   await button(page, "Start the servers").click();
   await said(page, /^✕ The run failed: .* cannot continue: its log cannot be opened: .*createSyncAccessHandle/);
-  // The browser tells of the end of a worker in its own time.
-  for (let looks = 0; page.workers().length > 0 && looks < 100; looks += 1) {
-    await page.waitForTimeout(50);
-  }
-  assert.equal(page.workers().length, 0);
+  await hasWorkers(page, 0);
   await close();
 });
 
@@ -334,6 +320,8 @@ test("no order is placed, and so none aborted, while a service is still loading"
   await page.route(/\/worker[^/]*\.js/, (route) => held.push(route));
   await button(page, "Start the servers").click();
   await said(page, /^The servers are starting/);
+  await until(() => held.length === 3);
+  // Longer than the time between two orders: that none is placed has no sign to wait for.
   await page.waitForTimeout(3_000);
   assert.equal(await count(page, "Messages"), 0);
   await Promise.all(held.map((route) => route.continue()));

@@ -46,13 +46,10 @@ test("a run is laid beside another, and the address is the link to both", async 
   );
   assert.deepEqual(await alive.allInnerTexts(), ["4", "4", "="]);
   await page.waitForFunction(() => (location.hash.match(/cues%3D/g) ?? []).length === 2 && /_/.test(location.hash));
-  // The address follows a second after the last change.
+  // The address follows a second after the last change. It has the microseconds of the clock.
   await page.waitForFunction(() => {
-    const seen = (globalThis.seenAddress ??= {});
-    if (seen.hash !== location.hash) {
-      Object.assign(seen, { hash: location.hash, at: Date.now() });
-    }
-    return Date.now() - seen.at > 1_500;
+    const [, micros] = /at%3D\d+\.(\d+)/.exec(location.hash) ?? [];
+    return Math.abs(micros / 1e6 - Number.parseFloat(document.querySelector(".clock").textContent)) < 0.001;
   });
   const clock = await page.locator(".clock").innerText();
   await page.reload();

@@ -5,8 +5,11 @@ import { test } from "node:test";
 import { Builder } from "selenium-webdriver";
 import firefox from "selenium-webdriver/firefox.js";
 
+import { skipWithout } from "./support/skip.mjs";
+import { PATIENCE_MS } from "./support/waits.mjs";
+
 const { FIREFOX, GECKODRIVER, FAULTLINE_URL } = process.env;
-const skip = FIREFOX && GECKODRIVER ? false : "no firefox with geckodriver";
+const skip = skipWithout("Firefox with geckodriver", FIREFOX && GECKODRIVER);
 
 test("the site starts in Firefox, isolated", { skip }, async () => {
   const driver = await new Builder()
@@ -20,7 +23,7 @@ test("the site starts in Firefox, isolated", { skip }, async () => {
       driver.executeScript(
         "return !document.getElementById('loading') && Boolean(window.wasmBindings)",
       );
-    await driver.wait(started, 120_000);
+    await driver.wait(started, PATIENCE_MS);
     assert.equal(await driver.executeScript("return crossOriginIsolated"), true);
     const heading = await driver.executeScript("return document.querySelector('h1')?.innerText");
     assert.ok(heading, "the page has a heading");

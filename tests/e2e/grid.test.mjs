@@ -24,13 +24,11 @@ async function openGrids(page) {
 const judge = (grid) => grid.getByRole("button", { name: "Check all 48 combinations" });
 const cell = (grid, name) => grid.getByRole("button", { name: new RegExp(`^${name}:`) });
 
-test("the computed grid is the published law, and a cell opens its shortest deadlock", async (t) => {
+test("the computed grid is the published law, and a cell opens its shortest deadlock", async () => {
   const { page, complaints, close } = await open(browser);
   const grid = (await openGrids(page)).first();
-  const began = Date.now();
   await judge(grid).click();
   await grid.locator(".grid-summary [role=status]", { hasText: "48 combinations" }).waitFor();
-  t.diagnostic(`48 combinations in ${Date.now() - began} ms`);
   assert.equal(
     await grid.locator(".grid-summary [role=status]").innerText(),
     "48 combinations: 20 hold, 28 broken; all results are as published.",

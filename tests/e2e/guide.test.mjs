@@ -91,6 +91,7 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
   await page.locator(".check-report").waitFor();
   await page.reload();
   await tab(page, "Practice");
+  await page.locator(".practice li").first().waitFor();
   assert.equal(await page.locator('.practice [aria-label$=", done"]').count(), 2);
   await close();
 });
@@ -186,6 +187,7 @@ test("a teacher chooses the knobs, and a system that stops working is not repair
   await openLab(page, site, "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201&v=1&fp=9197", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
   const knobs = page.getByRole("group", { name: "Knobs that a repair may change" });
+  await knobs.getByRole("checkbox").first().waitFor();
   for (const box of await knobs.getByRole("checkbox").all()) {
     await box.uncheck();
   }

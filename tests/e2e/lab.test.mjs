@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 
 import { launch, open, started } from "./support/chromium.mjs";
 import { SLUG, link, openLab, pause, preset, tab } from "./support/lab.mjs";
+import { loaded } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 let browser;
@@ -61,6 +62,7 @@ test("everything on a lab's page is reached by keyboard and has a name", async (
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.keyboard.press("Space");
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await loaded(page);
   const names = [];
   for (let presses = 0; presses < 200; presses += 1) {
     await page.keyboard.press("Tab");

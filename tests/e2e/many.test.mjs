@@ -6,8 +6,9 @@ import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 
 import { launch, open, started } from "./support/chromium.mjs";
-import { done, openMany, run } from "./support/experiments.mjs";
-import { SLUG } from "./support/lab.mjs";
+import { done, openMany, run, word } from "./support/experiments.mjs";
+import { SLUG, slugs } from "./support/lab.mjs";
+import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const program = process.env.FAULTLINE_PROGRAM;
@@ -78,21 +79,54 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   await close();
 });
 
-test("every lab is measured", async (t) => {
-  const { page, complaints, close } = await open(browser);
+test("every lab is measured", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
   await page.goto(`${site}#/`);
   await started(page);
   const labs = await page.locator(".cards a.card").evaluateAll((cards) => cards.map((card) => card.hash));
-  assert.ok(labs.length > 0);
+  assert.equal(labs.length, slugs().length);
   for (const lab of labs) {
     await page.goto(`${site}${lab}?many=runs:100`);
     await page.locator(".many-metrics").waitFor({ state: "detached" });
     await run(page);
     await done(page);
     assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, lab);
-    t.diagnostic(`${lab} ${await page.locator(".many-progress p").innerText()}`);
+    assert.match(await page.locator(".many-progress p").innerText(), / 100 of 100 runs/, lab);
   }
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("while workers run the page answers; cancelled, it keeps what came in", async () => {
+  const { page, complaints, close } = await open(browser);
+  const moreThan = (runs) =>
+    page.waitForFunction((runs) => document.querySelector(".many-progress progress")?.value > runs, runs);
+  await openMany(page, "runs:100000");
+  await run(page);
+  await moreThan(0);
+  await page.getByRole("button", { name: "Look-ups answered", exact: true }).click();
+  await page.locator(".many-metrics .shown", { hasText: "Look-ups answered" }).waitFor();
+  await moreThan(await page.locator(".many-progress progress").evaluate((bar) => bar.value));
+  assert.ok(page.workers().length > 0);
+
+  await page.getByRole("button", { name: "Cancel" }).click();
+  await hasWorkers(page, 0);
+  assert.match(await word(page).innerText(), /^Cancelled/);
+  assert.ok((await page.locator(".many-metrics tbody tr").count()) > 3);
+  await page.locator("#many-runs").fill("0");
+  await run(page);
+  await done(page);
+  assert.match(await page.locator(".many-progress").innerText(), /100 of 100 runs/);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("ten thousand runs of a thousand steps all come in", async () => {
+  const { page, close } = await open(browser);
+  await openMany(page, "runs:10000,unjudged,length:0:-:1000");
+  await run(page);
+  await done(page);
+  assert.match(await page.locator(".many-progress p").innerText(), /10,000 of 10,000 runs/);
   await close();
 });
 

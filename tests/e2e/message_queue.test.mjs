@@ -4,6 +4,7 @@ import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { fresh, launch } from "./support/chromium.mjs";
+import { until } from "./support/waits.mjs";
 
 const ADDRESS = `${process.env.FAULTLINE_URL}#/lab/message-queue?real=work`;
 const says = (tab, text) => tab.locator(".queue-tabs [role=status]", { hasText: text }).waitFor();
@@ -37,7 +38,7 @@ test("the message of a closed tab comes back in the other, after its time-out", 
 
   await second.getByRole("button", { name: "Stop this worker" }).click();
   const isStored = () => second.evaluate(async () => (await indexedDB.databases()).some((it) => /queue/.test(it.name)));
-  while (await isStored()) t.signal.throwIfAborted();
+  await until(async () => !(await isStored()));
 });
 
 test("the panel says so when the browser has no IndexedDB", async (t) => {

@@ -32,9 +32,11 @@ test("the front page leads to sixty published numbers, and to the reason of each
   await rows(page).first().waitFor();
   assert.equal(await page.title(), "Check our numbers · Faultline");
   const differing = await rows(page, "≠ Differs").count();
+  assert.ok(differing > 0);
   await show(page, "Published");
   await page.getByRole("heading", { name: "Formulas" }).waitFor({ state: "detached" });
   assert.ok((await rows(page).count()) >= 60);
+  assert.ok((await page.locator(".source").count()) > 0);
   assert.equal(
     await page.locator('.source .head a[href^="https://"]').count(),
     await page.locator(".source").count(),

@@ -5,11 +5,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { setTimeout as sleep } from "node:timers/promises";
 
 import { launch, open, started } from "./support/chromium.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { until } from "./support/waits.mjs";
 
 const companion = process.env.FAULTLINE_URL;
 const PAGE = `lab/${SLUG}/`;
@@ -29,12 +29,6 @@ const stores = (page, start) =>
     const addresses = async (name) => (await (await caches.open(name)).keys()).map(({ url }) => url);
     return Object.fromEntries(await Promise.all(names.map(async (name) => [name, await addresses(name)])));
   }, start);
-
-async function until(holds) {
-  for (const end = Date.now() + 120_000; !(await holds()); await sleep(200)) {
-    assert.ok(Date.now() < end, `never true: ${holds}`);
-  }
-}
 
 const labIsKept = (page) =>
   until(async () => JSON.stringify(await stores(page, "faultline.wanted")).includes(`?lab/${SLUG}`));

@@ -52,12 +52,7 @@ test("an action that is gone leaves the other buttons in their places", async ()
   await openLab(page, site, "task=both-copies");
   const buttons = page.locator(".actions > .row button");
   const third = () => Promise.all([buttons.nth(2).innerText(), buttons.nth(2).boundingBox()]);
-  await page.locator(".guide-keys").waitFor();
-  for (const name of ["Yes", "Start the challenge"]) {
-    if (await button(page, name).count()) {
-      await button(page, name).click();
-    }
-  }
+  await page.locator(".guide", { hasText: "Moves 0/" }).waitFor();
   const before = await third();
   await buttons.first().click();
   await page.locator(".guide", { hasText: "Moves 1/" }).waitFor();

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
-import { pause } from "./support/lab.mjs";
+import { launch, loadAnew, open } from "./support/chromium.mjs";
+import { pause, step } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PIPELINE = "stages=4&producers=8&when-full=drop-oldest&lock=hand-over&seed=1";
@@ -17,14 +17,9 @@ before(async () => {
 after(() => browser?.close());
 
 async function openQueue(page, link = "seed=7") {
-  await page.goto(`${site}#/lab/blocking-queue?${link || "story=off"}`);
-  await page.reload();
-  await started(page);
+  await loadAnew(page, site, `#/lab/blocking-queue?${link}`);
   await page.locator(".blocking-queue .thread").first().waitFor();
 }
-
-const step = async (page) =>
-  Number((await page.locator(".transport .step").textContent()).split(" ").at(-1));
 
 test("a thread that is pressed takes its next line, by mouse and by keyboard", async () => {
   const { page, complaints, close } = await open(browser);
@@ -69,13 +64,13 @@ for (const colorScheme of ["light", "dark"]) {
         await openQueue(page, link);
         await pause(page);
         assert.deepEqual(await violations(page), [], link);
-        const over = await page.evaluate(() => {
+        const areOut = await page.evaluate(() => {
           const edge = document.querySelector(".blocking-queue").closest("svg").getBoundingClientRect();
           const parts = [...document.querySelectorAll(".blocking-queue :is(text, rect, circle)")];
           const isOut = (box) => box.right > edge.right + 1 || box.left < edge.left - 1;
-          return parts.filter((part) => isOut(part.getBoundingClientRect())).length;
+          return parts.map((part) => isOut(part.getBoundingClientRect()));
         });
-        assert.equal(over, 0, `${link}: parts stand out of the picture`);
+        assert.deepEqual(new Set(areOut), new Set([false]), `${link}: parts stand out of the picture`);
       }
       await close();
     });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { violations } from "./support/axe.mjs";
+import { smallTexts, violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { pause } from "./support/lab.mjs";
 
@@ -155,24 +155,23 @@ test("what the layouts hold follows the knobs", async () => {
 });
 
 test("stage, decoder and table are accessible in both themes and on a phone", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-      const { page, complaints, close } = await open(browser, { colorScheme, viewport });
-      await openLab(page, "numbers=alike&load=20&seed=3");
-      await page.locator(".flake-picture .made").nth(2).waitFor();
-      await pause(page);
+  for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+    const { page, complaints, close } = await open(browser, { viewport });
+    await openLab(page, "numbers=alike&load=20&seed=3");
+    await page.locator(".flake-picture .made").nth(2).waitFor();
+    await pause(page);
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
       const what = `${colorScheme}, ${viewport.width} pixels`;
       for (const part of [".stage", ".flake-tools"]) {
         assert.deepEqual(await violations(page, part), [], `${what}, ${part}`);
       }
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
-      const small = await page
-        .locator(".flake text, .flake span, .flake-tools :is(text, small, span, th)")
-        .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
+      const small = await smallTexts(page, ".flake text, .flake span, .flake-tools :is(text, small, span, th)");
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
-      assert.deepEqual(complaints, []);
-      await close();
     }
+    assert.deepEqual(complaints, []);
+    await close();
   }
 });

@@ -4,9 +4,9 @@ import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
-import { workOfThePage } from "./support/frames.mjs";
-import { openLab, pause, preset } from "./support/lab.mjs";
+import { launch, open } from "./support/chromium.mjs";
+import { openLab, preset, step } from "./support/lab.mjs";
+import { loaded } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "two-phase-commit";
@@ -19,24 +19,23 @@ before(async () => {
 
 after(() => browser?.close());
 
-// Plays a run with crashes until a few messages have been sent.
-async function play(page, messages = 12) {
-  await page.goto(`${site}#/lab/${LAB}?story=off`);
-  await page.reload();
-  await started(page);
-  await preset(page, "Crashes and repairs");
-  for (let faster = 0; faster < 4; faster += 1) {
-    await page.keyboard.press("]");
-  }
-  await page.waitForFunction(
-    ([selector, least]) => document.querySelectorAll(selector).length >= least,
+// Opens a page at a moment of a run with crashes at which the diagram has so many messages. It gets there
+// by steps, so the moment is the same on every machine.
+async function openRun(messages, options) {
+  const opened = await open(browser, { ...options, reducedMotion: "reduce" });
+  await openLab(opened.page, site, "", LAB);
+  await preset(opened.page, "Crashes and repairs");
+  await opened.page.waitForFunction(
+    ([selector, least]) => {
+      const isThere = document.querySelectorAll(selector).length >= least;
+      for (let press = 0; press < 10 && !isThere && document.querySelector(".space-time"); press += 1) {
+        document.querySelector('.transport button[aria-label="Step"]').click();
+      }
+      return isThere;
+    },
     [MESSAGE, messages],
   );
-}
-
-async function played(page, messages) {
-  await play(page, messages);
-  await pause(page);
+  return opened;
 }
 
 const clock = (page) => page.locator("output.clock").innerText();
@@ -58,8 +57,7 @@ async function arrived(page) {
 }
 
 test("a message says what it is, lights up its causes, and a click goes where it arrived", async () => {
-  const { page, complaints, close } = await open(browser);
-  await played(page);
+  const { page, complaints, close } = await openRun(12);
   const message = await arrived(page);
   const words = await label(message);
   assert.match(words, /^\S.* from \S+ to \S+, sent \d+\.\d{3} s, arrived \d+\.\d{3} s$/);
@@ -77,8 +75,7 @@ test("a message says what it is, lights up its causes, and a click goes where it
 });
 
 test("messages are reached by keyboard, one after the other", async () => {
-  const { page, close } = await open(browser);
-  await played(page);
+  const { page, close } = await openRun(12);
   const first = page.locator(`${MESSAGE}[tabindex="0"]`);
   assert.equal(await first.count(), 1, "one of them is in the tab order");
   await first.focus();
@@ -98,8 +95,7 @@ test("messages are reached by keyboard, one after the other", async () => {
 });
 
 test("it is zoomed and moved by buttons, wheel and hand, and follows the playhead again", async () => {
-  const { page, close } = await open(browser);
-  await played(page, 24);
+  const { page, close } = await openRun(24);
   const figure = page.locator(".space-time-panel figure");
   await figure.scrollIntoViewIfNeeded();
   const follow = page.getByRole("button", { name: "Follow" });
@@ -143,8 +139,7 @@ test("it is zoomed and moved by buttons, wheel and hand, and follows the playhea
 });
 
 test("a place that is clicked is gone to, and what the step changed is listed", async () => {
-  const { page, close } = await open(browser);
-  await played(page, 24);
+  const { page, close } = await openRun(24);
   const figure = page.locator(".space-time-panel figure");
   await figure.scrollIntoViewIfNeeded();
   const box = await figure.boundingBox();
@@ -156,20 +151,18 @@ test("a place that is clicked is gone to, and what the step changed is listed", 
   const rows = page.locator(".space-time-place .changes li");
   for (let steps = 0; steps < 80 && (await rows.count()) === 0; steps += 1) {
     await page.getByRole("button", { name: "Step", exact: true }).click();
-    await page.waitForTimeout(100);
+    await page.getByRole("heading", { name: `What step ${await step(page)} changed` }).waitFor();
   }
   assert.ok((await rows.count()) > 0);
-  const step = (await page.locator(".transport .step").innerText()).split(" ").at(-1);
-  await page.getByRole("heading", { name: `What step ${step} changed` }).waitFor();
+  await page.getByRole("heading", { name: `What step ${await step(page)} changed` }).waitFor();
   assert.match(await rows.first().innerText(), /→|new: |gone: /);
   await close();
 });
 
 test("it is saved as SVG and copied as Mermaid text", async () => {
-  const { page, complaints, close } = await open(browser, {
+  const { page, complaints, close } = await openRun(12, {
     permissions: ["clipboard-read", "clipboard-write"],
   });
-  await played(page);
   const coming = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as SVG" }).click();
   const download = await coming;
@@ -192,8 +185,7 @@ test("it is saved as SVG and copied as Mermaid text", async () => {
 for (const colorScheme of ["light", "dark"]) {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
     test(`axe finds nothing, ${colorScheme}, ${viewport.width} pixels wide`, async () => {
-      const { page, close } = await open(browser, { colorScheme, viewport });
-      await played(page);
+      const { page, close } = await openRun(12, { colorScheme, viewport });
       assert.deepEqual(await violations(page, ".space-time-panel"), []);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(excess <= 0, "it is no wider than the screen");
@@ -205,22 +197,25 @@ for (const colorScheme of ["light", "dark"]) {
   }
 }
 
-test("while the run plays, the diagram takes little of the page's time", async () => {
-  const { page, close } = await open(browser, { everyFrame: true });
-  await play(page, 24);
-  const work = async (tab) => {
-    await page.getByRole("tab", { name: tab }).click();
-    return workOfThePage(page, 3_000);
-  };
-  const [without, within] = [await work("Lesson"), await work("Play")];
-  const share = within - without;
-  assert.ok(share < 0.3, `${within.toFixed(2)} of the time with it, ${without.toFixed(2)} without`);
+test("while the run plays, the diagram draws new messages and drops those far behind", async () => {
+  const { page, close } = await openRun(24);
+  const first = await label(page.locator(MESSAGE).first());
+  await page.getByLabel("Speed", { exact: true }).selectOption({ label: "2×" });
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await page.waitForFunction(
+    ([selector, first]) => {
+      const labels = [...document.querySelectorAll(selector)].map((message) => message.ariaLabel);
+      return labels.length > 0 && !labels.includes(first);
+    },
+    [MESSAGE, first],
+  );
   await close();
 });
 
 test("a lab without nodes has none", async () => {
   const { page, close } = await open(browser);
   await openLab(page, site, "shards=4&keys=1000&seed=7");
+  await loaded(page);
   assert.equal(await page.locator(".space-time-panel").count(), 0);
   assert.equal(await page.locator(".space-time-place").isVisible(), false);
   await close();

@@ -8,13 +8,15 @@ import { after, before, test } from "node:test";
 import { chromium } from "playwright-core";
 
 import { LAUNCH_OPTIONS } from "./support/chromium.mjs";
+import { skipWithout } from "./support/skip.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { PATIENCE_MS } from "./support/waits.mjs";
 
 // Chromium's setting "Don't allow sites to save data".
 const PREFERENCES = { profile: { default_content_setting_values: { cookies: 2 } } };
 // The headless shell has no such settings.
 const executablePath = process.env.FULL_CHROMIUM;
-const skip = !executablePath && "no full Chromium";
+const skip = skipWithout("full Chromium", executablePath);
 let profile;
 let context;
 
@@ -25,7 +27,7 @@ before(async () => {
   if (!skip) {
     const options = { ...LAUNCH_OPTIONS, executablePath, reducedMotion: "reduce" };
     context = await chromium.launchPersistentContext(profile, options);
-    context.setDefaultTimeout(120_000);
+    context.setDefaultTimeout(PATIENCE_MS);
   }
 });
 

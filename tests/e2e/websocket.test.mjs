@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { smallTexts, violations } from "./support/axe.mjs";
+import { launch, loadAnew, open } from "./support/chromium.mjs";
 import { pause } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -18,10 +18,8 @@ before(async () => {
 after(() => browser?.close());
 
 async function openLab(page, link = "") {
-  await page.goto(`${site}#/lab/websocket?${link || "story=off"}`);
-  // Else the picture of the run before would be taken for this one's.
-  await page.reload();
-  await started(page);
+  // In the same document the picture of the run before would be taken for this one's.
+  await loadAnew(page, site, `#/lab/websocket?${link || "story=off"}`);
   await page.locator(".ws-lanes .heard").nth(6).waitFor();
 }
 
@@ -94,25 +92,24 @@ test("frames are composed, pasted and refused with their codes", async () => {
 });
 
 test("stage and tools are accessible in both themes and on a phone", async () => {
-  for (const colorScheme of ["light", "dark"]) {
-    for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-      const { page, complaints, close } = await open(browser, { colorScheme, viewport });
-      await openLab(page, "cursor=off&news-every=400");
-      await page.getByRole("button", { name: "Break it" }).click();
-      await page.locator(".ws-lanes .missed").first().waitFor();
-      await pause(page);
+  for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
+    const { page, complaints, close } = await open(browser, { viewport });
+    await openLab(page, "cursor=off&news-every=400");
+    await page.getByRole("button", { name: "Break it" }).click();
+    await page.locator(".ws-lanes .missed").first().waitFor();
+    await pause(page);
+    for (const colorScheme of ["light", "dark"]) {
+      await page.emulateMedia({ colorScheme });
       const what = `${colorScheme}, ${viewport.width} pixels`;
       for (const part of [".stage", ".ws-tools"]) {
         assert.deepEqual(await violations(page, part), [], `${what}, ${part}`);
       }
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.equal(overflow, 0, what);
-      const small = await page
-        .locator(".ws-lanes text, .ws-costs :is(td, th), .ws-tools :is(p, code, span, small, i, b, dt, dd)")
-        .evaluateAll((texts) => texts.filter((text) => parseFloat(getComputedStyle(text).fontSize) < 11).length);
+      const small = await smallTexts(page, ".ws-lanes text, .ws-costs :is(td, th), .ws-tools :is(p, code, span, small, i, b, dt, dd)");
       assert.equal(small, 0, `${what}: text of less than 11 pixels`);
-      assert.deepEqual(complaints, []);
-      await close();
     }
+    assert.deepEqual(complaints, []);
+    await close();
   }
 });

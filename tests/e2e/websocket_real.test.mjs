@@ -87,7 +87,7 @@ test("a lost connection is called again until it is there, or given up", async (
   await openPanel(page, wire.site);
   await connect(page);
   // What is typed meanwhile is for the next call.
-  await field(page, "Address").fill("ws://127.0.0.1:9/");
+  await field(page, "Address").fill(`${beside(wire.site)}/nowhere`);
   wire.pullOut();
   await said(page, /^✕ (Lost: 1006|No connection\.)/);
   await panel(page).getByText(/^Try \d+ in \d/).waitFor();
@@ -106,7 +106,7 @@ test("what cannot be called, sent or said says what would be right", async () =>
     const alert = panel(page).getByRole("alert");
     await alert.filter({ hasText: pattern }).waitFor();
   };
-  await field(page, "Address").fill("https://example.org/");
+  await field(page, "Address").fill(site.replace("http", "https"));
   await button(page, "Connect").click();
   await wrong(/begins with wss:\/\//);
   await button(page, "Echo").click();
@@ -142,20 +142,12 @@ test("WebSockets may lead anywhere, and files still come from this site alone", 
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/");
   const { page, close } = await open(browser);
   await openPanel(page);
-  const isRefused = await page.evaluate(
-    (address) =>
-      new Promise((resolve) => {
-        document.addEventListener("securitypolicyviolation", (event) =>
-          resolve(event.effectiveDirective === "connect-src"),
-        );
-        fetch(address, { mode: "no-cors" }).then(
-          () => resolve(false),
-          () => setTimeout(() => resolve(false), 1_000),
-        );
-      }),
-    `${host.url}index.html`,
-  );
-  assert.equal(isRefused, true);
+  const outcome = await page.evaluate((address) => {
+    document.addEventListener("securitypolicyviolation", (event) => (globalThis.refusedBy = event.effectiveDirective));
+    return fetch(address, { mode: "no-cors" }).then(() => "came", () => "failed");
+  }, `${host.url}index.html`);
+  assert.equal(outcome, "failed");
+  await page.waitForFunction(() => globalThis.refusedBy === "connect-src");
   await close();
   await host.close();
 });

@@ -28,9 +28,10 @@ async function serve(...words) {
   throw new Error("the companion ended before it listened");
 }
 
-test("the page plays a lab, its chat is there, and it ends when it is told to", async () => {
+test("the page plays a lab, its chat is there, and it ends when it is told to", async (t) => {
   const { url, child } = await serve();
   const browser = await launch();
+  t.after(() => browser.close());
   const { page, complaints, close } = await open(browser);
   await page.goto(`${url}#/lab/hash-ring`);
   await started(page);
@@ -38,7 +39,6 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
   assert.deepEqual(complaints, []);
   await close();
-  await browser.close();
   const [packed, plain] = await Promise.all(
     ["gzip", "identity"].map((encoding) => fetch(url, { headers: { "accept-encoding": encoding } })),
   );

@@ -18,7 +18,8 @@ pub fn take(project: &Project, tools: &Toolbox) -> Result<()> {
 pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
     site::for_host(project, tools)?;
     drive(project, tools, "tests/e2e/first_picture.mjs")?;
-    drive(project, tools, "tests/e2e/fast_play.mjs")
+    drive(project, tools, "tests/e2e/fast_play.mjs")?;
+    drive(project, tools, "tests/e2e/busy_page.mjs")
 }
 
 /// Serves the built site to a script that drives Chromium.

@@ -1,6 +1,8 @@
 // Pages in headless Chromium that keep whatever the browser complains about.
 import { chromium } from "playwright-core";
 
+import { PATIENCE_MS } from "./waits.mjs";
+
 export const LAUNCH_OPTIONS = {
   executablePath: process.env.CHROMIUM,
   // A container has neither a sandbox nor much shared memory for a browser.
@@ -14,18 +16,19 @@ export function launch() {
   return chromium.launch(LAUNCH_OPTIONS);
 }
 
-// Storage of its own. What is waited for comes, however slow the machine. A lab that plays would keep a
-// core busy with drawing, so a page draws a dozen pictures a second, unless a test looks at `everyFrame`.
+// Storage of its own. A lab that plays would keep a core busy with drawing, so a page draws ten pictures
+// a second, unless a test looks at `everyFrame`. With fewer, a run would fall behind the clock.
 export async function fresh(browser, { everyFrame = false, ...options } = {}) {
   const context = await browser.newContext(options);
-  context.setDefaultTimeout(120_000);
+  context.setDefaultTimeout(PATIENCE_MS);
   if (!everyFrame) {
-    await context.addInitScript(drawLess, 60);
+    await context.addInitScript(drawLess, 80);
   }
   return context;
 }
 
-// Has a page wait so many milliseconds more before each frame.
+// Has a page wait so many milliseconds more before each frame, except while it replays a link: that work is
+// done in frames, and a test waits for it.
 function drawLess(ms) {
   const onNextFrame = requestAnimationFrame;
   const wanted = new Set();
@@ -35,7 +38,8 @@ function drawLess(ms) {
     const number = last;
     wanted.add(number);
     const pass = (now) => wanted.delete(number) && draw(now);
-    setTimeout(() => onNextFrame(pass), ms);
+    const isReplaying = document.querySelector(".travelling:not([hidden])");
+    setTimeout(() => onNextFrame(pass), isReplaying ? 0 : ms);
     return number;
   };
   globalThis.cancelAnimationFrame = (number) => void wanted.delete(number);
@@ -54,6 +58,15 @@ export async function open(browser, options = {}) {
   });
   page.on("pageerror", (error) => complaints.push(String(error)));
   return { page, complaints, close: () => context.close() };
+}
+
+let documents = 0;
+
+// Opens a route in a new document. A change of the fragment alone would keep the one that is there.
+export async function loadAnew(page, site, route) {
+  documents += 1;
+  await page.goto(`${site}?document=${documents}${route}`);
+  await started(page);
 }
 
 // Waits until the app has taken the place of the loading screen.

@@ -3,21 +3,26 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { violations } from "./axe.mjs";
-import { launch, open } from "./chromium.mjs";
-import { openLab, slugs } from "./lab.mjs";
+import { launch, loadAnew, open } from "./chromium.mjs";
+import { slugs } from "./lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
+// A search by role looks at the whole page, which costs more than most of what is checked here.
+const playerButton = (page, name) => page.locator(`.transport button[aria-label="${name}"]`);
 
 // Where the controls and the picture begin, and what the buttons say.
-const places = (page, more = "") =>
-  page.locator(`.presets select, .transport button, .stage .fit${more}`).evaluateAll((all) =>
+async function places(page, more = "") {
+  const found = await page.locator(`.presets select, .transport button, .stage .fit${more}`).evaluateAll((all) =>
     all.map((element) => {
       const { x, y } = element.getBoundingClientRect();
       return `${element.matches("button") ? element.textContent : ""} ${Math.round(x)} ${Math.round(y)}`;
     }),
   );
+  assert.ok(found.length >= 6, `the presets, four buttons and the picture: ${found}`);
+  return found;
+}
 
 // What the first screen of a stop shows: its controls, the picture's share of it, and its labels.
 function firstScreen() {
@@ -34,7 +39,7 @@ function firstScreen() {
   return {
     controls: controls.filter((it) => !svg.contains(it) && edges(it).width > 0 && isWithin(edges(it), screen)).length,
     share: (width * height * scale ** 2) / (innerWidth * innerHeight),
-    smallest: Math.min(...labels.map(size)),
+    smallest: labels.length > 0 ? Math.min(...labels.map(size)) : 0,
     outside: labels.filter((text) => !isWithin(edges(text), edges(svg))).map((text) => text.textContent),
     unseen: [".tabs", ".said", ".guide-keys", ".stage .fit"].filter((it) => !isWithin(edges(document.querySelector(it)), screen)),
     layout: [next.x, next.y, edges(svg).y].map(Math.round).join(),
@@ -43,15 +48,15 @@ function firstScreen() {
 
 // At every stop, sentence, picture and Next are in view, in the same places. Returns the worst of each measure.
 async function followStory(page, slug, { share, label }) {
-  await page.goto(`${site}#/lab/${slug}`);
+  await loadAnew(page, site, `#/lab/${slug}`);
   const at = (stop) => page.locator(".guide[data-look] > h2", { hasText: `${stop} of` });
-  const stops = Number((await at(1).textContent()).at(-1));
+  const stops = Number((await at(1).textContent()).match(/\d+$/));
+  assert.ok(stops >= 3, `${stops} stops, and axe runs at the third`);
   const screens = [];
   for (let stop = 1; stop <= stops; stop += 1) {
     await at(stop).waitFor();
     if ((await page.locator(".guide").getAttribute("data-look")) === "part") {
-      const ring = page.locator(".guide-ring").waitFor({ timeout: 10_000 });
-      await ring.catch(() => assert.fail(`stop ${stop} points to nothing`));
+      await page.locator(".guide-ring").waitFor();
     }
     const seen = await page.evaluate(firstScreen);
     const isClear = seen.controls <= 20 && seen.share >= share && seen.smallest >= label;
@@ -72,19 +77,38 @@ async function followStory(page, slug, { share, label }) {
 
 // Opens the first preset. Under reduced motion it waits at its start.
 async function openRun(page, slug) {
-  await page.goto(`${site}#/terms`);
-  await page.locator(".stage").waitFor({ state: "detached" });
-  await openLab(page, site, "", slug);
-  await button(page, "Play").waitFor();
+  const follow = (route) => page.evaluate((route) => void (location.hash = route), route);
+  await follow("#/nowhere");
+  await page.waitForFunction(() => !document.querySelector(".stage"));
+  await follow(`#/lab/${slug}?story=off`);
+  await page.locator(".stage .fit svg").first().waitFor();
+  await playerButton(page, "Play").waitFor();
 }
 
-// Throughout a run the stage is one drawing, of the size of its canvas.
+// Runs in the page: presses Step so many times, and returns what the player and the stage show then.
+async function pressStep(button, presses) {
+  for (let press = 0; press < presses; press += 1) {
+    button.click();
+  }
+  await new Promise((resolve) => setTimeout(resolve));
+  return {
+    step: Number(document.querySelector(".transport .step").textContent.split(" ").at(-1)),
+    hasEnded: button.disabled,
+    drawings: [...document.querySelectorAll(".stage .fit svg:not(svg svg)")].map((svg) => svg.getAttribute("viewBox")),
+  };
+}
+
+// Each press is one step, until the run ends. Throughout, the stage is one drawing, of the size of its canvas.
 async function stepThrough(page, slug, canvas) {
   await openRun(page, slug);
-  const drawings = page.locator(".stage .fit svg:not(svg svg)");
-  for (const steps of [0, 5, 15, 40, 60, 100]) {
-    await button(page, "Step").evaluate((step, length) => Array.from({ length }, () => step.click()), steps);
-    assert.deepEqual(await drawings.evaluateAll((all) => all.map((svg) => svg.getAttribute("viewBox"))), [canvas]);
+  let [pressed, reached] = [0, 0];
+  for (const presses of [0, 5, 15, 40, 60, 100]) {
+    const { step, hasEnded, drawings } = await playerButton(page, "Step").evaluate(pressStep, presses);
+    pressed += presses;
+    const isRight = hasEnded ? step > 0 && step >= reached && step <= pressed : step === pressed;
+    assert.ok(isRight, `step ${step} after ${pressed} presses, and the run ${hasEnded ? "has ended" : "goes on"}`);
+    assert.deepEqual(drawings, [canvas]);
+    reached = step;
   }
 }
 
@@ -97,7 +121,8 @@ export async function playWide(page) {
   for (const key of ["]", "]", "]", "]", "Space"]) {
     await page.keyboard.press(key);
   }
-  await page.locator(".transport .step", { hasText: /step ([2-9]\d|\d{3})/ }).or(button(page, "Play again")).first().waitFor();
+  const far = page.locator(".transport .step", { hasText: /step ([2-9]\d|\d{3})/ });
+  await far.or(playerButton(page, "Play again")).first().waitFor();
   assert.deepEqual(await places(page, more), before);
 }
 
@@ -117,15 +142,19 @@ export async function breakOnPhone(page) {
 // Defines a test for each lab. A picture has the `canvas`, and at least a `share` of the window and a size of `label`.
 // `play` gets the page at the start of the first preset.
 export function visitEveryLab(options, picture, play) {
-  let browser;
+  let [browser, page, complaints] = [];
+  // Each lab gets a new document and empty storage in the same tab, which has compiled the app and axe already.
   before(async () => {
     browser = await launch();
+    ({ page, complaints } = await open(browser, { ...options, reducedMotion: "reduce", serviceWorkers: "block" }));
+    await page.addInitScript(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
   });
   after(() => browser?.close());
   for (const slug of slugs()) {
     test(`${slug} at ${options.viewport.width} pixels: story, stage, controls, axe`, async (t) => {
-      const { page, complaints, close } = await open(browser, { ...options, reducedMotion: "reduce" });
-      t.after(close);
+      complaints.length = 0;
+      await page.mouse.move(0, 0);
+      await page.setViewportSize(options.viewport);
       t.diagnostic(await followStory(page, slug, picture));
       await stepThrough(page, slug, picture.canvas);
       await openRun(page, slug);

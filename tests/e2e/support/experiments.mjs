@@ -13,9 +13,4 @@ export async function openMany(page, experiment, run = RUN) {
 
 export const run = (page) => page.getByRole("button", { name: /^Run / }).click();
 export const word = (page) => page.locator(".many-progress [role=status]");
-
-export async function done(page) {
-  await word(page).filter({ hasText: "Done" }).waitFor();
-  // The numbers of the last runs are worked out in the frames after.
-  await page.waitForTimeout(300);
-}
+export const done = (page) => word(page).filter({ hasText: "Done" }).waitFor();

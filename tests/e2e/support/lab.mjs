@@ -1,4 +1,5 @@
 // The pages of a lab, as a person finds their way on them.
+import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 
@@ -7,8 +8,11 @@ import { started } from "./chromium.mjs";
 export const SLUG = "hash-ring";
 
 // The slugs of all labs.
-export const slugs = () =>
-  JSON.parse(execFileSync(process.env.FAULTLINE_PROGRAM, ["labs", "--json"])).map((lab) => lab.slug);
+export function slugs() {
+  const labs = JSON.parse(execFileSync(process.env.FAULTLINE_PROGRAM, ["labs", "--json"]));
+  assert.ok(labs.length > 0, "the program lists no lab");
+  return labs.map((lab) => lab.slug);
+}
 
 // Opens a run of a lab, or else its opening preset, and waits for its picture.
 export async function openLab(page, site, link = "", slug = SLUG) {
@@ -50,6 +54,9 @@ export async function pause(page) {
     return location.hash.includes(`at=${step}.`) || step === "0";
   });
 }
+
+// The number of the step that the player shows.
+export const step = async (page) => Number((await page.locator(".transport .step").textContent()).split(" ").at(-1));
 
 // The parts of the link in the address.
 export const link = (page) => new URLSearchParams(new URL(page.url()).hash.split("?")[1]);

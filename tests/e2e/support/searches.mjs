@@ -1,5 +1,5 @@
 // The tab Check, as a person uses it.
-import { openLab } from "./lab.mjs";
+import { openLab, pause } from "./lab.mjs";
 
 export const begin = (page) => page.getByRole("button", { name: "Check from the start" });
 
@@ -14,4 +14,24 @@ export async function allow(page, limit, ...budgets) {
     await field.fill(String(limit));
     await field.press("Tab");
   }
+}
+
+// Waits until a search has seen more than so many states, and returns how many.
+export async function seenMore(page, than) {
+  const seen = await page.waitForFunction((than) => {
+    const states = Number(document.querySelector(".check-progress dd")?.textContent.replaceAll(",", ""));
+    return states > than && states;
+  }, than);
+  return seen.jsonValue();
+}
+
+// Begins a search that does not end, beside a paused run. With three replicas one crash breaks nothing, and
+// there are so many keys that no state is judged quickly.
+export async function searchWithoutEnd(page, where) {
+  await openCheck(page, where, "shards=8&keys=50000&replicas=3&seed=1");
+  await pause(page);
+  await allow(page, 9, "Changes of the members", "Look-ups");
+  await page.getByLabel("Most states").selectOption({ label: "4,000,000" });
+  await begin(page).click();
+  await seenMore(page, 1);
 }

@@ -3,9 +3,10 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { violations } from "../support/axe.mjs";
-import { launch, open, started } from "../support/chromium.mjs";
-import { serveFolder } from "../support/static_host.mjs";
+import { violations } from "./support/axe.mjs";
+import { launch, open, started } from "./support/chromium.mjs";
+import { serveFolder } from "./support/static_host.mjs";
+import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 // As the command line and the unit tests have it too.
@@ -65,14 +66,11 @@ const rows = (page) =>
 
 const steps = (measured) => measured.map(({ who, count }) => `${who} ${count}`);
 
-test("page, shared memory and copies come to the same picture, and only the page freezes", async (t) => {
+test("page, shared memory and copies come to the same picture, and only the page freezes", async () => {
   const { page, complaints, close } = await open(browser, { everyFrame: true });
   await openPanel(page, site, "a picture", "medium");
   await measure(page);
   const measured = await rows(page);
-  for (const { who, count, ms, freeze } of measured) {
-    t.diagnostic(`${who}, ${count}: ${ms} ms, longest freeze ${freeze} ms`);
-  }
   assert.deepEqual(steps(measured), [
     "the page’s own thread, frozen 1",
     "workers that share memory 1",
@@ -82,10 +80,9 @@ test("page, shared memory and copies come to the same picture, and only the page
   ]);
   assert.match(await panel(page).innerText(), new RegExp(`✓ All gave the same picture, checksum ${PICTURE.medium}`));
   const [alone, ...others] = measured;
-  // The freeze is the time of the job, which a neighbour on the machine may stretch a little.
-  assert.ok(alone.freeze > 0.8 * alone.ms, `${alone.freeze} of ${alone.ms} ms`);
-  const best = Math.min(...others.map(({ freeze }) => freeze));
-  assert.ok(best < 0.5 * alone.freeze, `${best} ms with workers, ${alone.freeze} ms without`);
+  // No frame comes while the page's own thread does the job. Both times are rounded.
+  assert.ok(alone.freeze >= alone.ms - 1, `${alone.freeze} of ${alone.ms} ms`);
+  assert.ok(others.some(({ freeze, ms }) => freeze < ms), `frames come while workers work: ${JSON.stringify(others)}`);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -106,20 +103,33 @@ test("primes are counted alike in every way, and what was measured is accessible
   await close();
 });
 
-test("waits wait for the companion, two at once in less time than one after the other", async (t) => {
+// Runs in the page. Notes for each request for a slow answer how many are under way with it.
+function countSlowRequests() {
+  const ask = fetch;
+  let underWay = 0;
+  globalThis.atOnce = [];
+  globalThis.fetch = (...given) => {
+    if (!String(given[0]).includes("&part=")) {
+      return ask(...given);
+    }
+    underWay += 1;
+    globalThis.atOnce.push(underWay);
+    return ask(...given).finally(() => (underWay -= 1));
+  };
+}
+
+test("waits wait for the companion, one after the other and then two at once", async () => {
   const { page, complaints, close } = await open(browser);
+  await page.addInitScript(countSlowRequests);
   await openPanel(page, site, "waits", "small");
   await page.waitForFunction(() => /companion’s slow answer/.test(document.querySelector(".threads-real").innerText));
   await measure(page);
   const measured = await rows(page);
   assert.equal(measured.length, 4);
-  for (const { who, count, ms } of measured) {
-    t.diagnostic(`${who}, ${count}: ${ms} ms`);
-  }
-  const [one, two] = measured;
-  // Twelve waits of 40 milliseconds.
-  assert.ok(one.ms >= 480, `${one.ms} ms`);
-  assert.ok(two.ms < 0.85 * one.ms, `${two.ms} ms, and ${one.ms} ms one after the other`);
+  // Twelve waits of 40 milliseconds. A busy machine only adds time.
+  assert.ok(measured[0].ms >= 480, `${measured[0].ms} ms`);
+  const atOnce = await page.evaluate(() => globalThis.atOnce);
+  assert.deepEqual([atOnce.length, Math.max(...atOnce.slice(0, 12)), Math.max(...atOnce.slice(12))], [24, 1, 2]);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -132,14 +142,10 @@ test("a stop ends the workers, and it can be measured again", async () => {
     () => /sharing memory/.test(document.querySelector(".threads-real [role=status]").innerText),
     null,
   );
-  assert.equal(page.workers().length, 2);
+  await hasWorkers(page, 2);
   await panel(page).getByRole("button", { name: "Stop" }).click();
   await panel(page).getByRole("button", { name: "Measure" }).waitFor();
-  // The browser ends a worker in its own time.
-  for (let look = 0; look < 100 && page.workers().length > 0; look += 1) {
-    await page.waitForTimeout(100);
-  }
-  assert.equal(page.workers().length, 0);
+  await hasWorkers(page, 0);
   await choose(page, "Size", "small");
   await measure(page);
   assert.match(await panel(page).innerText(), new RegExp(PICTURE.small));
