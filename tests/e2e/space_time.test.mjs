@@ -19,22 +19,17 @@ before(async () => {
 
 after(() => browser?.close());
 
-// Opens a page at a moment of a run with crashes at which the diagram has so many messages. It gets there
-// by steps, so the moment is the same on every machine.
-async function openRun(messages, options) {
+// Opens a page at a step of a run with crashes. It is not played, so the moment is the same on every machine.
+async function openRun(steps, options) {
   const opened = await open(browser, { ...options, reducedMotion: "reduce" });
-  await openLab(opened.page, site, "", LAB);
-  await preset(opened.page, "Crashes and repairs");
-  await opened.page.waitForFunction(
-    ([selector, least]) => {
-      const isThere = document.querySelectorAll(selector).length >= least;
-      for (let press = 0; press < 10 && !isThere && document.querySelector(".space-time"); press += 1) {
-        document.querySelector('.transport button[aria-label="Step"]').click();
-      }
-      return isThere;
-    },
-    [MESSAGE, messages],
-  );
+  const { page } = opened;
+  await openLab(page, site, "", LAB);
+  await preset(page, "Crashes and repairs");
+  await page.locator(".space-time-panel figure").waitFor();
+  const button = page.getByRole("button", { name: "Step", exact: true });
+  await button.evaluate((button, length) => Array.from({ length }, () => button.click()), steps);
+  await page.getByRole("heading", { name: `What step ${steps} changed` }).waitFor();
+  await page.locator(MESSAGE).nth(5).waitFor({ state: "attached" });
   return opened;
 }
 
@@ -45,11 +40,13 @@ const said = (page) => page.locator(".space-time-foot p").innerText();
 
 // A message that has arrived and whose line can be pointed at.
 async function arrived(page) {
-  const frame = await page.locator(".space-time-panel figure svg svg").boundingBox();
+  await page.locator(".space-time-panel figure").scrollIntoViewIfNeeded();
+  const isInSight = (line) => {
+    const { x, y, width, height } = line.getBoundingClientRect();
+    return document.elementFromPoint(x + width / 2, y + height / 2) === line;
+  };
   for (const message of (await page.locator(MESSAGE).all()).reverse()) {
-    const box = await message.locator(".grip").boundingBox();
-    const isInside = box && box.x > frame.x + 8 && box.x + box.width < frame.x + frame.width;
-    if (isInside && / arrived /.test(await label(message))) {
+    if (/ arrived /.test(await label(message)) && (await message.locator(".line").evaluate(isInSight))) {
       return message;
     }
   }
@@ -57,7 +54,7 @@ async function arrived(page) {
 }
 
 test("a message says what it is, lights up its causes, and a click goes where it arrived", async () => {
-  const { page, complaints, close } = await openRun(12);
+  const { page, complaints, close } = await openRun(20);
   const message = await arrived(page);
   const words = await label(message);
   assert.match(words, /^\S.* from \S+ to \S+, sent \d+\.\d{3} s, arrived \d+\.\d{3} s$/);
@@ -75,7 +72,7 @@ test("a message says what it is, lights up its causes, and a click goes where it
 });
 
 test("messages are reached by keyboard, one after the other", async () => {
-  const { page, close } = await openRun(12);
+  const { page, close } = await openRun(20);
   const first = page.locator(`${MESSAGE}[tabindex="0"]`);
   assert.equal(await first.count(), 1, "one of them is in the tab order");
   await first.focus();
@@ -95,7 +92,7 @@ test("messages are reached by keyboard, one after the other", async () => {
 });
 
 test("it is zoomed and moved by buttons, wheel and hand, and follows the playhead again", async () => {
-  const { page, close } = await openRun(24);
+  const { page, close } = await openRun(50);
   const figure = page.locator(".space-time-panel figure");
   await figure.scrollIntoViewIfNeeded();
   const follow = page.getByRole("button", { name: "Follow" });
@@ -139,7 +136,7 @@ test("it is zoomed and moved by buttons, wheel and hand, and follows the playhea
 });
 
 test("a place that is clicked is gone to, and what the step changed is listed", async () => {
-  const { page, close } = await openRun(24);
+  const { page, close } = await openRun(50);
   const figure = page.locator(".space-time-panel figure");
   await figure.scrollIntoViewIfNeeded();
   const box = await figure.boundingBox();
@@ -160,7 +157,7 @@ test("a place that is clicked is gone to, and what the step changed is listed", 
 });
 
 test("it is saved as SVG and copied as Mermaid text", async () => {
-  const { page, complaints, close } = await openRun(12, {
+  const { page, complaints, close } = await openRun(20, {
     permissions: ["clipboard-read", "clipboard-write"],
   });
   const coming = page.waitForEvent("download");
@@ -185,7 +182,7 @@ test("it is saved as SVG and copied as Mermaid text", async () => {
 for (const colorScheme of ["light", "dark"]) {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
     test(`axe finds nothing, ${colorScheme}, ${viewport.width} pixels wide`, async () => {
-      const { page, close } = await openRun(12, { colorScheme, viewport });
+      const { page, close } = await openRun(20, { colorScheme, viewport });
       assert.deepEqual(await violations(page, ".space-time-panel"), []);
       const excess = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(excess <= 0, "it is no wider than the screen");
@@ -198,7 +195,7 @@ for (const colorScheme of ["light", "dark"]) {
 }
 
 test("while the run plays, the diagram draws new messages and drops those far behind", async () => {
-  const { page, close } = await openRun(24);
+  const { page, close } = await openRun(50);
   const first = await label(page.locator(MESSAGE).first());
   await page.getByLabel("Speed", { exact: true }).selectOption({ label: "2×" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
