@@ -9,6 +9,9 @@ pub mod download;
 #[cfg(feature = "view")]
 pub mod file;
 #[cfg(feature = "view")]
+#[doc(hidden)]
+pub mod indexed_db;
+#[cfg(feature = "view")]
 pub mod real;
 pub mod table;
 #[cfg(feature = "view")]

@@ -1,6 +1,6 @@
 //! The panel: it sends writes, records their acknowledgements, kills the worker, and reads the database.
 
-use super::database::{self, Database, PREFIX};
+use super::database::{self, RoundDatabase};
 use super::draw;
 use super::round::{FLUSH_MS, LIFE_MS, RATE, Round, Write};
 use super::worker::{Report, opening};
@@ -29,7 +29,7 @@ pub enum Msg {
     Choose(Strategy),
     /// So many workers are to be killed at random. With 0, the user kills one.
     Start(u32),
-    Opened(Result<Database, JsValue>),
+    Opened(Result<RoundDatabase, JsValue>),
     Heard(Heard),
     Tick,
     Kill,
@@ -39,7 +39,7 @@ pub enum Msg {
 /// A living worker. It is killed when this value is dropped.
 struct Life {
     worker: Hired,
-    database: Database,
+    database: RoundDatabase,
     /// When the writes began, and their timer.
     writing: Option<(f64, Interval)>,
     kill_after_ms: f64,
@@ -156,8 +156,7 @@ impl Panel {
     fn start(&mut self, ctx: &Context<Self>, series: u32) {
         self.round = Some(Round { strategy: self.strategy, writes: Vec::new() });
         (self.series, self.status) = (series, "The worker starts…".to_owned());
-        let name = format!("{PREFIX}{}", random_id());
-        ctx.link().send_future(async { Msg::Opened(Database::open(name, true).await) });
+        ctx.link().send_future(async { Msg::Opened(RoundDatabase::create().await) });
     }
 
     fn hear(&mut self, ctx: &Context<Self>, heard: Heard) -> Result<bool, String> {

@@ -2,7 +2,7 @@
 //!
 //! The first order is the database's name and the strategy. Each further one is the key of a write.
 
-use super::database::Database;
+use super::database::STORE;
 use super::round::{FLUSH_MS, WRITES_MOST};
 use crate::caching::{Cache, Entry, Eviction, Policy, Protection, Strategy};
 use gloo::timers::callback::Interval;
@@ -10,6 +10,7 @@ use js_sys::Array;
 use kernel::Time;
 use kernel::declare::Setting;
 use lab_kit::web::browser::words;
+use lab_kit::web::indexed_db::Database;
 use lab_kit::web::real::Post;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
@@ -80,7 +81,7 @@ fn spawn(post: Post, task: impl Future<Output = Result<(), JsValue>> + 'static) 
 
 async fn open(order: Array, post: Post) -> Result<(), JsValue> {
     let strategy = Strategy::of(order.get(1).as_f64().unwrap_or(0.0) as i64);
-    let database = Database::open(order.get(0).as_string().unwrap_or_default(), false).await?;
+    let database = Database::open(&order.get(0).as_string().unwrap_or_default(), STORE).await?;
     let policy = Policy {
         strategy,
         protection: Protection::Lease,
@@ -105,7 +106,7 @@ impl Server {
             (self.post)(&Report::Acknowledged(key).write());
             return Ok(());
         }
-        self.database.put(&[(key, entry.value)]).await?;
+        self.database.put([(key.into(), entry.value.into())]).await?;
         self.cache.borrow_mut().set(key, entry);
         (self.post)(&Report::Acknowledged(key).write());
         (self.post)(&Report::Saved(key).write());
@@ -115,7 +116,7 @@ impl Server {
     async fn flush(self: Rc<Self>) -> Result<(), JsValue> {
         let rows = self.cache.borrow_mut().flush();
         if let Some(&(last, _)) = rows.last() {
-            self.database.put(&rows).await?;
+            self.database.put(rows.iter().map(|&(key, value)| (key.into(), value.into()))).await?;
             (self.post)(&Report::Saved(last).write());
         }
         Ok(())

@@ -1,7 +1,6 @@
 //! *For real*: the tabs of one browser are workers on one queue.
 
 mod shared;
-mod store;
 mod worker;
 
 use super::message::KEYS;
