@@ -35,3 +35,9 @@ pub fn session_storage() -> Option<Storage> {
 pub fn random_id() -> u64 {
     getrandom::u64().expect("a browser has random numbers") >> 11
 }
+
+/// A random number from 0 up to, but without, 1.
+#[doc(hidden)]
+pub fn random_fraction() -> f64 {
+    random_id() as f64 / (1_u64 << 53) as f64
+}

@@ -2,6 +2,7 @@
 
 use super::Backoff;
 use gloo::timers::callback::Timeout;
+use lab_kit::web::browser::random_fraction;
 
 /// When a connection that lasted for so long ends, that is no failure, in milliseconds. One that is
 /// accepted and closed at once is a failure, or the page would reconnect without a pause.
@@ -80,7 +81,7 @@ impl<C> Redial<C> {
         let was_good = matches!(self.standing, Standing::Up(since) if now_ms - since >= GOOD_MS);
         self.failures = if was_good { 1 } else { self.failures + 1 };
         self.hang_up();
-        let wait_ms = self.backoff.wait_ms(self.failures, js_sys::Math::random());
+        let wait_ms = self.backoff.wait_ms(self.failures, random_fraction());
         self.standing = Standing::Waits(now_ms + f64::from(wait_ms));
         self._again = Some(Timeout::new(wait_ms, again));
     }

@@ -3,6 +3,7 @@
 use crate::chat::bounds::{Key, Name};
 use gloo::timers::callback::Timeout;
 use js_sys::Uint8Array;
+use lab_kit::web::browser::random_fraction;
 use lab_kit::web::web_lock::{self, Held};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -35,7 +36,7 @@ extern "C" {
 
 /// The number with which the names of a page begin.
 pub fn first() -> u32 {
-    (js_sys::Math::random() * NAMES.len() as f64) as u32
+    (random_fraction() * NAMES.len() as f64) as u32
 }
 
 /// The name of the member of this number: those of one page differ.

@@ -4,6 +4,7 @@
 use super::told::Letter;
 use crate::cluster::Node;
 use gloo::timers::callback::Timeout;
+use lab_kit::web::browser::random_fraction;
 use yew::Callback;
 
 /// How long the cross of a lost message is shown, in milliseconds.
@@ -75,15 +76,14 @@ impl Mail {
     /// Sends a message. What goes over a connection keeps its order and is not lost alone.
     pub fn send(&mut self, letter: Letter, is_laned: bool, now_ms: f64) {
         self.sent += 1;
-        let random = js_sys::Math::random;
         if !self.carries(letter.from, letter.to) {
             return self.lose(letter, 0.5, now_ms);
         }
-        if !is_laned && random() * 1_000.0 < f64::from(self.loss) {
+        if !is_laned && random_fraction() * 1_000.0 < f64::from(self.loss) {
             return self.lose(letter, 0.5, now_ms);
         }
         let wire = f64::from(self.wire_ms);
-        let wait = if is_laned { wire } else { wire * (0.75 + 0.5 * random()) };
+        let wait = if is_laned { wire } else { wire * (0.75 + 0.5 * random_fraction()) };
         self.put(letter, is_laned, now_ms, wait);
     }
 

@@ -14,6 +14,7 @@ use crate::two_phase_commit::rules::TwoPhase;
 use gloo::timers::callback::{Interval, Timeout};
 use js_sys::Array;
 use kernel::{Deed, Model};
+use lab_kit::web::browser::random_fraction;
 use lab_kit::web::real::{Heard, Hire, Hired};
 use web_sys::{MessageChannel, MessagePort};
 use yew::Callback;
@@ -190,7 +191,7 @@ impl Run {
             Event::Order if self.is_opening() => {}
             Event::Order => {
                 let dishes = f64::from(self.cluster.protocol.shop.dishes);
-                self.customers.order((js_sys::Math::random() * dishes) as u8);
+                self.customers.order((random_fraction() * dishes) as u8);
             }
             Event::Crash => self.crash_somebody(now_ms),
             Event::Mend(node, life) => {
@@ -432,15 +433,14 @@ impl Run {
             .filter(|(_, server)| server.power == Power::Up)
             .map(|(node, _)| node)
             .collect();
-        let Some(node) = up.get((js_sys::Math::random() * up.len() as f64) as usize).copied()
-        else {
+        let Some(node) = up.get((random_fraction() * up.len() as f64) as usize).copied() else {
             return;
         };
         self.crash(node, now_ms);
         let on = self.on.clone();
         let server = &mut self.servers[usize::from(node)];
         let life = server.life;
-        let wait = f64::from(self.plan.storm_ms) * (0.3 + js_sys::Math::random());
+        let wait = f64::from(self.plan.storm_ms) * (0.3 + random_fraction());
         server.mend = Some(Timeout::new(wait as u32, move || on.emit(Event::Mend(node, life))));
     }
 }
