@@ -1,6 +1,6 @@
 //! Arrows, and the marks that draw the eye.
 
-use super::{Colour, Label, Rect, drawable};
+use super::{Colour, Fill, Label, Rect, drawable};
 use crate::circle::Place;
 use crate::path::path;
 use crate::tag;
@@ -69,6 +69,12 @@ pub fn callout(words: Label, from: Place, to: Place, colour: Colour) -> Tag {
     tag!(g, class: "callout")
         .child(arrow(Way::straight(from, to)).colour(colour))
         .child(words.colour(colour).bold().halo())
+}
+
+/// A message on its way that has no words. One with words is a [`Tile`](super::Tile).
+#[doc(hidden)]
+pub fn message_dot(at: Place, diameter: f64, fill: Fill, colour: Colour) -> Tag {
+    tag!(circle, class: fill.class(colour), cx: at.x, cy: at.y, r: diameter / 2.0)
 }
 
 /// A red cross in a square of a side: crashed, lost, refused.

@@ -13,6 +13,7 @@
 //! | a lease that runs out | [`TimeAxis`] |
 //! | latencies side by side | [`bar_chart`] |
 //! | a page in a browser | [`window`] |
+//! | a message on its way | `message_dot` or a [`Tile`], as far along as `Frame::progress` says |
 //! | a thing that is seen on its way | [`glide`] |
 //!
 //! ```
@@ -41,6 +42,8 @@ pub use canvas::{Canvas, glide};
 pub use colour::{Colour, Fill};
 pub use icon::{Icon, Symbol, icon};
 pub use label::{Label, Size, figure, label};
+#[doc(hidden)]
+pub use marks::message_dot;
 pub use marks::{Arrow, arrow, callout, cross, spotlight};
 pub use rect::Rect;
 pub use rows::{Bar, Log, bar_chart, queue};

@@ -231,8 +231,7 @@ impl Shown {
         let offers: Vec<u64> = agenda.offers().iter().map(|booked| booked.number()).collect();
         for booked in agenda.in_order() {
             let (number, text) = (booked.number(), model.caption(&booked.event));
-            let whole = booked.due.since(booked.born).as_micros().max(1);
-            let part = (now.since(booked.born).as_micros() as f32 / whole as f32).min(1.0);
+            let part = frame.progress(booked) as f32;
             let offer = offers.iter().position(|on| *on == number).map(|at| at as u32);
             match place(&booked.event) {
                 Some(Place::Wire { from, to }) => shown.messages.push(Message {

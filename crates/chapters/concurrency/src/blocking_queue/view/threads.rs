@@ -115,8 +115,7 @@ fn progress(frame: &Frame<'_, BlockingQueue>, booked: &Booked<Event>, radius: f6
         Event::Ready(_) => "progress c-soft",
         Event::TimeOut(_) => "progress c-wait",
     };
-    let whole = booked.due.since(booked.born).as_micros().max(1) as f64;
-    let part = (frame.now.since(booked.born).as_micros() as f64 / whole).min(0.999);
+    let part = frame.progress(booked).min(0.999);
     let ring = Circle { centre: ORIGIN, radius: radius + 4.0 };
     let track = circle(ORIGIN, ring.radius, "hairline".to_owned());
     Some(tag!(g).child(track).child(tag!(path, class: class, d: ring.arc(0.5, 0.5 + part))))

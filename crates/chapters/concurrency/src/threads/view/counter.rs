@@ -8,7 +8,7 @@ use widgets::tag::Tag;
 use widgets::way::Way;
 
 use super::disc::{caption, disc, padlock};
-use super::shown::{Shown, part};
+use super::shown::Shown;
 use super::{Picture, machine};
 use crate::threads::model::{Event, Reason, What};
 use crate::threads::program::Id;
@@ -278,7 +278,7 @@ impl<'a> Diagram<'a> {
         let mut booked = frame.agenda.iter();
         let booked = booked.find(|it| it.event == Event::Arrive && it.born.as_secs_f64() == second);
         let [from, to] = [id, threads.len() as Id - 1].map(|id| Place::new(self.x(Some(id)), y));
-        let to = from.towards(to, booked.map_or(1.0, |booked| part(booked, frame.now)).max(0.15));
+        let to = from.towards(to, booked.map_or(1.0, |booked| frame.progress(booked)).max(0.15));
         let colour = threads[usize::from(id)].colour;
         let words = self.words(from.moved(4.0, -9.0), "“add 1”".to_owned(), colour).start();
         tag!(g).child(words).child(arrow(Way::straight(from, to)).colour(colour).dashed())

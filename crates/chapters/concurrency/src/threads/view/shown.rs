@@ -1,6 +1,6 @@
 //! What is drawn of each thread: its colour, and its state in words.
 
-use kernel::{Booked, Frame, Time};
+use kernel::Frame;
 use widgets::diagram::Colour;
 
 use crate::threads::Threads;
@@ -67,17 +67,11 @@ pub fn threads(frame: &Frame<'_, Threads>) -> Vec<Shown> {
             colour: worker.map_or(Colour::Ink, |nth| Colour::Owner(nth.into())),
             how,
             words: words(model, state, id, how),
-            part: moving.map(|at| part(offers[at], frame.now)),
+            part: moving.map(|at| frame.progress(offers[at])),
             offer: booked.filter(|_| matches!(how, How::Runs | How::Ready)).map(|at| at as u32),
         }
     };
     state.numbered().map(shown).collect()
-}
-
-/// How much of the time until an event has passed: 0 to 1.
-pub fn part(booked: &Booked<Event>, now: Time) -> f64 {
-    let whole = booked.due.since(booked.born).as_micros().max(1);
-    (now.since(booked.born).as_micros() as f64 / whole as f64).min(1.0)
 }
 
 fn how(state: &State, id: Id, can_go_on: bool) -> How {

@@ -9,7 +9,7 @@ use crate::database_scaling::table::Table;
 use crate::database_scaling::words::Event;
 use kernel::{Booked, Frame};
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, label};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, label, message_dot};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -54,11 +54,9 @@ pub fn wires(plan: &Plan<'_>) -> Tag {
 pub fn draw(plan: &Plan<'_>, frame: &Frame<'_, DatabaseScaling>) -> Tag {
     let every = frame.agenda.len().div_ceil(MOST).next_power_of_two() as u64;
     let flight = |booked: &Booked<Event>| {
-        let whole = booked.due.since(booked.born).as_micros().max(1);
-        let part = frame.now.since(booked.born).as_micros().min(whole) as f64 / whole as f64;
         // A hash of the number thins all kinds of events alike.
         let is_drawn = kernel::rng::mix(booked.number()).is_multiple_of(every);
-        Some(thing(plan, &booked.event, part, is_drawn)?.key(booked.number()))
+        Some(thing(plan, &booked.event, frame.progress(booked), is_drawn)?.key(booked.number()))
     };
     let layer = |has_words: bool| {
         let events = frame.agenda.iter().filter(|booked| is_labelled(&booked.event) == has_words);
@@ -81,7 +79,10 @@ fn is_labelled(event: &Event) -> bool {
 fn thing(plan: &Plan<'_>, event: &Event, part: f64, is_drawn: bool) -> Option<Tag> {
     let at = |way: Way| way.at(part).0;
     let request = |way, job: &Job| match job.user {
-        User::Other(_) => is_drawn.then(|| dot(at(way), job.query.is_write(), Colour::Ink, 8.0)),
+        User::Other(_) => {
+            let fill = if job.query.is_write() { Fill::Solid } else { Fill::Outline };
+            is_drawn.then(|| message_dot(at(way), 8.0, fill, Colour::Ink))
+        }
         user => Some(tile(
             at(way),
             verb(job.query).to_owned(),
@@ -106,7 +107,7 @@ fn thing(plan: &Plan<'_>, event: &Event, part: f64, is_drawn: bool) -> Option<Ta
                 if cells.cells().count() > 1 { format!("post {id}") } else { contents(cells) };
             let is_copying = plan.state.split.as_ref().is_some_and(|it| it.phase == Phase::Copying);
             match plan.has_load() || is_copying || plan.state.machines.len() > 4 {
-                true => is_drawn.then(|| dot(place, true, Colour::Wait, 9.0)),
+                true => is_drawn.then(|| message_dot(place, 9.0, Fill::Solid, Colour::Wait)),
                 false => Some(tile(place, text, Colour::Wait)),
             }
         }
@@ -150,11 +151,6 @@ fn stream(plan: &Plan<'_>, from: Name, to: Name) -> Way {
     };
     let (down, up) = (start.moved(0.0, depth), end.moved(0.0, depth));
     Way::straight(start, down).then(Way::straight(down, up)).then(Way::straight(up, end))
-}
-
-fn dot(at: Place, is_solid: bool, colour: Colour, side: f64) -> Tag {
-    Rect::around(at, side, side)
-        .draw(if is_solid { Fill::Solid } else { Fill::Outline }.class(colour), side / 2.0)
 }
 
 fn tile(at: Place, text: String, colour: Colour) -> Tag {

@@ -6,14 +6,16 @@ use crate::live_migration::knobs::{Capture, Plan};
 use crate::live_migration::migration::{Progress, Stage, Write};
 use crate::live_migration::names::{CLIENTS, ROWS, Route, Side, Step, Value, capital};
 use crate::live_migration::words::{Event, Fact};
-use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, arrow, cross, icon};
+use kernel::Span;
+use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, arrow, cross, icon, message_dot};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 
-/// The seconds before its arrival in which a write is seen on its route.
-const TRAVEL: f64 = 0.4;
+/// The time before its arrival in which a write is seen on its route.
+const TRAVEL: Span = Span::millis(400);
+/// The diameter of a write without words.
+const DOT: f64 = 10.0;
 
 pub fn draw(sheet: &Sheet) -> Tag {
     let (state, has_users) = (sheet.state, sheet.lab.plan.has_users());
@@ -112,7 +114,7 @@ fn proxy(sheet: &Sheet) -> Tag {
         .child(name("Proxy"))
         .children(Side::BOTH.map(outlet))
         .child(arrow(Way::straight(pivot, tip)).thick().headless().colour(colour))
-        .child(dot(pivot, colour))
+        .child(Rect::around(pivot, 10.0, 10.0).draw(Fill::Solid.class(colour), 5.0))
         .maybe(is_holding.then(|| held(sheet)))
 }
 
@@ -150,16 +152,10 @@ fn held(sheet: &Sheet) -> Tag {
         .children(held.iter().take(slots).enumerate().map(tile))
 }
 
-fn dot(at: Place, colour: Colour) -> Tag {
-    Rect::around(at, 10.0, 10.0).draw(Fill::Solid.class(colour), 5.0)
-}
-
 /// The next write, shortly before it arrives.
 fn next_write(sheet: &Sheet) -> Option<Tag> {
     let (state, layout) = (sheet.state, &sheet.layout);
-    let booked = sheet.booked(Event::Write)?;
-    let travel = booked.due.since(booked.born).as_secs_f64().min(TRAVEL);
-    let left = booked.due.since(sheet.scene.now).as_secs_f64() / travel;
+    let part = sheet.frame.final_progress(sheet.booked(Event::Write)?, TRAVEL)?;
     let client = state.next_client(sheet.lab.plan);
     let way = match state.routes[usize::from(client)] {
         Route::Direct(side) => layout.direct(client, side),
@@ -172,7 +168,7 @@ fn next_write(sheet: &Sheet) -> Option<Tag> {
             inlet.then(within).then(outlet)
         }
     };
-    (left < 1.0).then(|| dot(way.at(1.0 - left).0, Colour::Ink))
+    (part > 0.0).then(|| message_dot(way.at(part).0, DOT, Fill::Solid, Colour::Ink))
 }
 
 /// The second writes on their way. One that would cover another is only a dot.
@@ -185,7 +181,7 @@ fn second_writes(sheet: &Sheet) -> Tag {
         let at = way.at(0.2 + 0.72 * sheet.progress(Event::Finish(write.number))).0;
         let rect = Rect::around(at, 68.0, 20.0);
         if tiles.iter().any(|(other, _)| other.covers(&rect)) {
-            dots.push(dot(at, colour));
+            dots.push(message_dot(at, DOT, Fill::Solid, colour));
         } else {
             let text = sheet.value(Value { row: write.row, version }, rect.width - 4.0);
             tiles.push((rect, Tile::new(text).size(Size::Small).colour(colour)));

@@ -37,10 +37,7 @@ impl Sheet<'_> {
 
     /// How much of an event's time has passed, from 0 to 1.
     pub fn progress(&self, event: Event) -> f64 {
-        self.booked(event).map_or(0.0, |booked| {
-            let length = booked.due.since(booked.born).as_secs_f64().max(1e-6);
-            (self.scene.now.since(booked.born).as_secs_f64() / length).min(1.0)
-        })
+        self.booked(event).map_or(0.0, |booked| self.frame.progress(booked))
     }
 
     /// Words of the ordinary size.

@@ -181,8 +181,6 @@ impl Picture<'_> {
     /// A bar below the file that is being synced. It fills until fsync returns.
     pub fn fsync(&self) -> Option<Tag> {
         let booked = self.frame.agenda.iter().find(|it| it.event == Event::Synced)?;
-        let all = booked.due.since(booked.born).as_secs_f64();
-        let part = (self.scene.now.since(booked.born).as_secs_f64() / all).min(1.0);
         let (first, last) = match self.state.memory.syncing? {
             File::Pages => (self.layout.page(Layer::Cache, 0), self.layout.page(Layer::Cache, 1)),
             File::Log(_) => (self.layout.log(Layer::Cache), self.layout.log(Layer::Cache)),
@@ -193,7 +191,7 @@ impl Picture<'_> {
             last.right() - first.x,
             5.0,
         );
-        let done = Rect { width: bar.width * part, ..bar };
+        let done = Rect { width: bar.width * self.frame.progress(booked), ..bar };
         let paint = |fill: Fill| fill.class(Colour::Wait);
         Some(
             tag!(g)

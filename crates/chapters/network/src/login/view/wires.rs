@@ -7,7 +7,7 @@ use crate::login::knobs::Login;
 use crate::login::message::{Audience, Event, Message, Node, Person};
 use kernel::Frame;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Label, Rect, Size, arrow, label};
+use widgets::diagram::{Colour, Fill, Label, Size, arrow, label, message_dot};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -41,9 +41,7 @@ fn flights(frame: &Frame<'_, Login>) -> Vec<Flight> {
     let mut flights = Vec::new();
     for booked in frame.agenda.iter() {
         if let Event::Arrive { cause, message } = booked.event {
-            let part = frame.now.since(booked.born).as_secs_f64()
-                / booked.due.since(booked.born).as_secs_f64();
-            flights.push(Flight { cause, message, part: Some(part.min(1.0)), step: None });
+            flights.push(Flight { cause, message, part: Some(frame.progress(booked)), step: None });
         }
     }
     let record = &frame.state.record.0;
@@ -80,10 +78,12 @@ pub fn wires(layout: &Layout, frame: &Frame<'_, Login>, spying: Option<Spying>) 
             taken.push(place);
             captions = captions.child(caption.colour(colour).halo());
         }
-        let dot = flight.part.map(|part| Rect::around(way.at(0.1 + 0.7 * part).0, 11.0, 11.0));
+        let dot = flight
+            .part
+            .map(|part| message_dot(way.at(0.1 + 0.7 * part).0, 11.0, Fill::Solid, colour));
         let line = arrow(way).colour(colour);
         let line = tag!(g).child(if dot.is_some() && !is_aside { line.thick() } else { line });
-        arrows = arrows.child(line.maybe(dot.map(|dot| dot.draw(Fill::Solid.class(colour), 5.5))));
+        arrows = arrows.child(line.maybe(dot));
     }
     tag!(g).maybe(spying.map(|spying| spy(layout, spying, &taken))).child(arrows).child(captions)
 }

@@ -4,7 +4,6 @@ use super::super::call::{Call, Flight, Path, Purpose, STUN, TURN, nat};
 use super::super::knobs::Transport;
 use super::super::router::{Address, Nat};
 use super::super::words::Peer;
-use super::progress;
 use kernel::Frame;
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press};
@@ -29,7 +28,7 @@ pub fn draw(frame: &Frame<'_, Transport>, call: &Call, canvas: Canvas, scene: &S
         None if call.has_failed => Colour::Lost,
         None => Colour::Ink,
     };
-    let way = frame.agenda.iter().next().map_or(0.0, |booked| progress(booked, frame.now));
+    let way = frame.agenda.iter().next().map_or(0.0, |booked| frame.progress(booked));
     let servers = [
         (Path::Stun, "STUN", canvas.pick("shows the public port", "shows the port")),
         (Path::Signalling, "signalling", canvas.pick("passes on addresses", "swaps addresses")),

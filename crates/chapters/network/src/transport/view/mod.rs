@@ -12,7 +12,7 @@ use super::knobs::{Example, Transport};
 use super::laws::State;
 use super::packet::Protocol;
 use super::real::REAL;
-use kernel::{Booked, Frame, Time};
+use kernel::Frame;
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
@@ -47,10 +47,4 @@ impl View for Transport {
 
 fn colour(protocol: Protocol) -> Colour {
     [TCP, UDP][protocol as usize]
-}
-
-/// How much of its time a booked event has waited, from 0 to 1.
-fn progress<E>(booked: &Booked<E>, now: Time) -> f64 {
-    let whole = booked.due.since(booked.born).as_micros().max(1);
-    now.since(booked.born).as_micros().min(whole) as f64 / whole as f64
 }

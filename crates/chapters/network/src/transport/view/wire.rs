@@ -3,11 +3,11 @@
 use super::super::packet::{NEW_SYN, OLD_SYN, Packet, Protocol};
 use super::super::receiver::Connection;
 use super::super::words::Event;
+use super::TCP;
 use super::news::seconds;
 use super::panel::Panel;
-use super::{TCP, progress};
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, callout, cross, label};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, callout, cross, label, message_dot};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -19,7 +19,7 @@ pub fn draw(panel: &Panel<'_>) -> Tag {
     let is_tcp = panel.protocol == Protocol::Tcp;
     let flights = panel.frame.agenda.in_order().filter_map(|booked| match booked.event {
         Event::Arrive { packet, .. } if packet.protocol() == panel.protocol => {
-            Some((packet, progress(booked, panel.frame.now)))
+            Some((packet, panel.frame.progress(booked)))
         }
         _ => None,
     });
@@ -70,9 +70,7 @@ fn handshake(panel: &Panel<'_>, flights: &[(Packet, f64)]) -> Tag {
         let at = from
             .towards(to, 0.5)
             .moved(0.0, if packets.len() > 3 { 22.0 * (nth % 3) as f64 - 22.0 } else { 0.0 });
-        let dot = |way| {
-            Rect::around(from.towards(to, way), 12.0, 12.0).draw(Fill::Solid.class(colour), 6.0)
-        };
+        let dot = |way| message_dot(from.towards(to, way), 12.0, Fill::Solid, colour);
         tag!(g)
             .child(if way.is_some() { line.dashed() } else { line.thick() })
             .maybe(way.map(dot))
@@ -183,7 +181,7 @@ fn pause(panel: &Panel<'_>) -> Option<Tag> {
     }
     let booked = panel.frame.agenda.iter().find(|booked| booked.event == Event::TimeOut)?;
     let bar = Rect::new(panel.network.x, panel.network.y + 24.0, panel.network.width, 6.0);
-    let left = Rect { width: bar.width * (1.0 - progress(booked, panel.frame.now)), ..bar };
+    let left = Rect { width: bar.width * (1.0 - panel.frame.progress(booked)), ..bar };
     let name = format!("time-out of {}", seconds(booked.due.since(booked.born)));
     Some(
         tag!(g)

@@ -171,7 +171,7 @@ impl<'a> Lane<'a> {
         let [from, to] = [sender, other(sender)].map(|party| self.y(party));
         let part = match (end, is_lost) {
             (Some(_), false) => 1.0,
-            _ => ((until - sent) / model.latency.as_secs_f64()).min(1.0),
+            _ => end.unwrap_or(self.frame.now).progress(flight.sent, flight.sent + model.latency),
         };
         let hidden = if sent < self.start { (self.start - sent) / (until - sent) } else { 0.0 };
         let tail = Place::new(self.axis.x(sent), from + (to - from) * part * hidden);

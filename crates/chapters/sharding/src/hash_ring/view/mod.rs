@@ -19,7 +19,7 @@ mod tests;
 use std::rc::Rc;
 
 use kernel::Frame;
-use widgets::diagram::{Canvas, Colour, Fill, Rect};
+use widgets::diagram::{Canvas, Colour, Fill, Rect, message_dot};
 use widgets::legend::Sign;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -118,8 +118,9 @@ fn Stage(StageProps { still, look_ups, hand }: &StageProps) -> Html {
             true => Dial::of(still).look_up(look_up),
             false => Buckets::of(still).look_up(look_up),
         }?;
-        let class = Fill::Outline.class(still.shown.colour(look_up.to));
-        Some(tag!(circle, class: class, cx: at.x, cy: at.y, r: "4.5").key(look_up.number))
+        Some(
+            message_dot(at, 9.0, Fill::Outline, still.shown.colour(look_up.to)).key(look_up.number),
+        )
     };
     let picture = tag!(g, class: "hash-ring-picture")
         .child(ground)

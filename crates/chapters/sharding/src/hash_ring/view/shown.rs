@@ -112,16 +112,12 @@ impl LookUp {
         let look_ups = (frame.agenda.iter())
             .filter_map(|booked| match &booked.event {
                 Event::Ask => None,
-                Event::Look { key, to } => {
-                    let whole = booked.due.since(booked.born).as_micros().max(1);
-                    let gone = frame.now.since(booked.born).as_micros();
-                    Some(LookUp {
-                        number: booked.number(),
-                        digest: frame.model.digest(frame.state, key),
-                        to: *to,
-                        part: (gone as f64 / whole as f64).min(1.0),
-                    })
-                }
+                Event::Look { key, to } => Some(LookUp {
+                    number: booked.number(),
+                    digest: frame.model.digest(frame.state, key),
+                    to: *to,
+                    part: frame.progress(booked),
+                }),
             })
             .collect();
         order::sorted(look_ups, |look_up: &LookUp| (look_up.number, 0))

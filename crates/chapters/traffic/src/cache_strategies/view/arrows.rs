@@ -7,7 +7,7 @@ use crate::caching::{Protection, Strategy};
 use kernel::{Deed, Frame, Span};
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press};
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, message_dot};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -105,11 +105,6 @@ fn coming(settings: &Settings, event: &Event) -> Option<(Hop, Span)> {
     Some((hop, if is_fill { settings.fetch - settings.hop() } else { settings.hop() }))
 }
 
-/// The part of its way that a step has behind it. `None` before it sets out.
-fn part(left: Span, whole: Span) -> Option<f64> {
-    (left <= whole).then(|| 1.0 - left.as_secs_f64() / whole.as_secs_f64())
-}
-
 /// Whether the writer has a part in the run. In traffic that only reads, it has none.
 pub fn has_writer(frame: &Frame<'_, CacheStrategies>) -> bool {
     let (settings, records) = (&frame.model.settings, &frame.state.observer.records);
@@ -163,7 +158,7 @@ fn steps(frame: &Frame<'_, CacheStrategies>) -> Vec<(Hop, Progress)> {
     for booked in frame.agenda.in_order() {
         let Some((hop, whole)) = coming(settings, &booked.event) else { continue };
         let offer = offers.iter().position(|it| it.number() == booked.number()).map(|at| at as u32);
-        let part = part(booked.due.since(frame.now), whole);
+        let part = frame.final_progress(booked, whole);
         steps.extend(part.map(|part| (hop, Progress::Travelling(part, offer))));
     }
     steps
@@ -214,7 +209,7 @@ fn numbered(hop: &Hop, progress: &Progress, nth: usize, layout: &Layout, scene: 
         }
         Progress::Travelling(part, offer) => {
             let at = way.at(0.08 + 0.84 * part).0;
-            let dot = Rect::around(at, 13.0, 13.0).draw(Fill::Solid.class(hop.colour), 7.0);
+            let dot = message_dot(at, 13.0, Fill::Solid, hop.colour);
             let step = tag!(g).child(line.dashed()).child(words).child(dot);
             let Some(offer) = offer.filter(|_| !scene.is_thumb) else { return step };
             let name = ["Let this step arrive now: ", &hop.words].concat();
@@ -259,12 +254,10 @@ fn flow(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
     };
     let down = || layout.lane(Edge::CacheDatabase, 0).way;
     let way = |edge| if edge == Edge::CacheDatabase { down() } else { layout.lane(edge, 1).way };
-    let dot = |way: Way, part: f64, colour| {
-        Rect::around(way.at(part).0, 9.0, 9.0).draw(Fill::Solid.class(colour), 5.0)
-    };
+    let dot = |way: Way, part: f64, colour| message_dot(way.at(part).0, 9.0, Fill::Solid, colour);
     let travelling = frame.agenda.iter().take(DOTS).filter_map(|booked| {
         let (hop, whole) = coming(settings, &booked.event)?;
-        let part = part(booked.due.since(frame.now), whole)?;
+        let part = frame.final_progress(booked, whole)?;
         Some(match booked.event {
             Event::Fill { .. } if is_aside && part < 0.5 => {
                 dot(way(Edge::ReaderDatabase), 1.0 - 2.0 * part, hop.colour)
@@ -274,10 +267,12 @@ fn flow(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
         })
     });
     let hits = frame.recent.iter().filter(|told| matches!(told.fact, Fact::Hit { .. }));
-    let hits = hits.filter_map(|told| part(frame.now.since(told.at), Span::millis(500)));
+    let hits = hits.filter_map(|told| frame.progress_since(told.at, Span::millis(500)));
     tag!(g)
         .children(lanes.into_iter().filter(|lane| lane.2).map(line))
         .maybe((!is_aside).then(|| arrow(down()).colour(Colour::Soft)))
         .children(travelling)
-        .children(hits.map(|part| dot(layout.lane(Edge::ReaderCache, 0).way, part, Colour::Ok)))
+        .children(
+            hits.map(|part| dot(layout.lane(Edge::ReaderCache, 0).way, 1.0 - part, Colour::Ok)),
+        )
 }

@@ -221,12 +221,11 @@ fn tokens(frame: &Frame<'_, Cdn>) -> Vec<Token> {
             Event::Purge(to, _) => (End::Origin, End::Site(to), Sign::Purge),
             Event::Purged(from, _) => (End::Site(from), End::Origin, Sign::Purge),
         };
-        let (gone, all) = (frame.now.since(booked.born), booked.due.since(booked.born));
         Some(Token {
             number: booked.number(),
             from,
             to,
-            part: (gone.as_micros() as f64 / all.as_micros().max(1) as f64).min(1.0),
+            part: frame.progress(booked),
             sign,
             caption: (frame.model.visits_per_s == 0).then(|| telling::caption(&booked.event)),
             name: telling::name_event(frame.model, &booked.event),

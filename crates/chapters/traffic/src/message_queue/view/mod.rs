@@ -179,7 +179,7 @@ fn timer(frame: &Frame<'_, MessageQueue>, booked: &Booked<Event>) -> Option<Time
         |fact: &Fact| matches!(fact, Fact::Failed { message: it, .. } if *it == message);
     let is_backoff =
         frame.recent.iter().any(|told| told.at == booked.born && has_failed(&told.fact));
-    let (left, part) = (booked.due.since(frame.now), 1.0 - passed(frame, booked));
+    let (left, part) = (booked.due.since(frame.now), 1.0 - frame.progress(booked));
     Some(Timer { message, left, part, is_backoff })
 }
 
@@ -190,14 +190,8 @@ fn desk(frame: &Frame<'_, MessageQueue>, worker: u8, state: &Worker) -> Desk {
         Worker::Deleting { receipt } => Activity::Deleting(receipt.message),
         Worker::Working { receipt, .. } => {
             let finish = frame.agenda.iter().find(|it| it.event == Event::Finish { worker });
-            Activity::Working(receipt, finish.map_or(1.0, |booked| passed(frame, booked)))
+            Activity::Working(receipt, finish.map_or(1.0, |booked| frame.progress(booked)))
         }
     };
     Desk { name: format!("worker {worker}"), activity }
-}
-
-/// The part of an event's wait that has passed.
-fn passed(frame: &Frame<'_, MessageQueue>, booked: &Booked<Event>) -> f64 {
-    let all = booked.due.since(booked.born).max(Span::micros(1));
-    frame.now.since(booked.born).min(all).as_secs_f64() / all.as_secs_f64()
 }

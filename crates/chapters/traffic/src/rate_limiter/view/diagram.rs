@@ -10,7 +10,9 @@ use kernel::decimal::plain;
 use kernel::{Frame, Span, Time};
 use lab_kit::view::Scene;
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Icon, Rect, Size, Tile, arrow, cross, icon, label};
+use widgets::diagram::{
+    Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, cross, icon, label, message_dot,
+};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -60,9 +62,8 @@ impl Diagram<'_> {
             (Place::new(area.right() - canvas.pick(60.0, 36.0), client.y), canvas.pick(52.0, 36.0));
         let out = Way::straight(place.at(1.0, 0.5).moved(8.0, 0.0), api.moved(-side * 0.6, 0.0));
         let flight = lane.observer.recent.back().and_then(|at| {
-            let part = frame.now.since(*at).as_secs_f64() / frame.model.tenths(1).as_secs_f64();
-            let at = out.at(part.min(1.0)).0;
-            (part < 1.0).then(|| tag!(circle, class: "f-solid c-ok", cx: at.x, cy: at.y, r: canvas.pick(6.0, 4.0)))
+            let part = frame.progress_since(*at, frame.model.tenths(1))?;
+            Some(message_dot(out.at(part).0, canvas.pick(12.0, 8.0), Fill::Solid, Colour::Ok))
         });
         let totals = frame.state.record.0.totals[lane.algorithm as usize];
         let waiting =
@@ -185,28 +186,30 @@ impl Diagram<'_> {
         let (frame, canvas) = (self.frame, self.canvas);
         let writes = frame.agenda.iter().filter_map(|booked| match &booked.event {
             Event::Write { server: from, read, limiter, .. } if *from == server => {
-                Some((booked.born, *read, limiter))
+                Some((booked, *read, limiter))
             }
             _ => None,
         });
         let writes: Vec<_> = writes.collect();
-        let write = writes.iter().min_by_key(|write| write.0).map(|&(born, read, limiter)| {
-            let part = (frame.now.since(born).as_secs_f64() / frame.model.write_time.as_secs_f64())
-                .min(1.0);
-            let written = amount(limiter.level(&frame.model.rule(), born));
-            let times =
-                if writes.len() > 1 { format!(" ({}×)", writes.len()) } else { String::new() };
-            let tile = Tile::new(["read ", &amount(read)].concat())
-                .note(["writes ", &written, &times].concat());
-            // A phone has no room for the write to travel.
-            let at = canvas
-                .pick(way.at(0.25 + 0.5 * part).0, Place::new(way.at(0.57).0.x, way.at(0.35).0.y));
-            tile.size(Size::Small).colour(Colour::Wait).draw(Rect::around(
-                at,
-                canvas.pick(100.0, 84.0),
-                32.0,
-            ))
-        });
+        let write =
+            writes.iter().min_by_key(|write| write.0.born).map(|&(booked, read, limiter)| {
+                let part = frame.progress(booked);
+                let written = amount(limiter.level(&frame.model.rule(), booked.born));
+                let times =
+                    if writes.len() > 1 { format!(" ({}×)", writes.len()) } else { String::new() };
+                let tile = Tile::new(["read ", &amount(read)].concat())
+                    .note(["writes ", &written, &times].concat());
+                // A phone has no room for the write to travel.
+                let at = canvas.pick(
+                    way.at(0.25 + 0.5 * part).0,
+                    Place::new(way.at(0.57).0.x, way.at(0.35).0.y),
+                );
+                tile.size(Size::Small).colour(Colour::Wait).draw(Rect::around(
+                    at,
+                    canvas.pick(100.0, 84.0),
+                    32.0,
+                ))
+            });
         let is_named = frame.model.mistake == Mistake::None && server == 0;
         let words = label(
             Place::new(way.at(0.55).0.x, way.at(0.0).0.y - canvas.pick(14.0, 18.0)),

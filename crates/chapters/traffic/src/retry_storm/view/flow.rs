@@ -81,12 +81,16 @@ fn flying(
     is_retry: bool,
 ) -> Tag {
     let (side, colour) = (layout.canvas.pick(5.0, 3.5), if is_retry { RETRY } else { FIRST });
-    let told = frame.recent.iter().rev().map(|told| (frame.now.since(told.at), &told.fact));
-    let squares = told.take_while(|(age, _)| *age < FLIGHT).filter_map(|(age, fact)| {
+    let told = frame
+        .recent
+        .iter()
+        .rev()
+        .map_while(|told| Some((frame.progress_since(told.at, FLIGHT)?, &told.fact)));
+    let squares = told.filter_map(|(part, fact)| {
         let Fact::Sent { it, to_server: true } = fact else { return None };
         // Retries of different requests can be sent at the same instant, so each number has a lane.
         let lane = [1.0, 0.0, -1.0][usize::from(it.nth % 3)] * (side + 1.0);
-        let at = from.towards(to, 0.05 + 0.8 * age.as_secs_f64() / FLIGHT.as_secs_f64());
+        let at = from.towards(to, 0.05 + 0.8 * part);
         let square = Rect::around(at.moved(0.0, lane), side, side);
         (it.is_repeat == is_retry).then(|| square.draw(Fill::Solid.class(colour), 1.0))
     });

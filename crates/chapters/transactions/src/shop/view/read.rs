@@ -111,7 +111,7 @@ impl<'a, P: Protocol> Source<'a, P> {
             memory: server.memory.as_ref().map(|memory| protocol.show_memory(node, memory)),
             log: protocol.show_log(node, &server.disk),
             unwritten: server.unwritten.iter().map(slip).collect(),
-            written: disk.map(|booking| part(booking.born, booking.due, self.now)),
+            written: disk.map(|booking| self.now.progress(booking.born, booking.due)),
             shelves: protocol.shelf(node, server),
             menu: self.server_menu(node),
         }
@@ -220,7 +220,7 @@ impl<'a, P: Protocol> Source<'a, P> {
         let on_the_way = self.booked.iter().filter_map(|booking| match booking.event {
             Event::Arrive(envelope) => Some(Message {
                 number: booking.number,
-                part: part(booking.born, booking.due, self.now),
+                part: self.now.progress(booking.born, booking.due),
                 offer: booking.offer,
                 left: booking.due.since(self.now),
                 ..self.message(envelope)
@@ -287,7 +287,7 @@ impl<'a, P: Protocol> Source<'a, P> {
                 number: booking.number,
                 node: *node,
                 text: self.cluster.protocol.name_timer(timer),
-                part: part(booking.born, booking.due, self.now),
+                part: self.now.progress(booking.born, booking.due),
                 offer: booking.offer,
             }),
             _ => None,
@@ -389,13 +389,4 @@ impl<'a, P: Protocol> Source<'a, P> {
         };
         fit.map(choice).collect()
     }
-}
-
-/// How much of the time between two instants has gone by, from 0 to 1.
-fn part(born: Time, due: Time, now: Time) -> f64 {
-    let whole = due.since(born).as_micros();
-    if whole == 0 {
-        return 1.0;
-    }
-    (now.since(born).as_micros() as f64 / whole as f64).min(1.0)
 }

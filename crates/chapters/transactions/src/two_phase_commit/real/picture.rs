@@ -10,7 +10,7 @@ use crate::shop::view::shown::{
 };
 use crate::shop::view::since;
 use crate::two_phase_commit::TwoPhaseCommit;
-use kernel::{Model, Span};
+use kernel::{Model, Span, Time};
 
 type Act = Action<crate::two_phase_commit::rules::TwoPhase>;
 
@@ -158,16 +158,17 @@ fn message(run: &Run, flight: &Flight, now_ms: f64) -> Message {
     let Flight { number, letter, is_laned, born_ms, due_ms, .. } = flight;
     let protocol = &run.cluster.protocol;
     let (from, to) = (protocol.name(letter.from), protocol.name(letter.to));
+    let [now, born, due] = [now_ms, *born_ms, *due_ms].map(|ms| Time::ZERO + span(ms));
     Message {
         number: u64::from(*number),
         from: letter.from,
         to: letter.to,
         text: letter.caption.clone(),
-        part: ((now_ms - born_ms) / (due_ms - born_ms).max(1.0)).clamp(0.0, 1.0),
+        part: now.progress(born, due),
         is_held: false,
         offer: Some(*number),
         is_laned: *is_laned,
-        left: span(due_ms - now_ms),
+        left: due.since(now),
         label: [&letter.caption, ", from ", from, " to ", to].concat(),
     }
 }
