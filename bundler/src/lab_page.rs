@@ -26,6 +26,10 @@ const CHUNKS: &str = ".chunks.json";
 /// The root of the code that shows any lab.
 const LAB_PAGE: &str = "page_lab";
 
+/// The root of the rest of that page, and how that of the rest of a lab begins. Both follow the first picture.
+const CONTROLS: &str = "page_controls";
+const BELOW: &str = "page_below_";
+
 /// So many chunks are asked for with the page. They fill the line until the glue asks for the others. More would
 /// take all six connections of HTTP/1.1, and delay the service worker and so its reload.
 const PRELOADED: usize = 2;
@@ -82,7 +86,8 @@ impl Lab {
     }
 }
 
-/// The chunks that each lab's page needs at once, largest first, by its slug; none where the program is whole.
+/// The chunks that each lab's page loads unasked, by its slug; none where the program is whole. Those of the first
+/// picture come first, from the largest.
 pub fn chunks(site: &Path) -> Result<BTreeMap<String, Vec<String>>> {
     let record = site.join(CHUNKS);
     if !record.exists() {
@@ -96,6 +101,8 @@ pub fn chunks(site: &Path) -> Result<BTreeMap<String, Vec<String>>> {
         let bytes = |file: &String| site.join(file).metadata().map_or(0, |it| it.len());
         files.sort_by_cached_key(|file| (std::cmp::Reverse(bytes(file)), file.clone()));
         files.dedup();
+        let rest = [CONTROLS, &[BELOW, root].concat()].map(|root| needs.get(root));
+        files.extend(rest.into_iter().flatten().flatten().cloned());
         (root.replace('_', "-"), files)
     });
     Ok(labs.collect())

@@ -4,8 +4,9 @@ use std::collections::BinaryHeap;
 
 use fixedbitset::FixedBitSet;
 
-/// What one more file costs a visit, as bytes of code: its request, and compression that starts anew.
-const FILE_BYTES: usize = 2_000;
+/// What one more file costs a visit, as bytes of code: its request, and compression that starts anew. That is
+/// about 1,700 bytes on the line.
+const FILE_BYTES: usize = 4_500;
 
 /// A set of visits: a bit for each, by its number. A visit is all that is loaded one after the other.
 pub type Visits = FixedBitSet;

@@ -50,11 +50,26 @@ type Roots = BTreeSet<String>;
 /// The part of the page on which every lab is.
 const PAGE: &str = "page_lab";
 
-/// What every lab may have below its picture.
-const TABS: [&str; 3] = ["page_check", "page_many", "page_space_time"];
+/// All of that page beyond the story. It follows the first picture.
+const CONTROLS: &str = "page_controls";
+
+/// What is wanted only once that page is here.
+const OF_PAGE: [&str; 3] = [CONTROLS, "page_check", "page_space_time"];
+
+/// The tab *Many runs*, which the page *Compare* has too.
+const MANY: &str = "page_many";
+
+/// The visit up to a lab's first picture counts as so many others, since everybody waits for it.
+const STORY_WEIGHT: usize = 5;
+
+/// The same for a lab that is larger than the mean: it has the least time to spare.
+const LARGE_STORY_WEIGHT: usize = 30;
 
 /// What only one lab needs is called like the lab, behind one of these.
-const OF_LAB: [&str; 3] = ["real_", "page_tools_", SEARCH];
+const OF_LAB: [&str; 4] = ["real_", "page_tools_", BELOW, SEARCH];
+
+/// What a lab has below its picture. It comes with [`CONTROLS`].
+const BELOW: &str = "page_below_";
 
 /// A lab's search, which is wanted only on the tab *Check*.
 const SEARCH: &str = "worker_search_";
@@ -115,11 +130,11 @@ fn files(
     mut shared: Vec<(Roots, PathBuf)>,
     folder: &Path,
 ) -> Result<Vec<File>> {
-    let visits = visits(&own.keys().cloned().collect::<Vec<_>>());
+    let visits = visits(&own.keys().cloned().collect::<Vec<_>>(), &large_labs(&own, &shared)?);
     let mut of_roots = Vec::new();
     for (name, path) in own {
-        // What a lab shares only with its own search, tools and panel stays in its file.
-        let is_its = |root: &String| *root == name || lab_of(root) == Some(&name);
+        // What a root shares only with those that follow it stays in its file.
+        let is_its = |root: &String| *root == name || comes_after(root) == Some(&name);
         let its =
             shared.extract_if(.., |(roots, _)| roots.contains(&name) && roots.iter().all(is_its));
         let parts: Vec<_> = its.chain([(Roots::from([name.clone()]), path.clone())]).collect();
@@ -141,6 +156,25 @@ fn files(
         File::of(SHARED, folder.join(format!("{SHARED}_{nth}.wasm")), &its)
     });
     bundles.chain(of_roots.into_iter().map(Ok)).collect()
+}
+
+/// The labs that need more bytes than the mean, with what they share.
+fn large_labs(own: &BTreeMap<String, PathBuf>, shared: &[(Roots, PathBuf)]) -> Result<Roots> {
+    let labs = own.iter().filter(|(name, _)| is_lab(name));
+    let mut labs: BTreeMap<&String, usize> =
+        labs.map(|(name, path)| Ok((name, weight(path)?))).collect::<Result<_>>()?;
+    for (roots, path) in shared {
+        let bytes = weight(path)?;
+        for root in roots {
+            labs.entry(root).and_modify(|sum| *sum += bytes);
+        }
+    }
+    let mean = labs.values().sum::<usize>() / labs.len().max(1);
+    Ok(labs.into_iter().filter(|(_, bytes)| *bytes > mean).map(|(lab, _)| lab.clone()).collect())
+}
+
+fn is_lab(root: &str) -> bool {
+    !NO_LABS.iter().any(|start| root.starts_with(start))
 }
 
 /// The bytes of a part's code and data.
@@ -169,7 +203,7 @@ impl Split {
     ///
     /// # Errors
     /// When a file cannot be read, written or optimised, or the glue has another form.
-    pub fn finish(self, program: &Path, glue: &Path) -> Result<()> {
+    pub fn finish(mut self, program: &Path, glue: &Path) -> Result<()> {
         let folder = glue.parent().context("the glue stands in a folder")?;
         let mut text = fs::read_to_string(glue)
             .with_context(|| format!("wasm-bindgen wrote no {}", glue.display()))?;
@@ -177,6 +211,9 @@ impl Split {
         let modules = self.files.iter().map(|file| &*file.path).chain([program]);
         optimise(&modules.collect::<Vec<_>>())?;
         let mut needs = Needs::new();
+        // The loader asks for a root's shared files from the smallest. So their requests wait while large files
+        // fill the line, and not at the end.
+        self.files.sort_by_cached_key(|file| file.path.metadata().map_or(0, |it| it.len()));
         for File { path, name, roots } in self.files {
             let chunk = Chunk::write(&fs::read(path)?, &name, folder)?;
             for root in roots {
@@ -191,9 +228,10 @@ impl Split {
     }
 }
 
-/// The lab that a root belongs to, where it is wanted only once that lab is here.
-fn lab_of(root: &str) -> Option<&str> {
-    OF_LAB.iter().find_map(|start| root.strip_prefix(start))
+/// The lab or the page that is always here before this root is wanted.
+fn comes_after(root: &str) -> Option<&str> {
+    let lab = OF_LAB.iter().find_map(|start| root.strip_prefix(start));
+    lab.or(OF_PAGE.contains(&root).then_some(PAGE))
 }
 
 /// The roots that need a part.
@@ -203,27 +241,30 @@ fn needed_by(needs: &HashMap<String, Vec<String>>, part: &str) -> BTreeSet<Strin
 }
 
 /// The roots that people load one after the other: a lab when its card is seen; on its page, up to the
-/// first picture; with all tabs opened there; with only its tools or its panel; and anything else alone.
+/// first picture; with all tabs opened there; with its controls, and its tools or its panel; and anything else alone.
 /// What is there already is not loaded again, so a file that a tab shares with the page costs it nothing.
-fn visits(names: &[String]) -> Vec<BTreeSet<String>> {
+fn visits(names: &[String], large_labs: &Roots) -> Vec<BTreeSet<String>> {
     let visit = |name: &String| -> Vec<BTreeSet<String>> {
-        if lab_of(name).is_some() {
+        if comes_after(name).is_some() {
             return Vec::new();
         }
         let card = BTreeSet::from([name.clone()]);
-        if NO_LABS.iter().any(|start| name.starts_with(start)) {
+        if !is_lab(name) {
             return vec![card];
         }
         let with = |visit: &BTreeSet<String>, more: &[&str]| -> BTreeSet<String> {
             visit.iter().cloned().chain(more.iter().map(|&name| name.to_owned())).collect()
         };
         let page = with(&card, &[PAGE]);
-        let mut tabs = with(&page, &TABS);
+        let below = [BELOW, name].concat();
+        let mut tabs = with(&with(&page, &OF_PAGE), &[MANY]);
         tabs.extend(OF_LAB.map(|start| format!("{start}{name}")));
-        let panels =
-            names.iter().filter(|root| lab_of(root) == Some(name) && !root.starts_with(SEARCH));
-        let panels = panels.map(|panel| with(&page, &[panel]));
-        [card, page.clone(), tabs].into_iter().chain(panels).collect()
+        let panels = names
+            .iter()
+            .filter(|root| comes_after(root) == Some(name) && !root.starts_with(SEARCH));
+        let panels = panels.map(|panel| with(&page, &[CONTROLS, &below, panel]));
+        let stories = if large_labs.contains(name) { LARGE_STORY_WEIGHT } else { STORY_WEIGHT };
+        [card, tabs].into_iter().chain(panels).chain(vec![page.clone(); stories]).collect()
     };
     names.iter().flat_map(visit).collect()
 }
@@ -262,17 +303,19 @@ mod tests {
 
     #[test]
     fn who_opens_a_lab_goes_on_from_what_is_there() {
-        let names = ["chat", "page_check", "page_lab", "real_chat"].map(str::to_owned);
-        let visits = visits(&names);
+        let names = ["chat", CONTROLS, "page_lab", "page_many", "real_chat"].map(str::to_owned);
+        let visits = visits(&names, &Roots::new());
         let needed = |sharers: &[&str]| {
-            who_needs(&sharers.iter().map(|&name| name.to_owned()).collect(), &visits).as_slice()[0]
+            who_needs(&sharers.iter().map(|&name| name.to_owned()).collect(), &visits)
+                .count_ones(..)
         };
-        // The card, the page, the tabs and the panel of the chat; then the two parts of the page alone.
-        assert_eq!(needed(&["chat"]), 0b001111);
-        assert_eq!(needed(&["chat", "real_chat"]), 0b001111);
-        assert_eq!(needed(&["real_chat"]), 0b001100);
-        assert_eq!(needed(&["page_check", "chat"]), 0b011111);
-        assert_eq!(needed(&["page_lab"]), 0b101110);
+        // The card, the tabs, the panel and the story of the chat; then its page alone, and many runs alone.
+        assert_eq!(needed(&["chat"]), 3 + STORY_WEIGHT);
+        assert_eq!(needed(&["chat", "real_chat"]), 3 + STORY_WEIGHT);
+        assert_eq!(needed(&["real_chat"]), 2);
+        assert_eq!(needed(&[CONTROLS]), 2);
+        assert_eq!(needed(&["page_many", "chat"]), 4 + STORY_WEIGHT);
+        assert_eq!(needed(&["page_lab"]), 3 + STORY_WEIGHT);
     }
 
     /// A module with one data segment of this size.
@@ -282,6 +325,19 @@ mod tests {
         let mut module = wasm_encoder::Module::new();
         module.section(&data);
         module.finish()
+    }
+
+    #[test]
+    fn a_lab_is_large_by_its_own_bytes_and_those_that_it_shares() {
+        let folder = tempfile::tempdir().unwrap();
+        let write = |name: &str, bytes| {
+            let path = folder.path().join(name);
+            fs::write(&path, part(bytes)).unwrap();
+            (name.to_owned(), path)
+        };
+        let own = [write("a", 10), write("b", 30), write("c", 90), write(PAGE, 900)];
+        let shared = (Roots::from(["a".to_owned(), PAGE.to_owned()]), write("shared", 80).1);
+        assert!(large_labs(&own.into(), &[shared]).unwrap().iter().eq(["a", "c"]));
     }
 
     #[test]

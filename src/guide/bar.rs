@@ -37,15 +37,19 @@ fn ask(name: &'static str, ask: Ask) -> Button {
     (name, Some(Msg::Guide(ask)))
 }
 
-/// A sentence in which names have the colours of their things in the picture.
 fn said(lab: LabRef, text: &str) -> Tag {
-    let (terms, mut said) = (Explainer::of_lab(), tag!(p, class: "said"));
+    coloured(lab, text, &Explainer::of_lab())
+}
+
+/// A sentence in which names have the colours of their things in the picture.
+fn coloured(lab: LabRef, text: &str, terms: &Explainer) -> Tag {
+    let mut said = tag!(p, class: "said");
     let mut rest = text;
     while let Some((at, name, colour)) = first_name(lab.0.colours, rest) {
-        said = prose(said, &rest[..at], &terms).child(tag!(b, class: colour.class()).text(name));
+        said = prose(said, &rest[..at], terms).child(tag!(b, class: colour.class()).text(name));
         rest = &rest[at + name.len()..];
     }
-    prose(said, rest, &terms)
+    prose(said, rest, terms)
 }
 
 /// The first of these names that stands in a text as a whole word, outside of code, and its place.
@@ -70,17 +74,35 @@ fn small(bold: impl tag::Value, text: &str) -> Tag {
     prose(tag!(p).child(tag!(b).text(bold)), text, &Explainer::of_lab())
 }
 
-/// The bar. It keeps the room of its longest texts, so what stands below it stays in its place from stop to stop,
-/// when the user acts, and when the run ends.
+/// The bar.
 pub fn bar(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Html {
     let guide = &lab.0.guide;
     let (kind, parts) = match (&shown.task, shown.mode) {
         (Some(task), _) => ("task", of_task(lab, task, is_embed)),
         (None, Mode::Free) => ("free", of_run(lab, shown, is_embed, on)),
         (None, Mode::Story(nth)) if nth == guide.story.len() => ("end", of_end(lab, is_embed, on)),
-        (None, Mode::Story(nth)) => ("story", of_story(lab, nth, shown)),
+        (None, Mode::Story(nth)) => ("story", of_story(lab, nth, shown, &Explainer::of_lab())),
         (None, mode) => ("try", of_try(lab, mode, shown)),
     };
+    layout(lab, shown, (kind, parts), is_embed, on)
+}
+
+/// The bar at a stop of the story, with no term explained. It needs none of the code for other modes.
+pub fn story_bar(lab: LabRef, shown: &Shown, on: &Callback<Msg>) -> Html {
+    let Mode::Story(nth) = shown.mode else { return Html::default() };
+    layout(lab, shown, ("story", of_story(lab, nth, shown, &Explainer::silent())), false, on)
+}
+
+/// The bar keeps the room of its longest texts, so what stands below it stays in its place from stop to stop,
+/// when the user acts, and when the run ends.
+fn layout(
+    lab: LabRef,
+    shown: &Shown,
+    (kind, parts): (&'static str, Parts),
+    is_embed: bool,
+    on: &Callback<Msg>,
+) -> Html {
+    let guide = &lab.0.guide;
     let (tone, note) = &shown.note;
     let note = tag!(p, class: ["guide-note ", tone].concat(), hidden: !parts.has_note, title: note.clone())
         .text(note.clone());
@@ -182,13 +204,13 @@ fn walk(to: fn(usize) -> Ask, nth: usize, count: usize, last: Button) -> Vec<But
     vec![("Back", nth.checked_sub(1).map(to).map(Msg::Guide)), next]
 }
 
-fn of_story(lab: LabRef, nth: usize, shown: &Shown) -> Parts {
+fn of_story(lab: LabRef, nth: usize, shown: &Shown, terms: &Explainer) -> Parts {
     let count = lab.0.guide.story.len();
     Parts {
         title: format!("{} of {count}", nth + 1),
         buttons: walk(Ask::Stop, nth, count, ask("Finish", Ask::Stop(count))),
         exits: vec![ask("Watch again", Ask::Stop(nth)), ask("Play on from here", Ask::Leave)],
-        said: vec![said(lab, shown.say)],
+        said: vec![coloured(lab, shown.say, terms)],
         has_note: true,
     }
 }

@@ -7,7 +7,7 @@ mod pointer;
 mod practice;
 mod shown;
 
-pub use bar::bar;
+pub use bar::{bar, story_bar};
 pub use pointer::point;
 pub use practice::practice;
 pub use shown::{Shown, Tasked};
@@ -123,18 +123,26 @@ impl Guide {
         let stops = self.entry.guide.story.len();
         match (part.strip_prefix(STORY), part.strip_prefix(TASK)) {
             (Some("end"), _) => self.show(Mode::Story(stops), session),
-            (Some(stop), _) if stop != "off" => {
-                let nth = stop.parse().ok().filter(|nth| (1..=stops).contains(nth));
-                self.show(Mode::Story(nth.unwrap_or(1) - 1), session);
-                if nth.is_none() && stops > 0 {
-                    session.complain(format!(
-                        "this story has the stops 1 to {stops}. It starts at stop 1"
-                    ));
-                }
-            }
+            (Some(stop), _) if stop != "off" => self.open_stop(stop, session),
             (_, Some(code)) => self.attempt = Attempt::open(code, link, session),
             _ => session.follow(link),
         }
+    }
+
+    /// Goes to a stop of the story, by its number in an address.
+    pub fn open_stop(&mut self, stop: &str, session: &mut Session) {
+        let stops = self.entry.guide.story.len();
+        let nth = stop.parse().ok().filter(|nth| (1..=stops).contains(nth));
+        self.go_to(nth.unwrap_or(1) - 1, session);
+        if nth.is_none() && stops > 0 {
+            session.complain(format!("this story has the stops 1 to {stops}. It starts at stop 1"));
+        }
+    }
+
+    /// Goes to a stop of the story; after the last one comes the end.
+    pub fn go_to(&mut self, nth: usize, session: &mut Session) {
+        self.leave();
+        self.show(Mode::Story(nth.min(self.entry.guide.story.len())), session);
     }
 
     /// The part on the guide and the link that an address has for what is seen.
@@ -312,10 +320,7 @@ impl Guide {
 
     fn answer(&mut self, ask: Ask, session: &mut Session) -> Option<&'static str> {
         match (ask, &mut self.attempt) {
-            (Ask::Stop(nth), _) => {
-                self.leave();
-                self.show(Mode::Story(nth.min(self.entry.guide.story.len())), session);
-            }
+            (Ask::Stop(nth), _) => self.go_to(nth, session),
             (Ask::Leave, _) => {
                 self.leave();
                 session.resume();

@@ -4,6 +4,7 @@ use super::{LabPage, sharing};
 use crate::guide::{Ask, Guide, Mode};
 use crate::session::Msg;
 use crate::shell::browser;
+use crate::shell::route::STORY;
 use crate::ui::tab_row::Tab;
 use yew::prelude::*;
 
@@ -33,8 +34,28 @@ impl LabPage {
         Tab::ALL.into_iter().filter(is_there).collect()
     }
 
-    /// Shows the run of the address. One that names none opens the story.
+    /// Shows the run of the address. Without the controls it names a stop, or nothing.
     pub(super) fn follow(&mut self, ctx: &Context<Self>) {
+        match (self.controls, &mut self.session, ctx.props()) {
+            (Some(controls), ..) => (controls.follow)(self, ctx),
+            (None, Ok(session), props) => {
+                self.guide.open_stop(props.guide.strip_prefix(STORY).unwrap_or("1"), session);
+                self.address.followed(&props.link, &props.guide);
+            }
+            (None, Err(_), _) => {}
+        }
+    }
+
+    /// Shows the tab of the address. Without the controls that is *Story*.
+    pub(super) fn follow_tab(&mut self, ctx: &Context<Self>) {
+        match self.controls {
+            Some(controls) => (controls.follow_tab)(self, ctx),
+            None => self.renew(ctx),
+        }
+    }
+
+    /// Shows the run of any address. One that names none opens the story.
+    pub(super) fn follow_run(&mut self, ctx: &Context<Self>) {
         let (Ok(session), props) = (&mut self.session, ctx.props()) else { return };
         let parts = [&props.link, &props.many, &props.real, &props.guide];
         let is_bare = props.embed.is_none()
@@ -49,8 +70,8 @@ impl LabPage {
         }
     }
 
-    /// Shows the tab of the address.
-    pub(super) fn follow_tab(&mut self, ctx: &Context<Self>) {
+    /// Shows the tab of any address.
+    pub(super) fn follow_named_tab(&mut self, ctx: &Context<Self>) {
         let props = ctx.props();
         self.address.has_other_tab(&props.tab);
         let named = Tab::of(&props.tab).filter(|_| props.embed.is_none());

@@ -12,7 +12,7 @@ use crate::shell::help::help;
 use crate::shell::masthead::lab_masthead;
 use crate::shell::theme::ThemeSwitch;
 use crate::terms;
-use crate::ui::still::{Part, still};
+use crate::ui::still::{Part, draw_story, still_by};
 use crate::ui::tab_row::{Tab, tabs};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -20,14 +20,15 @@ use yew::prelude::*;
 
 impl LabPage {
     pub(super) fn layout(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        if let Some(options) = &ctx.props().embed {
-            return self.embed(ctx, session, Embed(options)).into();
+        if let Some(controls) = self.controls.filter(|_| ctx.props().embed.is_some()) {
+            return (controls.embed)(self, ctx, session).into();
         }
         let tab = self.show.tab;
         let scenery = tab.has_stage().then(|| {
+            let player = self.controls.filter(|_| tab != Tab::Story);
             tag!(div, class: "scenery")
                 .child(self.stage(ctx, session))
-                .maybe((tab != Tab::Story).then(|| self.transport(ctx, session, tab != Tab::Check)))
+                .maybe(player.map(|it| (it.transport)(self, ctx, session, tab != Tab::Check)))
                 .child(self.details(ctx, session))
         });
         let lab = tag!(div, class: "lab", id: "tab-panel", role: "tabpanel",
@@ -36,16 +37,17 @@ impl LabPage {
         .children(self.panels(ctx, session))
         .maybe(scenery);
         let on_close = ctx.link().callback(|()| PageMsg::Help(false));
-        tag!(div, class: "lab-page")
+        tag!(div, class: "lab-page", "data-story-only": self.controls.is_none())
             .child(self.masthead(ctx))
             .child(tag!(main, id: "main").child(lab).child(self.said()))
             .child(help(self.sheet.clone(), &on_close))
-            .child(terms::beside())
+            .maybe(self.controls.map(|controls| (controls.meanings)()))
             .into()
     }
 
     /// A frame in another page: the link to the whole page, the stage, and what the options add.
-    fn embed(&self, ctx: &Context<Self>, session: &Session, options: Embed<'_>) -> Tag {
+    pub(super) fn embed(&self, ctx: &Context<Self>, session: &Session) -> Tag {
+        let options = Embed(ctx.props().embed.as_deref().unwrap_or_default());
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
         let home = tag!(a, class: "home", href: self.address.whole_page().write(),
             target: "_blank", rel: "noopener")
@@ -79,12 +81,27 @@ impl LabPage {
 
     /// What stands beside the picture on the tabs *Story*, *Play* and *Practice*, and beside many runs.
     fn side(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
+        let parts = if self.show.tab == Tab::Story {
+            let question = tag!(p, class: "question").text(ctx.props().lab.card.question);
+            let status = self.controls_status(ctx).map(Html::from).unwrap_or_default();
+            vec![question.into(), self.guide_bar(ctx), status]
+        } else {
+            (self.controls?.side)(self, ctx, session)?
+        };
+        // A new column starts at its top.
+        let task = if self.show.guided.task.is_some() { " task" } else { "" };
+        Some(tag!(div, class: "side").key([self.show.tab.key(), task].concat()).children(parts))
+    }
+
+    /// The parts of that on the tabs other than *Story*.
+    pub(super) fn side_controls(
+        &self,
+        ctx: &Context<Self>,
+        session: &Session,
+    ) -> Option<Vec<Html>> {
         let (lab, guided) = (ctx.props().lab, &self.show.guided);
-        let parts = match (self.show.tab, &guided.task) {
-            (Tab::Story, _) => {
-                vec![tag!(p, class: "question").text(lab.card.question).into(), self.guide_bar(ctx)]
-            }
-            (Tab::Play, _) => self.controls(ctx),
+        Some(match (self.show.tab, &guided.task) {
+            (Tab::Play, _) => self.play_controls(ctx),
             (Tab::Practice, Some(task)) => {
                 vec![self.guide_bar(ctx), self.moves(ctx, session, task).into()]
             }
@@ -100,14 +117,11 @@ impl LabPage {
                 vec![tag!(p, class: "question").text(question).into(), self.system(ctx).into()]
             }
             _ => return None,
-        };
-        // A new column starts at its top.
-        let key = [self.show.tab.key(), if guided.task.is_some() { " task" } else { "" }].concat();
-        Some(tag!(div, class: "side").key(key).children(parts))
+        })
     }
 
     /// The controls of a free run, in this order: which run it is, what to do, what must hold, what to turn.
-    fn controls(&self, ctx: &Context<Self>) -> Vec<Html> {
+    fn play_controls(&self, ctx: &Context<Self>) -> Vec<Html> {
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
         let seed = html! { <Seed seed={reading.seed} on={&self.on} /> };
         let compare = tag!(button, title: "Two runs side by side, played together")
@@ -168,6 +182,6 @@ impl LabPage {
     }
 
     pub(super) fn still(&self, part: Part) -> Html {
-        still(part, &self.on)
+        still_by(self.controls.map_or(draw_story, |controls| controls.part), part, &self.on)
     }
 }

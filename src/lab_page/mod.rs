@@ -3,6 +3,7 @@
 
 mod address;
 mod archive;
+mod controls;
 mod guided;
 mod layout;
 mod panels;
@@ -23,6 +24,8 @@ use crate::tabs::many::{self, Wish};
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
 use address::Address;
+pub use controls::Controls;
+use controls::Pending;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use kernel::{Deed, Ghost, LawInfo, Mark, link};
@@ -30,7 +33,7 @@ use lab_kit::check::findings::From;
 use lab_kit::view::Callbacks;
 use lab_kit::view::lazy::Draw;
 use lab_kit::view::space_time::{Look, Story, Wish as StoryWish};
-use lab_kit::{Chunk, Unbuildable, chunk};
+use lab_kit::{Chunk, Missing, Unbuildable, chunk};
 use std::rc::Rc;
 use widgets::diagram::Canvas;
 use yew::prelude::*;
@@ -73,6 +76,8 @@ pub struct LabPageProps {
 /// The owner of a session.
 pub struct LabPage {
     session: Result<Session, Unbuildable>,
+    controls: Option<&'static Controls>,
+    pending: Pending,
     guide: Guide,
     address: Address,
     show: Show,
@@ -158,6 +163,10 @@ pub enum PageMsg {
     Help(bool),
     /// The address is due to be written.
     Address,
+    /// The controls are to be loaded once more.
+    LoadControls,
+    /// The controls are here, or cannot be loaded.
+    ControlsLoaded(Option<Missing>),
 }
 
 impl Component for LabPage {
@@ -184,6 +193,8 @@ impl Component for LabPage {
         address.shown(real);
         let mut page = LabPage {
             address,
+            controls: Controls::here(*lab),
+            pending: Pending::default(),
             guide: Guide::new(lab.0),
             show: Show::new(session.as_ref().ok()),
             session,
@@ -205,6 +216,7 @@ impl Component for LabPage {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &LabPageProps) -> bool {
         let LabPageProps { link, embed, many, real, guide, tab, .. } = ctx.props();
+        self.controls = Controls::here(ctx.props().lab);
         self.address.embed.clone_from(embed);
         if *many != old.many {
             self.address.measured(many);
@@ -214,6 +226,7 @@ impl Component for LabPage {
         }
         let is_new = self.address.is_new(link, guide);
         if is_new {
+            self.pending.messages.clear();
             self.follow(ctx);
             // The link may have stood far below the picture.
             self.wanted = embed.is_none().then_some(guided::TOP);
@@ -227,13 +240,6 @@ impl Component for LabPage {
     fn update(&mut self, ctx: &Context<Self>, msg: PageMsg) -> bool {
         let Ok(session) = &mut self.session else { return false };
         match msg {
-            PageMsg::Do(msg) => self.apply(ctx, msg),
-            PageMsg::Key(intent) => {
-                match self.guide.key(intent).or_else(|| intent.msg(session.has_ended())) {
-                    Some(msg) => self.apply(ctx, msg),
-                    None => self.help(!self.show.is_helping),
-                }
-            }
             PageMsg::Frame(now_ms) => return self.play_on(ctx, now_ms),
             PageMsg::Width(width) => {
                 // The layout needs only the canvas.
@@ -244,8 +250,54 @@ impl Component for LabPage {
                 // Behind another tab it has none.
                 return width > 0 && std::mem::replace(&mut self.show.below, width) != width;
             }
-            PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Here => {}
+            PageMsg::Help(is_helping) => self.help(is_helping),
+            PageMsg::LoadControls => self.load_controls(ctx),
+            PageMsg::ControlsLoaded(missing) => self.controls_loaded(ctx, missing),
+            PageMsg::Address => {
+                self.address.write(session, &self.guide, self.show.tab);
+                // Only a frame shows the address: in its way to the whole page.
+                return ctx.props().embed.is_some();
+            }
+            msg => match self.controls {
+                Some(controls) => (controls.update)(self, ctx, msg),
+                None => self.update_story(ctx, msg),
+            },
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match &self.session {
+            Ok(session) => self.layout(ctx, session),
+            Err(why) => unplayable(ctx.props().lab, why),
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _is_first: bool) {
+        if self.show.width > 0 {
+            self.prefetch_controls(ctx);
+        }
+        if let Some(id) = self.wanted.take() {
+            browser::scroll_to(id);
+        }
+        guide::point(self.show.guided.look.filter(|_| self.show.width > 0));
+    }
+}
+
+impl LabPage {
+    /// Does what needs the controls.
+    fn control(&mut self, ctx: &Context<Self>, msg: PageMsg) {
+        let Ok(session) = &mut self.session else { return };
+        match msg {
+            PageMsg::Do(msg) => self.apply(ctx, msg),
+            PageMsg::Key(intent) => {
+                match self.guide.key(intent).or_else(|| intent.msg(session.has_ended())) {
+                    Some(msg) => self.apply(ctx, msg),
+                    None => self.help(!self.show.is_helping),
+                }
+            }
+            PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
             PageMsg::Check(from) => {
                 let number = self.show.asked.as_ref().map_or(0, |asked| asked.number) + 1;
@@ -266,7 +318,6 @@ impl Component for LabPage {
                 self.address.show(real.to_string());
                 self.renew(ctx);
             }
-            PageMsg::Help(is_helping) => self.help(is_helping),
             PageMsg::Share(wanted) => {
                 if let Ok(session) = &self.session {
                     self.hand_on(ctx, session, wanted);
@@ -276,31 +327,10 @@ impl Component for LabPage {
                 self.show.telling = Telling::new(told, ctx.link().callback(PageMsg::Told))
             }
             PageMsg::Open(saved) => self.opened(ctx, &saved),
-            PageMsg::Address => {
-                self.address.write(session, &self.guide, self.show.tab);
-                // Only a frame shows the address: in its way to the whole page.
-                return ctx.props().embed.is_some();
-            }
-        }
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        match &self.session {
-            Ok(session) => self.layout(ctx, session),
-            Err(why) => unplayable(ctx.props().lab, why),
+            _ => unreachable!("`update` handles all other messages"),
         }
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
-        if let Some(id) = self.wanted.take() {
-            browser::scroll_to(id);
-        }
-        guide::point(self.show.guided.look.filter(|_| self.show.width > 0));
-    }
-}
-
-impl LabPage {
     /// One frame: plays on, and renews what is due. Whether there is anything to draw.
     fn play_on(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.frame = None;
@@ -309,7 +339,8 @@ impl LabPage {
         let branch = session.branch();
         let end = browser::now_ms() + FRAME_WORK_MS;
         let has_time = || browser::now_ms() < end;
-        let is_new = session.frame(elapsed, &has_time) | self.guide.judge_on(session, &has_time);
+        let is_new = session.frame(elapsed, &has_time)
+            | self.controls.is_some_and(|it| (it.judge_on)(&mut self.guide, session, &has_time));
         self.guide.follow(session);
         if session.journey().is_some() {
             self.wake(ctx);
@@ -439,7 +470,7 @@ impl Show {
     /// Tells anew what happened, where that is in sight.
     fn tell(&mut self, session: &Session) {
         if self.tab == Tab::Play {
-            let space_time = session.entry().space_time;
+            let space_time = session.entry().below_here().and_then(|below| below.space_time);
             self.story = space_time.and_then(|told| (told.read)(session.run(), self.look));
         }
     }

@@ -15,25 +15,36 @@ use yew::prelude::*;
 impl LabPage {
     /// What a tab does goes on behind another, so its panel is hidden and not taken away.
     pub(super) fn panels(&self, ctx: &Context<Self>, session: &Session) -> [Tag; 4] {
-        let (lab, chosen) = (ctx.props().lab, self.show.tab);
+        let contents = self.controls.map(|controls| (controls.panels)(self, ctx, session));
+        let [check, many, real, lesson] = contents.unwrap_or_default();
         let panel = |tab: Tab, class: &'static str, shown: Option<Html>| {
             let tried = self.guide.tried_in(tab.key());
-            tag!(div, class: class, hidden: tab != chosen)
+            tag!(div, class: class, hidden: tab != self.show.tab)
                 .child(tag!(p, class: "tried", hidden: tried.is_none()).text(tried))
                 .maybe(shown)
         };
+        [
+            panel(Tab::Check, "check-panel", check),
+            panel(Tab::Many, "details many-panel", many),
+            panel(Tab::Real, "wide-panel", real),
+            panel(Tab::Lesson, "wide-panel", lesson),
+        ]
+    }
+
+    /// What these panels hold, in their order.
+    pub(super) fn panel_contents(
+        &self,
+        ctx: &Context<Self>,
+        session: &Session,
+    ) -> [Option<Html>; 4] {
+        let (lab, chosen) = (ctx.props().lab, self.show.tab);
         let check = lab.card.check.map(|_| self.check_panel(ctx, session));
         let real = (lab.real)().map(|_| {
             let (wanted, on_want) = (ctx.props().real.clone(), self.on_want.clone());
             html! { <RealTab {lab} is_shown={chosen == Tab::Real} {wanted} {on_want} /> }
         });
         let lesson = (chosen == Tab::Lesson).then(|| self.still(Part::Lesson(lab)));
-        [
-            panel(Tab::Check, "check-panel", check),
-            panel(Tab::Many, "details many-panel", Some(self.many_panel(ctx, session))),
-            panel(Tab::Real, "wide-panel", real),
-            panel(Tab::Lesson, "wide-panel", lesson),
-        ]
+        [check, Some(self.many_panel(ctx, session)), real, lesson]
     }
 
     fn check_panel(&self, ctx: &Context<Self>, session: &Session) -> Html {

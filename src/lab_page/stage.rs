@@ -73,15 +73,22 @@ impl LabPage {
 
     /// What there is to read and to use below the player. It is hidden on other tabs, so its tools keep their state.
     pub(super) fn details(&self, ctx: &Context<Self>, session: &Session) -> Tag {
-        let (lab, reading, run) = (ctx.props().lab, &self.show.reading, session.run());
-        let (is_shown, width) = (self.show.tab == Tab::Play, self.show.below);
+        let is_shown = self.show.tab == Tab::Play;
         let details = tag!(div, class: "details", id: "details", hidden: !is_shown);
-        if !is_shown && width == 0 {
-            return details;
+        match self.controls.filter(|_| is_shown || self.show.below > 0) {
+            Some(controls) => details.children((controls.details)(self, ctx, session)),
+            None => details,
         }
+    }
+
+    /// Its parts: the legend, the wide charts, and the panels.
+    pub(super) fn detail_contents(&self, ctx: &Context<Self>, session: &Session) -> [Html; 3] {
+        let (lab, reading, run) = (ctx.props().lab, &self.show.reading, session.run());
+        let width = self.show.below;
+        let own = lab.below_here().filter(|_| width > 0);
         let (playhead, scene) = (run.playhead(), self.scene(run.playhead().at, width));
-        let below = (width > 0).then(|| (lab.below)(run.machine(), &scene)).flatten();
-        let told = lab.space_time.zip(self.show.story.clone()).filter(|_| width > 0);
+        let below = own.and_then(|own| (own.draw)(run.machine(), &scene));
+        let told = own.and_then(|own| own.space_time).zip(self.show.story.clone());
         let story = told.map(|(space_time, story)| {
             let on = ctx.link().callback(PageMsg::Story);
             (space_time.panel)(Sight { story, playhead, reach: run.reach(), width, on })
@@ -101,10 +108,7 @@ impl LabPage {
             .child(legend(lab.signs, &scene))
             .child(self.still(Part::Tones))
             .child(self.still(Part::Ghosts(self.show.ghosts.clone())));
-        details
-            .child(signs)
-            .child(measured(ctx.link().callback(PageMsg::Below), wide.into()))
-            .child(panels)
+        [signs.into(), measured(ctx.link().callback(PageMsg::Below), wide.into()), panels.into()]
     }
 }
 

@@ -105,8 +105,8 @@ impl Component for App {
                         },
                     )
                 };
-                let part = Coming(&LAB_PAGE);
-                html! { <Arrival key={lab.card.slug} {lab} {is_embed} {part} {page} /> }
+                let (part, needs_controls) = (Coming(&LAB_PAGE), !self.route.is_stop());
+                html! { <Arrival key={lab.card.slug} {lab} {is_embed} {part} {needs_controls} {page} /> }
             }
             (Route::Compare { left, right, many, .. }, Some(lab)) => {
                 let (left, right, many) = (left.clone(), right.clone(), many.clone());
@@ -116,7 +116,7 @@ impl Component for App {
                 };
                 let part = Coming(&COMPARE);
                 let key = ["compare ", lab.card.slug].concat();
-                html! { <Arrival {key} {lab} is_embed={false} {part} {page} /> }
+                html! { <Arrival {key} {lab} is_embed={false} {part} needs_controls={false} {page} /> }
             }
             (Route::Lab { slug, .. } | Route::Compare { slug, .. }, None) => {
                 self.not_found("lab", slug)

@@ -1,6 +1,7 @@
 //! The code of a lab, and that of the page which shows it, may be on their way: what is shown until
 //! both are here, and when one does not come.
 
+use crate::lab_page::Controls;
 use crate::shell::masthead::lab_masthead;
 use crate::shell::styles;
 use crate::ui::lab_ref::LabRef;
@@ -28,6 +29,8 @@ pub struct ArrivalProps {
     pub is_embed: bool,
     /// The code of the page that shows it.
     pub part: Coming,
+    /// The page cannot be shown without its [`Controls`].
+    pub needs_controls: bool,
     /// What is shown once both are here.
     pub page: Callback<LabRef, Html>,
 }
@@ -54,6 +57,13 @@ impl Component for Arrival {
             load(ctx);
         }
         Arrival { missing: None }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &ArrivalProps) -> bool {
+        if ctx.props().needs_controls != old.needs_controls {
+            *self = Component::create(ctx);
+        }
+        true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: ArrivalMsg) -> bool {
@@ -98,24 +108,33 @@ impl Arrival {
             let loading = tag!(p).text("Loading this lab…");
             return tag!(div, class: "loading", role: "status").child(loading);
         };
-        let what = ["This lab could not be loaded: ", &why.to_string(), "."].concat();
-        let again = ctx.link().callback(|_| ArrivalMsg::Again);
-        tag!(div, role: "alert")
-            .child(tag!(p).text(what))
-            .child(tag!(button, class: "go").clicked(again).text("Try again"))
+        failure("This lab", why, ctx.link().callback(|_| ArrivalMsg::Again))
     }
 }
 
+/// Says what could not be loaded, and offers to try again.
+pub fn failure(what: &str, why: Missing, again: Callback<MouseEvent>) -> Tag {
+    tag!(div, role: "alert")
+        .child(tag!(p).text([what, " could not be loaded: ", &why.to_string(), "."].concat()))
+        .child(tag!(button, class: "go").clicked(again).text("Try again"))
+}
+
 /// The lab, where all that shows it is here.
-fn here(ArrivalProps { lab, part, .. }: &ArrivalProps) -> Option<LabRef> {
-    lab.here().filter(|_| part.0.is_here()).map(LabRef)
+fn here(ArrivalProps { lab, part, needs_controls, .. }: &ArrivalProps) -> Option<LabRef> {
+    let lab = lab.here().filter(|_| part.0.is_here()).map(LabRef)?;
+    (!needs_controls || Controls::here(lab).is_some()).then_some(lab)
 }
 
 /// Asks for both at once.
 fn load(ctx: &Context<Arrival>) {
-    let ArrivalProps { lab, part, .. } = *ctx.props();
+    let ArrivalProps { lab, part, needs_controls, .. } = *ctx.props();
     let ended = ctx.link().callback(ArrivalMsg::Ended);
     let other = ended.clone();
-    spawn_local(async move { ended.emit(arrive(lab.0).await.map(|_| ())) });
+    spawn_local(async move {
+        ended.emit(match arrive(lab.0).await {
+            Ok(entry) if needs_controls => Controls::load(LabRef(entry)).await,
+            end => end.map(|_| ()),
+        });
+    });
     spawn_local(async move { other.emit(part.0.come().await) });
 }

@@ -102,6 +102,16 @@ impl Route {
         }
     }
 
+    /// Whether it is a lab's whole page at a stop of the story, and says nothing else.
+    pub fn is_stop(&self) -> bool {
+        let Route::Lab { link, embed: None, many, real, guide, tab, .. } = self else {
+            return false;
+        };
+        let is_number = |stop: &str| stop.parse::<usize>().is_ok();
+        [link, many, real, tab].iter().all(|part| part.is_empty())
+            && (guide.is_empty() || guide.strip_prefix(STORY).is_some_and(is_number))
+    }
+
     /// The fragment, with its `#`.
     pub fn write(&self) -> String {
         match self {
@@ -170,6 +180,15 @@ fn unwrapped(value: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_stop_is_a_lab_alone_or_with_the_number_of_a_stop() {
+        let is_stop = |query| Route::read(&["#/lab/a", query].concat()).is_stop();
+        assert!(is_stop("") && is_stop("?story=3"));
+        for other in ["?story=end", "?story=off", "?seed=1", "?embed", "?story=3&tab=lesson"] {
+            assert!(!is_stop(other), "{other}");
+        }
+    }
 
     #[test]
     fn every_page_reads_what_it_writes() {

@@ -2,6 +2,7 @@
 
 use crate::shell::browser;
 use lab_kit::Entry;
+use lab_kit::view::Below;
 use lab_kit::web::real::Real;
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
@@ -17,7 +18,12 @@ pub fn adopt_all() {
 /// Adopts the sheets that a lab brings along.
 pub fn adopt_lab(entry: &'static Entry) {
     adopt(entry.style);
-    if let Some(space_time) = entry.space_time {
+    entry.below_here().into_iter().for_each(adopt_below);
+}
+
+/// Adopts the sheet of what stands below a lab's picture.
+pub fn adopt_below(below: Below) {
+    if let Some(space_time) = below.space_time {
         adopt(space_time.style);
     }
 }

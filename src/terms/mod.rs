@@ -7,35 +7,42 @@ mod page;
 pub use beside::beside;
 pub use page::TERMS_PAGE;
 
-use labs::terms::{Told, pieces};
+use labs::terms::{Piece, Told, pieces};
 use std::cell::Cell;
 use widgets::tag;
 use widgets::tag::Tag;
 
 /// Explains the terms of one part of the page, each where it stands first.
-pub struct Explainer(Cell<Told>);
+pub struct Explainer {
+    told: Cell<Told>,
+    /// Finds the terms. It is a field, so that a silent explainer does not need their list.
+    find: fn(&str, Told) -> (Vec<Piece<'_>>, Told),
+}
 
 impl Explainer {
     /// For the texts of a lab.
     pub fn of_lab() -> Explainer {
-        Explainer(Cell::new(Told::in_a_lab()))
+        Explainer { told: Cell::new(Told::in_a_lab()), find: pieces }
     }
 
     /// For the page's own texts.
     pub fn of_page() -> Explainer {
-        Explainer(Cell::new(Told::default()))
+        Explainer { told: Cell::default(), find: pieces }
     }
 
     /// For texts that stand explained elsewhere on the page.
     pub fn silent() -> Explainer {
-        Explainer(Cell::new(Told::everything()))
+        Explainer {
+            told: Cell::default(),
+            find: |text, told| (vec![Piece { text, term: None }], told),
+        }
     }
 
     /// Adds a text to an element. A term in it is a span and no button: a text is copied without its
     /// buttons.
     pub fn text(&self, into: Tag, text: &str) -> Tag {
-        let (pieces, told) = pieces(text, self.0.get());
-        self.0.set(told);
+        let (pieces, told) = (self.find)(text, self.told.get());
+        self.told.set(told);
         pieces.into_iter().fold(into, |into, piece| {
             let words = piece.text.to_owned();
             let Some(term) = piece.term else { return into.text(words) };

@@ -52,19 +52,52 @@ pub enum Part {
     Lesson(LabRef),
 }
 
-#[derive(Properties, PartialEq)]
+/// Draws a part; the callback hears what is asked there.
+pub type DrawPart = fn(&Part, &Callback<Msg>) -> Html;
+
+#[derive(Properties)]
 struct StillProps {
     part: Part,
     on: Callback<Msg>,
+    draw: DrawPart,
+}
+
+impl PartialEq for StillProps {
+    fn eq(&self, other: &StillProps) -> bool {
+        // One function may have two addresses. That costs one more drawing, and no more.
+        self.part == other.part
+            && self.on == other.on
+            && std::ptr::fn_addr_eq(self.draw, other.draw)
+    }
 }
 
 /// A part that stands still until it shows something else; `on` hears what is asked there.
 pub fn still(part: Part, on: &Callback<Msg>) -> Html {
-    html! { <Still {part} on={on.clone()} /> }
+    still_by(draw, part, on)
+}
+
+/// The same, drawn by this function.
+pub fn still_by(draw: DrawPart, part: Part, on: &Callback<Msg>) -> Html {
+    let props = StillProps { part, on: on.clone(), draw };
+    html! { <Still ..props /> }
 }
 
 #[component]
-fn Still(StillProps { part, on }: &StillProps) -> Html {
+fn Still(StillProps { part, on, draw }: &StillProps) -> Html {
+    draw(part, on)
+}
+
+/// Draws the parts that a stop of the story has, and needs no code of the others.
+pub fn draw_story(part: &Part, on: &Callback<Msg>) -> Html {
+    match part {
+        Part::Notices(sentences) => notices(sentences, on),
+        Part::Guide(lab, shown, _) => guide::story_bar(*lab, shown, on),
+        _ => Html::default(),
+    }
+}
+
+/// Draws any part.
+pub fn draw(part: &Part, on: &Callback<Msg>) -> Html {
     match part {
         Part::Tones => timeline::tones(),
         Part::Notices(sentences) => notices(sentences, on),

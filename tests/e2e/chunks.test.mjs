@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { ROUTED, launch, open, started } from "./support/chromium.mjs";
+import { ROUTED, hold, launch, open, started } from "./support/chromium.mjs";
 import { SLUG, openLab } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -76,11 +76,12 @@ test("under a sub-path, a lab's page loads that lab alone, and its search what i
   const asked = chunksAskedBy(page);
   await openLab(page, host.url, FRAGILE);
   const all = (...names) => [...new Set(names.flatMap((name) => needs[name]))].sort();
-  assert.deepEqual([...asked].sort(), all(SLUG, "page-lab"));
+  const lab = [SLUG, "page-lab", "page-controls", `page-below-${SLUG}`];
+  assert.deepEqual([...asked].sort(), all(...lab));
   await page.getByRole("tab", { name: "Check" }).click();
   await page.getByRole("button", { name: "Check from the start" }).click();
   await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
-  const searched = all(SLUG, "page-lab", "page-check", "worker-serve", "worker-search", `worker-search-${SLUG}`);
+  const searched = all(...lab, "page-check", "worker-serve", "worker-search", `worker-search-${SLUG}`);
   assert.deepEqual([...asked].sort(), searched);
   assert.deepEqual(complaints, []);
   await close();
@@ -97,6 +98,54 @@ test("a lab that does not come says so in place, and comes when it is asked for 
   await page.getByRole("button", { name: "Try again" }).click();
   await page.locator(".stage .fit svg").first().waitFor();
   assert.equal(await why.count(), 0);
+  await close();
+});
+
+test("a story goes from stop to stop without the controls, and another tab opens when they come", async () => {
+  const { page, complaints, close } = await open(browser);
+  const release = await hold(page, `**/${own("page-controls")}`);
+  await page.goto(`${site}#/lab/${SLUG}`);
+  await page.getByRole("button", { name: /^Next/ }).click();
+  await page.waitForURL(/story=2$/);
+  await page.keyboard.press("ArrowRight");
+  await page.waitForURL(/story=3$/);
+  await page.getByRole("tab", { name: "Play" }).click();
+  await page.getByRole("status").filter({ hasText: "Loading the rest of this page" }).waitFor();
+  release();
+  await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
+  await page.locator(".presets select").waitFor();
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("controls that do not come say so beside the story, and come when they are asked for again", async () => {
+  const { page, close } = await open(browser);
+  const file = own(`page-below-${SLUG}`);
+  await page.route(`**/${file}`, (route) => route.abort());
+  await page.goto(`${site}#/lab/${SLUG}`);
+  const why = page.getByRole("alert").filter({ hasText: "The rest of this page could not be loaded" });
+  await why.waitFor();
+  await page.getByRole("button", { name: /^Next/ }).click();
+  await page.waitForURL(/story=2$/);
+  await page.unroute(`**/${file}`);
+  await why.getByRole("button", { name: "Try again" }).click();
+  await page.getByRole("tab", { name: "Lesson" }).click();
+  await page.locator("#app .lesson").waitFor();
+  assert.equal(await why.count(), 0);
+  await close();
+});
+
+test("a link to a run that is followed before the controls are here opens with them", async () => {
+  const { page, complaints, close } = await open(browser);
+  const release = await hold(page, `**/${own("page-controls")}`);
+  await page.goto(`${site}#/lab/${SLUG}`);
+  await page.locator(".stage .fit svg").first().waitFor();
+  await page.goto(`${site}#/lab/${SLUG}?${FRAGILE}`);
+  await page.getByText("Loading this lab").waitFor();
+  release();
+  await page.locator(".presets select").waitFor();
+  assert.match(page.url(), /shards=3/);
+  assert.deepEqual(complaints, []);
   await close();
 });
 

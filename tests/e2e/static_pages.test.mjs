@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { launch, open, started } from "./support/chromium.mjs";
+import { hold, launch, open, started } from "./support/chromium.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
@@ -24,14 +24,6 @@ after(async () => {
 
 const drawn = (page) => page.locator("#static-page .fit svg:visible");
 const playable = (page) => started(page).then(() => page.locator("#app .fit svg").first().waitFor());
-
-// Holds back the requests whose addresses match, until the returned function is called.
-async function hold(page, pattern) {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route(pattern, (route) => released.then(() => route.continue()));
-  return release;
-}
 
 test("without JavaScript the front page leads to every lab, with its title, picture and lesson", async () => {
   const { page, complaints, close } = await open(browser, { javaScriptEnabled: false });

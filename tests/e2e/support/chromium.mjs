@@ -58,5 +58,14 @@ export async function open(browser, options = {}) {
 
 // Waits until the app has taken the place of the loading screen.
 export async function started(page) {
-  await page.waitForFunction(() => !document.querySelector("#loading, #static-page") && globalThis.wasmBindings);
+  const loading = '#loading, #static-page, .arriving [role="status"], [data-story-only]';
+  await page.waitForFunction((it) => !document.querySelector(it) && globalThis.wasmBindings, loading);
+}
+
+// Holds back the requests whose addresses match, until the returned function is called.
+export async function hold(page, pattern) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route(pattern, (route) => released.then(() => route.continue()));
+  return release;
 }

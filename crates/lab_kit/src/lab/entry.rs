@@ -10,6 +10,8 @@ use crate::guide::{Guide, Scenario};
 use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
+#[cfg(feature = "view")]
+use crate::view::lab_view::Below;
 use kernel::model::Allowance;
 use kernel::sweep::{Length, Plan};
 use kernel::world::Searcher;
@@ -119,6 +121,9 @@ pub struct Entry {
     /// What is told below the stage of a model that has nodes or an outline.
     #[cfg(feature = "view")]
     pub space_time: Option<crate::view::space_time::SpaceTime>,
+    /// The chunk that has `below` and `space_time` in their stead, where they are loaded apart.
+    #[cfg(feature = "view")]
+    below_apart: Option<&'static Chunk<Below>>,
 }
 
 /// A recipe that makes no machine.
@@ -218,6 +223,8 @@ impl Entry {
             real: L::real,
             #[cfg(feature = "view")]
             space_time: L::SPACE_TIME,
+            #[cfg(feature = "view")]
+            below_apart: None,
         }
     }
 
@@ -235,6 +242,34 @@ impl Entry {
     pub async fn load_search(&self) -> Result<(), Missing> {
         if let Some(search) = self.search {
             search.load(|_| ()).await?;
+        }
+        Ok(())
+    }
+
+    /// The same lab with what stands below its picture in a chunk.
+    #[cfg(feature = "split")]
+    #[doc(hidden)]
+    pub const fn with_below(self, below: &'static Chunk<Below>) -> Entry {
+        Entry { below: |_, _| None, space_time: None, below_apart: Some(below), ..self }
+    }
+
+    /// What stands below the picture, where its code is here.
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub fn below_here(&self) -> Option<Below> {
+        let own = Below { draw: self.below, space_time: self.space_time };
+        self.below_apart.map_or(Some(own), Chunk::here)
+    }
+
+    /// Loads that code. The first to get it has `greet` called.
+    ///
+    /// # Errors
+    /// When it cannot be loaded; asking again tries again.
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub async fn load_below(&self, greet: fn(Below)) -> Result<(), Missing> {
+        if let Some(below) = self.below_apart {
+            below.load(greet).await?;
         }
         Ok(())
     }
@@ -411,7 +446,7 @@ impl Entry {
         };
         let way = self.ways.iter().find(|way| way.preset == preset.key);
         let cues = match way {
-            Some(way) => link::cues(way.cues).expect("a way is a list of cues"),
+            Some(way) => link::cues(way.cues).unwrap_or_else(|why| panic!("{}: {why}", way.preset)),
             None => preset.cues.iter().map(cue).collect(),
         };
         Recipe { knobs, seed: preset.seed, cues, ..Recipe::default() }

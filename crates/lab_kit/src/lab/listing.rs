@@ -83,7 +83,8 @@ macro_rules! entry {
     };
 }
 
-/// The entry of a lab. Its search is a chunk of its own, which only a worker loads.
+/// The entry of a lab. Its search is a chunk of its own, which only a worker loads. So is what stands below its
+/// picture, which a story does not need.
 #[cfg(feature = "split")]
 #[doc(hidden)]
 #[macro_export]
@@ -93,7 +94,10 @@ macro_rules! entry {
         static SEARCH: $crate::Chunk<Searcher> = pastey::paste! {
             $crate::chunk!([<worker_search_ $folder>]: Searcher = World::<$model>::SEARCHER)
         };
-        $crate::Entry::of::<$model>().searched_by(&SEARCH, |machine, limits, is_symmetric| {
+        static BELOW: $crate::Chunk<$crate::view::Below> = pastey::paste! {
+            $crate::chunk!([<page_below_ $folder>]: $crate::view::Below = $crate::view::Below::of::<$model>())
+        };
+        $crate::Entry::of::<$model>().with_below(&BELOW).searched_by(&SEARCH, |machine, limits, is_symmetric| {
             SEARCH.here().expect("`Entry::load_search` comes first")(machine, limits, is_symmetric)
         })
     }};

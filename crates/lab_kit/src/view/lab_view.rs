@@ -129,3 +129,20 @@ pub(crate) fn below<L: View>(machine: &dyn Machine, scene: &Scene) -> Option<Htm
         (under, below) => under.or(below),
     }
 }
+
+/// What only the tab *Play* shows of a lab, below its picture.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct Below {
+    /// The lab's own charts and tools.
+    pub draw: fn(&dyn Machine, &Scene) -> Option<Html>,
+    /// Its space-time diagram.
+    pub space_time: Option<SpaceTime>,
+}
+
+impl Below {
+    /// That of a lab.
+    pub const fn of<L: View>() -> Below {
+        Below { draw: below::<L>, space_time: L::SPACE_TIME }
+    }
+}

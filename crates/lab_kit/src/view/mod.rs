@@ -7,5 +7,5 @@ pub(crate) mod scene;
 pub mod space_time;
 pub mod stage;
 
-pub use lab_view::{Legend, LegendProps, View, legend};
+pub use lab_view::{Below, Legend, LegendProps, View, legend};
 pub use scene::{Callbacks, Scene};

@@ -1,0 +1,143 @@
+//! All of a lab's page beyond the stops of its story: the other tabs, the player, tasks, exports, and the terms.
+//!
+//! It is a chunk of its own. An address of a stop is shown without it, and it is loaded once the picture is drawn.
+//! What a user asks of it before then waits. Any other address is shown only with it.
+
+use super::{LabPage, PageMsg};
+use crate::guide::{Ask, Guide};
+use crate::session::{Msg, Session};
+use crate::shell::arrival::failure;
+use crate::shell::styles;
+use crate::terms;
+use crate::ui::lab_ref::LabRef;
+use crate::ui::still::{self, DrawPart};
+use lab_kit::{Chunk, Missing, chunk};
+use wasm_bindgen_futures::spawn_local;
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+/// The functions of the chunk. The page calls them only through this table, which keeps them out of its own file.
+pub struct Controls {
+    pub(super) update: fn(&mut LabPage, &Context<LabPage>, PageMsg),
+    pub(super) follow: fn(&mut LabPage, &Context<LabPage>),
+    pub(super) follow_tab: fn(&mut LabPage, &Context<LabPage>),
+    pub(super) judge_on: fn(&mut Guide, &mut Session, &dyn Fn() -> bool) -> bool,
+    pub(super) embed: Layout<Tag>,
+    pub(super) side: Layout<Option<Vec<Html>>>,
+    pub(super) panels: Layout<[Option<Html>; 4]>,
+    pub(super) transport: fn(&LabPage, &Context<LabPage>, &Session, bool) -> Html,
+    pub(super) details: Layout<[Html; 3]>,
+    pub(super) part: DrawPart,
+    pub(super) meanings: fn() -> Html,
+}
+
+/// Draws a piece of the page.
+type Layout<T> = fn(&LabPage, &Context<LabPage>, &Session) -> T;
+
+static CONTROLS: Chunk<&'static Controls> = chunk!(page_controls: &'static Controls = &Controls {
+    update: LabPage::control,
+    follow: LabPage::follow_run,
+    follow_tab: LabPage::follow_named_tab,
+    judge_on: Guide::judge_on,
+    embed: LabPage::embed,
+    side: LabPage::side_controls,
+    panels: LabPage::panel_contents,
+    transport: LabPage::transport,
+    details: LabPage::detail_contents,
+    part: still::draw,
+    meanings: terms::beside,
+});
+
+impl Controls {
+    /// The controls, where they are here, and also what this lab has below its picture.
+    pub fn here(lab: LabRef) -> Option<&'static Controls> {
+        lab.below_here().and(CONTROLS.here())
+    }
+
+    /// Loads both at once.
+    ///
+    /// # Errors
+    /// When one of them cannot be loaded; asking again tries again.
+    pub async fn load(lab: LabRef) -> Result<(), Missing> {
+        spawn_local(async { _ = CONTROLS.load(|_| ()).await });
+        lab.load_below(styles::adopt_below).await?;
+        CONTROLS.load(|_| ()).await.map(|_| ())
+    }
+}
+
+/// The state of a page whose controls are not here.
+#[derive(Default)]
+pub(super) struct Pending {
+    /// What the user has asked meanwhile, in order.
+    pub(super) messages: Vec<PageMsg>,
+    is_loading: bool,
+    missing: Option<Missing>,
+}
+
+impl LabPage {
+    /// Asks for the controls, unless they are here, on their way, or have failed to come.
+    pub(super) fn prefetch_controls(&mut self, ctx: &Context<Self>) {
+        if self.pending.missing.is_none() {
+            self.load_controls(ctx);
+        }
+    }
+
+    pub(super) fn load_controls(&mut self, ctx: &Context<Self>) {
+        if self.controls.is_some() || self.pending.is_loading {
+            return;
+        }
+        (self.pending.is_loading, self.pending.missing) = (true, None);
+        let (link, lab) = (ctx.link().clone(), ctx.props().lab);
+        spawn_local(async move {
+            link.send_message(PageMsg::ControlsLoaded(Controls::load(lab).await.err()));
+        });
+    }
+
+    /// Does what has waited. After a failure that is dropped, so that the story can go on.
+    pub(super) fn controls_loaded(&mut self, ctx: &Context<Self>, missing: Option<Missing>) {
+        let waiting =
+            std::mem::replace(&mut self.pending, Pending { missing, ..Pending::default() });
+        self.controls = Controls::here(ctx.props().lab);
+        if self.controls.is_some() {
+            ctx.link().send_message_batch(waiting.messages);
+        }
+    }
+
+    /// Goes to a stop at once. Anything else waits for the controls, and so does all that is asked after it.
+    pub(super) fn update_story(&mut self, ctx: &Context<Self>, msg: PageMsg) {
+        let asked = match &msg {
+            PageMsg::Do(msg) => Some(msg.clone()),
+            PageMsg::Key(intent) => self.guide.key(*intent),
+            _ => None,
+        };
+        let stops = ctx.props().lab.guide.story.len();
+        match (asked, &mut self.session) {
+            (Some(Msg::Guide(Ask::Stop(nth))), Ok(session))
+                if nth < stops && self.pending.messages.is_empty() =>
+            {
+                self.guide.go_to(nth, session);
+                self.wanted = Some(super::guided::TOP);
+                self.show.is_arranged = false;
+                self.renew(ctx);
+            }
+            _ => {
+                self.pending.messages.push(msg);
+                self.load_controls(ctx);
+            }
+        }
+    }
+
+    /// Says that a wish waits for the controls, or that they did not come.
+    pub(super) fn controls_status(&self, ctx: &Context<Self>) -> Option<Tag> {
+        if self.controls.is_some() {
+            return None;
+        }
+        if let Some(why) = self.pending.missing {
+            let again = ctx.link().callback(|_| PageMsg::LoadControls);
+            return Some(failure("The rest of this page", why, again));
+        }
+        let loading = || tag!(p, role: "status").text("Loading the rest of this page…");
+        (!self.pending.messages.is_empty()).then(loading)
+    }
+}
