@@ -1,12 +1,13 @@
 // `cargo xtask bench page`: the time from following a link to a lab's first picture, and until the lab is
-// playable, with an empty cache on a slow line. It measures the labs
-// whose slugs are given, or else all.
+// playable, with an empty cache on a slow line. Playable means that the app draws the story and its buttons lead from
+// stop to stop; the other controls follow. It measures the labs whose slugs are given, or else all.
 import { launch, open, started } from "./support/chromium.mjs";
 
 const site = process.env.FAULTLINE_URL;
 // 1.6 Mbit/s down, 750 kbit/s up, and 150 ms for each request.
 const LINE = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 const ROUNDS = 3;
+const GOAL_MS = 2000;
 const browser = await launch();
 
 async function allLabs() {
@@ -43,6 +44,14 @@ function watch() {
       }
     }).observe(document, { childList: true, subtree: true });
   });
+  globalThis.allControls = new Promise((resolve) => {
+    new MutationObserver((_, observer) => {
+      if (document.querySelector("#app .lab-page:not([data-story-only]) .fit svg")) {
+        observer.disconnect();
+        requestAnimationFrame(() => resolve(performance.now()));
+      }
+    }).observe(document, { childList: true, subtree: true, attributeFilter: ["data-story-only"] });
+  });
 }
 
 async function visit(slug) {
@@ -53,21 +62,27 @@ async function visit(slug) {
   await page.addInitScript(watch);
   await page.goto(`${site}lab/${slug}/`);
   await page.locator("#app .fit svg").first().waitFor();
-  const measured = await page.evaluate(() => globalThis.firstPicture);
+  const measured = await page.evaluate(async () => ({
+    ...(await globalThis.firstPicture),
+    controls: await globalThis.allControls,
+  }));
   await close();
   return measured;
 }
 
-console.log(`The median of ${ROUNDS} visits, to the first picture and until the lab is playable:`);
+console.log(`The median of ${ROUNDS} visits, to the first picture, until the lab is playable, and to all controls:`);
+const missed = [];
 for (const slug of process.argv.length > 2 ? process.argv.slice(2) : await allLabs()) {
   const visits = [];
   while (visits.length < ROUNDS) {
     visits.push(await visit(slug));
   }
-  visits.sort((a, b) => a.ms - b.ms);
-  const median = visits[(ROUNDS - 1) / 2];
-  const pictures = visits.map(({ picture }) => picture).sort((a, b) => a - b);
-  const times = [pictures[(ROUNDS - 1) / 2], median.ms].map((ms) => `${(ms / 1000).toFixed(2)} s`).join("  ");
-  console.log(`${times}  ${Math.round(median.bytes / 1000)} KB in ${median.requests} requests  ${slug}`);
+  const median = (key) => visits.map((visit) => visit[key]).sort((a, b) => a - b)[(ROUNDS - 1) / 2];
+  const times = ["picture", "ms", "controls"].map((key) => `${(median(key) / 1000).toFixed(2)} s`).join("  ");
+  console.log(`${times}  playable after ${Math.round(median("bytes") / 1000)} KB in ${median("requests")} requests  ${slug}`);
+  if (median("ms") > GOAL_MS) {
+    missed.push(slug);
+  }
 }
+console.log(`Not playable within ${GOAL_MS / 1000} s: ${missed.join(", ") || "none"}`);
 await browser.close();

@@ -76,7 +76,7 @@ fn work() -> Result<ExitCode> {
         Task::Size { std_from } => {
             let tools = setup::ensure(&project, Purpose::Site, std_from)?;
             site::release(&project, &tools)?;
-            size::check(&project)?;
+            size::check_with_brotli(&project)?;
         }
         Task::Pictures { std_from } => {
             let tools = setup::ensure(&project, Purpose::Tests, std_from)?;

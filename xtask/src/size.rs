@@ -1,9 +1,10 @@
 //! How much a first visit loads, and what a lab's page adds, compared with the project's budget.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::num::NonZero;
+use std::path::Path;
 use std::sync::{Mutex, PoisonError};
+use std::{fs, iter, slice, thread};
 
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
@@ -17,32 +18,27 @@ const BUDGET: &str = "budget.toml";
 /// Where a visit begins.
 const ENTRY: &str = "index.html";
 
+/// How the names of the program, its glue and its loader begin.
+const PROGRAM: [&str; 2] = ["app-", "loader-"];
+
 /// It names all files of the site, and loads only those that a visit has loaded.
 const SERVICE_WORKER: &str = "coi.js";
 
 /// The service worker of the CDN lab. The page only compares a name with it; the tab *For real* starts it.
 const EDGE_WORKER: &str = "edge.js";
 
+/// The limits, in bytes of gzip.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 struct Budget {
     /// What the page loads before it is known which labs a visit comes to.
-    first_visit: Limits,
-    /// What the code of one lab adds, with what it shares with others.
-    lab: Limits,
-    /// What its panel for real, its tools or its search add to a lab, when they are wanted.
-    panel: Limits,
-    /// The same of a part of the page that is loaded when it is wanted.
-    part: Limits,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Limits {
-    /// Above this the stage fails.
-    gzip: usize,
-    /// What is aimed at.
-    goal: usize,
+    first_visit: usize,
+    /// All that the static page of a lab loads until the lab is playable.
+    playable: usize,
+    /// What a lab's panel for real, its charts, its tools or its search add, when they are wanted.
+    panel: usize,
+    /// The same of a part of the page.
+    part: usize,
 }
 
 /// The bytes of one file, or of many, as they are and as a host would send them.
@@ -50,28 +46,90 @@ struct Limits {
 struct Weight {
     raw: usize,
     gzip: usize,
+    /// Zero where it was not asked for.
     brotli: usize,
 }
 
 impl Weight {
-    fn of(raw: &[u8], compressible: bool) -> Result<Self> {
-        let sent = |small: Vec<u8>| small.len().min(raw.len());
-        Ok(Self {
-            raw: raw.len(),
-            gzip: if compressible { sent(site::gzip(raw)?) } else { raw.len() },
-            brotli: if compressible { sent(site::brotli(raw)?) } else { raw.len() },
-        })
-    }
-
-    fn add(&mut self, other: Self) {
-        self.raw += other.raw;
-        self.gzip += other.gzip;
-        self.brotli += other.brotli;
+    fn of(raw: &[u8], compressible: bool, with_brotli: bool) -> Result<Self> {
+        let sent = |compress: fn(&[u8]) -> Result<Vec<u8>>| {
+            anyhow::Ok(if compressible { compress(raw)?.len().min(raw.len()) } else { raw.len() })
+        };
+        let brotli = if with_brotli { sent(site::brotli)? } else { 0 };
+        Ok(Self { raw: raw.len(), gzip: sent(site::gzip)?, brotli })
     }
 }
 
-/// Prints what the built site weighs; an error says by how much it is too heavy.
+/// The weight of each file, by its name in the site.
+struct Weights {
+    files: BTreeMap<String, Weight>,
+    with_brotli: bool,
+}
+
+impl Weights {
+    /// Compresses each file once. Each core takes the next file that is left.
+    fn of(site: &Path, names: BTreeSet<&String>, with_brotli: bool) -> Result<Self> {
+        let left = Mutex::new(names.into_iter());
+        let next = || left.lock().unwrap_or_else(PoisonError::into_inner).next();
+        let weigh = |name: &String| {
+            let file = site.join(name);
+            let raw = fs::read(&file).with_context(|| format!("the site has no {name}"))?;
+            Ok((name.clone(), Weight::of(&raw, site::is_compressible(&file), with_brotli)?))
+        };
+        let work = || iter::from_fn(next).map(weigh).collect::<Result<Vec<_>>>();
+        let cores = thread::available_parallelism().map_or(1, NonZero::get);
+        thread::scope(|scope| {
+            let jobs: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
+            let mut files = BTreeMap::new();
+            for job in jobs {
+                files.extend(job.join().expect("no compressor panics")?);
+            }
+            Ok(Self { files, with_brotli })
+        })
+    }
+
+    fn sum(&self, names: &[String]) -> Weight {
+        names.iter().map(|name| self.files[name]).fold(Weight::default(), |sum, file| Weight {
+            raw: sum.raw + file.raw,
+            gzip: sum.gzip + file.gzip,
+            brotli: sum.brotli + file.brotli,
+        })
+    }
+
+    fn print_head(&self, title: &str) {
+        let brotli = if self.with_brotli { "     brotli" } else { "" };
+        println!("{:>10} {:>10}{brotli}  {title}", "raw", "gzip");
+    }
+
+    /// Prints what these files weigh together, and returns their bytes of gzip.
+    fn print(&self, names: &[String], title: &str) -> usize {
+        let Weight { raw, gzip, brotli } = self.sum(names);
+        let brotli = if self.with_brotli { format!(" {brotli:>10}") } else { String::new() };
+        println!("{raw:>10} {gzip:>10}{brotli}  {title}");
+        gzip
+    }
+
+    /// Prints what each of several things loads, and returns the gzip of the heaviest.
+    fn print_each(&self, needs: &Needs, title: &str) -> usize {
+        self.print_head(title);
+        let print = |(name, files): (&String, &Vec<String>)| {
+            self.print(files, &format!("{name}, files: {}", files.len()))
+        };
+        needs.iter().map(print).max().unwrap_or(0)
+    }
+}
+
+/// Prints what the built site weighs in gzip; an error says by how much it is too heavy.
 pub fn check(project: &Project) -> Result<()> {
+    judge(project, false)
+}
+
+/// The same with the sizes in Brotli, which take a minute or two.
+pub fn check_with_brotli(project: &Project) -> Result<()> {
+    judge(project, true)
+}
+
+fn judge(project: &Project, with_brotli: bool) -> Result<()> {
     let path = project.root.join(BUDGET);
     let text = fs::read_to_string(&path).context("could not read budget.toml")?;
     let budget: Budget = toml::from_str(&text).context("budget.toml has an unknown format")?;
@@ -79,65 +137,60 @@ pub fn check(project: &Project) -> Result<()> {
     let site = project.site();
     let needs = split::needs(&site)?;
     let chunks: BTreeSet<&String> = needs.values().flatten().collect();
-    let mut total = Weight::default();
-    println!("{:>10} {:>10} {:>10}  a first visit loads", "raw", "gzip", "brotli");
-    for name in first_visit(&site)?.iter().filter(|name| !chunks.contains(name)) {
-        let weight = weigh(&site, name)?;
-        total.add(weight);
-        print_line(weight, name);
-    }
-    print_line(total, "total");
-    within("a first visit", total, &budget.first_visit)?;
+    let first: Vec<_> = first_visit(&site)?.into_iter().filter(|it| !chunks.contains(it)).collect();
     let (mut panels, mut labs, mut parts) = (Needs::new(), Needs::new(), Needs::new());
     for (name, mut chunks) in needs.clone() {
-        if let Some(before) = split::before(&name) {
-            chunks.retain(|chunk| !before.iter().any(|here| needs[*here].contains(chunk)));
-            panels.insert(name, chunks);
-        } else if split::is_lab(&name) {
-            labs.insert(name, chunks);
-        } else {
-            parts.insert(name, chunks);
-        }
+        let before = split::before(&name);
+        chunks.retain(|chunk| !before.iter().any(|here| needs[*here].contains(chunk)));
+        match split::lab_of(&name) {
+            Some(_) => panels.insert(name, chunks),
+            None if split::is_lab(&name) => labs.insert(name, chunks),
+            None => parts.insert(name, chunks),
+        };
     }
-    later(&site, "lab", &labs, &budget.lab)?;
-    one_more(&site, &labs, needs.get(split::LAB_PAGE).map_or(&[], Vec::as_slice))?;
-    later(&site, "panel", &panels, &budget.panel)?;
-    later(&site, "part", &parts, &budget.part)
+    let page = needs.get(split::LAB_PAGE).map_or(&[][..], Vec::as_slice);
+    let playable: Needs = labs
+        .iter()
+        .map(|(lab, own)| (lab.clone(), until_playable(lab, own, page, &first)))
+        .collect();
+    let files = chunks.into_iter().chain(&first).chain(playable.values().flatten());
+    let weights = Weights::of(&site, files.collect(), with_brotli)?;
+
+    weights.print_head("a first visit loads");
+    for name in &first {
+        weights.print(slice::from_ref(name), name);
+    }
+    within("a first visit", weights.print(&first, "total"), budget.first_visit)?;
+    let heaviest = weights.print_each(&playable, "a lab's page loads until it is playable");
+    within("the heaviest lab", heaviest, budget.playable)?;
+    one_more(&weights, &labs, page);
+    within("the heaviest panel", weights.print_each(&panels, "each panel adds"), budget.panel)?;
+    within("the heaviest part", weights.print_each(&parts, "each part adds"), budget.part)
 }
 
-/// Which chunks each of several things needs.
+/// Which files each of several things needs.
 type Needs = BTreeMap<String, Vec<String>>;
 
-/// Prints what each lab adds, on its page or when its card comes into view; or each part of the page.
-fn later(site: &Path, kind: &str, needs: &Needs, budget: &Limits) -> Result<()> {
-    println!("{:>10} {:>10} {:>10}  and for each {kind} that is opened", "raw", "gzip", "brotli");
-    let mut heaviest = Weight::default();
-    for (name, chunks) in needs {
-        let mut total = Weight::default();
-        for chunk in chunks {
-            total.add(weigh(site, chunk)?);
-        }
-        print_line(total, &format!("{name} ({})", chunks.join(", ")));
-        if total.gzip > heaviest.gzip {
-            heaviest = total;
-        }
-    }
-    within(&format!("the heaviest {kind}"), heaviest, budget)
+/// A lab's static page, the program's files among those of a first visit, and the chunks of lab and page.
+fn until_playable(lab: &str, own: &[String], page: &[String], first: &[String]) -> Vec<String> {
+    let html = format!("lab/{}/{ENTRY}", lab.replace('_', "-"));
+    let program = first.iter().filter(|file| PROGRAM.iter().any(|start| file.starts_with(start)));
+    let files: BTreeSet<_> = program.chain(own).chain(page).chain([&html]).cloned().collect();
+    files.into_iter().collect()
 }
 
 /// Prints what each lab adds once the page of another has been seen. That depends on the other lab.
-fn one_more(site: &Path, labs: &Needs, page: &[String]) -> Result<()> {
+fn one_more(weights: &Weights, labs: &Needs, page: &[String]) {
     println!(
         "{:>10} {:>10} {:>10}  gzip of one more lab, after the page of another",
         "least", "median", "most"
     );
     for name in labs.keys() {
-        let costs = after_others(name, labs, page, |chunk| Ok(weigh(site, chunk)?.gzip))?;
+        let costs = after_others(name, labs, page, |chunk| weights.files[chunk].gzip);
         if let (Some(least), Some(most)) = (costs.first(), costs.last()) {
             println!("{least:>10} {:>10} {most:>10}  {name}", costs[costs.len() / 2]);
         }
     }
-    Ok(())
 }
 
 /// The bytes that a lab adds to the page of each other lab, in ascending order.
@@ -145,49 +198,25 @@ fn after_others(
     name: &str,
     labs: &Needs,
     page: &[String],
-    bytes: impl Fn(&str) -> Result<usize>,
-) -> Result<Vec<usize>> {
+    bytes: impl Fn(&str) -> usize,
+) -> Vec<usize> {
     let costs = labs.iter().filter(|(other, _)| *other != name).map(|(_, seen)| {
         let new = labs[name].iter().filter(|chunk| !seen.contains(chunk) && !page.contains(chunk));
         new.map(|chunk| bytes(chunk)).sum()
     });
-    let mut costs: Vec<usize> = costs.collect::<Result<_>>()?;
+    let mut costs: Vec<usize> = costs.collect();
     costs.sort_unstable();
-    Ok(costs)
+    costs
 }
 
-/// What is known already: most chunks are shared, and to compress one takes a second.
-static KNOWN: Mutex<BTreeMap<PathBuf, Weight>> = Mutex::new(BTreeMap::new());
-
-fn weigh(site: &Path, name: &str) -> Result<Weight> {
-    let file = site.join(name);
-    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(weight) = known.get(&file) {
-        return Ok(*weight);
-    }
-    let weight = Weight::of(&fs::read(&file)?, site::is_compressible(&file))?;
-    known.insert(file, weight);
-    Ok(weight)
-}
-
-fn print_line(weight: Weight, name: &str) {
-    println!("{:>10} {:>10} {:>10}  {name}", weight.raw, weight.gzip, weight.brotli);
-}
-
-fn within(what: &str, weight: Weight, budget: &Limits) -> Result<()> {
-    let &Limits { gzip: limit, goal } = budget;
-    if weight.gzip > limit {
+fn within(what: &str, gzip: usize, limit: usize) -> Result<()> {
+    if gzip > limit {
         bail!(
-            "{what} loads {} bytes of gzip, {} more than the {limit} of {BUDGET}",
-            weight.gzip,
-            weight.gzip - limit
+            "{what} loads {gzip} bytes of gzip, {} more than the {limit} of {BUDGET}",
+            gzip - limit
         );
     }
-    println!(
-        "{:.0} % of the budget of {limit} bytes of gzip, {:.0} % of the goal of {goal}",
-        100.0 * weight.gzip as f64 / limit as f64,
-        100.0 * weight.gzip as f64 / goal as f64
-    );
+    println!("{:.0} % of the budget of {limit} bytes of gzip", 100.0 * gzip as f64 / limit as f64);
     Ok(())
 }
 
@@ -232,15 +261,10 @@ fn named_in<'a>(text: &'a str, names: &'a [String]) -> impl Iterator<Item = &'a 
 mod tests {
     use super::*;
 
-    fn budget(gzip: usize) -> Limits {
-        Limits { gzip, goal: gzip }
-    }
-
     #[test]
     fn more_than_the_budget_is_an_error_that_says_by_how_much() {
-        let weight = Weight { raw: 500, gzip: 120, brotli: 100 };
-        assert!(within("it", weight, &budget(120)).is_ok());
-        let error = within("it", weight, &budget(100)).unwrap_err().to_string();
+        assert!(within("it", 120, 120).is_ok());
+        let error = within("it", 120, 100).unwrap_err().to_string();
         assert!(error.contains("20 more"), "{error}");
     }
 
@@ -249,8 +273,16 @@ mod tests {
         let labs = [("a", "page ab a"), ("b", "ab b"), ("c", "c")];
         let labs =
             labs.map(|(lab, files)| (lab.into(), files.split(' ').map(Into::into).collect()));
-        let costs = after_others("a", &labs.into(), &["page".into()], |file| Ok(file.len()));
-        assert_eq!(costs.unwrap(), [1, 3]);
+        let costs = after_others("a", &labs.into(), &["page".into()], str::len);
+        assert_eq!(costs, [1, 3]);
+    }
+
+    #[test]
+    fn a_lab_is_playable_with_its_page_the_program_and_each_chunk_once() {
+        let names = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
+        let first = names("app-1.wasm index.html style-2.css");
+        let files = until_playable("a_b", &names("both own"), &names("both page"), &first);
+        assert_eq!(files, names("app-1.wasm both lab/a-b/index.html own page"));
     }
 
     #[test]
@@ -262,7 +294,7 @@ mod tests {
 
     #[test]
     fn a_file_that_compression_would_swell_is_sent_as_it_is() {
-        let weight = Weight::of(b"x", true).unwrap();
+        let weight = Weight::of(b"x", true, true).unwrap();
         assert_eq!((weight.raw, weight.gzip, weight.brotli), (1, 1, 1));
     }
 }

@@ -12,21 +12,36 @@ const RECORD: &str = ".chunks.json";
 /// How the names of those begin that are no labs: parts of the page, and of the worker, ...
 const PARTS: [&str; 2] = ["page_", "worker_"];
 
-/// ... and what a lab does for real, its tools and its search, which are wanted once the lab itself is here.
-const OF_LAB: [&str; 3] = ["real_", "page_tools_", "worker_search_"];
+/// ... and what a lab does for real, its charts, tools and search, which are wanted once the lab itself is here.
+const OF_LAB: [&str; 4] = ["real_", "page_below_", "page_tools_", "worker_search_"];
 
 /// The page that shows a lab.
 pub const LAB_PAGE: &str = "page_lab";
 
+/// The rest of that page, which follows its first picture.
+const CONTROLS: &str = "page_controls";
+
+/// The parts that only that page asks for, once it has its rest.
+const OF_PAGE: [&str; 2] = ["page_check", "page_space_time"];
+
 /// Whether what was split off under this name is a lab.
 pub fn is_lab(name: &str) -> bool {
-    before(name).is_none() && !PARTS.iter().any(|part| name.starts_with(part))
+    lab_of(name).is_none() && !PARTS.iter().any(|part| name.starts_with(part))
 }
 
-/// What is here already when that which was split off under this name is wanted: for what belongs to
-/// one lab, the lab and its page.
-pub fn before(name: &str) -> Option<[&str; 2]> {
-    OF_LAB.iter().find_map(|start| name.strip_prefix(start)).map(|lab| [lab, LAB_PAGE])
+/// The lab to which that belongs which was split off under this name.
+pub fn lab_of(name: &str) -> Option<&str> {
+    OF_LAB.iter().find_map(|start| name.strip_prefix(start))
+}
+
+/// What is here already, or comes at the same time, when that is wanted.
+pub fn before(name: &str) -> Vec<&str> {
+    match lab_of(name) {
+        Some(lab) => vec![lab, LAB_PAGE, CONTROLS],
+        None if OF_PAGE.contains(&name) => vec![LAB_PAGE, CONTROLS],
+        None if name == CONTROLS => vec![LAB_PAGE],
+        None => Vec::new(),
+    }
 }
 
 /// The chunks that each lab of a built site needs, by the lab's folder, and each part of the page;
