@@ -1,6 +1,6 @@
 // Makes each of the files that are named small, all in one process: to start the optimiser takes longer
-// than most of them do. A module is left as `wasm-opt -O1 --low-memory-unused` leaves it; scripts and styles
-// go through esbuild.
+// than most of them do. A module is left nearly as `wasm-opt -Os` leaves it; scripts and styles go through
+// esbuild.
 import { readFileSync, writeFileSync } from "node:fs";
 
 import { transformSync } from "esbuild";
@@ -15,9 +15,10 @@ async function small(file) {
     return transformSync(contents, { format: "esm", minify: true, target: "es2022" }).code;
   }
   const { default: binaryen } = await import("binaryen");
-  // LLVM has done most. Higher levels take twice the time, and save under 1 % after compression.
-  binaryen.setOptimizeLevel(1);
-  binaryen.setShrinkLevel(0);
+  binaryen.setOptimizeLevel(2);
+  binaryen.setShrinkLevel(1);
+  // Inlining larger functions takes time, and the result compresses worse.
+  binaryen.setOneCallerInlineMaxSize(60);
   // The stack comes first in memory and grows down, so only its overflow would use the first kilobyte.
   binaryen.setLowMemoryUnused(true);
   binaryen.setGenerateStackIR(true);
