@@ -56,7 +56,7 @@ const CONTROLS: &str = "page_controls";
 /// What is wanted only once that page is here.
 const OF_PAGE: [&str; 3] = [CONTROLS, "page_check", "page_space_time"];
 
-/// The tab *Many runs*, which the page *Compare* has too.
+/// The tab *Many runs*. It is also a visit of its own, since the page *Compare* shares much of its code.
 const MANY: &str = "page_many";
 
 /// The visit up to a lab's first picture counts as so many others, since everybody waits for it.
