@@ -1,4 +1,4 @@
-//! The stage of every lab with nodes, messages and timers.
+//! A shared stage for nodes, messages and timers. A lab may draw them itself instead.
 //!
 //! [`Shown::of`] reads plain data off what a model says for the space-time diagram. A lab changes that data in
 //! [`View::shown`](crate::view::View::shown), and the stage lays it out on a canvas and draws it.
