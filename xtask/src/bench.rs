@@ -5,7 +5,7 @@
 //! under the same parameter. What criterion does not measure (memory, a worst case) a benchmark
 //! prints itself, as a line of JSON: `{"group": "…", "function": "…", "value": "…", "bytes": 512}`,
 //! or with `nanoseconds` for one iteration of the group's work. Peers that are no Rust print the
-//! same; they stand in `crates/*/benches/peers/` as `.py` or `.mjs` files, with the packages that
+//! same; they stand in `crates/benches/benches/peers/` as `.py` or `.mjs` files, with the packages that
 //! they need in a `requirements.txt`.
 
 use std::collections::BTreeMap;
@@ -19,18 +19,8 @@ use crate::project::Project;
 use crate::setup::Toolbox;
 use crate::{run, setup, site};
 
-/// The packages with benchmarks, each with its folder below `crates`.
-const CRATES: [(&str, &str); 9] = [
-    ("kernel", "kernel"),
-    ("bloom", "libs/bloom"),
-    ("cache_sim", "libs/cache_sim"),
-    ("ids", "libs/ids"),
-    ("placements", "libs/placements"),
-    ("queues", "libs/queues"),
-    ("text_index", "libs/text_index"),
-    ("labs_storage", "chapters/storage"),
-    ("labs_traffic", "chapters/traffic"),
-];
+/// The folder of the peers that are no Rust.
+const PEERS: &str = "crates/benches/benches/peers";
 
 /// How our own function is called in a comparison.
 const OURS: &str = "faultline";
@@ -99,22 +89,16 @@ pub fn bench(project: &Project, tools: &Toolbox) -> Result<()> {
         // What an older benchmark left would stand in the table as if it had been measured now.
         fs::remove_dir_all(&results)?;
     }
-    // All crates at once: one by one, what they share would be compiled once for each.
     let mut cargo = tools.command("cargo");
-    cargo.args(["bench", "--benches"]);
-    cargo.args(CRATES.iter().flat_map(|(package, _)| ["--package", package]));
-    cargo.args(["--", "--quiet"]);
+    cargo.args(["bench", "--package", "benches", "--", "--quiet"]);
     let told = run::tee(&mut cargo)?;
     if !told.success {
         bail!("`{}` failed", run::display(&cargo));
     }
     let mut measured = printed(&told.text)?;
     measured.extend(from_criterion(&results)?);
-    for (_, folder) in CRATES {
-        let folder = project.root.join("crates").join(folder).join("benches/peers");
-        for script in site::files(&folder)? {
-            measured.extend(from_peer(project, tools, &script)?);
-        }
+    for script in site::files(&project.root.join(PEERS))? {
+        measured.extend(from_peer(project, tools, &script)?);
     }
     print!("{}", table(&measured));
     Ok(())

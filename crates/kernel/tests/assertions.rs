@@ -1,9 +1,7 @@
 //! `check` and its assertions: what passes as a proof, and what a failure says.
 
-mod common;
-
-use common::post::Post;
-use common::tiny::Tiny;
+use crate::common::post::Post;
+use crate::common::tiny::Tiny;
 use kernel::{
     Allowance, Budget, Class, Cx, Draw, Law, Model, Outcome, Search, Span, Time, Until, check,
 };

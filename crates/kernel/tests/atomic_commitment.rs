@@ -1,10 +1,8 @@
 //! Atomic commitment with a wrong rule, which a checker must find, beside the right ones, with the
 //! counts that tlaplus/Examples publishes (specifications/acp, manifest.json).
 
-mod common;
-
-use common::acp::{Acp, Broadcast, DEATHS};
-use common::search::{breach, check, checker, purse};
+use crate::common::acp::{Acp, Broadcast, DEATHS};
+use crate::common::search::{breach, check, checker, purse};
 use kernel::check::{Answer, Outcome, Report};
 use kernel::{Nature, Purse, World, check as checking};
 

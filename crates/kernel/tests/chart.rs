@@ -1,9 +1,7 @@
 //! Charts: what a space-time diagram shows of a run is what the run went through.
 
-mod common;
-
-use common::commit::{Commit, Tell};
-use common::post::Post;
+use crate::common::commit::{Commit, Tell};
+use crate::common::post::Post;
 use kernel::chart::{Arrow, Chart, End, Mark, MarkKind, Past, STEPS};
 use kernel::outline::Changed;
 use kernel::{Deed, Nature, Playhead, Recipe, Run, Span, Standing, Time, World};

@@ -1,13 +1,11 @@
 //! What a search says of its size while it runs, held against the size that it comes to.
 
-mod common;
-
-use common::chat::{self, Chat, Resume};
-use common::commit::{self, Commit, Tell};
-use common::queue::{Conditions, Lock, Queue};
-use common::search::{NOTHING, SEED, purse};
-use common::tiny::Tiny;
-use common::two_phase::{Flat, TwoPhase};
+use crate::common::chat::{self, Chat, Resume};
+use crate::common::commit::{self, Commit, Tell};
+use crate::common::queue::{Conditions, Lock, Queue};
+use crate::common::search::{NOTHING, SEED, purse};
+use crate::common::tiny::Tiny;
+use crate::common::two_phase::{Flat, TwoPhase};
 use kernel::check::{Caps, Checker, Cut, Estimate, Outcome, Report};
 use kernel::{Budget, Model, Nature, Purse, World};
 
@@ -103,7 +101,7 @@ fn too_large_is_said_early_and_stands_in_the_report() {
 /// What is complete needs no estimate.
 #[test]
 fn a_complete_search_says_what_it_saw() {
-    let report = common::search::prove(TwoPhase::<Flat>::new(5), NOTHING);
+    let report = crate::common::search::prove(TwoPhase::<Flat>::new(5), NOTHING);
     assert_eq!((report.distinct, report.estimate), (8_832, None));
 }
 

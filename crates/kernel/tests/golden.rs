@@ -2,10 +2,8 @@
 //! models under three seeds, pinned, and run natively and in wasm.
 
 mod common;
-#[path = "common/toy.rs"]
-mod toy;
 
-use common::{mm1::Mm1, queue};
+use common::{mm1::Mm1, queue, toy};
 use kernel::{Cue, Deed, Model, Recipe, Run, Span, Time, Trace, World};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

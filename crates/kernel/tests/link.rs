@@ -1,11 +1,7 @@
 //! Links: what is written is read, and whatever is read is a typed error or a run.
 
-#[path = "common/hands.rs"]
-mod hands;
-#[path = "common/toy.rs"]
-mod toy;
-
-use hands::{hand, played, recipes};
+use crate::common::hands::{hand, played, recipes};
+use crate::common::toy;
 use kernel::link::{self, Carrier, Limits, Link, LinkError, Notice, Opened, Opening, Progress};
 use kernel::{Cue, Deed, Misfit, Model, Nature, Pick, Playhead, Recipe, Run, Span, Stop, Time};
 use proptest::prelude::*;

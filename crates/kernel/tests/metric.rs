@@ -1,8 +1,6 @@
 //! How facts become numbers.
 
-mod common;
-
-use common::mm1::{Fact, Mm1};
+use crate::common::mm1::{Fact, Mm1};
 use kernel::metric::Meter;
 use kernel::{Edge, Fold, Span, Time};
 

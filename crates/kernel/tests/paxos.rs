@@ -1,10 +1,8 @@
 //! Paxos under this checker and under stateright: they agree on every count.
 
-mod common;
-
-use common::paxos::Paxos;
-use common::paxos_peer::PaxosPeer;
-use common::search::{NOTHING, prove};
+use crate::common::paxos::Paxos;
+use crate::common::paxos_peer::PaxosPeer;
+use crate::common::search::{NOTHING, prove};
 use stateright::{Checker, Model};
 
 #[test]

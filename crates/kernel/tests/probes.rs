@@ -1,13 +1,11 @@
 //! The probe models, searched and measured. Each has one planted bug, which is found as a
 //! shortest breach and replayed from its link, and a proof beside it without the bug.
 
-mod common;
-
-use common::chat::{self, Chat, Resume};
-use common::commit::{self, Commit, Tell};
-use common::queue::{Conditions, Lock, Queue};
-use common::search::{NOTHING, breach, check, prove, purse};
-use common::ttl_cache::{Clock, TtlCache};
+use crate::common::chat::{self, Chat, Resume};
+use crate::common::commit::{self, Commit, Tell};
+use crate::common::queue::{Conditions, Lock, Queue};
+use crate::common::search::{NOTHING, breach, check, prove, purse};
+use crate::common::ttl_cache::{Clock, TtlCache};
 use kernel::check::{Answer, Cut, Outcome, Timing};
 use kernel::{Budget, Search, Span, Time, Until};
 

@@ -1,11 +1,9 @@
 //! The kernel's rules about chance, hands and faults: 5 to 7. Rules 1 to 4 stand in
 //! `rules_time.rs`.
 
-mod common;
-
-use common::commit::{self, Commit, Tell};
-use common::search::{breach, check, checker, prove, purse};
-use common::tiny::{ALLOWED, GOOD, MAY_REST, State, Tiny};
+use crate::common::commit::{self, Commit, Tell};
+use crate::common::search::{breach, check, checker, prove, purse};
+use crate::common::tiny::{ALLOWED, GOOD, MAY_REST, State, Tiny};
 use kernel::check::{Answer, Caps, Checker};
 use kernel::link::{self, Limits};
 use kernel::{

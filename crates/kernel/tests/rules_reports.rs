@@ -2,14 +2,12 @@
 //! the same answer everywhere (10). Rules 1 to 4 stand in `rules_time.rs`, 5 to 7 in
 //! `rules_faults.rs`.
 
-mod common;
-
-use common::chat::{self, Chat, Resume};
-use common::commit::{self, Commit, Tell};
-use common::queue::{Conditions, Lock, Queue};
-use common::search::{NOTHING, SEED, breach, check, checker, prove, purse};
-use common::tiny::{ALLOWED, MAY_REST, Tiny};
-use common::two_phase::{Collections, Flat, Layout, TwoPhase};
+use crate::common::chat::{self, Chat, Resume};
+use crate::common::commit::{self, Commit, Tell};
+use crate::common::queue::{Conditions, Lock, Queue};
+use crate::common::search::{NOTHING, SEED, breach, check, checker, prove, purse};
+use crate::common::tiny::{ALLOWED, MAY_REST, Tiny};
+use crate::common::two_phase::{Collections, Flat, Layout, TwoPhase};
 use kernel::check::{Caps, Checker, Cut, Outcome, Report, Timing, Witness};
 use kernel::{
     Budget, Class, Deed, Delay, Draw, Fingerprint, Lane, Machine, Model, Nature, Span, Time, World,

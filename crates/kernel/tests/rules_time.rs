@@ -2,10 +2,8 @@
 //! replayed came, and has tests that fail without it. Here: what a search makes of time, rules 1
 //! to 4. Rules 5 to 7 stand in `rules_faults.rs`, 8 to 10 in `rules_reports.rs`.
 
-mod common;
-
-use common::search::{breach, check, prove};
-use common::tiny::{ALLOWED, MAY_REST, MAY_TELL, Tiny};
+use crate::common::search::{breach, check, prove};
+use crate::common::tiny::{ALLOWED, MAY_REST, MAY_TELL, Tiny};
 use kernel::check::{Cut, Outcome};
 use kernel::{Delay, Draw, Nature, Recipe, Run, Search, Span, Time, Until, Verdict, Wait, World};
 use std::marker::PhantomData;

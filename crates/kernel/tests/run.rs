@@ -1,11 +1,8 @@
 //! Runs: wherever a run has been and however it got here, it is what its recipe says.
 
-#[path = "common/hands.rs"]
-mod hands;
-#[path = "common/toy.rs"]
-mod toy;
-
-use hands::{hand, played, recipes, run_hand};
+use crate::common::hands;
+use crate::common::hands::{hand, played, recipes, run_hand};
+use crate::common::toy;
 use kernel::{Cue, Deed, Misfit, Nature, Pick, Playhead, Recipe, Run, Span, Stop, Time, Verdict};
 use proptest::prelude::*;
 

@@ -1,18 +1,13 @@
-//! Long runs: checkpoints are thinned, seeks stay right and quick, and a model that breaks the
+//! Long runs: checkpoints are thinned, seeks stay right and short, and a model that breaks the
 //! rules is found out.
 
-mod common;
-#[path = "common/toy.rs"]
-mod toy;
-
-use common::mm1::Mm1;
+use crate::common::toy;
 use kernel::{
     Cue, Cx, Deed, Draw, Law, Misfit, Model, Recipe, Run, Search, Span, Time, World, rng,
 };
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use std::time::{Duration, Instant};
 
 /// Steps to seek to, the same on every machine.
 fn places(steps: u64) -> impl Iterator<Item = u64> {
@@ -48,22 +43,24 @@ fn thinned_checkpoints_still_lead_to_the_right_step() {
     assert_eq!(run.machine().fingerprint(), fingerprints[&0]);
 }
 
+/// The benchmark `seek` measures the time.
 #[test]
-fn a_backward_seek_in_a_hundred_thousand_steps_is_quick() {
+fn a_seek_in_a_hundred_thousand_steps_replays_only_from_a_checkpoint_nearby() {
     const STEPS: u64 = 100_000;
-    const SEEKS: u32 = 200;
-    let model = Mm1 { arrival_mean: Span::millis(10), service_mean: Span::millis(8) };
-    let recipe = Recipe::default();
+    /// The spacing of checkpoints, and as much again to compare the next one.
+    const REPLAYED_MAX: u64 = 2 * 512;
+    let counted = Rc::new(Cell::new(0));
+    let (model, recipe) = (Cheat { counted: Rc::clone(&counted), shows: false }, Recipe::default());
     let mut run = Run::new(Box::new(World::new(model, recipe.seed, recipe.nature)), recipe);
     run.advance(Time::END, STEPS);
-    let start = Instant::now();
-    for step in places(STEPS).take(SEEKS as usize) {
-        run.seek(STEPS).expect("the toy keeps the rules");
-        run.seek(step).expect("the toy keeps the rules");
+    assert_eq!(counted.get(), STEPS);
+    for step in places(STEPS).take(200).flat_map(|step| [step, STEPS]) {
+        let before = counted.get();
+        run.seek(step).expect("the state does not show the count");
+        assert_eq!(run.playhead().step, step);
+        let replayed = counted.get() - before;
+        assert!(replayed <= REPLAYED_MAX, "{replayed} steps to reach step {step}");
     }
-    // Unoptimised and on a busy machine; from the start it would be tens of milliseconds each.
-    let each = start.elapsed() / (2 * SEEKS);
-    assert!(each < Duration::from_millis(10), "{each:?} a seek");
 }
 
 /// Counts in a cell that all copies share, so that a replay goes on where play had come to.

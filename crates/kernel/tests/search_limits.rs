@@ -1,12 +1,10 @@
 //! A search on several threads, and at its limits of states and memory.
 
-mod common;
-
-use common::acp::{Acp, Broadcast, DEATHS};
-use common::paxos::Paxos;
-use common::search::{NOTHING, on_threads, purse};
-use common::tiny::{ALLOWED, Tiny};
-use common::two_phase::{Collections, Flat, TwoPhase};
+use crate::common::acp::{Acp, Broadcast, DEATHS};
+use crate::common::paxos::Paxos;
+use crate::common::search::{NOTHING, on_threads, purse};
+use crate::common::tiny::{ALLOWED, Tiny};
+use crate::common::two_phase::{Collections, Flat, TwoPhase};
 use kernel::check::{Answer, Cut, Memory};
 use kernel::{Budget, Caps, Model, Outcome, Purse, Report, Search, Span, Time, Until};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -142,6 +140,6 @@ fn what_was_found_before_the_memory_filled_is_reported() {
 #[test]
 #[should_panic = "search"]
 fn a_panic_of_the_model_reaches_the_caller() {
-    let allowed = |state: &common::tiny::State| state.n != 17_777 || panic!("in a search");
+    let allowed = |state: &crate::common::tiny::State| state.n != 17_777 || panic!("in a search");
     on_threads(Tiny { allowed, ..tangle() }, NOTHING, Caps::default(), 4).finish();
 }

@@ -1,9 +1,7 @@
 //! Many runs: a sample is a function of its point and its seed, however the work is cut, and it is
 //! what a run of the same recipe comes to.
 
-#[path = "common/toy.rs"]
-mod toy;
-
+use crate::common::toy;
 use kernel::sweep::{Axis, Broken, Chunk, Dial, Ended, Length, Plan, Sample, Table, Unsound, Work};
 use kernel::{Cue, Deed, Halt, Nature, Recipe, Run, Span, Stop, Time, Verdict};
 use proptest::prelude::*;

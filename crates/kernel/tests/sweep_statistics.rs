@@ -1,13 +1,10 @@
 //! What many runs say of a model whose truth is known.
 
-#[path = "common/mm1.rs"]
-mod mm1;
-
+use crate::common::mm1::Mm1;
 use kernel::sweep::{
     Chunk, Distribution, Interval, Length, Plan, Sample, Work, differences, wilson,
 };
 use kernel::{Nature, Recipe, Span, World};
-use mm1::Mm1;
 
 /// λ = 100/s and μ = 166.7/s.
 const MODEL: Mm1 = Mm1 { arrival_mean: Span::millis(10), service_mean: Span::millis(6) };

@@ -1,12 +1,10 @@
 //! Searches up to renaming: as many orbits as there are, verdicts and depth as without, ways that
 //! are runs; and an audit that finds what is not symmetric.
 
-mod common;
-
-use common::commit::{self, Commit, Tell};
-use common::pointing::{Fault, Pointing};
-use common::search::{NOTHING, SEED, checker, prove, purse, replay};
-use common::two_phase::{Collections, Flat, Layout, Message, Spec, TwoPhase};
+use crate::common::commit::{self, Commit, Tell};
+use crate::common::pointing::{Fault, Pointing};
+use crate::common::search::{NOTHING, SEED, checker, prove, purse, replay};
+use crate::common::two_phase::{Collections, Flat, Layout, Message, Spec, TwoPhase};
 use kernel::check::What;
 use kernel::check::{Answer, Caps, Checker, Outcome, Report, audit};
 use kernel::{

@@ -1,8 +1,6 @@
 //! Traces: a digest of every state that a run went through, and its first facts in words.
 
-#[path = "common/toy.rs"]
-mod toy;
-
+use crate::common::toy;
 use kernel::{
     Class, Cue, Cx, Deed, Law, Model, Recipe, Run, Said, Search, Span, Stop, Time, Trace, World,
 };

@@ -1,10 +1,8 @@
 //! TwoPhase under this checker and under stateright: they agree on every count.
 
-mod common;
-
-use common::peer::Peer;
-use common::search::{NOTHING, prove};
-use common::two_phase::{Collections, Flat, Layout, TwoPhase};
+use crate::common::peer::Peer;
+use crate::common::search::{NOTHING, prove};
+use crate::common::two_phase::{Collections, Flat, Layout, TwoPhase};
 use stateright::{Checker, Model};
 
 fn agrees<L: Layout>(managers: u8) {

@@ -1,7 +1,5 @@
 //! Random hands: what a person may do with a run of the toy, as values that proptest can shrink.
 
-#![allow(dead_code, reason = "every test binary uses another part of it")]
-
 use super::toy;
 use kernel::{Deed, Nature, Recipe, Run, Span, Stop, Time};
 use proptest::prelude::*;

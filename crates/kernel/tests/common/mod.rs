@@ -5,6 +5,8 @@
 pub mod acp;
 pub mod chat;
 pub mod commit;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod hands;
 pub mod mm1;
 pub mod paxos;
 #[cfg(not(target_arch = "wasm32"))]
@@ -16,5 +18,6 @@ pub mod post;
 pub mod queue;
 pub mod search;
 pub mod tiny;
+pub mod toy;
 pub mod ttl_cache;
 pub mod two_phase;

@@ -2,7 +2,7 @@
 //! search of TwoPhase with seven resource managers. Kept apart from the times, because counting
 //! costs time.
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../../kernel/tests/common/mod.rs"]
 mod common;
 
 use common::peer::Peer;

@@ -1,6 +1,6 @@
 //! Going back: a seek from the end of a run of 100,000 steps to any step of it.
 
-#[path = "../tests/common/mm1.rs"]
+#[path = "../../kernel/tests/common/mm1.rs"]
 #[allow(dead_code, reason = "metrics are measured elsewhere")]
 mod mm1;
 

@@ -3,7 +3,7 @@
 //! run, and many short ones as *Many runs* has them. SimPy and the build for wasm are measured by
 //! the scripts in `peers/`.
 
-#[path = "../tests/common/mm1.rs"]
+#[path = "../../kernel/tests/common/mm1.rs"]
 mod mm1;
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};

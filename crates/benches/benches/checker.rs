@@ -8,7 +8,7 @@
 //!
 //! The two take turns, so that a busy machine slows both. Times are medians.
 
-#[path = "../tests/common/mod.rs"]
+#[path = "../../kernel/tests/common/mod.rs"]
 mod common;
 
 use common::paxos::Paxos;
