@@ -3,11 +3,12 @@
 //! The lab's rate is 10 requests a second, where a pause of 100 ms would change the counts. So counts are compared
 //! at `1r/m`, where a burst may take a minute. nginx logs each decision at once, so no delay has to pass.
 
+use crate::port::Port;
 use crate::skip;
 use kernel::{Run, Span, Time};
 use lab_kit::testing::times;
 use std::io::Write;
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::path::PathBuf;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
@@ -27,12 +28,13 @@ const BURSTS: [(&str, &str); 4] = [
 struct Nginx {
     child: Child,
     folder: PathBuf,
-    address: SocketAddr,
+    port: Port,
 }
 
 impl Nginx {
     fn start(program: &str, rate: &str, arguments: &str) -> Nginx {
-        let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let port = Port::reserve();
+        let address = port.address;
         let folder = env::temp_dir().join(format!(
             "faultline-limit-req-{}-{}",
             process::id(),
@@ -52,7 +54,7 @@ impl Nginx {
         fs::write(folder.join("file"), "").unwrap();
         let child =
             Command::new(program).args(["-c", "nginx.conf", "-p"]).arg(&folder).spawn().unwrap();
-        let mut nginx = Nginx { child, folder, address };
+        let mut nginx = Nginx { child, folder, port };
         // nginx writes this file once it listens.
         nginx.wait_until(|nginx| nginx.folder.join("pid").exists());
         nginx
@@ -73,7 +75,7 @@ impl Nginx {
     }
 
     fn send(&self) -> TcpStream {
-        let mut connection = TcpStream::connect(self.address).unwrap();
+        let mut connection = TcpStream::connect(self.port.address).unwrap();
         connection.write_all(b"GET /file HTTP/1.0\r\n\r\n").unwrap();
         connection
     }

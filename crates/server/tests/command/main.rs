@@ -14,6 +14,8 @@ mod leftovers;
 mod limit_req;
 #[cfg(unix)]
 mod one_seat;
+#[path = "../common/port.rs"]
+mod port;
 mod power_cut;
 mod released;
 mod replay;

@@ -1,7 +1,7 @@
 //! Several companions share rooms through a Redis, of which one or the other goes away.
 
 use std::fs;
-use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::thread;
@@ -17,6 +17,7 @@ use tokio::time::sleep;
 use super::client::{PATIENCE, get};
 use super::fixture::Folder;
 use super::people::{all_have_heard_the_same, gather, people, talk};
+use super::port::Port;
 use super::program::{Program, installed, serve};
 use super::talk::{Client, Resuming};
 
@@ -26,6 +27,7 @@ pub struct Redis {
     /// Where it listens.
     pub address: SocketAddr,
     folder: TempDir,
+    _port: Port,
 }
 
 impl Redis {
@@ -43,8 +45,9 @@ impl Redis {
 
     fn in_folder(folder: TempDir) -> Option<Self> {
         installed("redis-server")?;
-        let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-        Some(Self { child: run(address, &folder), address, folder })
+        let port = Port::reserve();
+        let address = port.address;
+        Some(Self { child: run(address, &folder), address, folder, _port: port })
     }
 
     /// How a companion finds it.

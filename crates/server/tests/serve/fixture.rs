@@ -10,6 +10,8 @@ use tempfile::TempDir;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 
+use super::port::Port;
+
 /// The policy in the page, as the release build writes it.
 pub const POLICY: &str = "default-src 'none'; script-src 'self' 'sha256-abc='";
 /// A file whose name holds its digest, with both compressed forms beside it.
@@ -78,6 +80,8 @@ struct Flags {
 pub struct Server {
     /// Where it listens.
     pub address: SocketAddr,
+    /// The reservation of that address. A copy keeps other tests away after the server has stopped.
+    pub port: Port,
     /// What it serves.
     pub folder: Folder,
     stop: oneshot::Sender<()>,
@@ -106,8 +110,9 @@ impl Server {
             Flags::parse_from([&["test"], flags].concat());
         chat.history.get_or_insert(History::Memory);
         let folder = Folder::new();
-        let listener = server::bind(SocketAddr::from(([127, 0, 0, 1], 0))).await.unwrap();
-        let address = listener.local_addr().unwrap();
+        let port = Port::reserve();
+        let address = port.address;
+        let listener = server::bind(address).await.unwrap();
         let config = Config { site: folder.site(), limits, sockets, chat, edge };
         let (stop, stopped) = oneshot::channel::<()>();
         let task = tokio::spawn(async move {
@@ -117,7 +122,7 @@ impl Server {
                 None => server::run(listener, config, shutdown).await.unwrap(),
             }
         });
-        Self { address, folder, stop, task }
+        Self { address, port, folder, stop, task }
     }
 
     /// Asks the server to stop; the handle completes when it has.

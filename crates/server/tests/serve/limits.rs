@@ -45,11 +45,12 @@ async fn an_idle_connection_is_closed_after_its_answer() {
 
 #[tokio::test]
 async fn a_client_that_takes_nothing_of_its_answer_is_cut_off() {
-    let server = Server::with_limits(&["--write-timeout", "200ms"]).await;
+    let server = Server::with_limits(&["--write-timeout", "200ms", "--connections-max", "1"]).await;
     let mut stream = TcpStream::connect(server.address).await.unwrap();
     let head = format!("GET {LARGE} HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n");
     stream.write_all(head.as_bytes()).await.unwrap();
-    sleep(Duration::from_secs(2)).await;
+    // The only place is free again when that client is cut off.
+    assert_eq!(ask(server.address, "GET", "/healthz", &[]).await.status, 200);
     let mut taken = Vec::new();
     // The cut may show as a reset; what matters is that the rest never comes.
     let end = timeout(PATIENCE, stream.read_to_end(&mut taken)).await.expect("it was not cut off");

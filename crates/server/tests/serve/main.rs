@@ -25,6 +25,8 @@ mod limits;
 mod nginx;
 mod packed;
 mod people;
+#[path = "../common/port.rs"]
+mod port;
 #[cfg(unix)]
 mod program;
 #[cfg(unix)]

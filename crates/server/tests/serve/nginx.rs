@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 use tokio::process::Command;
 use tokio::time::sleep;
 use tokio_tungstenite::connect_async;
 use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 
 use super::fixture::Server;
+use super::port::Port;
 use super::program::installed;
 
 const MANUAL: &str = include_str!("../../../../docs/companion.md");
@@ -19,7 +20,8 @@ async fn the_page_connects_through_the_documented_proxy_on_any_port() {
     let server = Server::with_limits(&["--trust-proxy"]).await;
     let (location, _) = MANUAL.split_once("```nginx").unwrap().1.split_once("```").unwrap();
     let location = location.replace("127.0.0.1:3000", &server.address.to_string());
-    let proxy = TcpListener::bind("127.0.0.1:0").await.unwrap().local_addr().unwrap();
+    let port = Port::reserve();
+    let proxy = port.address;
     let folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
     let folders = folders.map(|name| format!("{name}_temp_path {name};")).concat();
     let all = format!(

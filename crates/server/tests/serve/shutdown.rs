@@ -26,7 +26,7 @@ async fn in_the_middle(server: &Server) -> (TcpStream, Vec<u8>) {
 #[tokio::test]
 async fn an_answer_under_way_is_finished_and_no_connection_taken() {
     let server = Server::with_limits(&["--drain-timeout", "1h"]).await;
-    let address = server.address;
+    let port = server.port.clone();
     let (mut stream, mut bytes) = in_the_middle(&server).await;
     let (_folder, task) = server.stop();
     sleep(Duration::from_millis(100)).await;
@@ -34,7 +34,7 @@ async fn an_answer_under_way_is_finished_and_no_connection_taken() {
     bytes.extend(until_closed(&mut stream).await.unwrap());
     assert_eq!(parse(&bytes).body.len(), LARGE_BYTES);
     timeout(PATIENCE, task).await.expect("the server did not stop").unwrap();
-    assert!(TcpStream::connect(address).await.is_err());
+    assert!(TcpStream::connect(port.address).await.is_err());
 }
 
 #[tokio::test]

@@ -2,7 +2,12 @@
 
 use std::time::{Duration, Instant};
 
-use super::client::{ask, get};
+use futures_util::future::{Either, select};
+use tokio::io::AsyncWriteExt;
+use tokio::net::TcpStream;
+use tokio::task::JoinHandle;
+
+use super::client::{Answer, ask, get, parse, until_closed};
 use super::fixture::Server;
 
 #[tokio::test]
@@ -19,15 +24,19 @@ async fn it_comes_after_the_wait_and_is_not_kept() {
 #[tokio::test]
 async fn many_wait_at_once_without_waiting_for_each_other() {
     let server = Server::start().await;
-    let address = server.address;
-    let began = Instant::now();
-    let waits: Vec<_> =
-        (0..20).map(|_| tokio::spawn(async move { get(address, "/slow?ms=1000").await })).collect();
-    for wait in waits {
-        assert_eq!(wait.await.unwrap().status, 200);
+    let mut long = Vec::new();
+    for _ in 0..20 {
+        let mut stream = TcpStream::connect(server.address).await.unwrap();
+        let head = b"GET /slow?ms=5000 HTTP/1.1\r\nHost: test\r\nConnection: close\r\n\r\n";
+        stream.write_all(head).await.unwrap();
+        long.push(stream);
     }
-    // One after the other they would take twenty seconds.
-    assert!(began.elapsed() < Duration::from_secs(15), "{:?}", began.elapsed());
+    // The short wait begins last, and ends first.
+    assert_eq!(get(server.address, "/slow?ms=1").await.status, 200);
+    assert!(long.iter().all(|stream| stream.try_read(&mut [0]).is_err()), "it waited for another");
+    for mut stream in long {
+        assert_eq!(parse(&until_closed(&mut stream).await.unwrap()).status, 200);
+    }
 }
 
 #[tokio::test]
@@ -43,18 +52,23 @@ async fn a_wait_out_of_bounds_is_refused_with_what_would_be_right() {
     assert_eq!((other.status, other.header("allow")), (405, "GET,HEAD"));
 }
 
+/// A server with one place, which two requests want: the answer to one, and the other that has the place.
+async fn contested() -> (Server, Answer, JoinHandle<Answer>) {
+    let server = Server::with_limits(&["--slow-waits-max", "1"]).await;
+    let wait = || tokio::spawn(get(server.address, "/slow?ms=3000"));
+    let (Either::Left((refused, waiting)) | Either::Right((refused, waiting))) =
+        select(wait(), wait()).await;
+    (server, refused.unwrap(), waiting)
+}
+
 #[tokio::test]
 async fn beyond_the_places_there_are_it_says_when_to_come_again() {
-    let server = Server::with_limits(&["--slow-waits-max", "1"]).await;
-    let address = server.address;
-    let first = tokio::spawn(async move { get(address, "/slow?ms=3000").await });
-    tokio::time::sleep(Duration::from_secs(1)).await;
-    let second = get(address, "/slow?ms=1").await;
+    let (server, second, first) = contested().await;
     assert_eq!((second.status, second.header("retry-after")), (503, "1"));
     assert_eq!(second.header("cache-control"), "no-store");
     assert_eq!(first.await.unwrap().status, 200);
     // The place is free again.
-    assert_eq!(get(address, "/slow?ms=1").await.status, 200);
+    assert_eq!(get(server.address, "/slow?ms=1").await.status, 200);
 }
 
 #[tokio::test]
@@ -65,11 +79,9 @@ async fn it_keeps_the_time_out_of_requests() {
 
 #[tokio::test]
 async fn whoever_waits_at_the_end_still_gets_the_answer() {
-    let server = Server::start().await;
-    let address = server.address;
-    let waiting = tokio::spawn(async move { get(address, "/slow?ms=2000").await });
-    tokio::time::sleep(Duration::from_secs(1)).await;
+    let (server, refused, waiting) = contested().await;
+    assert_eq!(refused.status, 503);
     let (_folder, task) = server.stop();
-    assert_eq!(waiting.await.unwrap().body, b"waited 2000 ms\n");
+    assert_eq!(waiting.await.unwrap().body, b"waited 3000 ms\n");
     task.await.unwrap();
 }

@@ -4,7 +4,6 @@
 //! `admin` may do everything, `plain` may only make and use tables, and `guest` may only log in.
 
 use std::fs::{self, File, Permissions};
-use std::net::TcpListener;
 use std::os::unix::fs::{PermissionsExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -13,6 +12,8 @@ use std::time::{Duration, Instant};
 use std::{env, thread};
 
 use tempfile::TempDir;
+
+use crate::port::Port;
 
 /// The password, and how a URL spells it.
 pub const PASSWORD: [&str; 2] = ["s3cret/p@ss", "s3cret%2Fp%40ss"];
@@ -32,7 +33,7 @@ pub struct Server {
     /// root, because no other user may reach root's cache.
     owner: Option<(u32, u32)>,
     process: Option<Child>,
-    port: u16,
+    port: Port,
     folder: TempDir,
 }
 
@@ -52,10 +53,10 @@ impl Server {
         let owner = (id(&["-u"]) == 0).then(|| (id(&["-u", user]), id(&["-g", user])));
         // The path of a socket must be short, and the package's user must reach it.
         let folder = TempDir::new_in("/tmp").unwrap();
-        let mut server = Server { product, programs, owner, process: None, port: 0, folder };
+        let port = Port::reserve();
+        let mut server = Server { product, programs, owner, process: None, port, folder };
         server.install();
-        // Another test may take the port between its choice and the server's start.
-        assert!((0..5).any(|_| server.launch()), "{}", server.log());
+        server.launch();
         server.fill();
         Some(server)
     }
@@ -63,7 +64,7 @@ impl Server {
     /// The flag and the URL of a user, over TCP.
     pub fn flag(&self, user: &str, password: &str) -> String {
         let scheme = if self.product == Product::Postgres { "postgres" } else { "mysql" };
-        format!("--{scheme}={scheme}://{user}:{password}@localhost:{}/shop", self.port)
+        format!("--{scheme}={scheme}://{user}:{password}@localhost:{}/shop", self.port())
     }
 
     /// The words that play on this server alone, as this user. They end with the URL.
@@ -72,7 +73,7 @@ impl Server {
     }
 
     pub fn port(&self) -> u16 {
-        self.port
+        self.port.address.port()
     }
 
     /// The parameter of a URL that leads to the Unix socket instead.
@@ -108,7 +109,7 @@ impl Server {
 
     /// Runs statements as the superuser, which may fail.
     pub fn client(&self, database: &str, sql: &str) -> Result<String, String> {
-        let port = self.port.to_string();
+        let port = self.port().to_string();
         match self.product {
             Product::Postgres => {
                 output(self.command("psql").args(["-qAtX", "-U", "postgres"]).args([
@@ -196,10 +197,9 @@ impl Server {
         }
     }
 
-    /// Starts the server on a free port, and returns whether it has come up.
-    fn launch(&mut self) -> bool {
-        self.port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-        let (port, at) = (self.port, self.path(""));
+    /// Starts the server, and waits until it answers.
+    fn launch(&mut self) {
+        let (port, at) = (self.port(), self.path(""));
         let (program, flags) = match self.product {
             Product::Postgres => (
                 "postgres",
@@ -234,12 +234,11 @@ impl Server {
         while self.client(self.first_database(), "SELECT 1").is_err() {
             if self.process.as_mut().unwrap().try_wait().unwrap().is_some() {
                 self.process = None;
-                return false;
+                panic!("the server has ended: {}", self.log());
             }
             assert!(began.elapsed() < Duration::from_secs(120), "{}", self.log());
             thread::sleep(Duration::from_millis(50));
         }
-        true
     }
 
     fn fill(&self) {

@@ -5,15 +5,21 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use http_cache::protocol::About;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
-use tokio::time::sleep;
+use tokio::time::{sleep, timeout};
 
+use super::super::client::{PATIENCE, get};
 use super::super::fixture::Server;
 
 /// What the origin sends, piece by piece, and how long it waits before each.
 pub type Reply = Vec<(Duration, Vec<u8>)>;
+
+/// A reply, and a rest that the origin holds back until the test releases it.
+type Script = (Reply, Option<(oneshot::Receiver<()>, Reply)>);
 
 /// An edge and the origin behind it, which ends with this value.
 pub struct Ground {
@@ -21,7 +27,7 @@ pub struct Ground {
     pub edge: SocketAddr,
     /// The site beside it, for `/metrics`.
     pub server: Server,
-    replies: Arc<Mutex<VecDeque<Reply>>>,
+    replies: Arc<Mutex<VecDeque<Script>>>,
     seen: Arc<Mutex<Vec<String>>>,
     origin: JoinHandle<()>,
 }
@@ -39,14 +45,25 @@ impl Ground {
 
     /// What the origin is to send next.
     pub fn reply(&self, reply: Reply) {
-        self.replies.lock().unwrap().push_back(reply);
+        self.replies.lock().unwrap().push_back((reply, None));
+    }
+
+    /// The same, with a rest that the origin sends only when the result is dropped.
+    #[must_use]
+    pub fn hold(&self, first: Reply, rest: Reply) -> oneshot::Sender<()> {
+        let (hold, released) = oneshot::channel();
+        self.replies.lock().unwrap().push_back((first, Some((released, rest))));
+        hold
     }
 
     /// Waits until the origin has been asked for all of them.
     pub async fn all_asked(&self) {
-        while !self.replies.lock().unwrap().is_empty() {
-            sleep(Duration::from_millis(5)).await;
-        }
+        let asked = async {
+            while !self.replies.lock().unwrap().is_empty() {
+                sleep(Duration::from_millis(5)).await;
+            }
+        };
+        timeout(PATIENCE, asked).await.expect("the origin is not asked");
     }
 
     /// The heads of the requests that reached the origin since this was last asked.
@@ -63,20 +80,16 @@ impl Drop for Ground {
 
 /// An edge before any origin.
 pub async fn edge_before(origin: &str, flags: &[&str]) -> (SocketAddr, Server) {
-    // The port is free again when the edge takes it, and nobody else asks for that one.
-    let edge = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    let address = edge.to_string();
-    let own = ["--edge", &address, "--origin", origin];
+    let own = ["--edge", "127.0.0.1:0", "--origin", origin];
     let server = Server::with_limits(&[&own, flags].concat()).await;
-    while TcpStream::connect(edge).await.is_err() {
-        sleep(Duration::from_millis(5)).await;
-    }
-    (edge, server)
+    let about = get(server.address, "/edge/about").await;
+    let about: About = serde_json::from_slice(&about.body).unwrap();
+    (about.address.parse().unwrap(), server)
 }
 
 async fn serve(
     listener: TcpListener,
-    replies: Arc<Mutex<VecDeque<Reply>>>,
+    replies: Arc<Mutex<VecDeque<Script>>>,
     seen: Arc<Mutex<Vec<String>>>,
 ) {
     loop {
@@ -90,14 +103,23 @@ async fn serve(
                 return;
             }
             seen.lock().unwrap().push(head);
-            let reply = replies.lock().unwrap().pop_front().unwrap_or_default();
-            for (pause, bytes) in reply {
-                sleep(pause).await;
-                if stream.get_mut().write_all(&bytes).await.is_err() {
-                    return;
-                }
+            let (first, held) = replies.lock().unwrap().pop_front().unwrap_or_default();
+            send(stream.get_mut(), first).await;
+            if let Some((released, rest)) = held {
+                let _ = released.await;
+                send(stream.get_mut(), rest).await;
             }
         });
+    }
+}
+
+async fn send(stream: &mut TcpStream, reply: Reply) {
+    for (pause, bytes) in reply {
+        sleep(pause).await;
+        // The edge may have given up.
+        if stream.write_all(&bytes).await.is_err() {
+            return;
+        }
     }
 }
 

@@ -5,9 +5,11 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{sleep, timeout};
 
-use super::super::client::{PATIENCE, ask, get, parse, until_closed};
+use super::super::client::{PATIENCE, ask, first_bytes, get, parse, until_closed};
+use super::super::fixture::Server;
+use super::super::port::Port;
 use super::ground::{Ground, Reply, edge_before};
 
 const PAUSE: Duration = Duration::from_millis(300);
@@ -18,6 +20,28 @@ fn halting(first: &str, second: &str) -> Reply {
     let head =
         format!("HTTP/1.1 200 OK\r\ncache-control: max-age=60\r\ncontent-length: {length}\r\n");
     vec![(PAUSE, format!("{head}\r\n{first}").into_bytes()), (PAUSE, second.as_bytes().to_vec())]
+}
+
+fn at_once(text: &str) -> Reply {
+    vec![(Duration::ZERO, text.into())]
+}
+
+/// Asks for a path, and reads until the bytes that have come are enough.
+async fn begun(
+    ground: &Ground,
+    path: &str,
+    is_enough: impl Fn(&[u8]) -> bool,
+) -> (TcpStream, Vec<u8>) {
+    let mut stream = TcpStream::connect(ground.edge).await.unwrap();
+    let head = format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    stream.write_all(head.as_bytes()).await.unwrap();
+    let mut bytes = Vec::new();
+    while !is_enough(&bytes) {
+        let more = first_bytes(&mut stream).await;
+        assert!(!more.is_empty(), "the answer has ended after {} bytes", bytes.len());
+        bytes.extend(more);
+    }
+    (stream, bytes)
 }
 
 #[tokio::test]
@@ -35,39 +59,33 @@ async fn a_crowd_reaches_the_origin_once() {
 #[tokio::test]
 async fn a_body_reaches_the_client_before_it_is_whole() {
     let ground = Ground::new(&[]).await;
-    ground.reply(halting("first", "second"));
-    let mut stream = TcpStream::connect(ground.edge).await.unwrap();
-    stream.write_all(b"GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n").await.unwrap();
-    let mut seen = String::new();
-    while !seen.contains("first") {
-        let mut bytes = [0; 1024];
-        let read = stream.read(&mut bytes).await.unwrap();
-        seen.push_str(std::str::from_utf8(&bytes[..read]).unwrap());
-    }
-    let first = Instant::now();
-    assert!(!seen.contains("second"));
-    stream.read_to_string(&mut seen).await.unwrap();
-    assert!(seen.ends_with("firstsecond") && first.elapsed() >= PAUSE / 2);
+    let head = "HTTP/1.1 200 OK\r\ncache-control: max-age=60\r\ncontent-length: 11\r\n";
+    let held = ground.hold(at_once(&format!("{head}\r\nfirst")), at_once("second"));
+    let (mut stream, _) = begun(&ground, "/", |bytes| bytes.ends_with(b"first")).await;
+    drop(held);
+    assert_eq!(until_closed(&mut stream).await.unwrap(), b"second");
 }
 
 /// Each waits for the first head, learns that it is not for it, and asks for itself, all at once.
 #[tokio::test]
 async fn responses_for_one_client_reach_no_other() {
     let ground = Ground::new(&[]).await;
-    for number in 0..20 {
-        let text = format!(
-            "HTTP/1.1 200 OK\r\ncache-control: private\r\ncontent-length: 2\r\n\r\n{number:02}"
-        );
-        ground.reply(vec![(PAUSE * 3, text.into_bytes())]);
-    }
-    let start = Instant::now();
-    let answers = join_all((0..20).map(|_| get(ground.edge, "/"))).await;
+    let private = |number: u32| {
+        format!("HTTP/1.1 200 OK\r\ncache-control: private\r\ncontent-length: 2\r\n\r\n{number:02}")
+    };
+    ground.reply(vec![(PAUSE * 3, private(0).into_bytes())]);
+    // No other is answered until all have asked, so they cannot ask one after the other.
+    let held = Vec::from_iter((1..20).map(|it| ground.hold(Reply::new(), at_once(&private(it)))));
+    let release = async {
+        ground.all_asked().await;
+        drop(held);
+    };
+    let (answers, ()) = tokio::join!(join_all((0..20).map(|_| get(ground.edge, "/"))), release);
+    assert!(answers.iter().all(|answer| answer.status == 200));
     let mut bodies: Vec<_> = answers.into_iter().map(|answer| answer.body).collect();
     bodies.sort_unstable();
     bodies.dedup();
     assert_eq!(bodies.len(), 20);
-    // One after the other they would take sixty pauses.
-    assert!(start.elapsed() < PAUSE * 40);
 }
 
 /// An error is for nobody to keep, but all who waited for it need not ask for it again.
@@ -106,13 +124,14 @@ async fn the_origin_gets_no_more_at_once_than_it_may() {
 #[tokio::test]
 async fn a_change_overtakes_a_slow_fetch() {
     let ground = Ground::new(&[]).await;
-    ground.reply(halting("old", "old"));
+    let held = ground.hold(Reply::new(), halting("old", "old"));
     let slow = tokio::spawn(get(ground.edge, "/"));
     ground.all_asked().await;
     ground.reply(vec![(Duration::ZERO, b"HTTP/1.1 204 Done\r\n\r\n".to_vec())]);
     assert_eq!(ask(ground.edge, "DELETE", "/", &[]).await.status, 204);
     ground.reply(halting("new", "new"));
     assert_eq!(get(ground.edge, "/").await.body, b"newnew");
+    drop(held);
     assert_eq!(slow.await.unwrap().body, b"oldold");
     assert_eq!(get(ground.edge, "/").await.body, b"newnew");
     assert_eq!(ground.seen().len(), 3);
@@ -123,14 +142,13 @@ async fn a_change_overtakes_a_slow_fetch() {
 async fn a_body_that_is_still_coming_answers_only_while_it_is_fresh() {
     let ground = Ground::new(&[]).await;
     let head = "HTTP/1.1 200 OK\r\ncache-control: no-cache\r\netag: \"1\"\r\ncontent-length: 6\r\n";
-    let first = format!("{head}\r\nold").into_bytes();
-    ground.reply(vec![(Duration::ZERO, first), (PAUSE * 2, b"old".to_vec())]);
-    let slow = tokio::spawn(get(ground.edge, "/"));
-    ground.all_asked().await;
+    let held = ground.hold(at_once(&format!("{head}\r\nold")), at_once("old"));
+    let (mut slow, _) = begun(&ground, "/", |bytes| bytes.ends_with(b"\r\nold")).await;
     sleep(PAUSE).await;
-    ground.reply(vec![(Duration::ZERO, format!("{head}\r\nnewnew").into_bytes())]);
+    ground.reply(at_once(&format!("{head}\r\nnewnew")));
     assert_eq!(get(ground.edge, "/").await.body, b"newnew");
-    assert_eq!(slow.await.unwrap().body, b"oldold");
+    drop(held);
+    assert_eq!(until_closed(&mut slow).await.unwrap(), b"old");
 }
 
 /// Both wait for one validation, and its answer sets a cookie.
@@ -209,7 +227,7 @@ async fn an_upload_takes_as_long_as_it_moves() {
 #[tokio::test]
 async fn a_slow_origin_is_given_up() {
     let ground = Ground::new(&["--request-timeout", "200ms"]).await;
-    ground.reply(halting("late", "late"));
+    let _held = ground.hold(Reply::new(), halting("late", "late"));
     assert_eq!(get(ground.edge, "/").await.status, 504);
 }
 
@@ -226,14 +244,13 @@ async fn edges_stand_behind_edges_and_say_so() {
 
 #[tokio::test]
 async fn an_edge_behind_itself_is_found_out() {
-    let own = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-    let address = own.to_string();
+    let own = Port::reserve();
+    let address = own.address.to_string();
     let flags = ["--edge", &address, "--origin", &format!("http://{address}")];
-    let _server = super::super::fixture::Server::with_limits(&flags).await;
-    while TcpStream::connect(own).await.is_err() {
-        sleep(Duration::from_millis(5)).await;
-    }
-    assert_eq!(get(own, "/").await.status, 508);
+    let server = Server::with_limits(&flags).await;
+    // The site tells of the edge once that listens.
+    assert_eq!(get(server.address, "/edge/about").await.status, 200);
+    assert_eq!(get(own.address, "/").await.status, 508);
 }
 
 #[tokio::test]
@@ -300,14 +317,13 @@ async fn a_large_download_keeps_nobody_from_storing() {
     let head = "HTTP/1.1 200 OK\r\ncache-control: max-age=60\r\ntransfer-encoding: chunked\r\n\r\n";
     let part = format!("10000\r\n{}\r\n", "x".repeat(64 * 1024)).into_bytes();
     let parts = (0..32).map(|_| (Duration::ZERO, part.clone()));
-    let end = (PAUSE * 20, b"0\r\n\r\n".to_vec());
-    ground.reply([(Duration::ZERO, head.into())].into_iter().chain(parts).chain([end]).collect());
-    let large = tokio::spawn(get(ground.edge, "/large"));
-    ground.all_asked().await;
-    sleep(PAUSE).await;
+    let first = at_once(head).into_iter().chain(parts).collect();
+    let held = ground.hold(first, at_once("0\r\n\r\n"));
+    let (mut large, mut bytes) = begun(&ground, "/large", |bytes| bytes.len() > 2 << 20).await;
     ground.reply(halting("small", "small"));
     get(ground.edge, "/small").await;
     assert!(get(ground.edge, "/small").await.header("cache-status").contains("; hit"));
-    assert!(!large.is_finished());
-    assert!(large.await.unwrap().body.len() > 2 * 1024 * 1024);
+    drop(held);
+    bytes.extend(until_closed(&mut large).await.unwrap());
+    assert!(bytes.ends_with(b"\r\n0\r\n\r\n"), "the download was cut");
 }

@@ -1,6 +1,5 @@
 //! An origin behind TLS.
 
-use std::net::SocketAddr;
 use std::sync::Arc;
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -31,20 +30,14 @@ async fn an_origin_is_asked_over_tls_if_its_certificate_is_trusted() {
     let folder = Folder::new();
     folder.write("certificate.pem", &made.cert.pem());
     for (is_trusted, status) in [(true, 200), (false, 502)] {
-        let edge = free_address();
-        let mut command =
-            serve(&folder.site(), &["--edge", &edge.to_string(), "--origin", &origin]);
+        let mut command = serve(&folder.site(), &["--edge", "127.0.0.1:0", "--origin", &origin]);
         command.env_remove("SSL_CERT_DIR");
         if is_trusted {
             command.env("SSL_CERT_FILE", folder.site().join("certificate.pem"));
         }
-        let _program = Program::start(&mut command);
-        assert_eq!(get(edge, "/").await.status, status);
+        let program = Program::start(&mut command);
+        assert_eq!(get(program.edge(), "/").await.status, status);
     }
-}
-
-fn free_address() -> SocketAddr {
-    std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap()
 }
 
 /// Greets whoever trusts it.

@@ -1,18 +1,19 @@
 //! Bombs, slowness and halves, from either side.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::future::join_all;
-use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
+use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-use super::super::client::PATIENCE;
+use super::super::client::{PATIENCE, first_bytes, until_closed};
 use super::ground::{Ground, ask, send};
 use super::origin::Reply;
 use super::seal::{opened, sealed};
-use super::wire::{self, Message};
+use super::wire::Message;
 
 fn named(request: &Message) -> Reply {
     Reply::kept(request.word(1))
@@ -187,39 +188,50 @@ async fn a_length_beside_chunks_cuts_nothing_off() {
     }
 }
 
-/// An origin that takes its time, or says nothing at all.
+/// The origin holds back one answer and half of another until the others are served. No time-out frees them.
 #[tokio::test]
 async fn a_slow_origin_holds_up_only_those_who_ask_for_its_slow_things() {
-    const PAUSE: Duration = Duration::from_secs(3);
-    let ground = Ground::new(&["--request-timeout", "6s"], |request| match request.word(1) {
-        "/silent" => named(request).late(PATIENCE),
-        "/halts" => {
-            let body = sealed("/halts", 2_000);
+    let (release, released) = watch::channel(false);
+    let ground =
+        Ground::new(&["--request-timeout", "1h", "--edge-timeout", "1h"], move |request| {
             let head =
-                "HTTP/1.1 200 OK\r\nCache-Control: max-age=60\r\nContent-Length: 2000\r\n\r\n";
-            Reply::raw([head.as_bytes(), &body[..1_000]].concat()).then(PAUSE, &body[1_000..])
-        }
-        _ => named(request),
-    })
-    .await;
-    let began = Instant::now();
-    let silent = join_all((0..100).map(|_| ground.get("/silent")));
-    let others = async {
-        for number in 0..10 {
-            ground.is_well(number).await;
-        }
-        assert!(began.elapsed() < Duration::from_secs(6), "the others waited");
+                "HTTP/1.1 200 OK\r\nCache-Control: max-age=600\r\nContent-Length: 2000\r\n\r\n";
+            let whole = [head.as_bytes(), &sealed(request.word(1), 2_000)].concat();
+            let (first, rest) = whole.split_at(head.len() + 1_000);
+            match request.word(1) {
+                "/late" => Reply::default().held(&released, whole),
+                "/halts" => Reply::raw(first).held(&released, rest),
+                _ => named(request),
+            }
+        })
+        .await;
+    let asking = async |target: &str| {
+        let mut stream = TcpStream::connect(ground.edge).await.unwrap();
+        let head = format!("GET {target} HTTP/1.1\r\nHost: edge\r\nConnection: close\r\n\r\n");
+        stream.write_all(head.as_bytes()).await.unwrap();
+        stream
     };
-    let (silent, ()) = tokio::join!(silent, others);
+    let late = join_all((0..100).map(|_| asking("/late"))).await;
+    let mut halts = asking("/halts").await;
+    let mut halves = first_bytes(&mut halts).await;
+    assert!(halves.starts_with(b"HTTP/1.1 200"), "nothing comes before all is there");
+    for number in 0..10 {
+        ground.is_well(number).await;
+    }
+    release.send(true).unwrap();
+    halves.extend(until_closed(&mut halts).await.unwrap());
+    assert!(halves.ends_with(&sealed("/halts", 2_000)));
+    for mut stream in late {
+        assert!(until_closed(&mut stream).await.unwrap().ends_with(&sealed("/late", 2_000)));
+    }
+    assert_eq!(ground.origin.asked("/late"), 1);
+}
+
+#[tokio::test]
+async fn all_who_wait_for_a_silent_origin_hear_of_one_time_out() {
+    let ground =
+        Ground::new(&["--request-timeout", "6s"], |request| named(request).late(PATIENCE)).await;
+    let silent = join_all((0..100).map(|_| ground.get("/silent"))).await;
     assert!(silent.iter().all(|answer| matches!(answer.status(), 503 | 504)));
-    // A hundred waited for one.
     assert!(ground.origin.asked("/silent") <= 2, "{}", ground.origin.asked("/silent"));
-    // The first bytes come long before the last.
-    let began = Instant::now();
-    let mut stream = BufReader::new(TcpStream::connect(ground.edge).await.unwrap());
-    stream.get_mut().write_all(b"GET /halts HTTP/1.1\r\nHost: edge\r\n\r\n").await.unwrap();
-    stream.read_u8().await.unwrap();
-    assert!(began.elapsed() < PAUSE, "nothing came before all was there");
-    let rest = wire::read(&mut stream, true, false).await.unwrap().unwrap();
-    assert_eq!(opened(&rest.body).unwrap(), "/halts");
 }

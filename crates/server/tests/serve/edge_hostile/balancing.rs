@@ -9,12 +9,13 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
-use tokio::net::{TcpSocket, TcpStream};
+use tokio::net::TcpStream;
 use tokio::process::{Child, Command};
 use tokio::time::{sleep, timeout};
 
 use super::super::client::{self, PATIENCE, get};
 use super::super::fixture::Folder;
+use super::super::port::Port;
 use super::super::program::Program;
 use super::ground::{command, send};
 use super::origin::{Origin, Reply};
@@ -140,10 +141,8 @@ async fn status(edge: SocketAddr, method: &str, body: &str) -> u16 {
 
 #[tokio::test]
 async fn a_post_that_was_never_sent_goes_to_the_next_origin_whole() {
-    // It keeps its port, and does not listen.
-    let closed = TcpSocket::new_v4().unwrap();
-    closed.bind(([127, 0, 0, 1], 0).into()).unwrap();
-    let (closed, good) = (closed.local_addr().unwrap(), named("b").await);
+    let port = Port::reserve();
+    let (closed, good) = (port.address, named("b").await);
     for (second, wanted) in [(good.address, 200), (closed, 502)] {
         let (edge, _edge) = edge(&[closed, second], "--health-every 1h --request-timeout 5s");
         assert_eq!(status(edge, "POST", "text").await, wanted);

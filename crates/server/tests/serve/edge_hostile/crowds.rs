@@ -12,6 +12,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::super::client::PATIENCE;
 use super::super::fixture::Folder;
+use super::super::port::Port;
 use super::super::program::Program;
 use super::ground::{Ground, ask, command};
 use super::origin::{Origin, Reply};
@@ -112,8 +113,8 @@ async fn ask_on(edge: SocketAddr, first: usize, stop: &AtomicBool, whole: &Atomi
 #[tokio::test(flavor = "multi_thread")]
 async fn an_origin_that_restarts_changes_no_byte() {
     let current = Arc::new(AtomicU32::new(1));
-    let origin = Origin::new(versioned(&current)).await;
-    let address = origin.address;
+    let port = Port::reserve();
+    let origin = Origin::at(port.address, versioned(&current)).await;
     // Little room, so that the origin goes on being asked.
     let flags = [&TOKEN[..], &["--edge-store-bytes", "1048576"]].concat();
     let mut ground = Ground::before(origin, &flags);
@@ -126,7 +127,7 @@ async fn an_origin_that_restarts_changes_no_byte() {
             ground.origin.end().await;
             sleep(Duration::from_millis(30)).await;
             current.fetch_add(1, Ordering::Relaxed);
-            ground.origin = Origin::at(address, versioned(&current)).await;
+            ground.origin = Origin::at(port.address, versioned(&current)).await;
             purge(site, "/thing-1").await;
         }
         // A slow machine has answered hardly anything by now.
@@ -143,16 +144,17 @@ async fn an_origin_that_restarts_changes_no_byte() {
 async fn an_edge_that_is_killed_under_load_changes_no_byte() {
     let origin = Origin::new(versioned(&Arc::new(AtomicU32::new(1)))).await;
     let folder = Folder::new();
-    let mut program = Program::start(&mut command(&folder, "127.0.0.1:0", origin.address, &[]));
-    let edge = program.edge();
+    let port = Port::reserve();
+    let edge = port.address;
+    let start = || Program::start(&mut command(&folder, &edge.to_string(), origin.address, &[]));
+    let mut program = start();
     let (stop, whole) = (AtomicBool::new(false), AtomicU64::new(0));
     let clients = join_all((0..8).map(|first| ask_on(edge, 3 * first, &stop, &whole)));
     let kills = async {
         for kill in 0..8 {
             sleep(Duration::from_millis(40 + 17 * kill)).await;
             program.kill();
-            let mut again = command(&folder, &edge.to_string(), origin.address, &[]);
-            program = tokio::task::block_in_place(|| Program::start(&mut again));
+            program = tokio::task::block_in_place(start);
         }
         // A slow machine has answered hardly anything by now.
         while whole.load(Ordering::Relaxed) < 100 {

@@ -14,8 +14,6 @@ use super::origin::{Origin, Reply};
 use super::seal::opened;
 use super::wire::{self, Message};
 
-/// Nothing more comes on a connection that was silent for so long, on a busy machine too.
-const SILENCE: Duration = Duration::from_secs(10);
 /// What the edge may hold more after an attack than before: a small store, and what allocators keep of
 /// what was used.
 const GROWTH_BYTES: u64 = 128 * 1024 * 1024;
@@ -106,14 +104,17 @@ pub async fn ask(edge: SocketAddr, head: &str) -> std::io::Result<Message> {
     timeout(PATIENCE, answer).await.expect("the edge hangs")
 }
 
-/// Sends bytes as they are, and reads answers until the edge closes or nothing more comes.
+/// Sends bytes as they are, and reads answers until the edge closes, which it must.
 pub async fn send(edge: SocketAddr, bytes: &[u8]) -> Vec<Message> {
     let mut stream = BufReader::new(TcpStream::connect(edge).await.unwrap());
     // What is refused early may be refused before it is sent whole.
     let _ = stream.get_mut().write_all(bytes).await;
     let mut answers = Vec::new();
-    while let Ok(Ok(Some(answer))) = timeout(SILENCE, wire::read(&mut stream, true, true)).await {
-        answers.push(answer);
-    }
+    let read = async {
+        while let Ok(Some(answer)) = wire::read(&mut stream, true, true).await {
+            answers.push(answer);
+        }
+    };
+    timeout(PATIENCE, read).await.expect("the edge neither answers nor closes");
     answers
 }

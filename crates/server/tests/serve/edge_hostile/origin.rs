@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use tokio::io::{AsyncWriteExt, BufReader};
 use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::sleep;
 
@@ -17,13 +18,15 @@ use super::wire::{self, Message};
 #[derive(Debug, Default)]
 pub struct Reply {
     pieces: Vec<(Duration, Vec<u8>)>,
+    /// What follows the pieces, once the test releases it.
+    held: Option<(watch::Receiver<bool>, Vec<u8>)>,
     closes: bool,
 }
 
 impl Reply {
     /// These bytes, at once.
     pub fn raw(bytes: impl Into<Vec<u8>>) -> Self {
-        Self { pieces: vec![(Duration::ZERO, bytes.into())], closes: false }
+        Self { pieces: vec![(Duration::ZERO, bytes.into())], ..Self::default() }
     }
 
     /// A whole answer with these header fields, each with its line end.
@@ -40,6 +43,12 @@ impl Reply {
     /// More bytes after a pause.
     pub fn then(mut self, pause: Duration, bytes: impl Into<Vec<u8>>) -> Self {
         self.pieces.push((pause, bytes.into()));
+        self
+    }
+
+    /// The last bytes, once `released` is true.
+    pub fn held(mut self, released: &watch::Receiver<bool>, bytes: impl Into<Vec<u8>>) -> Self {
+        self.held = Some((released.clone(), bytes.into()));
         self
     }
 
@@ -80,7 +89,7 @@ impl Origin {
         Self::at(SocketAddr::from(([127, 0, 0, 1], 0)), script).await
     }
 
-    /// An origin at an address, at which one has been before.
+    /// An origin at an address that the test has reserved.
     pub async fn at(
         address: SocketAddr,
         script: impl Fn(&Message) -> Reply + Send + Sync + 'static,
@@ -167,6 +176,12 @@ async fn converse(stream: TcpStream, script: Arc<Script>, notes: Arc<Notes>) {
             sleep(pause).await;
             // The edge may have given up.
             if stream.get_mut().write_all(&bytes).await.is_err() {
+                return;
+            }
+        }
+        if let Some((mut released, bytes)) = reply.held {
+            let is_released = released.wait_for(|it| *it).await.is_ok();
+            if !is_released || stream.get_mut().write_all(&bytes).await.is_err() {
                 return;
             }
         }

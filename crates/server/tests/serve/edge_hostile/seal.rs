@@ -11,7 +11,7 @@ pub fn sealed(of: &str, size: usize) -> Vec<u8> {
     let mut contents = format!("{of}\n").into_bytes();
     let line = digest(of.as_bytes()) + "\n";
     let filling = size.saturating_sub(contents.len() + DIGITS);
-    contents.extend(line.bytes().cycle().take(filling));
+    contents.extend_from_slice(&line.repeat(filling.div_ceil(line.len())).as_bytes()[..filling]);
     contents.extend(digest(&contents).bytes());
     contents
 }

@@ -13,6 +13,9 @@ use super::wire::Message;
 /// What is hidden behind a request's end, as some would see it.
 const HIDDEN: &str = "GET /hidden HTTP/1.1\r\nHost: edge\r\n\r\n";
 
+/// The request behind each shape. An edge that keeps the connection answers this too, and then closes.
+const LAST: &str = "GET /last HTTP/1.1\r\nHost: edge\r\nConnection: close\r\n\r\n";
+
 /// Whatever is asked for, kept.
 fn named(request: &Message) -> Reply {
     Reply::kept(request.word(1))
@@ -103,15 +106,16 @@ fn shapes() -> Vec<(&'static str, bool, String)> {
 async fn edge_and_origin_agree_where_requests_end() {
     let ground = Ground::new(&[], named).await;
     let shapes = shapes();
-    // All at once, since who has been answered listens on for a while.
     let answers = shapes.iter().enumerate().map(async |(number, (_, _, request))| {
         // As long as the names that they replace, or the lengths would be others.
         let request = request.replace("/probe", &format!("/pro{number:02}"));
-        send(ground.edge, request.replace("/hidden", &format!("/hidd{number:02}")).as_bytes()).await
+        let request = request.replace("/hidden", &format!("/hidd{number:02}"));
+        send(ground.edge, (request + LAST).as_bytes()).await
     });
     let answers = join_all(answers).await;
     let mut wrong = Vec::new();
-    for (number, ((shape, is_refused, _), answers)) in shapes.iter().zip(answers).enumerate() {
+    for (number, ((shape, is_refused, _), mut answers)) in shapes.iter().zip(answers).enumerate() {
+        answers.retain(|answer| opened(&answer.body).ok().is_none_or(|of| of != "/last"));
         let statuses: Vec<_> = answers.iter().map(Message::status).collect();
         // To be hung up on is an answer as well.
         if *is_refused && !matches!(statuses[..], [] | [400 | 501 | 505]) {
