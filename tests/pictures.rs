@@ -44,24 +44,45 @@ fn run(entry: &Entry, preset: &Preset, ms: u64) -> Run {
     run
 }
 
-/// The runs whose pictures are looked at, each with a name: every preset early and late, and all things to try.
-fn runs(entry: &Entry) -> Vec<(String, Run)> {
-    let of_preset = |preset: &Preset| {
-        [200, 2_000, 20_000]
-            .map(|ms| (format!("{} at {ms} ms", preset.key), run(entry, preset, ms)))
-    };
-    let of_try = |stop: &[Stop]| {
-        (stop[0].say.to_owned(), Stop::reach(entry, stop).expect("every stop is reached").0)
-    };
-    let presets = entry.presets.iter().flat_map(of_preset);
-    presets.chain(entry.guide.tries.chunks(1).map(of_try)).collect()
+/// A run whose picture is looked at.
+struct Moment {
+    name: String,
+    run: Run,
+    topic: Option<&'static str>,
 }
 
-/// Draws a run into an element of its own.
-async fn draw(entry: &Entry, run: &Run, width: u32, is_thumb: bool) -> Element {
+/// Every stop of the story, and all things to try.
+fn stops(entry: &Entry) -> impl Iterator<Item = Moment> {
+    let story = (1..=entry.guide.story.len()).map(|count| &entry.guide.story[..count]);
+    story.chain(entry.guide.tries.chunks(1)).map(|stops| {
+        let last = stops[stops.len() - 1];
+        let (run, _) = Stop::reach(entry, stops).expect("every stop is reached");
+        Moment { name: last.say.to_owned(), run, topic: last.topic() }
+    })
+}
+
+/// Every preset early and late.
+fn presets(entry: &Entry) -> impl Iterator<Item = Moment> {
+    entry.presets.iter().flat_map(|preset| {
+        [200, 2_000, 20_000].map(|ms| Moment {
+            name: format!("{} at {ms} ms", preset.key),
+            run: run(entry, preset, ms),
+            topic: None,
+        })
+    })
+}
+
+/// Draws a run into an element of its own, as the page does.
+async fn draw(
+    entry: &Entry,
+    run: &Run,
+    topic: Option<&str>,
+    width: u32,
+    is_thumb: bool,
+) -> Element {
     let now = run.playhead().at;
     let scene = Scene { now, width, is_thumb, is_still: true, hand: Callbacks::idle() };
-    let html = (entry.stage)(run.machine(), &scene);
+    let html = (entry.picture)(run.machine(), &scene, topic);
     let document = web_sys::window().and_then(|window| window.document()).expect("a document");
     let root = document.create_element("div").expect("an element");
     let props = PictureProps { html };
@@ -80,9 +101,9 @@ fn all(root: &Element, selector: &str) -> Vec<Element> {
 #[wasm_bindgen_test]
 async fn pictures_have_names_and_stay_within_their_bounds() {
     for entry in labs::entries() {
-        for (name, run) in runs(entry) {
+        for Moment { name, run, topic } in presets(entry).chain(stops(entry)) {
             for width in WIDTHS {
-                let root = draw(entry, &run, width, false).await;
+                let root = draw(entry, &run, topic, width, false).await;
                 let what = format!("{} · {name} · {width} pixels", entry.card.slug);
                 let pictures = all(&root, PICTURES);
                 assert_eq!(pictures.len(), 1, "{what}");
@@ -110,7 +131,7 @@ async fn pictures_have_names_and_stay_within_their_bounds() {
 async fn small_pictures_have_no_controls() {
     for entry in labs::entries() {
         let run = run(entry, &entry.presets[0], 2_000);
-        let root = draw(entry, &run, 320, true).await;
+        let root = draw(entry, &run, None, 320, true).await;
         assert_eq!(all(&root, PICTURES).len(), 1, "{}", entry.card.slug);
         let found = all(&root, ":is(button, input, select, a, [tabindex]):not([inert] *)");
         let found = found.iter().map(Element::outer_html).collect::<Vec<_>>();

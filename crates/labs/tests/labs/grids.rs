@@ -1,6 +1,8 @@
 //! Grids are searched cell by cell, as the page searches them.
 
+use crate::numbers::computed;
 use lab_kit::check::grid::Judged;
+use labs::comparisons::{Found, Task};
 use labs::search::Job;
 
 tests! {
@@ -30,13 +32,17 @@ fn no_quorums_are_fresh_and_available_under_a_partition() {
     let lab = labs::find("replicated-store").expect("the lab is in the list");
     let expected =
         ["--+ -++ +++", "+++ --- ---  +++ +++ ---", "+-- +-- +--  ++- ++- ++-", "--- --+ -++"];
+    assert_eq!(lab.grids.len(), expected.len());
     for (grid, expected) in lab.grids.iter().zip(expected) {
-        for (cell, sign) in expected.replace(' ', "").chars().enumerate() {
-            let mut job = Job::begin(&grid.order(lab, cell, 50_000).unwrap(), None).unwrap();
-            while job.advance(4_096) {}
-            let judged = grid.judged(&job.laws(), &job.findings(0));
+        let Ok(Found::Cells(cells, _)) = computed(lab, Task::Grid(grid.key)) else { panic!() };
+        let signs = cells.iter().map(|judged| match judged {
+            Judged::Holds(_) => '+',
+            Judged::Broken(..) => '-',
+            Judged::Open(_) => '?',
+        });
+        assert_eq!(signs.collect::<String>(), expected.replace(' ', ""), "{}", grid.key);
+        for (cell, judged) in cells.into_iter().enumerate() {
             let said = grid.say(lab.knobs, cell, Some(&judged));
-            assert_eq!(matches!(judged, Judged::Holds(_)), sign == '+', "{said}");
             let is_published = grid.key != "sloppy";
             assert_eq!(said.ends_with("published: no claim"), !is_published, "{said}");
             assert_eq!(

@@ -13,6 +13,7 @@ mod registry;
 mod repairs;
 mod scope;
 mod search;
+mod searches;
 mod space_time;
 mod tallies;
 mod terms;

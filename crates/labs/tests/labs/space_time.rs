@@ -64,6 +64,7 @@ fn a_chart_counts_the_messages_that_a_lab_tells_of() {
 }
 
 fn the_past_of_a_message_comes_before_it_and_holds_its_chain() {
+    let mut causes = 0;
     for (entry, recipe) in runs().step_by(5) {
         let Some(mut run) = run_of(entry, &recipe) else { continue };
         run.advance(Time::END, STEPS);
@@ -71,6 +72,7 @@ fn the_past_of_a_message_comes_before_it_and_holds_its_chain() {
         for at in 0..chart.arrows.len() {
             let (arrow, past) = (&chart.arrows[at], chart.past(at));
             assert!(past.chain.iter().all(|link| past.arrows.contains(link)));
+            causes += past.arrows.len();
             for cause in past.arrows {
                 let cause = &chart.arrows[cause];
                 let end = cause.end.place().expect("a cause was received");
@@ -80,4 +82,5 @@ fn the_past_of_a_message_comes_before_it_and_holds_its_chain() {
             }
         }
     }
+    assert!(causes > 1_000, "{causes}");
 }

@@ -63,7 +63,7 @@ fn random_recipe(entry: &Entry, seed: u64) -> Recipe {
 }
 
 /// The lines of the laws that the page's search of a recipe ticks, and that its run breaks.
-fn contradicted_ticks(entry: &Entry, recipe: Recipe) -> Result<Vec<String>, String> {
+fn contradicted_ticks(entry: &'static Entry, recipe: Recipe) -> Result<Vec<String>, String> {
     let small = entry.small.filter(|small| small.is_proposed(entry, &recipe.knobs));
     let mut knobs = recipe.knobs.clone();
     if let Some(small) = small {
@@ -80,9 +80,10 @@ fn contradicted_ticks(entry: &Entry, recipe: Recipe) -> Result<Vec<String>, Stri
     if !(0..verdicts.len()).any(|law| is_broken(&law)) {
         return Ok(Vec::new());
     }
-    let Ok(mut job) = crate::runner::begin(&order, small.is_some()) else { return Ok(Vec::new()) };
-    while job.advance(1 << 12) {}
-    let (laws, findings) = (job.laws(), job.findings(0));
+    if entry.start(Recipe { knobs, ..Recipe::default() }).is_err() {
+        return Ok(Vec::new());
+    }
+    let (laws, findings) = (run.laws(), crate::searches::finished(entry, &order, small.is_some())?);
     let ticked = ticks::ticked(&laws, &findings);
     let found = ticks::broken_in_runs(entry, &order, small, &ticked, None);
     let line = |law: usize| {

@@ -1,7 +1,7 @@
 //! What labs claim in `Lab::TRIALS` is so.
 
 use crate::numbers::{DIGITS, computed};
-use kernel::{Kind, Purse, Run, Time, Verdict, link};
+use kernel::{Deed, Kind, Purse, Run, Time, Verdict, link};
 use lab_kit::Entry;
 use lab_kit::check::Trial;
 use lab_kit::check::findings::{Answer, End, Order};
@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 
 tests! {
     each_lab: trials_hold;
+    each_lab: a_pinned_counterexample_is_compared_with_its_search;
 }
 
 fn trials_hold(entry: &'static Entry) -> Vec<Result<(), String>> {
@@ -21,6 +22,26 @@ fn trials_hold(entry: &'static Entry) -> Vec<Result<(), String>> {
     let tried =
         |trial: &Trial| hold(*trial, entry, &mut sights).map_err(|why| format!("{trial:?}: {why}"));
     entry.trials.iter().map(tried).collect()
+}
+
+/// A search names actions by their places in a menu. A preset that names one in words was written by hand.
+fn a_pinned_counterexample_is_compared_with_its_search(entry: &'static Entry) {
+    fn compares(trial: &Trial, preset: &str) -> bool {
+        match *trial {
+            Trial::Shortest(from, ..) => from == preset,
+            Trial::All(trials) => trials.iter().any(|trial| compares(trial, preset)),
+            _ => false,
+        }
+    }
+    for preset in entry.ways.iter().map(|way| way.preset) {
+        let mut run = entry.run(preset).expect(preset);
+        let is_by_hand = run.recipe().cues.iter().any(|cue| matches!(cue.deed, Deed::Say(_)));
+        run.advance(Time::END, 1_000);
+        if !is_by_hand && !lab_kit::testing::broken(&run).is_empty() {
+            let is_compared = entry.trials.iter().any(|trial| compares(trial, preset));
+            assert!(is_compared, "the preset “{preset}” needs a `Trial::Shortest`");
+        }
+    }
 }
 
 /// `sights` collects the situations that searches have seen, by their places among the laws.

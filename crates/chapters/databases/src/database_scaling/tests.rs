@@ -178,6 +178,7 @@ fn the_grids_are_as_claimed() {
                     .finish();
             let holds = matches!(report.laws[law.expect(grid.law)].answer, check::Answer::Holds);
             assert_eq!(holds, is_claimed, "{}, cell {cell}", grid.key);
+            assert!(!holds || report.frontier == 0, "{}, cell {cell} was cut", grid.key);
         }
     }
 }

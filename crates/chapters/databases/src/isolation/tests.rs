@@ -205,6 +205,7 @@ fn the_search_gives_every_cell_of_the_published_tables() {
             let report = Checker::new(run.machine(), grid.limits, caps).finish();
             let place = format!("{}: {:?}", grid.key, lab.settings);
             assert_eq!(matches!(report.laws[0].answer, Answer::Holds), is_prevented, "{place}");
+            assert!(!is_prevented || report.frontier == 0, "{place} was cut");
             assert_eq!(orders::count(&lab.program, lab.rules).wrong == 0, is_prevented, "{place}");
         }
     }

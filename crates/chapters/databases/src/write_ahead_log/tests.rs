@@ -152,7 +152,9 @@ fn search(scene: &str, limits: [u8; 8], law: &str) -> (Answer, u64) {
     let law = run.laws().iter().position(|it| it.name == law).unwrap();
     let caps = Caps { law: Some(law), ..Caps::default() };
     let mut report = Checker::new(run.machine(), limits, caps).finish();
-    (report.laws.swap_remove(law).answer, report.distinct)
+    let answer = report.laws.swap_remove(law).answer;
+    assert!(answer != Answer::Holds || report.frontier == 0, "{scene} was cut");
+    (answer, report.distinct)
 }
 
 #[test]

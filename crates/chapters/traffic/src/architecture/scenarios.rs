@@ -306,8 +306,10 @@ fn random_design(seed: u64) -> Recipe {
 
 #[test]
 fn no_request_and_no_write_is_lost_in_random_designs_under_random_faults() {
+    let mut built = 0;
     for seed in 0..150 {
         let Ok(mut run) = LAB.entry().start(random_design(seed)) else { continue };
+        built += 1;
         for nth in 0..24 {
             let menu = LAB.look(&run, |design, state| {
                 let mut menu = Vec::new();
@@ -330,4 +332,5 @@ fn no_request_and_no_write_is_lost_in_random_designs_under_random_faults() {
         );
         assert!(!broken(&run).iter().any(|law| [KEPT, ONCE].contains(law)), "{link}");
     }
+    assert!(built >= 100, "the lab has refused all but {built} designs");
 }

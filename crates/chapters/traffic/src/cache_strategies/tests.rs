@@ -238,7 +238,9 @@ fn the_largest_traffic_stays_bounded() {
 fn search(knobs: Vec<i64>) -> kernel::check::Report {
     let run = LAB.run(kernel::Recipe { knobs, ..kernel::Recipe::default() });
     let caps = Caps { go_on: true, ..Caps::default() };
-    Checker::new(run.machine(), super::grids::GRIDS[0].limits, caps).finish()
+    let report = Checker::new(run.machine(), super::grids::GRIDS[0].limits, caps).finish();
+    assert_eq!(report.frontier, 0, "{:?}", report.outcome);
+    report
 }
 
 #[test]

@@ -128,6 +128,7 @@ fn an_election_is_proved_and_its_mistake_is_found() {
     let proved = |passes_all| {
         let world = world(passes_all);
         let report = Checker::new(&world, Checker::limits(&world, 0, 0), Caps::default()).finish();
+        assert!(passes_all || report.frontier == 0, "{:?}", report.outcome);
         report.laws.iter().map(|law| law.answer == Answer::Holds).collect::<Vec<_>>()
     };
     assert_eq!(proved(false), [true, true]);

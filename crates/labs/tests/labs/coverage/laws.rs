@@ -23,7 +23,7 @@ fn every_law_is_broken_by_some_setting_and_every_situation_is_seen(
     unexcused(entry, &failures, exceptions::LAWS)
 }
 
-fn without_evidence(entry: &Entry) -> Vec<LawInfo> {
+fn without_evidence(entry: &'static Entry) -> Vec<LawInfo> {
     let laws = entry.run(entry.presets[0].key).unwrap().laws();
     let mut open: Vec<_> = (0..laws.len()).filter(|law| !has_trial(entry, &laws[*law])).collect();
     for preset in entry.presets {
@@ -37,7 +37,7 @@ fn without_evidence(entry: &Entry) -> Vec<LawInfo> {
         if !open.is_empty() {
             let mut search = Search::of_preset(entry, preset, STATES);
             search.order.go_on = true;
-            let findings = search.finish();
+            let findings = search.finish(entry);
             open.retain(|law| findings.laws[*law].way().is_none());
         }
     }

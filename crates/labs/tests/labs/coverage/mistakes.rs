@@ -1,10 +1,11 @@
 //! The search that the page proposes catches each mistake, and the failure of each preset.
 
 use super::{Search, play, unexcused};
-use kernel::Verdict;
-use lab_kit::check::Mistake;
-use lab_kit::check::findings::Answer;
+use kernel::check::Cut;
+use kernel::{Kind, Verdict};
+use lab_kit::check::findings::{Answer, End};
 use lab_kit::check::scope::{mistakes, read_limits};
+use lab_kit::check::{Mistake, words};
 use lab_kit::{Entry, Preset};
 
 tests! {
@@ -49,7 +50,7 @@ fn every_preset_with_a_mistake_or_a_broken_law_fails_its_search(
     unexcused(entry, &presets.filter_map(failure).collect::<Vec<_>>(), UNCAUGHT_PRESETS)
 }
 
-fn catch_mistake(entry: &Entry, mistake: &Mistake) -> Result<(), String> {
+fn catch_mistake(entry: &'static Entry, mistake: &Mistake) -> Result<(), String> {
     let mut knobs = entry.corrected_defaults();
     if let Some(small) = entry.small {
         small.turn(entry, &mut knobs);
@@ -65,7 +66,7 @@ fn catch_mistake(entry: &Entry, mistake: &Mistake) -> Result<(), String> {
     if mistakes(entry, &entry.corrected_defaults()).contains(&mistake) {
         wrong.order.limits = read_limits(entry, wrong.order.limits, mistake.budgets)?;
     }
-    let caught = wrong.finish();
+    let caught = wrong.finish(entry);
     if caught.broken() == 0 {
         return Err(format!("breaks no law in {} states: {:?}", caught.count.distinct, caught.end));
     }
@@ -74,23 +75,33 @@ fn catch_mistake(entry: &Entry, mistake: &Mistake) -> Result<(), String> {
     knobs[index] = value;
     let mut right = Search::new(entry, knobs, None, STATES);
     right.order.limits = wrong.order.limits;
-    right.order.depth = caught.count.depth;
     right.order.go_on = true;
-    let is_broken = |answer: &Answer| matches!(answer, Answer::Broken(..));
-    let mut laws = caught.laws.iter().zip(right.finish().laws);
-    match laws.any(|(with, without)| is_broken(with) && !is_broken(&without)) {
+    let laws = entry.run(entry.presets[0].key)?.laws();
+    let is_broken = |law: &usize| matches!(caught.laws[*law], Answer::Broken(..));
+    let broken: Vec<_> = (0..laws.len()).filter(is_broken).collect();
+    // Only a search of all states can say that there is always a way back.
+    if broken.iter().any(|law| laws[*law].kind != Kind::Recoverable) {
+        right.order.depth = caught.count.depth;
+    }
+    let repaired = right.finish(entry);
+    let bounds = [Cut::Depth(right.order.depth), Cut::Horizon].map(|it| End::Cut(words::cut(&it)));
+    if repaired.end != End::Complete && !bounds.contains(&repaired.end) {
+        let (end, reached, depth) = (repaired.end, repaired.count.depth, caught.count.depth);
+        return Err(format!("has a fix whose search ends at depth {reached} of {depth}: {end:?}"));
+    }
+    match broken.iter().any(|law| repaired.laws[*law] == Answer::Holds) {
         true => Ok(()),
         false => Err("breaks only laws that are broken without it too".to_owned()),
     }
 }
 
-fn catch_preset(entry: &Entry, preset: &Preset) -> Result<(), String> {
+fn catch_preset(entry: &'static Entry, preset: &Preset) -> Result<(), String> {
     let breaks_a_law =
         || play(entry, preset).verdicts().iter().any(|it| matches!(it, Verdict::Broken(_)));
     if mistakes(entry, &entry.recipe(preset).knobs).is_empty() && !breaks_a_law() {
         return Ok(());
     }
-    let findings = Search::of_preset(entry, preset, STATES).finish();
+    let findings = Search::of_preset(entry, preset, STATES).finish(entry);
     match findings.broken() {
         0 => {
             Err(format!("breaks no law in {} states: {:?}", findings.count.distinct, findings.end))

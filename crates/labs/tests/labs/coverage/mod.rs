@@ -35,10 +35,8 @@ impl Search {
         Search::new(entry, entry.recipe(preset).knobs, Some(preset.key), states)
     }
 
-    fn finish(&self) -> Findings {
-        let mut job = crate::runner::begin(&self.order, self.is_small).unwrap();
-        while job.advance(1 << 12) {}
-        job.findings(0)
+    fn finish(&self, entry: &'static Entry) -> Findings {
+        crate::searches::finished(entry, &self.order, self.is_small).unwrap()
     }
 }
 
