@@ -80,12 +80,15 @@ fn catch_mistake(entry: &'static Entry, mistake: &Mistake) -> Result<(), String>
     let is_broken = |law: &usize| matches!(caught.laws[*law], Answer::Broken(..));
     let broken: Vec<_> = (0..laws.len()).filter(is_broken).collect();
     // Only a search of all states can say that there is always a way back.
-    if broken.iter().any(|law| laws[*law].kind != Kind::Recoverable) {
+    if broken.iter().all(|law| laws[*law].kind != Kind::Recoverable) {
         right.order.depth = caught.count.depth;
     }
     let repaired = right.finish(entry);
     let bounds = [Cut::Depth(right.order.depth), Cut::Horizon].map(|it| End::Cut(words::cut(&it)));
-    if repaired.end != End::Complete && !bounds.contains(&repaired.end) {
+    let is_whole = repaired.end == End::Complete || bounds.contains(&repaired.end);
+    // A search that ends at a breach has not expanded its last level, so this one may be cut there.
+    let is_as_deep = caught.end == End::Breached && repaired.count.depth >= caught.count.depth;
+    if !is_whole && !is_as_deep {
         let (end, reached, depth) = (repaired.end, repaired.count.depth, caught.count.depth);
         return Err(format!("has a fix whose search ends at depth {reached} of {depth}: {end:?}"));
     }
