@@ -15,6 +15,8 @@ tests! {
 }
 
 const STATES: u64 = 200_000;
+/// A mistake can be caught early in a level, but its fix must hold in all of that level.
+const REPAIRED_STATES: u64 = 2_000_000;
 
 /// Lab, preset, and the reason why the proposed search misses its failure.
 const UNCAUGHT_PRESETS: &[(&str, &str, &str)] = &[
@@ -73,7 +75,7 @@ fn catch_mistake(entry: &'static Entry, mistake: &Mistake) -> Result<(), String>
     // The same faults may break a law of the right protocol too. That would not be the mistake's doing.
     let (index, value) = mistake.repair(entry).ok_or("has no fix")?;
     knobs[index] = value;
-    let mut right = Search::new(entry, knobs, None, STATES);
+    let mut right = Search::new(entry, knobs, None, REPAIRED_STATES);
     right.order.limits = wrong.order.limits;
     right.order.go_on = true;
     let laws = entry.run(entry.presets[0].key)?.laws();
@@ -85,10 +87,7 @@ fn catch_mistake(entry: &'static Entry, mistake: &Mistake) -> Result<(), String>
     }
     let repaired = right.finish(entry);
     let bounds = [Cut::Depth(right.order.depth), Cut::Horizon].map(|it| End::Cut(words::cut(&it)));
-    let is_whole = repaired.end == End::Complete || bounds.contains(&repaired.end);
-    // A search that ends at a breach has not expanded its last level, so this one may be cut there.
-    let is_as_deep = caught.end == End::Breached && repaired.count.depth >= caught.count.depth;
-    if !is_whole && !is_as_deep {
+    if repaired.end != End::Complete && !bounds.contains(&repaired.end) {
         let (end, reached, depth) = (repaired.end, repaired.count.depth, caught.count.depth);
         return Err(format!("has a fix whose search ends at depth {reached} of {depth}: {end:?}"));
     }
