@@ -72,6 +72,7 @@ pub(super) struct Pending {
     /// What the user has asked meanwhile, in order.
     pub(super) messages: Vec<PageMsg>,
     is_loading: bool,
+    is_retry: bool,
     missing: Option<Missing>,
 }
 
@@ -87,7 +88,8 @@ impl LabPage {
         if self.controls.is_some() || self.pending.is_loading {
             return;
         }
-        (self.pending.is_loading, self.pending.missing) = (true, None);
+        self.pending.is_loading = true;
+        self.pending.is_retry = self.pending.missing.take().is_some();
         let (link, lab) = (ctx.link().clone(), ctx.props().lab);
         spawn_local(async move {
             link.send_message(PageMsg::ControlsLoaded(Controls::load(lab).await.err()));
@@ -104,7 +106,7 @@ impl LabPage {
         }
     }
 
-    /// Goes to a stop at once. Anything else waits for the controls, and so does all that is asked after it.
+    /// Pauses or goes to a stop at once. Anything else waits for the controls, unless a stop is asked for after it.
     pub(super) fn update_story(&mut self, ctx: &Context<Self>, msg: PageMsg) {
         let asked = match &msg {
             PageMsg::Do(msg) => Some(msg.clone()),
@@ -113,15 +115,25 @@ impl LabPage {
         };
         let stops = ctx.props().lab.guide.story.len();
         match (asked, &mut self.session) {
-            (Some(Msg::Guide(Ask::Stop(nth))), Ok(session))
-                if nth < stops && self.pending.messages.is_empty() =>
-            {
+            (Some(Msg::Guide(Ask::Stop(nth))), Ok(session)) if nth < stops => {
+                self.pending.messages.clear();
                 self.guide.go_to(nth, session);
                 self.wanted = Some(super::guided::TOP);
                 self.show.is_arranged = false;
                 self.renew(ctx);
             }
-            _ => {
+            (Some(Msg::Toggle), Ok(session)) if session.is_playing() => {
+                session.toggle();
+                self.renew(ctx);
+            }
+            (asked, session) => {
+                // These name something of this moment, so the run must not go on.
+                if let (Some(Msg::Deed(_) | Msg::Act(_) | Msg::Event(..)), Ok(session)) =
+                    (asked, session)
+                    && session.is_playing()
+                {
+                    session.toggle();
+                }
                 self.pending.messages.push(msg);
                 self.load_controls(ctx);
             }
@@ -138,6 +150,6 @@ impl LabPage {
             return Some(failure("The rest of this page", why, again));
         }
         let loading = || tag!(p, role: "status").text("Loading the rest of this page…");
-        (!self.pending.messages.is_empty()).then(loading)
+        (self.pending.is_retry || !self.pending.messages.is_empty()).then(loading)
     }
 }

@@ -367,7 +367,8 @@ impl Session {
         STEPS_PER_LOOK.div_ceil(self.run.machine().step_cost())
     }
 
-    fn toggle(&mut self) {
+    /// Plays or pauses. A paused walk to a stop can go on.
+    pub(crate) fn toggle(&mut self) {
         let was_moving = self.is_active();
         (self.ahead, self.journey) = (None, None);
         self.is_playing = !was_moving;

@@ -110,8 +110,14 @@ test("a story goes from stop to stop without the controls, and another tab opens
   await page.waitForURL(/story=2$/);
   await page.keyboard.press("ArrowRight");
   await page.waitForURL(/story=3$/);
+  const loading = page.getByRole("status").filter({ hasText: "Loading the rest of this page" });
+  await page.getByRole("tab", { name: "Lesson" }).click();
+  await loading.waitFor();
+  await page.getByRole("button", { name: /^Next/ }).click();
+  await page.waitForURL(/story=4$/);
+  await loading.waitFor({ state: "detached" });
   await page.getByRole("tab", { name: "Play" }).click();
-  await page.getByRole("status").filter({ hasText: "Loading the rest of this page" }).waitFor();
+  await loading.waitFor();
   release();
   await page.getByRole("tab", { name: "Play", selected: true }).waitFor();
   await page.locator(".presets select").waitFor();

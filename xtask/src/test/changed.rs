@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use anyhow::Result;
-use cargo_metadata::MetadataCommand;
+use cargo_metadata::{MetadataCommand, Target};
 
 use super::count::Counts;
 use super::{Context, Outcome, cases, count, lab};
@@ -45,6 +45,13 @@ pub fn changed(context: &Context<'_>) -> Result<Outcome> {
             _ => changed.extend(owner(&root.join(file), &packages)),
         }
     }
+    // Cargo refuses to test a kind of target that no chosen package has.
+    let has = |name: &str, is_of_kind: fn(&Target) -> bool| {
+        let package = metadata.packages.iter().find(|package| package.name == name);
+        package.is_some_and(|package| package.targets.iter().any(is_of_kind))
+    };
+    let is_library = |target: &Target| target.is_lib() || target.is_proc_macro();
+    changed.retain(|name| has(name, is_library) || has(name, Target::is_bin));
     if labs.is_empty() && changed.is_empty() {
         return Ok(Outcome::Skipped("no package has changed".to_owned()));
     }
@@ -55,7 +62,10 @@ pub fn changed(context: &Context<'_>) -> Result<Outcome> {
     }
     if !changed.is_empty() {
         let mut cargo = context.tools.command("cargo");
-        cargo.args(["test", "--no-fail-fast", "--lib", "--bins"]);
+        cargo.args(["test", "--no-fail-fast", "--bins"]);
+        if changed.iter().any(|name| name.starts_with("lab") || has(name, is_library)) {
+            cargo.arg("--lib");
+        }
         cargo.args(changed.iter().flat_map(|package| ["--package", package]));
         if changed.iter().any(|package| package.starts_with("lab")) {
             cargo.args(["--package", "labs", "--features", "labs/view"]);
