@@ -28,9 +28,10 @@ pub fn number(figure: &Figure) -> String {
     figure.value.map_or_else(|| "–".to_owned(), |value| amount(value, figure.unit))
 }
 
-/// A number with its unit, where it has one.
+/// A number with its unit, where it has one. A percentage below 100 is not rounded up to it.
 pub fn amount(value: f64, unit: &str) -> String {
-    in_digits(value, unit, DIGITS)
+    let is_part = unit == "%" && value < 100.0;
+    in_digits(if is_part { value.min(99.99) } else { value }, unit, DIGITS)
 }
 
 /// An estimate and its 95 % interval, as "3.210 ms" and "(95 %: 3.100 to 3.300)". Both have enough digits to tell
@@ -56,6 +57,7 @@ mod tests {
         let figure = |value, unit| Figure { key: "k", label: "l", value, unit };
         assert_eq!(number(&figure(Some(10_000.0), "")), "10,000");
         assert_eq!(number(&figure(Some(4.9536), "%")), "4.954 %");
+        assert_eq!([99.999, 100.0].map(|it| amount(it, "%")), ["99.99 %", "100 %"]);
         assert_eq!(number(&figure(Some(123.456), "ms")), "123.5 ms");
         assert_eq!(number(&figure(Some(-0.5), "")), "−0.5000");
         assert_eq!(number(&figure(None, "%")), "–");

@@ -38,7 +38,7 @@ test("the picture follows a typed name, and the link keeps its sign-up", async (
   await shows("<b>zoë & co is perhaps taken");
 
   await page.getByLabel("Names to hold").fill("1,000,000,000");
-  await page.getByText(/^1\.20\sGB: 9\.59 bits per name, and 7 hashes/).waitFor();
+  await page.getByText(/^1\.2 GB: 9\.59 bits per name, and 7 hashes/).waitFor();
   assert.deepEqual(await violations(page, ".bloom-tools"), []);
   assert.deepEqual(complaints, []);
   await close();

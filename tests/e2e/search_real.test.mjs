@@ -95,7 +95,7 @@ test("the index stays after a refusal, a file without text and a cancel", async 
   const workers = page.workers().length;
 
   await drop({ "a.txt": ["0123456789", 3e6], "b.txt": ["0123456789", 3e6] });
-  await says("That is 60.0 MB, and the limit is 50 MB");
+  await says("That is 60 MB, and the limit is 50 MB");
   await choose({ "scan.pdf": "%PDF-1.7" });
   await says("scan.pdf is left out");
 

@@ -2,6 +2,8 @@
 
 pub(crate) mod lab_view;
 pub mod lazy;
+#[doc(hidden)]
+pub mod news;
 pub mod pick;
 pub(crate) mod scene;
 pub mod space_time;

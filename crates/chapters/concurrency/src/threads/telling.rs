@@ -1,6 +1,7 @@
 //! The model in plain words: facts for the log, names of buttons and steps, figures.
 
 use kernel::{Figure, Said, Span, Tone};
+use lab_kit::measure::numbers::counted;
 
 use super::model::{Action, Event, Fact, Reason, Threads, What};
 use super::program::{Id, Lock, Op};
@@ -192,7 +193,6 @@ pub(super) fn figures(model: &Threads, state: &State) -> Vec<Figure> {
 /// The picture in one or two sentences.
 pub(super) fn summary(model: &Threads, state: &State) -> String {
     let load = model.load(state);
-    let things = |n: usize, one: &str| format!("{n} {one}{}", if n == 1 { "" } else { "s" });
     let mut parts = vec![format!("{} on a core", load.running)];
     for (count, what) in [
         (load.ready, "ready"),
@@ -211,8 +211,8 @@ pub(super) fn summary(model: &Threads, state: &State) -> String {
     };
     format!(
         "{} and {}: {}.{counter}",
-        things(model.scripts.len(), "thread"),
-        things(state.room.cores.len(), "core"),
+        counted(model.scripts.len() as u64, "thread"),
+        counted(state.room.cores.len() as u64, "core"),
         parts.join(", "),
     )
 }

@@ -10,11 +10,7 @@ use super::trees::{B_TREE, Batch, LSM_TREE, NAMES};
 use kernel::decimal::fixed;
 use kernel::{Said, Tone};
 use lab_kit::check::words::whole;
-
-pub fn counted(count: impl Into<u64>, noun: &str) -> String {
-    let count = count.into();
-    format!("{} {noun}{}", whole(count), if count == 1 { "" } else { "s" })
-}
+use lab_kit::measure::numbers::counted;
 
 pub fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60 % 24, minute % 60)

@@ -2,7 +2,7 @@
 
 use super::action::Action;
 use super::disk::Fate;
-use super::fact::{Fact, counted};
+use super::fact::Fact;
 use super::knobs::{Drive, Fsync, Settings};
 use super::laws::*;
 use super::model::WriteAheadLog;
@@ -16,6 +16,7 @@ use lab_kit::check::grid::{Axis, Claim, Grid};
 use lab_kit::check::{Coverage, Mean, Mistake, Small, Trial};
 use lab_kit::guide::{Guide, Scenario};
 use lab_kit::measure::Formula;
+use lab_kit::measure::numbers::counted;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
 lab_kit::presets! { Settings::KNOBS;

@@ -3,6 +3,7 @@
 use super::observer::Audit;
 use super::page::{TOTAL, Transfer, name};
 use kernel::{Said, Tone};
+use lab_kit::measure::numbers::counted;
 
 /// Why the database refuses to open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -85,11 +86,6 @@ pub enum Fact {
     RedoEnded,
     Failed(Damage),
     Opened(Audit),
-}
-
-/// A count with its noun: “1 record”, “2 records”.
-pub fn counted(count: u32, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 fn sum([ann, bob]: [i32; 2]) -> String {

@@ -1,12 +1,13 @@
 //! The laws. They are judged from the replies that clients get, and from the files on the disk.
 
-use super::fact::{Damage, Fact, Replay, counted};
+use super::fact::{Damage, Fact, Replay};
 use super::knobs::Settings;
 use super::log::Record;
 use super::page::{TOTAL, name};
 use super::state::{Phase, State};
 use kernel::law::Holds;
 use kernel::{Law, Model};
+use lab_kit::measure::numbers::counted;
 
 pub const ATOMIC: &str = "No transfer is half done";
 pub const CONSISTENT: &str = "No balance is below zero";

@@ -1,6 +1,7 @@
 //! What happens in the blog, in words: the log, the captions and the buttons.
 
 use kernel::{Said, Tone};
+use lab_kit::measure::numbers::counted;
 
 use super::action::Action;
 use super::fact::{Fact, Page};
@@ -92,7 +93,7 @@ pub(super) fn say(blog: &Blog, fact: &Fact) -> Said {
             name(reader),
             of(blog, *scope),
             nth + 1,
-            things(shards.len(), "shard"),
+            counted(shards.len(), "shard"),
         )),
         Fact::Read(page) => say_page(blog, page),
         Fact::Joined { shard, movers, users } => Said::mark(
@@ -108,7 +109,7 @@ pub(super) fn say(blog: &Blog, fact: &Fact) -> Said {
         }
         Fact::Copied { user, from, to, posts } => Said::plain(format!(
             "Shard {to} receives {} of {} from shard {from}",
-            things((*posts).into(), "post"),
+            counted(*posts, "post"),
             name(user),
         )),
         Fact::Lost { shard, kept, lost } => Said::mark(
@@ -129,7 +130,7 @@ pub(super) fn say(blog: &Blog, fact: &Fact) -> Said {
 }
 
 fn say_page(blog: &Blog, page: &Page) -> Said {
-    let rows = things(page.rows.len() as u32, "row");
+    let rows = counted(page.rows.len() as u32, "row");
     let whose = format!(
         "{} gets page {} of {}",
         blog.user_name(page.reader),
@@ -166,13 +167,6 @@ pub(super) fn of(blog: &Blog, scope: Scope) -> String {
     }
 }
 
-fn things(count: u32, what: &str) -> String {
-    match count {
-        1 => format!("1 {what}"),
-        count => format!("{count} {what}s"),
-    }
-}
-
 pub(super) fn name_event(blog: &Blog, event: &Event) -> String {
     let name = |user: &User| blog.user_name(*user);
     match event {
@@ -199,7 +193,7 @@ pub(super) fn caption(blog: &Blog, event: &Event) -> String {
         Body::Rows { posts, elsewhere, .. } if posts.is_empty() && !elsewhere.is_empty() => {
             "not here".to_owned()
         }
-        Body::Rows { posts, .. } => things(posts.len() as u32, "post"),
+        Body::Rows { posts, .. } => counted(posts.len() as u32, "post"),
         Body::Put { user, .. } => format!("post of {}", name(user)),
         Body::Delete { id, .. } => format!("delete {id}"),
         Body::Done { id: Some(id), .. } => format!("stored {id}"),
@@ -207,7 +201,7 @@ pub(super) fn caption(blog: &Blog, event: &Event) -> String {
         Body::Elsewhere { user, .. } => format!("{} not here", name(user)),
         Body::Hand { user, .. } => format!("hand over {}", name(user)),
         Body::Copy { user, posts, .. } => {
-            format!("{}, {}", name(user), things(posts.len() as u32, "post"))
+            format!("{}, {}", name(user), counted(posts.len() as u32, "post"))
         }
         Body::Here { user, .. } => format!("{} is here", name(user)),
         Body::Forget { user, .. } => format!("forget {}", name(user)),
@@ -241,7 +235,7 @@ pub(super) fn summary(_: &Blog, state: &State) -> String {
             format!(
                 "{} has {}",
                 shard(number),
-                things(state.shard(number).posts().count() as u32, "post")
+                counted(state.shard(number).posts().count() as u32, "post")
             )
         })
         .collect();
@@ -252,5 +246,5 @@ pub(super) fn summary(_: &Blog, state: &State) -> String {
         .collect();
     let down = if down.is_empty() { "none".to_owned() } else { down.join(", ") };
     let moving = state.accounts.iter().filter(|account| account.moving.is_some()).count() as u32;
-    format!("{}. Down: {down}. {} being moved.", posts.join(", "), things(moving, "user"))
+    format!("{}. Down: {down}. {} being moved.", posts.join(", "), counted(moving, "user"))
 }

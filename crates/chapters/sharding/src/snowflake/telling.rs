@@ -8,6 +8,7 @@ use super::model::{Event, Snowflake, State};
 use super::worker::{Stall, Worker};
 use kernel::decimal::{fixed, thousands};
 use kernel::{Figure, Row, Said, Tone};
+use lab_kit::measure::numbers::counted;
 
 /// A worker's name, by its place.
 pub fn worker(at: u8) -> String {
@@ -35,14 +36,6 @@ fn drift(permille: i16) -> String {
     format!("{} % {side}", fixed(f64::from(permille.unsigned_abs()) / 10.0, 1))
 }
 
-/// Ticks.
-fn ticks(number: u64) -> String {
-    match number {
-        1 => "1 tick".to_owned(),
-        number => format!("{} ticks", thousands(&number.to_string())),
-    }
-}
-
 /// Why a worker makes no ids.
 pub fn why(stall: Stall) -> &'static str {
     match stall {
@@ -67,7 +60,7 @@ pub(super) fn say(fact: &Fact) -> Said {
             Said::plain(format!("{} continues after {lasted}", worker(*at)))
         }
         Fact::Refused { worker: at, behind } => {
-            let behind = ticks(*behind);
+            let behind = counted(*behind, "tick");
             let text = format!("its clock is {behind} behind its last id");
             Said::mark(Tone::Wait, format!("{} refused a request: {text}", worker(*at)))
         }
@@ -158,7 +151,7 @@ pub(super) fn name_action(action: &Action) -> String {
     match action {
         Action::Jump(at, by) => {
             let way = if *by < 0 { "back" } else { "ahead" };
-            let by = ticks(u64::from(by.unsigned_abs()));
+            let by = counted(by.unsigned_abs(), "tick");
             format!("Set the clock of {} {way} by {by}", worker(*at))
         }
         Action::Set(at, error) => {

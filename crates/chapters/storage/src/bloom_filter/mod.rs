@@ -20,8 +20,6 @@ mod server;
 mod sources;
 mod state;
 #[cfg(feature = "view")]
-mod units;
-#[cfg(feature = "view")]
 mod view;
 mod words;
 

@@ -7,6 +7,7 @@ use super::table::{Table, Work};
 use kernel::decimal::fixed;
 use kernel::{Figure, Said, Tone};
 use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::{counted, percentage};
 
 /// A fact in plain words.
 pub(super) fn say(fact: &Fact) -> Said {
@@ -15,24 +16,28 @@ pub(super) fn say(fact: &Fact) -> Said {
         Fact::Loaded(kind, rows, work, is_appended) => {
             let how = if *is_appended { "appended" } else { "sorted and inserted one by one" };
             let (name, rows) = (kind.label(), whole(u64::from(*rows)));
-            Said::plain(format!("{name}: {rows} rows {how}, {} read", pages(work.read)))
+            Said::plain(format!("{name}: {rows} rows {how}, {} read", counted(work.read, "page")))
         }
         Fact::LookedUp(kind, which, [found, _], work) => {
             let which = match which {
                 Which::Recent => "recent",
                 Which::Any => "random",
             };
-            let (name, read) = (kind.label(), pages(work.read));
+            let (name, read) = (kind.label(), counted(work.read, "page"));
             let tone = if work.read > *found / 4 { Tone::Wait } else { Tone::Ok };
             let text = format!("{name}: {found} {which} rows looked up, {read} read from the disk");
             Said { text, tone, mark: false }
         }
         Fact::Rebuilt(kind, before, after) => {
             let name = kind.label();
-            Said::plain(format!("{name}: rebuilt, {} become {}", pages(*before), pages(*after)))
+            Said::plain(format!(
+                "{name}: rebuilt, {} become {}",
+                counted(*before, "page"),
+                counted(*after, "page")
+            ))
         }
         Fact::Resized(room) => {
-            Said::mark(Tone::Wait, format!("each pool now has room for {}", pages(*room)))
+            Said::mark(Tone::Wait, format!("each pool now has room for {}", counted(*room, "page")))
         }
         Fact::Finished(kind, sum) => finished(*kind, sum),
     }
@@ -45,7 +50,8 @@ fn inserted(kind: KeyKind, rows: &[u32], work: &Work) -> Said {
         [row] => format!("row {}", whole(u64::from(*row))),
         rows => format!("{} rows", whole(rows.len() as u64)),
     };
-    let part = |count: u32, what: &str| (count > 0).then(|| [&*pages(count), what].concat());
+    let part =
+        |count: u32, what: &str| (count > 0).then(|| [&*counted(count, "page"), what].concat());
     let parts = [
         part(work.inner_splits, " split"),
         part(work.edge_splits, " added at the end"),
@@ -73,24 +79,16 @@ fn finished(kind: KeyKind, sum: &Sum) -> Said {
         "{}: {} rows in {}, leaves {} % full, {} bytes written per row",
         kind.label(),
         whole(u64::from(rows)),
-        pages(count),
-        percent(fill_ppm),
+        counted(count, "page"),
+        fixed(f64::from(fill_ppm) / 10_000.0, 0),
         whole(bytes_written / u64::from(rows.max(1))),
     );
     Said::mark(Tone::Ok, text)
 }
 
-/// So many pages.
-pub(super) fn pages(count: u32) -> String {
-    match count {
-        1 => "1 page".to_owned(),
-        count => [&*whole(u64::from(count)), " pages"].concat(),
-    }
-}
-
-/// Parts of a million in whole per cent.
+/// Parts of a million as a percentage.
 pub(super) fn percent(ppm: u32) -> String {
-    fixed(f64::from(ppm) / 10_000.0, 0)
+    percentage(f64::from(ppm) / 1e6)
 }
 
 pub(super) fn name_event(model: &IndexPages, event: &Event) -> String {
@@ -108,7 +106,7 @@ pub(super) fn name_action(action: &Action) -> String {
         Action::Load(rows) => format!("sort {} rows, then insert", whole(u64::from(*rows))),
         Action::LookUp(Which::Recent) => "look up 100 recent rows".to_owned(),
         Action::LookUp(Which::Any) => "look up 100 random rows".to_owned(),
-        Action::Pool(room) => format!("make each pool {}", pages(*room)),
+        Action::Pool(room) => format!("make each pool {}", counted(*room, "page")),
         Action::Rebuild => "rebuild each tree".to_owned(),
     }
 }
@@ -157,8 +155,8 @@ pub(super) fn summary(state: &State) -> String {
         let read = table.sum.0.read;
         let name = kind.label();
         format!(
-            "{name}: {}, leaves {full} % full, {} read.",
-            pages(table.pages()),
+            "{name}: {}, leaves {full} full, {} read.",
+            counted(table.pages(), "page"),
             whole(read.into())
         )
     };

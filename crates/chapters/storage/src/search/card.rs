@@ -5,13 +5,14 @@ use super::knobs::Settings;
 use super::laws::*;
 use super::model::{Focus, FullTextSearch, State};
 use super::sources::{EXPLAIN, EXPLAIN_6, NEAR_REAL_TIME, RANK_BM25};
-use super::steps::{Action, named, texts};
+use super::steps::{Action, named};
 use super::{guide, lesson};
 use kernel::Knob;
 use kernel::sweep::Length;
 use lab_kit::check::{Coverage, Mean, Mistake, Printed, Small, Trial};
 use lab_kit::guide::{Guide, Scenario};
 use lab_kit::measure::Formula;
+use lab_kit::measure::numbers::counted;
 use lab_kit::{Card, Data, Lab, Lesson, Preset, Source};
 use std::borrow::Cow;
 
@@ -216,7 +217,7 @@ impl Lab for FullTextSearch {
             reply.differences.iter().take(3).map(|(id, it)| ["; ", &it.words(*id)].concat());
         format!(
             "An inverted index of {}. The query {} finds {}{}{}.{}",
-            texts(state.live().count() as u32),
+            counted(state.live().count() as u32, "text"),
             state.query,
             named(&hits),
             if (2..=8).contains(&hits.len()) { ", in this order" } else { "" },

@@ -3,6 +3,7 @@
 use super::walk::Verdict;
 use kernel::decimal::fixed;
 use kernel::{Allowance, Budget, Said, Span, Tone};
+use lab_kit::measure::numbers::counted;
 use std::ops::Range;
 use std::rc::Rc;
 use text_index::DocId;
@@ -172,7 +173,10 @@ impl Fact {
                 let from =
                     if of.len() > 1 { format!(" of {} segments", of.len()) } else { String::new() };
                 match &dropped[..] {
-                    [] => Said::plain(format!("a merge{from} copies {}", texts(merge.copied()))),
+                    [] => Said::plain(format!(
+                        "a merge{from} copies {}",
+                        counted(merge.copied(), "text")
+                    )),
                     _ => Said::mark(Tone::Ok, format!("a merge{from} drops {}", named(dropped))),
                 }
             }
@@ -180,21 +184,16 @@ impl Fact {
             Fact::Ranked { best: None, .. } => Said::mark(Tone::Wait, "the query finds no text"),
             Fact::Ranked { hits, best: Some(best) } => Said::mark(
                 Tone::Ok,
-                format!("the query finds {}, and text {best} ranks first", texts(*hits)),
+                format!("the query finds {}, and text {best} ranks first", counted(*hits, "text")),
             ),
         }
     }
 }
 
-/// “1 text”, “2 texts”.
-pub fn texts(count: u32) -> String {
-    format!("{count} text{}", if count == 1 { "" } else { "s" })
-}
-
 /// “no text”, “text 3”, “texts 3, 6”, and for many “12 texts”.
 pub fn named(ids: &[DocId]) -> String {
     if ids.len() > 8 {
-        return texts(ids.len() as u32);
+        return counted(ids.len() as u32, "text");
     }
     let list = ids.iter().map(DocId::to_string).collect::<Vec<_>>().join(", ");
     [["no text", "text ", "texts "][ids.len().min(2)], &list].concat()

@@ -8,7 +8,7 @@ use super::laws::{
 use super::lesson::LESSON;
 use super::metrics::FORMULAS;
 use super::state::State;
-use super::words::{Action, seconds};
+use super::words::Action;
 use crate::limits::Algorithm;
 use kernel::sweep::Length;
 use kernel::{Knob, Span};
@@ -16,6 +16,7 @@ use lab_kit::check::Trial::{self, Breaks, Broken, Proved, Shortest, Shows};
 use lab_kit::check::{Coverage, Mean, Mistake, Small};
 use lab_kit::guide::{Guide, Scenario};
 use lab_kit::measure::Formula;
+use lab_kit::measure::numbers::seconds;
 use lab_kit::{Card, Data, Lab, Lesson, Preset};
 
 lab_kit::presets! { RateLimiter::KNOBS;

@@ -2,7 +2,8 @@
 
 use crate::limits::{Algorithm, Decision, Limiter};
 use kernel::decimal::plain;
-use kernel::{Said, Span, Time, Tone};
+use kernel::{Said, Time, Tone};
+use lab_kit::measure::numbers::seconds;
 
 /// What happens by itself.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -101,9 +102,4 @@ fn judged(number: u64, decisions: &[Option<Decision>; 5]) -> Said {
 /// Thousandths as a number, cut after one place.
 pub fn amount(thousandths: u64) -> String {
     plain((thousandths / 100) as f64 / 10.0)
-}
-
-/// A length of time, cut after two places.
-pub fn seconds(span: Span) -> String {
-    plain((span.as_micros() / 10_000) as f64 / 100.0) + " s"
 }

@@ -1,5 +1,6 @@
 //! The plan and the comparison, as text and as JSON.
 
+use lab_kit::measure::numbers::counted;
 use serde_json::{Map, Value, json};
 
 use super::assumptions;
@@ -59,10 +60,9 @@ fn sizes(design: &Design) -> [(&'static str, String); 5] {
     let size = |part: Part| {
         let copies = if part == Part::Database { design.get("replicas") as usize + 1 } else { 1 };
         let (cores, work) = (design.cores(part), design.work(part) / 1e3);
-        let unit = if cores == 1 { "core" } else { "cores" };
         match design.machines(part) * copies {
             0 => "none".to_owned(),
-            machines => format!("{machines} × {cores} {unit}, {work:.1} ms"),
+            machines => format!("{machines} × {}, {work:.1} ms", counted(cores as u64, "core")),
         }
     };
     [

@@ -2,19 +2,6 @@
 
 use kernel::decimal::significant;
 
-/// A count, its thousands apart.
-pub fn count(number: u64) -> String {
-    let digits = number.to_string();
-    let mut out = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            out.push(',');
-        }
-        out.push(digit);
-    }
-    out
-}
-
 /// Items a second, in three digits and a unit.
 pub fn rate(a_second: f64) -> String {
     let (size, unit) = match a_second {
@@ -36,7 +23,6 @@ mod tests {
 
     #[test]
     fn numbers_are_read_at_a_glance() {
-        assert_eq!([0, 999, 1_000, 10_000_000].map(count), ["0", "999", "1,000", "10,000,000"]);
         assert_eq!(rate(3_456_789.0), "3.46 M");
         assert_eq!(rate(123_456.0), "123 k");
         assert_eq!(rate(12.34), "12.3");

@@ -1,10 +1,11 @@
 //! What is happening, in a sentence, and the results of the check and of the comparison.
 
-use super::figures::{count, rate, times};
+use super::figures::{rate, times};
 use super::panel::{Aim, Wish};
 use super::race::{Race, Row};
 use super::run::{Run, Verdict};
 use super::stage::name;
+use lab_kit::measure::numbers::count;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -108,7 +109,7 @@ fn running(run: &Run, aim: Aim) -> String {
 fn over(run: &Run, has_dead: bool) -> (&'static str, String) {
     let (head, tail) = run.positions();
     if has_dead {
-        let left = count(tail.wrapping_sub(head).into());
+        let left = count(tail.wrapping_sub(head));
         return (
             "tone-wait",
             ["All surviving threads have ended; ", &left, " items are left in the queue."].concat(),
@@ -190,7 +191,7 @@ fn table(race: &Race) -> Tag {
     let row = |row: Row| {
         tag!(tr)
             .key(row.batch)
-            .child(tag!(th, scope: "row").text(count(row.batch.into())))
+            .child(tag!(th, scope: "row").text(count(row.batch)))
             .child(shown(row.ring, rate))
             .child(shown(row.messages, rate))
             .child(shown(row.ratio(), times))

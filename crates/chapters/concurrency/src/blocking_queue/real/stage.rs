@@ -1,11 +1,12 @@
 //! The threads left and right of the ring, as they are now.
 
 use super::controls::Setup;
-use super::figures::{count, rate};
+use super::figures::rate;
 use super::panel::Wish;
 use super::run::{Run, Seen, Way};
 use super::speed::Speed;
 use super::words::State;
+use lab_kit::measure::numbers::count;
 use widgets::circle::Place;
 use widgets::lock::{self, Lock};
 use widgets::tag;
@@ -57,12 +58,11 @@ impl Stage<'_> {
             .child(tag!(span, class: "sign", "aria-hidden": "true").text(sign))
             .text([" ", words].concat());
         let moved = if thread < self.setup.producers { " put" } else { " got" };
-        let moved =
-            seen.map_or_else(String::new, |seen| [&count(seen.count.into()), moved].concat());
+        let moved = seen.map_or_else(String::new, |seen| [&count(seen.count), moved].concat());
         let late = seen.filter(|seen| seen.timeouts > 0).map(|seen| {
             let times = if seen.timeouts == 1 { " time-out of 1 s" } else { " time-outs of 1 s" };
             tag!(span, class: "queue-late tone-lost")
-                .text(["! ", &count(seen.timeouts.into()), times].concat())
+                .text(["! ", &count(seen.timeouts), times].concat())
         });
         tag!(li, class: class)
             .key(thread)
@@ -99,9 +99,8 @@ impl Stage<'_> {
         // The two were not read at one instant.
         let depth = (tail.wrapping_sub(head) as i32).max(0) as u32;
         let depth = if has_bound { depth.min(capacity) } else { depth };
-        let bound =
-            if has_bound { [" of ", &count(capacity.into())].concat() } else { String::new() };
-        let of = count(depth.into()) + &bound;
+        let bound = if has_bound { [" of ", &count(capacity)].concat() } else { String::new() };
+        let of = count(depth) + &bound;
         let speed = |speed: Option<f64>| speed.map_or_else(|| "–".to_owned(), rate);
         let figure = |label: &'static str, value: String| {
             tag!(div).child(tag!(dt).text(label)).child(tag!(dd).text(value))
@@ -149,7 +148,7 @@ fn slots(head: u32, depth: u32, capacity: u32) -> Tag {
         let is_full = (cell + cells - first) % cells < filled;
         tag!(span, class: if is_full { "full" } else { "" }).key(cell)
     };
-    let label = [&count(depth.into()), " of ", &count(capacity.into()), " slots are full"].concat();
+    let label = [&count(depth), " of ", &count(capacity), " slots are full"].concat();
     tag!(div, class: "queue-slots", role: "img", "aria-label": label).children((0..cells).map(cell))
 }
 

@@ -1,6 +1,7 @@
 //! What has just happened, as the latest facts tell it: signals, losses, and a deadlock.
 
 use kernel::{Frame, Model};
+use lab_kit::view::news::{self, Lasts};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Label, Size, arrow, label};
 use widgets::tag;
@@ -141,14 +142,14 @@ fn rounded(corners: &[Place]) -> Way {
 
 /// The latest loss, kill or pill, while it is new.
 pub fn news<'a>(frame: &Frame<'a, BlockingQueue>) -> Option<&'a Fact> {
-    let new = frame.recent.iter().rev().take_while(|told| frame.step < told.step + NEWS_STEPS);
-    new.map(|told| &told.fact).find(|fact| match fact.what {
+    let is_notable = |fact: &&Fact| match fact.what {
         What::Took(_, _, taken, _) => taken != Taken::InTurn,
         What::Lost(..) | What::GotNothing(_) | What::Killed(..) | What::MetPill(_) | What::Died => {
             true
         }
         _ => false,
-    })
+    };
+    news::headline(frame, Lasts::Steps(NEWS_STEPS), |told| Some(&told.fact).filter(is_notable))
 }
 
 /// Whether threads wait, and nothing will ever wake them.

@@ -1,6 +1,7 @@
 //! What a thread is called, and what it does, in a few words.
 
 use kernel::Frame;
+use lab_kit::view::news::{self, Lasts};
 use widgets::diagram::Colour;
 
 use super::events::{Waking, can_continue};
@@ -38,8 +39,7 @@ pub fn caption(
     thread: Thread,
     waking: Option<&Waking>,
 ) -> (String, Colour) {
-    let mut latest = frame.recent.iter().rev().take_while(|told| told.step == frame.step);
-    let moved = latest.find_map(|told| match &told.fact.what {
+    let moved = news::headline(frame, Lasts::Steps(1), |told| match &told.fact.what {
         What::Put(of, _, item) if *of == thread => Some(("has put ", item)),
         What::Took(of, Some(item), ..) if *of == thread => Some(("has taken ", item)),
         _ => None,

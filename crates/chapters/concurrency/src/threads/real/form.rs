@@ -1,5 +1,6 @@
 //! What a person chooses.
 
+use lab_kit::measure::numbers::large;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -84,18 +85,11 @@ fn size_label(job: Job) -> String {
             let (width, height) = job.pixels();
             [&width.to_string(), " × ", &height.to_string(), " pixels"].concat()
         }
-        Kind::Primes => ["below ", &millions(job.numbers())].concat(),
+        Kind::Primes => ["below ", &large(job.numbers().into())].concat(),
         Kind::Waits => {
             let ms = job.wait_ms().unwrap_or_default().to_string();
             [&job.parts().to_string(), " of ", &ms, " ms"].concat()
         }
     };
     [job.size.name(), ": ", &what].concat()
-}
-
-/// A round number in words.
-pub fn millions(number: u32) -> String {
-    let (unit, name) =
-        if number < 1_000_000 { (1_000, " thousand") } else { (1_000_000, " million") };
-    (number / unit).to_string() + name
 }

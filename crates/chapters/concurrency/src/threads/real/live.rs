@@ -2,11 +2,11 @@
 //! frames, and how long each way took.
 
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::large;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::NodeRef;
 
-use super::form::millions;
 use super::frames::{Frames, is_freeze};
 use super::rows::{Row, Step, Way};
 use super::strips::strips;
@@ -80,9 +80,11 @@ impl Live<'_> {
                 .node_ref(self.canvas.clone());
                 tag!(div, class: "threads-product picture").key("picture").child(canvas)
             }
-            Kind::Primes => {
-                number("primes", total, &["primes below ", &millions(self.job.numbers())].concat())
-            }
+            Kind::Primes => number(
+                "primes",
+                total,
+                &["primes below ", &large(self.job.numbers().into())].concat(),
+            ),
             Kind::Waits => number("waits", total, "waits are over"),
         }
     }

@@ -2,6 +2,7 @@
 
 use kernel::Tone;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{percentage, precise_percentage};
 use widgets::plot::{Axis, Layer, Plot, Point as Mark, Shape};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -78,8 +79,7 @@ fn line(rows: &[Row], row: &Row, serial: Option<f64>) -> Tag {
         value.map_or("–".to_owned(), |value| fixed(value, places))
     };
     let law = serial.filter(|_| row.count > 1).map(|serial| amdahl(serial, f64::from(row.count)));
-    let efficiency = point.map(|point| 100.0 * point.efficiency());
-    let percent = efficiency.map_or("–".to_owned(), |part| fixed(part, 0) + " %");
+    let percent = point.map_or("–".to_owned(), |point| percentage(point.efficiency()));
     let is_frozen = is_freeze(row.freeze_ms);
     let (class, sign) = if is_frozen { ("tone-lost", "✕ ") } else { ("tone-ok", "✓ ") };
     let frozen = [sign, &fixed(row.freeze_ms, 0), " ms"].concat();
@@ -175,12 +175,12 @@ fn law_in_words(way: &str, serial: f64) -> String {
         let limit = fixed(amdahl_limit(serial), 1);
         ["allows at most ", &limit, " times the speed, however many there are"].concat()
     };
-    let percent = fixed(100.0 * serial, 1);
+    let percent = precise_percentage(serial, 2);
     [
         way,
         ": about ",
         &percent,
-        " % of the work seems to be serial, that is, done by one thread alone. Amdahl’s law then ",
+        " of the work seems to be serial, that is, done by one thread alone. Amdahl’s law then ",
         &limit,
         ".",
     ]

@@ -2,6 +2,7 @@
 
 use kernel::Tone;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{counted, percentage};
 use widgets::plot::{Axis, Layer, Plot, Point, Shape};
 use widgets::tag;
 use yew::{Html, Properties, component};
@@ -66,14 +67,11 @@ pub fn Curves(props: &CurvesProps) -> Html {
 
 /// What the picture comes to, in words.
 fn caption(setup: &Setup, serial: f64, speed_up: &str) -> String {
-    let threads = setup.threads;
-    let cores = setup.cores;
+    let (threads, cores) = (counted(setup.threads, "thread"), counted(setup.cores, "core"));
     let tasks = Division::of(setup).tasks();
     format!(
-        "{tasks} tasks. With one thread, {} % of the work is serial. Here, with {threads} {} on \
-         {cores} {}, the work is done {speed_up} times as fast as by one thread on one core.",
-        fixed(serial * 100.0, 0),
-        if threads == 1 { "thread" } else { "threads" },
-        if cores == 1 { "core" } else { "cores" },
+        "{tasks} tasks. With one thread, {} of the work is serial. Here, with {threads} on \
+         {cores}, the work is done {speed_up} times as fast as by one thread on one core.",
+        percentage(serial),
     )
 }

@@ -1,6 +1,7 @@
 //! Work over time: a lane for each core or for each thread, under the time that one thread would need.
 
 use kernel::decimal::{fixed, plain};
+use lab_kit::measure::numbers::stopwatch;
 use widgets::circle::Place;
 use widgets::diagram::{
     Bar, Colour, Fill, Rect, Size, Tile, TimeAxis, arrow, bar_chart, cross, figure, label,
@@ -221,7 +222,7 @@ impl<'a> Round<'a> {
         };
         Some(
             tag!(g)
-                .child(title(20.0, format!("One thread would need {} s", fixed(alone, 1))))
+                .child(title(20.0, format!("One thread would need {}", stopwatch(alone))))
                 .maybe(bar(
                     self.axis.span(0.0..serial, 36.0, high),
                     "serial part",

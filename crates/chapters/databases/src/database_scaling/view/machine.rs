@@ -2,6 +2,7 @@
 
 use super::plan::{Plan, colour, fitted};
 use crate::database_scaling::cluster::{Keys, Machine, Name};
+use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Rect, Size, icon, label};
 use widgets::tag;
@@ -61,10 +62,7 @@ fn role(plan: &Plan<'_>, machine: &Machine) -> [String; 2] {
         Name::Primary => ["reads and writes".into(), "writes".into()],
         Name::Replica(_) => {
             let behind = plan.state.machines[0].position - machine.position;
-            [
-                format!("{behind} write{} behind", if behind == 1 { "" } else { "s" }),
-                format!("{behind} behind"),
-            ]
+            [counted(behind, "write") + " behind", format!("{behind} behind")]
         }
         Name::Database | Name::Column(_) => {
             [format!("can serve {capacity} a second"), format!("serves {capacity}/s")]

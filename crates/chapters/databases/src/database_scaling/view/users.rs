@@ -5,6 +5,7 @@ use crate::database_scaling::knobs::Workload;
 use crate::database_scaling::observer::Answer;
 use crate::database_scaling::query::Query;
 use crate::database_scaling::table::Column;
+use lab_kit::measure::numbers::{percentage, share};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Rect, Size, Tile, arrow, cross, icon, label};
 use widgets::tag;
@@ -85,14 +86,11 @@ fn load(plan: &Plan<'_>) -> Tag {
 
 fn refused(plan: &Plan<'_>) -> Option<Tag> {
     let meter = &plan.state.meter;
-    let share =
-        (100 * meter.refused + meter.recent / 2).checked_div(meter.recent).filter(|it| *it > 0)?;
+    let share = (meter.refused > 0).then(|| percentage(share(meter.refused, meter.recent)))?;
     let distance = plan.canvas.pick(80.0, 42.0);
     let end = plan.router().moved(distance + 12.0, 0.0);
-    let words = label(end.moved(14.0, 0.0), format!("{share} % refused"))
-        .bold()
-        .start()
-        .colour(Colour::Lost);
+    let words =
+        label(end.moved(14.0, 0.0), format!("{share} refused")).bold().start().colour(Colour::Lost);
     Some(
         tag!(g)
             .child(arrow(link(plan, distance).reversed()).colour(Colour::Lost).thick())

@@ -4,7 +4,8 @@ use super::super::file::{Role, Trace};
 use super::super::order::{DISHES, Field, Order, WORDS};
 use super::super::question::distinct;
 use super::super::store::Store;
-use super::super::words::{clock, counted};
+use super::super::words::clock;
+use lab_kit::measure::numbers::counted;
 
 const MENU: [&str; DISHES] = ["ramen", "pizza", "curry", "salad", "sushi", "tacos", "soup", "cake"];
 

@@ -8,6 +8,7 @@ use super::layouts::Drawing;
 use super::pages::Light;
 use super::{Picture, REQUESTS, plan_name};
 use kernel::decimal::{fixed, significant};
+use lab_kit::measure::numbers::{percentage, things};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, glide, label};
 use widgets::tag;
@@ -44,8 +45,8 @@ impl Picture<'_> {
             glide(place.at(0.0, 0.0)).key(layout.name()).child(parts)
         };
         let note = format!(
-            "Vector indexes find {} % of the most similar orders.",
-            fixed(100.0 * ranking.recall, 0)
+            "Vector indexes find {} of the most similar orders.",
+            percentage(ranking.recall)
         );
         tag!(g)
             .children((0..REQUESTS.len()).map(|nth| self.weight(nth)))
@@ -101,9 +102,8 @@ impl Picture<'_> {
     /// The number of secondary indexes of a store that has some.
     fn indexes(&self, layout: Layout) -> Option<String> {
         let count = secondary_indexes(self.settings).len();
-        let noun = if count == 1 { "index" } else { "indexes" };
         (count > 0 && matches!(layout, Layout::Rows | Layout::Documents))
-            .then(|| format!("with {count} {noun}"))
+            .then(|| format!("with {}", things(count as u64, "index", "indexes")))
     }
 
     /// The request of the mix at which a store is best, and has the fewest equals.

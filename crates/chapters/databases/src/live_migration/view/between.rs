@@ -8,6 +8,7 @@ use crate::live_migration::names::{ROWS, Side, Value};
 use crate::live_migration::observer::Reply;
 use crate::live_migration::words::{Event, Fact};
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{percentage, share, stopwatch};
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, figure, glide, label};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -149,24 +150,24 @@ fn users(sheet: &Sheet) -> Tag {
     let (lab, state, layout) = (sheet.lab, sheet.state, &sheet.layout);
     let totals = state.totals.0;
     let (measured, expected) = match formulas::met_both(lab) {
-        Ok(share) if totals.users == 0 => (
-            format!("{} % of the users", fixed(share, 0)),
+        Ok(expected) if totals.users == 0 => (
+            percentage(expected / 100.0) + " of the users",
             format!(
                 "{} in {} reads",
                 layout.canvas.pick("will meet both databases", "meet both"),
                 lab.reads
             ),
         ),
-        Ok(share) => {
+        Ok(expected) => {
             let met = format!(
                 "{} of {} {}met both",
                 totals.met_both,
                 totals.users,
                 layout.canvas.pick("users ", "")
             );
-            let percent = (200 * totals.met_both + totals.users).checked_div(2 * totals.users);
-            let percent = percent.filter(|_| layout.canvas.is_wide).map(|it| format!(": {it} %"));
-            (met + &percent.unwrap_or_default(), format!("expected: {} %", fixed(share, 0)))
+            let percent = percentage(share(totals.met_both, totals.users));
+            let met = if layout.canvas.is_wide { format!("{met}: {percent}") } else { met };
+            (met, format!("expected: {}", percentage(expected / 100.0)))
         }
         Err(_) => {
             let (newest, stored) =
@@ -200,7 +201,7 @@ fn backlog(sheet: &Sheet) -> Tag {
         Err(_) => String::new(),
     };
     let took =
-        sheet.state.totals.0.catch_up.map(|it| format!("took {} s", fixed(it.as_secs_f64(), 1)));
+        sheet.state.totals.0.catch_up.map(|it| format!("took {}", stopwatch(it.as_secs_f64())));
     let bar = Rect::around(layout.middle.at(0.5, 0.46), layout.middle.width * 0.8, 8.0);
     let part = (waiting as f64 / f64::from(lab.backlog)).min(1.0);
     let line = |down: f64, text: String| sheet.words(layout.middle.at(0.5, down), text);

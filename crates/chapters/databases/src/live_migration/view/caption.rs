@@ -3,8 +3,8 @@
 use super::sheet::Sheet;
 use crate::live_migration::names::{Side, capital};
 use crate::live_migration::words::Fact;
-use kernel::decimal::fixed;
 use kernel::{Span, Tone};
+use lab_kit::measure::numbers::stopwatch;
 use widgets::diagram::Colour;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -38,7 +38,7 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
     if let Some((value, seconds)) = waited.filter(|_| !sheet.frame.agenda.is_empty()) {
         return Some((
             Colour::Soft,
-            capital(&format!("{value} waited {} s for its acknowledgement", fixed(seconds, 1))),
+            capital(&format!("{value} waited {} for its acknowledgement", stopwatch(seconds))),
         ));
     }
     let outcome = match state.table(Side::Old) == state.table(Side::New) {

@@ -7,6 +7,7 @@ use crate::live_migration::names::SERVICES;
 use crate::live_migration::services::Services;
 use kernel::Standing;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{percentage, share};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, icon, label};
 use widgets::tag;
@@ -99,9 +100,7 @@ impl Design<'_> {
         let (up, databases) =
             if self.is_shared { (totals.shared_up, 1) } else { (totals.chain_up, lab.services) };
         let rounds = self.state.rounds;
-        let share = (200 * up + rounds)
-            .checked_div(2 * rounds)
-            .map_or("–".to_owned(), |it| format!("{it} %"));
+        let share = if rounds == 0 { "–".to_owned() } else { percentage(share(up, rounds)) };
         let words = format!("of {rounds} calls through all {} services succeed", lab.services);
         let formula = match self.is_shared {
             true => String::new(),
@@ -110,7 +109,7 @@ impl Design<'_> {
                 [&fixed(f64::from(lab.availability) / 100.0, 2), power, " = "].concat()
             }
         };
-        let expected = format!("expected: {formula}{} %", fixed(all_up(lab, databases), 0));
+        let expected = format!("expected: {formula}{}", percentage(all_up(lab, databases) / 100.0));
         [share, words, expected]
     }
 

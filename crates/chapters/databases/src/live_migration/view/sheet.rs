@@ -7,6 +7,7 @@ use crate::live_migration::names::{ROWS, Value};
 use crate::live_migration::words::{Action, Event, Fact};
 use kernel::{Booked, Frame, Model};
 use lab_kit::view::Scene;
+use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::pick::{Hear, press};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Label, Rect, Size, label};
@@ -28,7 +29,7 @@ pub struct Sheet<'a> {
 impl Sheet<'_> {
     /// What the latest step told.
     pub fn facts(&self) -> impl Iterator<Item = Fact> {
-        self.frame.recent.iter().filter(|told| told.step == self.frame.step).map(|told| told.fact)
+        news::facts(self.frame, Lasts::Steps(1)).rev().map(|told| told.fact)
     }
 
     pub fn booked(&self, event: Event) -> Option<&Booked<Event>> {

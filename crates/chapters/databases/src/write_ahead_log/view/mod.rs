@@ -12,6 +12,7 @@ use super::model::WriteAheadLog;
 use super::page::NAMES;
 use super::state::{Before, State};
 use kernel::{Frame, Model};
+use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::pick::{Hear, press};
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::{PanelContext, Real, commands};
@@ -42,8 +43,6 @@ struct Picture<'a> {
 
 impl<'a> Picture<'a> {
     fn new(frame: &'a Frame<'a, WriteAheadLog>, scene: &'a Scene) -> Picture<'a> {
-        let step = frame.recent.back().map(|told| told.step);
-        let latest = frame.recent.iter().filter(|told| Some(told.step) == step);
         let facts = frame.recent.iter().rev().map(|told| told.fact);
         let recovery = facts.take_while(|it| {
             !matches!(it, Fact::Debited(_) | Fact::Cut { .. } | Fact::Restarted(_))
@@ -56,7 +55,7 @@ impl<'a> Picture<'a> {
             settings: &frame.model.settings,
             state: frame.state,
             layout: Layout { canvas: Canvas::of(scene.width), has_log: frame.model.settings.log },
-            latest: latest.map(|told| told.fact).collect(),
+            latest: news::facts(frame, Lasts::UntilNext).rev().map(|told| told.fact).collect(),
             replays: recovery.filter_map(replay).collect(),
         }
     }

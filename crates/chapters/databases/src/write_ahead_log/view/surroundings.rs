@@ -2,13 +2,14 @@
 
 use super::super::action::Action;
 use super::super::disk::{Fate, File};
-use super::super::fact::{Fact, counted};
+use super::super::fact::Fact;
 use super::super::knobs::Drive;
 use super::super::page::name;
 use super::super::state::{Event, Phase};
 use super::Picture;
 use super::layout::Layer;
 use kernel::{Told, Tone};
+use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Rect, Size, glide, icon, label};
 use widgets::path::path;

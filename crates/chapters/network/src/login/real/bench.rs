@@ -4,6 +4,7 @@ use crate::login::jwt::{self, EXAMPLE_KEY, EXAMPLE_TOKEN, EXAMPLE_VERIFIER, Enco
 use crate::login::knobs::Mistake;
 use crate::login::policy::{Findings, Refusal, admit};
 use kernel::Tone;
+use lab_kit::measure::numbers::duration;
 use serde_json::Value;
 
 /// The site that judges the token.
@@ -229,14 +230,15 @@ fn remarks(token: &Token) -> [Option<String>; 3] {
 
 fn time(token: &Token, now: f64) -> Line {
     match (token.not_before, token.expiry) {
-        (_, Some(expiry)) if expiry <= now => {
-            (Tone::Lost, ["The expiry “exp” was ", &span(now - expiry), " ago."].concat())
-        }
+        (_, Some(expiry)) if expiry <= now => (
+            Tone::Lost,
+            ["The expiry “exp” was ", &duration((now - expiry).ceil()), " ago."].concat(),
+        ),
         (Some(start), _) if now < start => {
-            (Tone::Lost, ["The start “nbf” is in ", &span(start - now), "."].concat())
+            (Tone::Lost, ["The start “nbf” is in ", &duration((start - now).ceil()), "."].concat())
         }
         (_, Some(expiry)) => {
-            (Tone::Ok, ["The expiry “exp” is in ", &span(expiry - now), "."].concat())
+            (Tone::Ok, ["The expiry “exp” is in ", &duration((expiry - now).ceil()), "."].concat())
         }
         (_, None) => {
             (Tone::Lost, "There is no expiry “exp”. A stolen copy would work for ever.".into())
@@ -259,13 +261,4 @@ fn audience(token: &Token) -> Line {
 
 fn short(text: &str) -> String {
     text.chars().take(60).chain(text.chars().nth(60).map(|_| '…')).collect()
-}
-
-/// So many seconds, in the largest unit of which there are at least two.
-fn span(seconds: f64) -> String {
-    let seconds = seconds.ceil() as u64;
-    let units = [(31_557_600, "years"), (86_400, "days"), (3_600, "hours"), (60, "minutes")];
-    let (length, name) =
-        units.into_iter().find(|(length, _)| seconds >= 2 * length).unwrap_or((1, "s"));
-    format!("{} {name}", seconds / length)
 }

@@ -4,6 +4,7 @@ use super::bench::{Bench, Command, EXAMPLE_CHALLENGE, Field, Line};
 use super::picture;
 use crate::login::jwt::{self, EXAMPLE_TOKEN, Encoding};
 use kernel::Tone;
+use lab_kit::measure::numbers::counted;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use widgets::diagram::Colour;
 use widgets::tag;
@@ -81,9 +82,8 @@ fn entries(bench: &Bench, on: &Callback<Command>) -> Tag {
     let key = bench.key();
     let read = key.as_ref().ok().map(|key| {
         let trimmed = if key.is_trimmed { ", without the text around it" } else { "" };
-        let (name, bytes) = (key.encoding.name(), key.bytes.len());
-        let unit = if bytes == 1 { "byte" } else { "bytes" };
-        tag!(p).text(format!("The key is read as {name}{trimmed}: {bytes} {unit}."))
+        let (name, bytes) = (key.encoding.name(), counted(key.bytes.len() as u64, "byte"));
+        tag!(p).text(format!("The key is read as {name}{trimmed}: {bytes}."))
     });
     let warning = match key {
         _ if bench.refused == Some(Field::Key) => Some(jwt::Error::TooLong.to_string()),

@@ -5,8 +5,8 @@ use super::super::packet::{NEW_SYN, OLD_SYN, Packet, Protocol};
 use super::super::receiver::Connection;
 use super::super::transfer::Transfer;
 use super::super::words::{Event, Fact};
-use kernel::decimal::plain;
 use kernel::{Booked, Frame, Span};
+use lab_kit::measure::numbers;
 use widgets::diagram::Colour;
 
 const SENTENCE: [&str; 7] = ["Do", "not", "cut", "the", "red", "wire", "now"];
@@ -19,8 +19,9 @@ pub fn content(lab: &Transport, part: u32) -> String {
     }
 }
 
+/// Seconds that stay with their unit where a headline wraps.
 pub fn seconds(span: Span) -> String {
-    plain((span.as_micros() / 10_000) as f64 / 100.0) + "\u{a0}s"
+    numbers::seconds(span).replace(' ', "\u{a0}")
 }
 
 /// How a protocol stands.

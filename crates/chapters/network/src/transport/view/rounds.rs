@@ -7,7 +7,8 @@ use super::super::metrics::estimate;
 use super::super::transfer::Transfer;
 use super::TCP;
 
-use kernel::decimal::{fixed, thousands};
+use kernel::decimal::fixed;
+use lab_kit::measure::numbers::count;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, arrow, cross, label};
 use widgets::tag;
@@ -47,7 +48,7 @@ pub fn draw(lab: &Transport, transfer: &Transfer, canvas: Canvas) -> Tag {
 }
 
 fn bytes(packets: u32) -> String {
-    thousands(&(packets * PACKET_BYTES).to_string())
+    count(packets * PACKET_BYTES)
 }
 
 fn rows(lab: &Transport, rounds: &[Round], canvas: Canvas, area: Rect) -> Tag {

@@ -5,7 +5,7 @@ use super::talk::{Line, Sum, Way, header};
 use super::trips::{PATIENCE_MS, SERIES, Summary, Trips};
 use crate::socket::address::server;
 use crate::socket::{Connection, Standing, passage};
-use kernel::decimal::{fixed, thousands};
+use lab_kit::measure::numbers::{count, counted, duration, measured_duration, stopwatch};
 use lab_kit::web::real::PanelContext;
 use web_sys::HtmlInputElement;
 use widgets::bars::{Bar, Histogram};
@@ -265,14 +265,13 @@ fn trips(trips: &Trips, width: u32) -> Tag {
     };
     let Summary { count, median, p99, most, bars } = summary;
     let words = [
-        thousands(&count.to_string()).as_str(),
-        if count == 1 { " round trip" } else { " round trips" },
+        counted(count as u64, "round trip").as_str(),
         ": half within ",
-        &millis(median),
+        &measured_duration(median),
         ", 99 of 100 within ",
-        &millis(p99),
+        &measured_duration(p99),
         ", the longest ",
-        &millis(most),
+        &measured_duration(most),
         ".",
     ]
     .concat();
@@ -293,19 +292,7 @@ fn trips(trips: &Trips, width: u32) -> Tag {
     section.child(tag!(p).text(words)).child(histogram.draw())
 }
 
-fn count(count: u64) -> String {
-    thousands(&count.to_string())
-}
-
-fn millis(ms: f64) -> String {
-    fixed(ms, 1) + " ms"
-}
-
-/// A length of time, in seconds up to a minute, then in minutes.
+/// A time that runs while it is shown.
 fn seconds(ms: f64) -> String {
-    match ms / 1_000.0 {
-        seconds if seconds < 10.0 => fixed(seconds, 1) + " s",
-        seconds if seconds < 60.0 => fixed(seconds, 0) + " s",
-        seconds => fixed((seconds / 60.0).floor(), 0) + " min",
-    }
+    if ms < 10_000.0 { stopwatch(ms / 1e3) } else { duration(ms / 1e3) }
 }

@@ -1,7 +1,7 @@
 //! What a transport has cost so far: the delay of news, and the bytes of overhead.
 
 use kernel::Frame;
-use kernel::decimal::thousands;
+use lab_kit::measure::numbers::count;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, figure, label};
 use widgets::tag;
@@ -14,7 +14,7 @@ use crate::websocket::way::{Party, Way};
 
 /// A number with its unit: “1,400 ms”.
 pub fn amount(number: Option<u64>, unit: &str) -> String {
-    number.map_or_else(|| "–".to_owned(), |number| thousands(&number.to_string()) + unit)
+    number.map_or_else(|| "–".to_owned(), |number| count(number) + unit)
 }
 
 fn delay(score: &Score) -> Option<u64> {

@@ -1,7 +1,7 @@
 //! What each transport has cost so far.
 
 use kernel::Frame;
-use kernel::decimal::thousands;
+use lab_kit::measure::numbers::count;
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -67,7 +67,7 @@ fn cell(column: &Column, nth: usize, is_wide: bool) -> Tag {
     let value = column.values[nth];
     let text = match value {
         None => "–".to_owned(),
-        Some(value) => thousands(&value.to_string()) + column.unit,
+        Some(value) => count(value) + column.unit,
     };
     let most = column.values.iter().flatten().copied().max().unwrap_or(0).max(1);
     let bar = || {

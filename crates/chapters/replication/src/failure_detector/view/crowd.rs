@@ -10,6 +10,7 @@ use crate::failure_detector::words::{Fact, Kind, Message, Status};
 use kernel::{Model, Standing};
 use lab_kit::Lab;
 use lab_kit::view::Callbacks;
+use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Node, Shown, draw};
 use widgets::circle::{Circle, Place};
@@ -229,8 +230,7 @@ fn tally(frame: &Frame<'_>, alive: Dot, canvas: Canvas) -> Tag {
 
 /// One of the three counts in the latest rounds, while it grows: “59 → 113 → 204”.
 fn growth(frame: &Frame<'_>, nth: usize) -> Option<String> {
-    let rounds = frame.recent.iter().rev();
-    let rounds = rounds.take_while(|told| frame.now.since(told.at) < frame.model.round() * 3);
+    let rounds = news::facts(frame, Lasts::For(frame.model.round() * 3));
     let counts = rounds.filter_map(|told| match told.fact {
         Fact::Counted { alive, suspect, dead } => Some([alive, suspect, dead][nth]),
         _ => None,

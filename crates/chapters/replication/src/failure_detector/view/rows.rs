@@ -8,6 +8,7 @@ use crate::failure_detector::words::{Fact, Kind, Message, Status};
 use kernel::{Standing, Tone};
 use lab_kit::Lab;
 use lab_kit::view::Callbacks;
+use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Shown, draw};
 use widgets::circle::Place;
@@ -129,13 +130,7 @@ fn watcher(frame: &Frame<'_>, node: u8, (row, sheet): (Rect, Rect), canvas: Canv
 
 /// The facts of the last period, the newest first.
 fn lately<'a>(frame: &Frame<'a>) -> impl Iterator<Item = &'a Fact> {
-    let (now, period) = (frame.now, frame.model.period);
-    frame
-        .recent
-        .iter()
-        .rev()
-        .take_while(move |told| now.since(told.at) < period)
-        .map(|told| &told.fact)
+    news::facts(frame, Lasts::For(frame.model.period)).map(|told| &told.fact)
 }
 
 /// The way that SWIM's latest pings and acks took.

@@ -4,7 +4,7 @@ use crate::failure_detector::FailureDetector;
 use crate::failure_detector::knobs::{Detector, ROUNDS};
 use crate::failure_detector::rules::Server;
 use crate::failure_detector::words::Status;
-use kernel::decimal::fixed;
+use lab_kit::measure::numbers::stopwatch;
 use widgets::diagram::{Colour, Fill, Rect};
 use widgets::{tag, tag::Tag};
 
@@ -51,7 +51,7 @@ impl Silence {
 
 /// So many rounds as “1.5 s”.
 pub fn seconds(lab: &FailureDetector, rounds: u16) -> String {
-    fixed(lab.round().as_secs_f64() * f64::from(rounds), 1) + " s"
+    stopwatch(lab.round().as_secs_f64() * f64::from(rounds))
 }
 
 /// What the bar measures.

@@ -9,7 +9,7 @@ use crate::blog::action::Action;
 use crate::blog::export;
 use crate::blog::state::{Power, ShardNo, State, User};
 use kernel::Frame;
-use kernel::decimal::fixed;
+use lab_kit::measure::numbers::percentage;
 use lab_kit::view::{Callbacks, Scene};
 use lab_kit::web::download;
 use std::rc::Rc;
@@ -83,15 +83,15 @@ fn held(props: &BelowProps) -> Tag {
             Power::Drained => " has left",
         };
         let name = tag!(span, class: colour(number.into()).class()).text(format!("{number}{how}"));
-        let share = fixed(100.0 * posts as f64 / all.max(1) as f64, 0);
+        let share = percentage(posts as f64 / all.max(1) as f64);
         tag!(tr)
             .key(u32::from(number))
             .child(tag!(th, scope: "row").child(name))
             .child(tag!(td).text(users))
             .child(tag!(td).text(posts))
-            .child(tag!(td).text([&share, " %"].concat()))
+            .child(tag!(td).text(share))
     };
-    let fair = fixed(100.0 / f64::from(state.members.len().max(1)), 0);
+    let fair = percentage(1.0 / f64::from(state.members.len().max(1)));
     tag!(div)
         .child(tag!(h2).text("What each shard holds"))
         .child(
@@ -105,7 +105,7 @@ fn held(props: &BelowProps) -> Tag {
                 .child(save(props, "Save as CSV", save_csv)),
         )
         .child(tag!(p, class: "soft").text(format!(
-            "An equal share is {fair} %. With only {} users the shares differ, because all posts \
+            "An equal share is {fair}. With only {} users the shares differ, because all posts \
              of a user stay on one shard.",
             blog.users
         )))

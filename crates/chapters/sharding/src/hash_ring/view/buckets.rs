@@ -1,6 +1,7 @@
 //! The strategies without a ring: a column for each shard, and a row for each key.
 
 use kernel::order;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, cross, glide, label};
 use widgets::tag;
@@ -9,7 +10,7 @@ use widgets::way::Way;
 
 use super::news::Caption;
 use super::sample::{Named, sample};
-use super::shown::{LookUp, colour, percent};
+use super::shown::{LookUp, colour};
 use super::{Areas, Still, shares};
 use crate::hash_ring::members::NodeId;
 use crate::hash_ring::placement::Placement;
@@ -86,7 +87,7 @@ impl<'a> Buckets<'a> {
                 (None, _) => String::new(),
                 (Some(index), Kind::Modulo) if column.width >= 74.0 => format!("remainder {index}"),
                 (Some(index), Kind::Jump) if column.width >= 56.0 => format!("bucket {index}"),
-                (Some(_), _) => percent(shown.share(id)),
+                (Some(_), _) => percentage(shown.share(id)),
             };
             let size = if column.width >= 100.0 { Size::Normal } else { Size::Small };
             let rule = label(head.at(0.5, 1.0).moved(0.0, canvas.pick(15.0, 12.0)), rule);

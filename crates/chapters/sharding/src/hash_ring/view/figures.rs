@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use kernel::decimal::fixed;
+use kernel::decimal::{fixed, thousands};
 use widgets::bars::{Bar, Histogram};
 use widgets::meter::Meter;
 use widgets::tag;
@@ -166,10 +166,9 @@ fn percent(share: f64, places: u32) -> String {
     fixed(share * 100.0, places) + " %"
 }
 
-/// A number that is not negative with one digit behind the point: `1,250.0`.
+/// A number with one digit behind the point: `1,250.0`.
 fn one_decimal(number: f64) -> String {
-    let tenths = (number * 10.0).round() as u64;
-    format!("{}.{}", words::count(tenths / 10), tenths % 10)
+    thousands(&fixed(number, 1))
 }
 
 /// All that is shown as numbers: the spread, what others measured compared with what was expected

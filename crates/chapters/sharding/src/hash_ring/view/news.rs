@@ -1,6 +1,7 @@
 //! The event that the picture shows, and its caption.
 
 use kernel::Frame;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Size, label};
 use widgets::tag;
@@ -9,7 +10,7 @@ use widgets::tag::Tag;
 use super::Still;
 use super::figures::headline;
 use super::sample::Named;
-use super::shown::{Shown, percent};
+use super::shown::Shown;
 use crate::hash_ring::members::NodeId;
 use crate::hash_ring::model::{Fact, HashRing, Key};
 use crate::hash_ring::movement::Movement;
@@ -67,7 +68,7 @@ impl Caption {
             return Caption::asked(shown, key);
         }
         if let Some(movement) = news.movement(shown) {
-            let share = percent(words::share(movement.moved, movement.keys));
+            let share = percentage(words::share(movement.moved, movement.keys));
             let all = words::things(movement.keys, "key", "keys");
             let mut note = format!("{} Of {all}: {share}", headline(movement));
             if movement.stray.is_some() && shown.model.places().kind() == Kind::Maglev {
@@ -103,9 +104,9 @@ impl Caption {
         let fullest = shards.max_by_key(|(shard, count)| (**count, !shard.id));
         let (id, weight) = fullest.map_or((0, 0), |(shard, _)| (shard.id, shard.weight));
         let words = ["of all keys are on ", &shown.name(id)].concat();
-        let fair = percent(words::share(weight, shown.members().weight()));
+        let fair = percentage(words::share(weight, shown.members().weight()));
         let note = ["the fullest shard; fair is ", &fair].concat();
-        Caption::new(percent(shown.share(id)), &words, note, shown.colour(id))
+        Caption::new(percentage(shown.share(id)), &words, note, shown.colour(id))
     }
 
     fn asked(shown: &Shown, key: &Named) -> Caption {

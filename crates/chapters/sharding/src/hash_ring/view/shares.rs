@@ -1,6 +1,7 @@
 //! The tile of a shard, and the shares of all shards as bars.
 
 use kernel::order;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, cross, label};
 use widgets::path::{command, path};
@@ -8,7 +9,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 
-use super::shown::{colour, percent};
+use super::shown::colour;
 use super::{Areas, Still};
 use crate::hash_ring::members::{NodeId, Shard};
 use crate::hash_ring::movement::Cause;
@@ -68,12 +69,12 @@ pub fn draw(still: &Still, room: Rect) -> (Tag, Areas) {
         let (end, is_inside) = (bar(longest(shard)), bar(share).width > 46.0);
         let start = if is_inside { end.at(0.0, 0.5) } else { end.at(1.0, 0.5) };
         let value = canvas.pick(
-            label(start.moved(5.0, 0.0), percent(share)).start(),
-            label(end.at(0.5, 0.0).moved(0.0, -8.0), percent(share)).size(Size::Small),
+            label(start.moved(5.0, 0.0), percentage(share)).start(),
+            label(end.at(0.5, 0.0).moved(0.0, -8.0), percentage(share)).size(Size::Small),
         );
         let zone = (shown.members().zones() > 1).then(|| format!("zone {}", shard.zone));
         let weight = (shard.weight > 1).then(|| format!("weight {}", shard.weight));
-        let was = before(shard.id).map(percent).filter(|was| *was != percent(share));
+        let was = before(shard.id).map(percentage).filter(|was| *was != percentage(share));
         let notes = [zone, weight, was.map(|was| ["was ", &was].concat())];
         let note = notes.into_iter().flatten().take(2).collect::<Vec<_>>().join(", ");
         let note = label(name.at(1.0, 1.0).moved(4.0, 8.0), note).note().start();

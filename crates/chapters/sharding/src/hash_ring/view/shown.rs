@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use kernel::decimal::fixed;
 use kernel::{Frame, order};
 use widgets::diagram::Colour;
 
@@ -131,12 +130,6 @@ impl LookUp {
 /// The colour of a living shard.
 pub const fn colour(id: NodeId) -> Colour {
     Colour::Owner(id.saturating_sub(1) as usize)
-}
-
-/// A part of a whole, with decimals only where it is small: “25 %”, “0.14 %”.
-pub fn percent(share: f64) -> String {
-    let places = [0.03, 0.003].iter().filter(|small| share < **small).count();
-    fixed(share * 100.0, places as u32) + " %"
 }
 
 /// The circle of a strategy that has one.

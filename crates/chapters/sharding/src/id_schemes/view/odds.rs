@@ -1,6 +1,7 @@
 //! How likely it is that random ids repeat: a table and a curve for a rate and a time.
 
 use kernel::Tone;
+use lab_kit::measure::numbers::{duration, large};
 use web_sys::HtmlInputElement;
 use widgets::plot::{Axis, Layer, Plot, Shape};
 use widgets::tag;
@@ -8,7 +9,7 @@ use widgets::tag::Tag;
 use yew::{Html, InputEvent, Properties, TargetCast, UseStateHandle, component, use_state};
 
 use super::birthday::{ids_until, probability, probability_by_ms, seconds_until_by_ms};
-use super::words::{large, lasting, odds};
+use super::words::odds;
 use crate::id_schemes::id::LAYOUT;
 use ids::uuid::{V4_RANDOM_BITS, V7_RANDOM_BITS};
 
@@ -71,7 +72,7 @@ fn table(rate: f64, years: u16) -> Tag {
     let ids = rate * seconds;
     let after = |bits: u32| {
         let until = ids_until(RARE, bits);
-        format!("{} ids: {}", large(until), lasting(until / rate))
+        format!("{} ids: {}", large(until), duration(until / rate))
     };
     let dated_s = seconds_until_by_ms(RARE, rate, V7_RANDOM_BITS);
     let workers = (rate / LAYOUT.per_second() as f64).ceil().max(1.0);
@@ -86,7 +87,7 @@ fn table(rate: f64, years: u16) -> Tag {
         (
             "UUIDv7: 74 random bits a millisecond",
             odds(probability_by_ms(rate, seconds, V7_RANDOM_BITS)),
-            format!("{} ids: {}", large(dated_s * rate), lasting(dated_s)),
+            format!("{} ids: {}", large(dated_s * rate), duration(dated_s)),
         ),
         ("64 random bits, for comparison", odds(probability(ids, 64)), after(64)),
         ("Snowflake", snowflake, "–".to_owned()),

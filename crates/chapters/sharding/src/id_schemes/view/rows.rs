@@ -1,6 +1,7 @@
 //! The latest requests, each with what became of it in every scheme.
 
 use kernel::{Frame, Span};
+use lab_kit::view::news::{self, Lasts};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Tile, glide};
 use widgets::tag;
@@ -110,14 +111,13 @@ pub fn latest(frame: &Frame<'_, IdSchemes>, count: usize) -> Vec<Row> {
 }
 
 fn troubled(frame: &Frame<'_, IdSchemes>) -> Vec<u64> {
-    let mut fresh = frame.recent.iter().rev().take_while(|told| frame.now.since(told.at) < KEPT);
     let first = |again: Given| {
         frame.recent.iter().find_map(|told| match told.fact {
             Fact::Given(it) if (it.scheme, it.id) == (again.scheme, again.id) => Some(it.request),
             _ => None,
         })
     };
-    let requests = fresh.find_map(|told| match told.fact {
+    let requests = news::headline(frame, Lasts::For(KEPT), |told| match told.fact {
         Fact::Failed { request, .. } => Some([Some(request), None]),
         Fact::Given(it) if it.is_again => {
             Some([Some(it.request), first(it).filter(|first| *first != it.request)])

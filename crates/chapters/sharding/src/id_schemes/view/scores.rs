@@ -2,6 +2,7 @@
 
 use kernel::Frame;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::percentage;
 use widgets::diagram::Colour;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -39,7 +40,7 @@ pub fn table(frame: &Frame<'_, IdSchemes>) -> Tag {
             score.given.to_string(),
             if now > 0.5 { fixed(score.given as f64 / now, 1) } else { none() },
             score.mean_ms().map_or_else(none, |ms| fixed(ms, 0) + " ms"),
-            score.disorder().map_or_else(none, |share| fixed(share, 0) + " %"),
+            score.disorder().map_or_else(none, |share| percentage(share / 100.0)),
             trouble(frame.state, scheme, usize::MAX).map_or_else(none, |(_, words)| words),
         ];
         let cell = |(head, text): (&'static str, String)| tag!(td, "data-head": head).text(text);

@@ -1,5 +1,6 @@
 //! What each layout holds, side by side: how many workers, how many ids, and until when.
 
+use lab_kit::measure::numbers::{counted, large};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Html, Properties, component};
@@ -49,9 +50,9 @@ fn sentence(layout: &Layout, now_ms: u64) -> String {
     [
         layout.title,
         ": ",
-        &words::count(layout.workers(), "worker"),
+        &counted(layout.workers(), "worker"),
         " can make ",
-        &words::count(layout.per_tick(), "id"),
+        &counted(layout.per_tick(), "id"),
         " every ",
         &words::lasting(layout.tick_ms.into()),
         " each. The timestamp ",
@@ -66,21 +67,18 @@ fn row(layout: &Layout, is_chosen: bool, now_ms: u64) -> Tag {
     let chosen = is_chosen.then_some("chosen");
     let title = tag!(th, scope: "row").child(tag!(b).text(layout.title));
     let title = title.maybe(is_chosen.then(|| tag!(span, class: "here").text("◂ in use")));
-    let each = words::large(layout.per_second().into());
+    let each = large(layout.per_second() as f64);
     let all = u128::from(layout.per_second()) * u128::from(layout.workers());
-    let tick = [
-        &words::large(layout.per_tick().into()),
-        " every ",
-        &words::lasting(layout.tick_ms.into()),
-    ];
-    let worker = [&words::count(u64::from(layout.bits(Role::Worker)), "bit"), " of number"];
+    let tick =
+        [&large(layout.per_tick() as f64), " every ", &words::lasting(layout.tick_ms.into())];
+    let worker = [&counted(layout.bits(Role::Worker), "bit"), " of number"];
     tag!(tr, class: chosen, "aria-current": chosen.map(|_| "true"))
         .key(layout.key)
         .child(title)
         .child(cell("Fields, in bits", bits::bar(layout, BAR)))
-        .child(number("Workers", words::large(layout.workers().into()), worker.concat()))
+        .child(number("Workers", large(layout.workers() as f64), worker.concat()))
         .child(number("Ids a worker", [&each, " a second"].concat(), tick.concat()))
-        .child(number("Ids in all", [&words::large(all), " a second"].concat(), String::new()))
+        .child(number("Ids in all", [&large(all as f64), " a second"].concat(), String::new()))
         .child(end(layout, now_ms))
 }
 

@@ -2,7 +2,6 @@
 
 use super::callout::Callout;
 use super::menu;
-use super::words::count;
 use crate::snowflake::Snowflake;
 use crate::snowflake::clock::{Pace, Reading};
 use crate::snowflake::fact::{Fact, Touch};
@@ -11,6 +10,7 @@ use crate::snowflake::rule::Policy;
 use crate::snowflake::worker::{Stall, Worker};
 use kernel::{Frame, Span};
 use lab_kit::Lab;
+use lab_kit::measure::numbers::counted;
 use widgets::diagram::Colour;
 
 /// For so many ticks the jump of a clock is shown.
@@ -201,5 +201,5 @@ fn status(
         _ if has_refused => (Colour::Lost, "refused"),
         _ => (Colour::Lost, "would refuse"),
     };
-    said(colour, &[deed, ": ", &count(behind, "tick"), " behind its last id"].concat())
+    said(colour, &[deed, ": ", &counted(behind, "tick"), " behind its last id"].concat())
 }

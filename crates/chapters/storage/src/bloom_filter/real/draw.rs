@@ -1,10 +1,9 @@
 //! What the panel says and shows of an outcome.
 
 use super::study::{Measured, Outcome, QUESTIONS, QUESTIONS_WHILE_FILLING};
-use crate::bloom_filter::units::{bytes, percent};
 use kernel::Tone;
 use kernel::decimal::fixed;
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{bytes, count, precise_percentage, things};
 use widgets::plot::{Axis, Layer, Plot, Point, Shape};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -27,8 +26,9 @@ pub fn answer(Outcome { names, plain, blocked, .. }: &Outcome) -> String {
         (true, false) => "The blocked filter is outside the expected range, which is rare.",
         (false, _) => "That is outside the expected range, which is rare.",
     };
-    let (names, size) = (things(*names, "name", "names"), bytes(plain.bits.div_ceil(8)));
-    let (counted, expected) = (percent(rate(plain), 3), percent(plain.expected, 3));
+    let (names, size) = (things(*names, "name", "names"), bytes(plain.bits.div_ceil(8) as f64));
+    let (counted, expected) =
+        (precise_percentage(rate(plain), 3), precise_percentage(plain.expected, 3));
     format!(
         "A plain filter of {size} for {names} gave {counted} false positives. The formula says {expected}. \
          {verdict}"
@@ -43,7 +43,7 @@ pub fn outcome(outcome: &Outcome, source: &str, width: u32) -> Tag {
     let read = format!(
         "{source}: {} The names themselves take {}.",
         outcome.notes,
-        bytes(outcome.text_bytes)
+        bytes(outcome.text_bytes as f64)
     );
     let method = format!(
         "The filters are those of the lab, and the formula is the exact value. The absent names are made up: each is \
@@ -98,7 +98,7 @@ fn table(outcome: &Outcome) -> Tag {
     let of_all = |rate: f64| count((rate * f64::from(QUESTIONS)).round() as u64);
     let heads = ["Filter", "plain", "blocked"].map(|head| tag!(th, scope: "col").text(head));
     let rows = tag!(tbody)
-        .child(row("Memory", &|it| bytes(it.bits.div_ceil(8))))
+        .child(row("Memory", &|it| bytes(it.bits.div_ceil(8) as f64)))
         .child(row("Your names called free", &|it| count(it.false_negatives)))
         .child(row("False positives in a million", &|it| count(it.false_positives)))
         .child(row("By the formula", &|it| of_all(it.expected)))

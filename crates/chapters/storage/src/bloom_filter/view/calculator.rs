@@ -1,9 +1,8 @@
 //! The calculator: from names and a false positive rate to bytes.
 
-use crate::bloom_filter::units::{bytes, percent};
 use bloom::sizing::{Size, blocked_rate, exact_rate, usual_rate};
 use kernel::decimal::{self, significant};
-use lab_kit::measure::numbers::things;
+use lab_kit::measure::numbers::{bytes, precise_percentage, things};
 use web_sys::HtmlInputElement;
 use widgets::tag;
 use yew::prelude::*;
@@ -71,15 +70,16 @@ fn answer(names: &str, rate: &str) -> Result<[String; 2], &'static str> {
         .and_then(|it| Size::of(names, it as f64 / 1e9));
     let Size { bits, hashes, .. } =
         size.ok_or("The false positives must be a number from 0.0000001 to 50.")?;
-    let (each, plain) = (significant(bits as f64 / names as f64, 3), bytes(bits.div_ceil(8)));
+    let (each, plain) =
+        (significant(bits as f64 / names as f64, 3), bytes(bits.div_ceil(8) as f64));
     let formula = if bits < 1 << 24 { exact_rate } else { usual_rate };
     let (counting, doubled) =
-        (bytes(bits.div_ceil(2)), percent(formula(bits, 2 * names, hashes), 2));
+        (bytes(bits.div_ceil(2) as f64), precise_percentage(formula(bits, 2 * names, hashes), 2));
     let mut rest =
         format!("With twice the names, it gives {doubled}. A counting filter takes {counting}. ");
     // A smaller blocked filter is rounded up to quite another size.
     if bits >= 10_000 {
-        let blocked = percent(blocked_rate(bits, names, hashes), 2);
+        let blocked = precise_percentage(blocked_rate(bits, names, hashes), 2);
         rest += &format!("A blocked filter with the same size and hashes gives {blocked}.");
     }
     Ok([format!("{plain}: {each} bits per name, and {}.", things(hashes, "hash", "hashes")), rest])

@@ -4,8 +4,7 @@ use super::subject::{Outcome, Subject};
 use crate::bloom_filter::knobs::Mistake;
 use crate::bloom_filter::names::LETTERS_MAX;
 use crate::bloom_filter::state::{Change, State, Step};
-use crate::bloom_filter::units::bytes;
-use lab_kit::measure::numbers::{count, list, things};
+use lab_kit::measure::numbers::{bytes, count, list, things};
 use widgets::diagram::Colour;
 
 pub struct Caption {

@@ -7,9 +7,8 @@ use super::{database, far, near};
 use crate::bloom_filter::knobs::{BloomFilter, Kind, Mistake, Settings};
 use crate::bloom_filter::names::Name;
 use crate::bloom_filter::state::{State, Tally};
-use crate::bloom_filter::units::{bytes, percent};
 use lab_kit::Lab;
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{bytes, count, precise_percentage, things};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, label};
 use widgets::tag;
@@ -155,7 +154,7 @@ fn tally(model: &BloomFilter, state: &State, layout: &Layout) -> Tag {
             "False positives: {} of {}, {}",
             count(wrong),
             things(free, "free name", "free names"),
-            percent(share, 2)
+            precise_percentage(share, 2)
         ),
     };
     let colour = if wrong > 0 { Colour::Wait } else { Colour::Ok };
@@ -182,12 +181,13 @@ fn expectation(model: &BloomFilter, state: &State) -> String {
         return format!(
             "Expected rate with {}: {}",
             things(names, "name", "names"),
-            percent(model.expected, 2)
+            precise_percentage(model.expected, 2)
         );
     }
     let (slots, set) =
         (filter.slots(), (0..filter.slots()).filter(|slot| filter.get(*slot) > 0).count() as u32);
-    let chance = percent((0..hashes).map(|_| f64::from(set) / f64::from(slots)).product(), 2);
+    let chance =
+        precise_percentage((0..hashes).map(|_| f64::from(set) / f64::from(slots)).product(), 2);
     let are = if kind == Kind::Counting { "are not 0" } else { "bits are 1" };
     format!("{set} of {slots} {are}: {chance} of free names get “perhaps”")
 }

@@ -1,11 +1,10 @@
 //! Published false positive rates, beside those of the lab's formulas.
 
 use crate::bloom_filter::sources::{CASSANDRA_TABLE, CHRISTENSEN, ROCKSDB};
-use crate::bloom_filter::units::percent;
 use bloom::sizing::{blocked_rate, exact_rate, usual_rate};
 use kernel::decimal::significant;
 use lab_kit::Source;
-use lab_kit::measure::numbers::count;
+use lab_kit::measure::numbers::{count, precise_percentage};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Html, component};
@@ -30,8 +29,8 @@ pub fn Tables() -> Html {
         "With blocks of 512 bits, 10 bits per name and 6 hashes, RocksDB measures about 0.957 %. The exact value for \
          independent hashes, derived here, is {}. RocksDB gives 0.9535 % as the theoretical best, which is about what \
          the usual formula yields within each block. A plain filter has {}.",
-        percent(blocked_rate(10_000_000, 1_000_000, 6), 3),
-        percent(usual_rate(10, 1, 6), 3)
+        precise_percentage(blocked_rate(10_000_000, 1_000_000, 6), 3),
+        precise_percentage(usual_rate(10, 1, 6), 3)
     );
     let large = "False positives in %, for large filters. The upper number is from the table of Fan and Cao. The \
                  lower is the usual formula (1 − e^(−kn/m))^k, for m bits, n names and k hashes.";
@@ -84,7 +83,8 @@ fn published() -> Tag {
 
 fn exact() -> Tag {
     let row = |(bits, names, hashes): (u64, u64, u32)| {
-        let rates = [usual_rate, exact_rate].map(|rate| percent(rate(bits, names, hashes), 3));
+        let rates =
+            [usual_rate, exact_rate].map(|rate| precise_percentage(rate(bits, names, hashes), 3));
         let cells = [count(names), count(hashes)].into_iter().chain(rates);
         tag!(tr)
             .child(tag!(th, scope: "row").text(count(bits)))

@@ -6,6 +6,7 @@ use crate::index_pages::table::Table;
 use crate::index_pages::telling::{a_row, percent};
 use kernel::decimal::fixed;
 use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::{percentage, share};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -15,17 +16,14 @@ type Line = (&'static str, fn(&Table) -> String);
 const LINES: [Line; 8] = [
     ("pages", |table| whole(table.pages().into())),
     ("levels", |table| table.tree.height().to_string()),
-    ("leaves full", |table| [&*percent(table.tree.fill_ppm()), " %"].concat()),
+    ("leaves full", |table| percent(table.tree.fill_ppm())),
     ("pages split", |table| whole(table.sum.0.inner_splits.into())),
     ("pages visited per row", |table| tenths(table, table.sum.0.touched.into())),
     ("pages read per row", |table| tenths(table, table.sum.0.read.into())),
     ("bytes written per row", |table| {
         a_row(table, table.bytes_written()).map_or_else(dash, |bytes| whole(bytes as u64))
     }),
-    ("pages in memory", |table| {
-        let share = u64::from(table.pool.used()) * 1_000_000 / u64::from(table.pages().max(1));
-        [&*percent(share as u32), " %"].concat()
-    }),
+    ("pages in memory", |table| percentage(share(table.pool.used(), table.pages()))),
 ];
 
 fn dash() -> String {

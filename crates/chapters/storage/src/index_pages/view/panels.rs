@@ -3,8 +3,9 @@
 use super::pages::{IN_MEMORY, PATH, Plan};
 use super::shown::Shown;
 use crate::index_pages::keys::KeyKind;
-use crate::index_pages::telling::{pages, percent};
+use crate::index_pages::telling::percent;
 use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, label, spotlight};
 use widgets::tag;
@@ -126,7 +127,8 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
         let reads =
             [whole(read).as_str(), if read == 1 { " disk read" } else { " disk reads" }].concat();
         let size =
-            [&pages(table.pages()), ", ", &percent(table.tree.fill_ppm()), " % full"].concat();
+            [&counted(table.pages(), "page"), ", ", &percent(table.tree.fill_ppm()), " full"]
+                .concat();
         let room = if table.tree.fill_ppm() < WASTEFUL_PPM && shown.leaves().len() > 4 {
             Colour::Lost
         } else {
@@ -179,7 +181,7 @@ fn shelved(shown: &Shown<'_>, rect: Rect, leaf: f64) -> Tag {
     let crown = Rect { y: rect.y, height: memory.y - rect.y, ..leaves };
     let plan = Plan { shown, crown, memory: leaves, disk: disk.y + margin };
     let has_room = high >= 30.0;
-    let room = label(memory.at(0.0, 0.5).moved(5.0, 7.0), pages(shown.table.pool.room()));
+    let room = label(memory.at(0.0, 0.5).moved(5.0, 7.0), counted(shown.table.pool.room(), "page"));
     let name = |shelf: Rect, name: &'static str, colour| {
         label(
             shelf.at(0.0, 0.5).moved(5.0, if has_room && colour == IN_MEMORY { -7.0 } else { 0.0 }),

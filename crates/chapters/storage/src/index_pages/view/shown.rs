@@ -4,9 +4,10 @@ use crate::index_pages::action::Which;
 use crate::index_pages::keys::KeyKind;
 use crate::index_pages::model::{Fact, IndexPages};
 use crate::index_pages::table::{Table, Work};
-use crate::index_pages::telling::pages;
 use crate::index_pages::tree::{Page, PageId, Tree};
 use kernel::Frame;
+use lab_kit::measure::numbers::counted;
+use lab_kit::view::news::{self, Lasts};
 use widgets::diagram::Colour;
 
 /// Of so many rows of a step the leaves are marked.
@@ -70,7 +71,7 @@ impl<'a> Shown<'a> {
         };
         let key = |row: u32| model.key(state, kind, row);
         let leaf = |row: u32| table.tree.leaf_of(key(row));
-        for told in frame.recent.iter().rev().take_while(|told| told.step == frame.step) {
+        for told in news::facts(frame, Lasts::Steps(1)) {
             match &told.fact {
                 Fact::Inserted(of, rows, work) if *of == kind => {
                     shown.used = rows.iter().rev().take(MARKED).map(|row| leaf(*row)).collect();
@@ -89,7 +90,8 @@ impl<'a> Shown<'a> {
                     shown.event = Some((colour, words));
                 }
                 Fact::Rebuilt(of, before, _) if *of == kind => {
-                    shown.event = Some((Colour::Ok, ["rebuilt from ", &pages(*before)].concat()));
+                    shown.event =
+                        Some((Colour::Ok, ["rebuilt from ", &counted(*before, "page")].concat()));
                 }
                 _ => {}
             }
@@ -120,7 +122,7 @@ impl<'a> Shown<'a> {
 
 fn inserted(work: &Work) -> Option<(Colour, String)> {
     Some(match *work {
-        Work { read: read @ 1.., .. } => (Colour::Lost, pages(read) + " read from disk"),
+        Work { read: read @ 1.., .. } => (Colour::Lost, counted(read, "page") + " read from disk"),
         Work { inner_splits: 1, .. } => (Colour::Lost, "a full page is split in two".to_owned()),
         Work { inner_splits: 2.., .. } => (Colour::Lost, "full pages are split in two".to_owned()),
         Work { edge_splits: 1.., .. } => (Colour::Ok, "a new page at the end".to_owned()),

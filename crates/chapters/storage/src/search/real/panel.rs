@@ -1,6 +1,7 @@
 //! The panel. Each set of files gets a worker of its own, and the former index answers until the new one is ready.
 
 use js_sys::Array;
+use lab_kit::measure::numbers;
 use lab_kit::web::real::{Heard, Hired, PanelContext};
 use wasm_bindgen::JsValue;
 use web_sys::File;
@@ -136,9 +137,9 @@ impl Panel {
     }
 
     fn begin(&mut self, ctx: &Context<Self>, files: Vec<File>, form: usize) -> Result<(), String> {
-        let bytes = files.iter().map(|file| file.size() as u64).sum();
+        let bytes: u64 = files.iter().map(|file| file.size() as u64).sum();
         if bytes > BYTES_MAX {
-            let size = summary::size(bytes);
+            let size = numbers::bytes(bytes as f64);
             return Err(format!(
                 "That is {size}, and the limit is {LIMIT} in all. Choose fewer or smaller files."
             ));

@@ -1,13 +1,12 @@
 //! The answer to a query: where its words are, and the best hits with their scores.
 
 use kernel::decimal::{fixed, significant};
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{count, measured_duration, things};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Html;
 
 use super::messages::{Answer, Hit, Part, Piece, Spread, Summary};
-use super::summary::duration;
 use crate::search::query::foreign_syntax;
 
 /// The classes that colour words and phrases. The picture has a row for so many of them.
@@ -29,7 +28,8 @@ fn colour(phrase: usize) -> &'static str {
 }
 
 pub fn verdict(answer: &Answer, summary: &Summary, query: &str) -> String {
-    let (all, time) = (things(summary.passages, "passage", "passages"), duration(answer.ms));
+    let (all, time) =
+        (things(summary.passages, "passage", "passages"), measured_duration(answer.ms));
     let hint =
         foreign_syntax(query).map(|why| [" Note that ", why, "."].concat()).unwrap_or_default();
     match answer.matches.passages {

@@ -1,7 +1,6 @@
 //! What the panel says of the files and their index.
 
-use kernel::decimal::fixed;
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{bytes, count, measured_duration, things};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -16,23 +15,6 @@ const METHOD: &str = "The files, the index and the times are real. Segments, que
                       character counts as a word. A word that a hyphen divides at a line’s end is found as a whole and \
                       by its parts. The index lives in memory, and is gone when you leave this lab.";
 
-pub fn size(bytes: u64) -> String {
-    match bytes {
-        0..1_000 => things(bytes, "byte", "bytes"),
-        1_000..1_000_000 => fixed(bytes as f64 / 1e3, 1) + " kB",
-        _ => fixed(bytes as f64 / 1e6, 1) + " MB",
-    }
-}
-
-pub fn duration(ms: f64) -> String {
-    match ms {
-        ..0.1 => "less than 0.1 ms".to_owned(),
-        ..10.0 => fixed(ms, 1) + " ms",
-        ..1_000.0 => fixed(ms, 0) + " ms",
-        _ => fixed(ms / 1e3, 1) + " s",
-    }
-}
-
 /// Fills an element with sentences about files.
 pub fn sentences(element: Tag, sentences: &[String]) -> Tag {
     let more = sentences.len().saturating_sub(SENTENCES_MAX) as u64;
@@ -45,11 +27,11 @@ pub fn indexed(summary: &Summary) -> Tag {
     let mut text = format!(
         "Indexed {} ({}) in {}: {}, {} of them different. The index takes {}.",
         things(summary.files, "file", "files"),
-        size(summary.file_bytes),
-        duration(summary.ms),
+        bytes(summary.file_bytes as f64),
+        measured_duration(summary.ms),
         things(summary.words, "word", "words"),
         count(summary.terms),
-        size(summary.index_bytes),
+        bytes(summary.index_bytes as f64),
     );
     if summary.passages > summary.files {
         text += " Long files were cut into passages, and each passage is searched on its own.";

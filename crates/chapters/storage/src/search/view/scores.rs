@@ -7,6 +7,7 @@ use crate::search::knobs::Scoring;
 use crate::search::laws;
 use crate::search::published::PUBLISHED;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::counted;
 use text_index::Part;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, figure, glide, label};
@@ -190,7 +191,7 @@ fn factors(sight: &Sight<'_>, hit: &Hit, bars: &Bars) -> Tag {
                 .colour(sight.colour(&part.terms[0]).unwrap_or_default()),
         )
     };
-    let length = format!("{length} word{}", if length == 1 { "" } else { "s" });
+    let length = counted(length, "word");
     tag!(g)
         .child(label(Place::new(0.0, y), length).start().note())
         .children(hit.bm25.parts.iter().filter_map(part))

@@ -2,10 +2,11 @@
 
 use super::layout::Layout;
 use super::places::colour;
-use super::reading::{Reading, capital, counted, whole};
+use super::reading::{Reading, capital};
 use crate::architecture::gauges::{Point, WINDOW};
 use crate::architecture::parts::Part;
 use crate::architecture::words::Fact;
+use lab_kit::measure::numbers::{counted, rounded};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Rect, Size, label};
 use widgets::path::{command, path};
@@ -77,7 +78,8 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
     let line = |series, top, colour: Colour| tag!(path, class: ["arch-line ", colour.class()].concat(), d: plot.steps(series, top, false));
     let fleet = (reading.design.autoscale > reading.design.servers)
         .then(|| f64::from(reading.design.autoscale));
-    let seconds = |windows: u32| [&whole(f64::from(windows) * WINDOW.as_secs_f64()), " s"].concat();
+    let seconds =
+        |windows: u32| [&rounded(f64::from(windows) * WINDOW.as_secs_f64()), " s"].concat();
     let scales = layout.canvas.is_wide.then(|| {
         tag!(g)
             .child(

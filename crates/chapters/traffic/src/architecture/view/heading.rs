@@ -1,13 +1,14 @@
 //! What stands above the diagram: how the system is doing, its figures, and its load.
 
 use super::layout::Layout;
-use super::reading::{Reading, capital, people, percent, time, whole};
+use super::reading::{Reading, capital};
 use crate::architecture::caveats;
 use crate::architecture::formulas::mean_latency;
 use crate::architecture::parts::Part;
 use crate::architecture::state::Status;
 use crate::architecture::words::{Fact, Whole};
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{duration, large, percentage, rounded};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Rect, Size, label};
 use widgets::path::path;
@@ -67,7 +68,7 @@ fn verdict(reading: &Reading<'_>) -> (String, Colour) {
 
 fn of_load(reading: &Reading<'_>) -> (String, Colour) {
     let (tally, gauges) = (reading.tally, &reading.state.gauges.0);
-    let share = |count| percent(tally.share(count).unwrap_or(0.0).max(1.0));
+    let share = |count| percentage(tally.share(count).unwrap_or(0.0) / 100.0);
     let is_stuck = |part| reading.has(part) && reading.count(part, Status::Up) == 0;
     let mut others = Part::ALL.into_iter().filter(|part| Some(*part) != gauges.overloaded);
     let second = others.find(|part| reading.is_overloaded(*part));
@@ -85,7 +86,7 @@ fn of_load(reading: &Reading<'_>) -> (String, Colour) {
         None if tally.failed * 200 > tally.answered
             && tally.failed_writes * 4 > tally.failed * 3 =>
         {
-            let share = percent((tally.failed_writes * 100) as f64 / writes as f64);
+            let share = percentage(tally.failed_writes as f64 / writes as f64);
             (format!("{share} of writes fail"), Colour::Lost)
         }
         None if tally.failed * 200 > tally.answered => {
@@ -128,7 +129,9 @@ fn of_request(reading: &Reading<'_>) -> (String, Colour) {
 
 fn figures(reading: &Reading<'_>, layout: &Layout) -> [(String, &'static str, Colour); 4] {
     let (design, tally) = (reading.design, reading.tally);
-    let latency = |percentile| tally.latencies.percentile(percentile).map_or("–".into(), time);
+    let latency = |percentile| {
+        tally.latencies.percentile(percentile).map_or("–".into(), |it| duration(it.as_secs_f64()))
+    };
     let share = tally.share(tally.answered);
     let colour = match share {
         Some(99.0..) | None => Colour::Ink,
@@ -141,9 +144,9 @@ fn figures(reading: &Reading<'_>, layout: &Layout) -> [(String, &'static str, Co
     [
         (latency(50), "p50 latency", Colour::Ink),
         (latency(99), "p99 latency", Colour::Ink),
-        (share.map_or("–".into(), percent), "answered", colour),
+        (share.map_or("–".into(), |it| percentage(it / 100.0)), "answered", colour),
         (
-            ["$", &whole(cost)].concat(),
+            ["$", &rounded(cost)].concat(),
             layout.canvas.pick("a month, no disks", "a month"),
             Colour::Ink,
         ),
@@ -154,8 +157,10 @@ fn figures(reading: &Reading<'_>, layout: &Layout) -> [(String, &'static str, Co
 fn load(reading: &Reading<'_>, layout: &Layout) -> Tag {
     let (design, is_spike) = (reading.design, reading.state.is_spike);
     let factor = if is_spike { design.spike } else { 1 };
-    let (users, rate) =
-        (people(design.users * u64::from(factor)), whole(design.rate() * f64::from(factor)));
+    let (users, rate) = (
+        large(design.users as f64 * f64::from(factor)),
+        rounded(design.rate() * f64::from(factor)),
+    );
     let colour = if is_spike { Colour::Wait } else { Colour::Ink };
     let spike = if is_spike { format!("spike × {factor}: ") } else { String::new() };
     let means = mean_latency(design).ok().map(|formula| {

@@ -5,6 +5,7 @@ use super::reading::Reading;
 use crate::architecture::parts::{Id, Part};
 use crate::architecture::state::Status;
 use kernel::Standing;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Rect, Size, cross, icon, label};
 use widgets::path::{command, length};
@@ -220,7 +221,7 @@ fn grid(reading: &Reading<'_>, part: Part, cells: &[Cell]) -> Tag {
 /// The lock of the hot key's row, as a bar that its utilisation fills.
 fn hot_row(reading: &Reading<'_>, bar: Rect) -> Tag {
     let busy = reading.busy(Part::HotRow.at(0));
-    let words = format!("hot row {} %", (busy * 100.0).round() as u8);
+    let words = format!("hot row {}", percentage(busy));
     tag!(g, class: ["arch-grid ", paint(reading, Part::HotRow).class()].concat())
         .child(Rect { width: bar.width * busy, ..bar }.draw("level", 2.0))
         .child(bar.draw("up", 2.0))

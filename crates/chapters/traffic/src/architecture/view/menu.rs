@@ -2,11 +2,11 @@
 
 use super::layout::Spot;
 use super::links;
-use super::reading::{people, whole};
 use crate::architecture::knobs::{Architecture, Design};
 use crate::architecture::parts::{Id, Part};
 use crate::architecture::state::{State, Status};
 use kernel::{Knob, Range};
+use lab_kit::measure::numbers::{large, rounded};
 use web_sys::HtmlSelectElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -138,12 +138,12 @@ impl Dial<'_> {
     fn words(&self) -> String {
         match (self.knob.key, self.value, self.knob.unit) {
             ("users", users, _) => {
-                people(users as u64).replace("million", "M").replace("billion", "B")
+                large(users as f64).replace("million", "M").replace("billion", "B")
             }
             ("autoscale" | "job", 0, _) | ("spike", 1, _) => "none".into(),
             ("autoscale", most, _) => format!("to {most}"),
-            (_, value, unit @ ("" | "/s")) => [&whole(value as f64), unit].concat(),
-            (_, value, unit) => [&whole(value as f64), " ", unit].concat(),
+            (_, value, unit @ ("" | "/s")) => [&rounded(value as f64), unit].concat(),
+            (_, value, unit) => [&rounded(value as f64), " ", unit].concat(),
         }
     }
 }
@@ -189,7 +189,7 @@ pub fn draw(
         Spot::Part(part) => Some(design.price(part, design.servers.into())),
         Spot::Users => None,
     };
-    let price = price.map(|it| tag!(span, title: "a month").text(["$", &whole(it)].concat()));
+    let price = price.map(|it| tag!(span, title: "a month").text(["$", &rounded(it)].concat()));
     tag!(div, class: "choices arch-menu")
         .key(spot.name())
         .children(rows)

@@ -1,13 +1,14 @@
 //! The users and the parts: each with its name, its machines and a note, or as an empty place.
 
 use super::layout::{BOXED, FRONT, Layout, Spot};
-use super::reading::{Reading, counted, percent, time, whole};
+use super::reading::Reading;
 use super::{machines, wires};
 use crate::architecture::knobs::Cure;
 use crate::architecture::parts::Part;
 use crate::architecture::state::Status;
 use crate::retries::Breaker;
 use kernel::Span;
+use lab_kit::measure::numbers::{counted, duration, percentage, rounded};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, icon, label};
 use widgets::tag;
@@ -103,11 +104,11 @@ fn on_line(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
         (Part::Balancer, 1..) => ("dead".into(), Colour::Lost),
         (_, 1..) => (layout.canvas.pick("dead: all pass", "dead").into(), Colour::Lost),
         (Part::Cdn, _) if tries > 0.0 && !design.is_manual() => {
-            let share = (1.0 - wires::past_cdn(reading) / tries).max(0.0) * 100.0;
+            let share = (1.0 - wires::past_cdn(reading) / tries).max(0.0);
             (
                 [
                     layout.canvas.pick("answers ", ""),
-                    &percent(share).replace(' ', "\u{a0}"),
+                    &percentage(share).replace(' ', "\u{a0}"),
                     layout.canvas.pick("", " hits"),
                 ]
                 .concat(),
@@ -117,7 +118,11 @@ fn on_line(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
         (Part::Limiter, _) => {
             let colour = if reading.tally.refused > 0 { Colour::Wait } else { Colour::Soft };
             (
-                format!("{}{}/s", layout.canvas.pick("at most ", "≤ "), whole(design.limit.into())),
+                format!(
+                    "{}{}/s",
+                    layout.canvas.pick("at most ", "≤ "),
+                    rounded(design.limit.into())
+                ),
                 colour,
             )
         }
@@ -147,10 +152,12 @@ fn boxed(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
     let has_load =
         part != Part::Queue && !reading.design.is_manual() && reading.count(part, Status::Up) > 0;
     let load = has_load.then(|| {
-        let load = label(
-            rect.at(1.0, 0.0).moved(-7.0, head),
-            [&whole(reading.load(part) * 100.0), " %"].concat(),
-        );
+        // Beside the name, there is no room for two decimals.
+        let load = match reading.load(part) {
+            load if load > 0.0 && load < 0.01 => "< 1 %".to_owned(),
+            load => percentage(load),
+        };
+        let load = label(rect.at(1.0, 0.0).moved(-7.0, head), load);
         let colour = if reading.is_overloaded(part) { Colour::Lost } else { Colour::Ink };
         load.end().size(Size::Small).bold().colour(colour)
     });
@@ -180,7 +187,7 @@ fn notes(reading: &Reading<'_>, layout: &Layout, part: Part, foot: Place) -> Vec
             format!(
                 "{} GB, {} hits",
                 u32::from(count) * u32::from(design.memory),
-                percent(reading.state.hit_ratio(design).unwrap_or(0.0) * 100.0)
+                percentage(reading.state.hit_ratio(design).unwrap_or(0.0))
             )
         }
         Part::Queue if design.queues_writes() => "holds the writes".into(),
@@ -196,7 +203,7 @@ fn notes(reading: &Reading<'_>, layout: &Layout, part: Part, foot: Place) -> Vec
         Part::Server
             if design.queues == 0 && design.has_writes() && design.job_work() > Span::ZERO =>
         {
-            Some(format!("with {} jobs", time(design.job_work())))
+            Some(format!("with {} jobs", duration(design.job_work().as_secs_f64())))
         }
         Part::Database if design.replicas > 0 && design.shards > 1 => {
             Some(format!("{} shards, {} copies", design.shards, design.copies()))

@@ -4,8 +4,8 @@ use crate::architecture::gauges::Tally;
 use crate::architecture::knobs::Architecture;
 use crate::architecture::parts::{Id, PARTS, Part};
 use crate::architecture::state::{State, Status};
-use kernel::decimal::{fixed, significant, thousands};
-use kernel::{Frame, Span};
+use kernel::Frame;
+use kernel::decimal::fixed;
 
 /// A frame with its latest measurements. Before the first reading, and with manual traffic, they are the whole run's.
 pub struct Reading<'a> {
@@ -85,11 +85,6 @@ impl<'a> Reading<'a> {
     }
 }
 
-/// “20,255”.
-pub fn whole(number: f64) -> String {
-    thousands(&fixed(number, 0))
-}
-
 /// “810”, “1.6k”, “20k”.
 pub fn short(number: f64) -> String {
     match number {
@@ -97,35 +92,6 @@ pub fn short(number: f64) -> String {
         999.5.. => fixed(number / 1e3, 1) + "k",
         _ => fixed(number, 0),
     }
-}
-
-/// “250 million”, “50,000”.
-pub fn people(count: u64) -> String {
-    let (unit, name) = match count {
-        1_000_000_000.. => (1e9, " billion"),
-        1_000_000.. => (1e6, " million"),
-        _ => return whole(count as f64),
-    };
-    [fixed(count as f64 / unit, 1).trim_end_matches(".0"), name].concat()
-}
-
-/// “99.2 %”. It is 100 only where nothing is missing.
-pub fn percent(share: f64) -> String {
-    let is_near = share > 99.0 && share < 100.0;
-    [&if is_near { fixed(share.min(99.9), 1) } else { fixed(share, 0) }, " %"].concat()
-}
-
-/// “12 ms”, “1.3 s”.
-pub fn time(span: Span) -> String {
-    match span.as_secs_f64() {
-        seconds @ 0.9995.. => [&significant(seconds, 2), " s"].concat(),
-        seconds => [&significant(seconds * 1e3, 2), " ms"].concat(),
-    }
-}
-
-/// “1 core”, “4 cores”.
-pub fn counted(count: u8, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 /// A text that begins with a capital.

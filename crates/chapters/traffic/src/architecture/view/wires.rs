@@ -1,10 +1,11 @@
 //! The wires: requests on their way, their rates, and the rows of those that wait.
 
 use super::layout::{FRONT, Layout, Spot};
-use super::reading::{Reading, short, whole};
+use super::reading::{Reading, short};
 use crate::architecture::parts::Part;
 use crate::architecture::state::{Status, Task};
 use kernel::Span;
+use lab_kit::measure::numbers::rounded;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Label, Rect, Size, Tile, arrow, label};
 use widgets::path::command;
@@ -141,7 +142,7 @@ fn mix(reading: &Reading<'_>, rate: f64) -> String {
     let writes = if reading.design.queues_writes() { 0 } else { reading.tally.database_writes };
     let share = (reading.rate(writes) / rate * 100.0).min(100.0);
     let (share, kind) = if share > 50.0 { (share, "writes") } else { (100.0 - share, "reads") };
-    if share > 99.0 { kind.into() } else { format!("{}% {kind}", whole(share)) }
+    if share > 99.0 { kind.into() } else { format!("{}% {kind}", rounded(share)) }
 }
 
 /// The single request or job that a part works on.

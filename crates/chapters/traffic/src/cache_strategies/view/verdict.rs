@@ -7,6 +7,7 @@ use crate::cache_strategies::words::{Fact, Key};
 use crate::caching::{Eviction, Protection, Strategy};
 use kernel::Frame;
 use kernel::decimal::significant;
+use lab_kit::view::news::{self, Lasts};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, figure, label};
 use widgets::tag;
@@ -17,8 +18,7 @@ const READS: usize = 7;
 
 /// The facts of the latest step that told any.
 fn latest<'a>(frame: &'a Frame<'_, CacheStrategies>) -> impl Iterator<Item = &'a Fact> {
-    let step = frame.recent.back().map(|told| told.step);
-    frame.recent.iter().filter(move |told| Some(told.step) == step).map(|told| &told.fact)
+    news::facts(frame, Lasts::UntilNext).rev().map(|told| &told.fact)
 }
 
 pub fn middle(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {

@@ -1,6 +1,6 @@
 //! What a cache answered, line by line: the same for every cache that the panels ask.
 
-use kernel::decimal::fixed;
+use lab_kit::measure::numbers::measured_duration;
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -92,11 +92,6 @@ impl Answers {
     }
 }
 
-/// How long it took; what no clock here can tell from nothing is no nothing.
-fn duration(ms: f64) -> String {
-    if ms < 0.1 { "< 0.1 ms".to_owned() } else { [&fixed(ms, 1), " ms"].concat() }
-}
-
 fn line(answer: &Answer, most_ms: f64) -> Tag {
     let told = Told::of(&answer.cache_status);
     let (outcome, tone) = told.outcome().sign();
@@ -106,7 +101,7 @@ fn line(answer: &Answer, most_ms: f64) -> Tag {
     let bar = tag!(svg, class: tone, width: BAR, height: 8u32, "aria-hidden": "true")
         .child(tag!(rect, width: long, height: 8u32, fill: "currentColor", opacity: 0.4))
         .child(tag!(rect, x: pale, width: long - pale, height: 8u32, fill: "currentColor"));
-    let waited = [&duration(answer.waited_ms), " to the first byte"].concat();
+    let waited = [&measured_duration(answer.waited_ms), " to the first byte"].concat();
     let age = answer.age.as_ref().map(|age| [" · Age: ", age].concat()).unwrap_or_default();
     let status = answer.status.to_string();
     let said = [&status, &age, " · Cache-Status: ", &answer.cache_status].concat();
@@ -120,7 +115,7 @@ fn line(answer: &Answer, most_ms: f64) -> Tag {
         .child(
             tag!(div)
                 .child(bar)
-                .text(duration(answer.took_ms))
+                .text(measured_duration(answer.took_ms))
                 .child(tag!(div).child(tag!(small).text(waited))),
         )
         .child(

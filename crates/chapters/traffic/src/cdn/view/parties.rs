@@ -8,7 +8,7 @@ use crate::cdn::message::{End, SiteNo};
 use crate::cdn::state::Health;
 use crate::cdn::telling;
 use kernel::Standing;
-use kernel::decimal::fixed;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, icon, label};
 use widgets::path::command;
@@ -104,9 +104,9 @@ fn cache(cache: &Cache, (site, is_edge): (SiteNo, bool), layout: &Layout, pick: 
         let (state, colour) = match cache.percent {
             _ if !cache.is_up => ("down".to_owned(), Colour::Lost),
             Some(percent) if cache.name.len() > 11 && layout.canvas.is_wide => {
-                (fixed(percent, 0) + " %", Colour::Ok)
+                (percentage(percent / 100.0), Colour::Ok)
             }
-            Some(percent) => (fixed(percent, 0) + " % hits", Colour::Ok),
+            Some(percent) => (percentage(percent / 100.0) + " hits", Colour::Ok),
             None => (String::new(), Colour::Ok),
         };
         let line = |right: f64| above.at(right, 0.0).moved(0.0, -9.0);

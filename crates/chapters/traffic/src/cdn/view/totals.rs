@@ -3,7 +3,8 @@
 use crate::cdn::Cdn;
 use crate::cdn::showing::dollars;
 use kernel::Frame;
-use kernel::decimal::{fixed, thousands};
+use kernel::decimal::fixed;
+use lab_kit::measure::numbers::{count, percentage, stopwatch};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -11,16 +12,16 @@ use widgets::tag::Tag;
 pub fn totals(frame: &Frame<'_, Cdn>) -> Tag {
     let Frame { model, state, now, .. } = *frame;
     let notes = &frame.state.notes.0;
-    let percent = |value: Option<f64>| value.map_or("–".to_owned(), |it| fixed(it, 0) + " %");
+    let percent = |value: Option<f64>| value.map_or("–".to_owned(), |it| percentage(it / 100.0));
     let room = u64::from(model.room.kilobytes) * u64::from(model.machines);
     let best = percent(notes.percent_at_best(room, model.room.keys()));
     let by_bytes = percent(notes.by_edges(model.edges).percent_of_bytes());
-    let loaded = thousands(&notes.loaded.to_string()) + " in all";
+    let loaded = count(notes.loaded) + " in all";
     let outdated = (notes.got > 0).then(|| notes.outdated as f64 * 100.0 / notes.got as f64);
     let behind = match notes.outdated {
         0 => "nobody saw an old version".to_owned(),
         count => {
-            ["for ", &fixed(notes.behind.as_secs_f64() / count as f64, 1), " s on average"].concat()
+            ["for ", &stopwatch(notes.behind.as_secs_f64() / count as f64), " on average"].concat()
         }
     };
     let money = dollars(state).map_or("–".to_owned(), |it| ["$ ", &fixed(it, 2)].concat());

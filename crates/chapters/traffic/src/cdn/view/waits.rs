@@ -7,6 +7,7 @@ use super::signs;
 use crate::cdn::globe::REGIONS;
 use crate::cdn::telling;
 use kernel::decimal::fixed;
+use lab_kit::measure::numbers::percentage;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, figure, label};
 use widgets::tag;
@@ -89,7 +90,7 @@ fn regions(shown: &Shown) -> Tag {
             .child(label(end.moved(6.0, 0.0), miss).note().start().bold().colour(Colour::Wait))
     };
     let at = Place::new(608.0, 432.0);
-    let percent = fixed(shown.percent.unwrap_or(0.0), 0) + " %";
+    let percent = percentage(shown.percent.unwrap_or(0.0) / 100.0);
     let load = ["origin: ", &fixed(shown.origin.load, 0), " requests a second"].concat();
     heading(area, "Time to the answer, median")
         .child(tag!(g, class: "regions").children(shown.visitors.iter().enumerate().map(region)))

@@ -6,6 +6,7 @@ use crate::load_balancing::rules::{Mode, Server};
 use crate::load_balancing::words::{BALANCER, CLIENTS, Id, at, node};
 use kernel::decimal::fixed;
 use kernel::{Model, Span, Tone};
+use lab_kit::measure::numbers::stopwatch;
 use lab_kit::view::Callbacks;
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Shown, draw};
@@ -165,7 +166,7 @@ fn front(frame: &Frame<'_>, layout: &Layout) -> Tag {
 /// What the clients see: the longest wait of an open request, and errors.
 fn totals(frame: &Frame<'_>, longest_s: f64, canvas: Canvas) -> Tag {
     let failed = frame.state.sums.0.failed;
-    let (wait, word) = (fixed(longest_s, 1) + " s", if failed == 1 { "error" } else { "errors" });
+    let (wait, word) = (stopwatch(longest_s), if failed == 1 { "error" } else { "errors" });
     let errors = (failed > 0).then(|| failed.to_string());
     if canvas.is_wide {
         let errors = errors.map(|it| figure(Place::new(96.0, 440.0), it, word, Colour::Lost));
@@ -284,7 +285,7 @@ fn bars(
             .child(words.size(canvas.pick(Size::Normal, Size::Small)).colour(colour))
     };
     let wait = wait_s.map(|wait| {
-        let words = ["oldest: ", &fixed(wait, 1), " s"].concat();
+        let words = ["oldest: ", &stopwatch(wait)].concat();
         bar(canvas.pick(36.0, 24.0), wait / scales.1, words, wait_colour(wait))
     });
 

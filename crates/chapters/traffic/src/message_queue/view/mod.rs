@@ -10,6 +10,7 @@ use super::picture::{self, Activity, Board, COLOURS, Database, Desk, Layout, Not
 use super::state::Worker;
 use super::words::{Event, Fact, Short};
 use kernel::{Booked, Frame, Span, Tone};
+use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
@@ -71,10 +72,9 @@ fn draw(frame: &Frame<'_, MessageQueue>, layout: &Layout) -> Tag {
 
 /// The latest fault or wait, while it is recent. Otherwise the latest event.
 fn headline(frame: &Frame<'_, MessageQueue>) -> Note {
-    let latest = || frame.recent.iter().rev();
-    let mut recent = latest().take_while(|told| frame.now.since(told.at) <= LINGER);
-    let notable = recent.find_map(|told| notable(frame, &told.fact));
-    notable.or_else(|| latest().next().map(|told| plain(&told.fact))).unwrap_or_default()
+    news::headline(frame, Lasts::For(LINGER), |told| notable(frame, &told.fact))
+        .or_else(|| frame.recent.back().map(|told| plain(&told.fact)))
+        .unwrap_or_default()
 }
 
 fn plain(fact: &Fact) -> Note {

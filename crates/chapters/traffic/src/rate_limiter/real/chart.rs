@@ -2,7 +2,7 @@
 
 use super::replay::{Client, PARTS};
 use crate::limits::Algorithm;
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{count, duration};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, label};
 use widgets::path::{command, length};
@@ -26,9 +26,12 @@ pub fn chart(clients: &[Client], shown: Algorithm, length_ms: u64, width: u32) -
     .child(tag!(g).children(clients.iter().enumerate().map(row)))
     .child(label(Place::new(NAMES, bottom + 8.0), "start of the log").start().note())
     .child(
-        label(Place::new(width, bottom + 8.0), [&duration(length_ms), " later"].concat())
-            .end()
-            .note(),
+        label(
+            Place::new(width, bottom + 8.0),
+            [&duration(length_ms as f64 / 1e3), " later"].concat(),
+        )
+        .end()
+        .note(),
     )
 }
 
@@ -66,12 +69,4 @@ fn strip(client: &Client, shown: Algorithm, row: Rect) -> Tag {
         .child(side(8.0, "refused", Colour::Lost))
         .child(bars(0, Colour::Ok))
         .child(bars(1, Colour::Lost))
-}
-
-fn duration(millis: u64) -> String {
-    let units =
-        [(86_400_000, "day", "days"), (3_600_000, "hour", "hours"), (60_000, "minute", "minutes")];
-    let (unit, one, many) =
-        units.into_iter().find(|unit| millis >= 3 * unit.0).unwrap_or((1_000, "second", "seconds"));
-    things((millis + unit / 2) / unit, one, many)
 }

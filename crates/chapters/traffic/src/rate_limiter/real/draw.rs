@@ -3,7 +3,7 @@
 use super::replay::{Client, Outcome};
 use super::{chart, sample};
 use crate::limits::Algorithm;
-use lab_kit::measure::numbers::{count, percent, things};
+use lab_kit::measure::numbers::{count, precise_percentage, share, things};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -72,7 +72,9 @@ pub fn outcome(
     let choice = |algorithm: Algorithm| {
         let (nth, is_shown) =
             (algorithm as usize, if algorithm == shown { "true" } else { "false" });
-        let share = [&percent(outcome.refused[nth], outcome.requests), " refused"].concat();
+        let share =
+            [&precise_percentage(share(outcome.refused[nth], outcome.requests), 3), " refused"]
+                .concat();
         tag!(button, "aria-pressed": is_shown)
             .clicked(show.reform(move |_| algorithm))
             .child(tag!(b).text(algorithm.title()))

@@ -3,7 +3,7 @@
 use crate::limits::{Limiter, REQUEST, Rule};
 use crate::rate_limiter::words::amount;
 use kernel::Time;
-use kernel::decimal::fixed;
+use lab_kit::measure::numbers::stopwatch;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, label};
 use widgets::path::path;
@@ -35,8 +35,7 @@ pub fn gauge(limiter: &Limiter, rule: &Rule, now: Time, place: Rect) -> Tag {
         Limiter::SlidingLog(passes) => {
             let entry = |(nth, at): (usize, &Time)| {
                 let cell = row.column(nth, rule.limit as usize, 0.0);
-                let text =
-                    label(cell.centre(), fixed(at.as_secs_f64(), 1) + " s").size(Size::Small);
+                let text = label(cell.centre(), stopwatch(at.as_secs_f64())).size(Size::Small);
                 (text.width() < cell.width - 2.0).then_some(text)
             };
             let times =

@@ -2,8 +2,10 @@
 
 use crate::limits::{Algorithm, Decision};
 use crate::rate_limiter::knobs::{Mistake, RateLimiter};
-use crate::rate_limiter::words::{Fact, seconds};
+use crate::rate_limiter::words::Fact;
 use kernel::{Frame, Time};
+use lab_kit::measure::numbers::seconds;
+use lab_kit::view::news::{self, Lasts};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Size, label};
 use widgets::tag;
@@ -33,9 +35,7 @@ pub fn headline(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Tag {
 
 fn latest(frame: &Frame<'_, RateLimiter>, canvas: Canvas) -> Option<(String, Colour)> {
     let lab = frame.model;
-    let recent =
-        frame.recent.iter().rev().take_while(|told| frame.now.since(told.at) < lab.tenths(20));
-    recent.into_iter().find_map(|told| match &told.fact {
+    news::headline(frame, Lasts::For(lab.tenths(20)), |told| match &told.fact {
         Fact::Planned { edge } => Some((
             format!("The client plans two bursts around {}", seconds(edge.since(Time::ZERO))),
             Colour::Wait,

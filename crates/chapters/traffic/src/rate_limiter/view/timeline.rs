@@ -3,8 +3,9 @@
 use crate::limits::{Algorithm, Rule};
 use crate::rate_limiter::knobs::RateLimiter;
 use crate::rate_limiter::record::{Column, Record};
-use crate::rate_limiter::words::{Event, seconds};
+use crate::rate_limiter::words::Event;
 use kernel::{Frame, Span, Time};
+use lab_kit::measure::numbers::seconds;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, TimeAxis, cross, label};
 use widgets::path::path;

@@ -6,6 +6,7 @@ use crate::retry_storm::history::{Counts, History};
 use crate::retry_storm::knobs::RetryStorm;
 use kernel::decimal::{plain, thousands};
 use kernel::{Frame, Time};
+use lab_kit::measure::numbers::counted;
 use std::ops::Range;
 use widgets::circle::Place;
 use widgets::diagram::{Bar, Canvas, Colour, Fill, Rect, Size, TimeAxis, arrow, bar_chart, label};
@@ -135,10 +136,9 @@ pub fn answers(frame: &Frame<'_, RetryStorm>, canvas: Canvas, all: Rect) -> Tag 
 /// The instants in the chart at which the breaker switched or the queue was emptied, each as its x and its name.
 fn marks(frame: &Frame<'_, RetryStorm>, plot: &Plot<'_>) -> Vec<(f64, String)> {
     let (opened, closed) = plot.history.tripped.unzip();
-    let failures = frame.model.failures;
-    let plural = if failures == 1 { "" } else { "s" };
+    let failures = counted(frame.model.failures, "failure");
     let all = [
-        (opened, format!("{failures} failure{plural}: breaker opens")),
+        (opened, format!("{failures}: breaker opens")),
         (closed.flatten(), "a try succeeds: it closes".into()),
         (plot.history.flushed, "queue emptied".into()),
     ];

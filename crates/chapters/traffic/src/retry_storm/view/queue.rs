@@ -1,10 +1,10 @@
 //! The queue: one square for each try, with the oldest at the right.
 
-use super::reading::seconds;
 use super::{FIRST, RETRY};
 use crate::retry_storm::knobs::{Cure, RetryStorm};
 use crate::retry_storm::state::{Job, State};
 use kernel::Frame;
+use lab_kit::measure::numbers::seconds;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, arrow, label, queue};
 use widgets::path::command;

@@ -4,8 +4,9 @@ use crate::retry_storm::history::Counts;
 use crate::retry_storm::knobs::{Cure, Mistake, RetryStorm};
 use crate::retry_storm::state::State;
 use crate::retry_storm::words::Try;
-use kernel::decimal::{fixed, plain};
-use kernel::{Frame, Span};
+use kernel::Frame;
+use kernel::decimal::plain;
+use lab_kit::measure::numbers::{seconds, stopwatch, things};
 use widgets::diagram::Colour;
 
 /// The number of the second that is shown.
@@ -28,16 +29,6 @@ pub fn rate(model: &RetryStorm, count: u32) -> String {
     format!("{count}{}", if model.load == 0 { "" } else { "/s" })
 }
 
-/// A span such as “1.5 s”.
-pub fn seconds(span: Span) -> String {
-    plain(span.as_secs_f64()) + " s"
-}
-
-/// A measured span, to a tenth of a second.
-pub fn about(span: Span) -> String {
-    fixed(span.as_secs_f64(), 1) + " s"
-}
-
 /// The tries that the server can do in a second.
 pub fn capacity(model: &RetryStorm) -> String {
     plain((model.capacity() * 10.0).round() / 10.0)
@@ -45,7 +36,7 @@ pub fn capacity(model: &RetryStorm) -> String {
 
 /// A number of retries: “1 retry”.
 pub fn retries(count: u8) -> String {
-    format!("{count} {}", if count == 1 { "retry" } else { "retries" })
+    things(count, "retry", "retries")
 }
 
 /// A cure's name.
@@ -95,7 +86,9 @@ pub fn verdict(frame: &Frame<'_, RetryStorm>) -> (String, Colour) {
         _ if state.tripped().is_some() => {
             ("The circuit breaker stops the tries".into(), Colour::Wait)
         }
-        (_, Some(took)) => (format!("Recovered {} after the pause", about(took)), Colour::Ok),
+        (_, Some(took)) => {
+            (format!("Recovered {} after the pause", stopwatch(took.as_secs_f64())), Colour::Ok)
+        }
         _ if !state.is_behind && model.load > 0 && counts.failed > 0 => {
             ("Some requests fail".into(), Colour::Wait)
         }

@@ -1,10 +1,11 @@
 //! The line below the diagram: why the system stands as it does, or what its cure does.
 
-use super::reading::{capacity, futile, lately, rate, seconds};
+use super::reading::{capacity, futile, lately, rate};
 use crate::retries::Breaker;
 use crate::retry_storm::knobs::{Cure, RetryStorm};
 use kernel::Frame;
 use kernel::decimal::plain;
+use lab_kit::measure::numbers::seconds;
 
 pub fn words(frame: &Frame<'_, RetryStorm>) -> Option<String> {
     culprit(frame).or_else(|| cure(frame))

@@ -2,11 +2,12 @@
 
 use super::chart::Plot;
 use super::heading;
-use super::reading::{about, name, retries};
+use super::reading::{name, retries};
 use crate::retry_storm::history::History;
 use crate::retry_storm::knobs::Cure;
 use crate::retry_storm::study::{self, CURE_LOADS, LENGTH, LOADS, RETRIES};
 use kernel::{Span, Time};
+use lab_kit::measure::numbers::stopwatch;
 use std::sync::LazyLock;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Rect, Size, Tile, TimeAxis, label};
@@ -43,7 +44,10 @@ pub fn Studies(props: &StudiesProps) -> Html {
 
 fn outcome(recovery: Option<Span>, canvas: Canvas) -> (String, Colour) {
     match recovery {
-        Some(took) => ([canvas.pick("up after ", "up: "), &about(took)].concat(), Colour::Ok),
+        Some(took) => (
+            [canvas.pick("up after ", "up: "), &stopwatch(took.as_secs_f64())].concat(),
+            Colour::Ok,
+        ),
         None => (canvas.pick("stays down", "down").into(), Colour::Lost),
     }
 }

@@ -5,7 +5,7 @@ use super::run::{Phase, Run};
 use super::verdict::Sentence;
 use crate::cluster::{Node, Power, Protocol};
 use crate::shop::view::since;
-use kernel::decimal::thousands;
+use lab_kit::measure::numbers::{count, counted};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -85,7 +85,6 @@ fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
 /// Counts.
 pub fn figures(run: &Run, now_ms: f64) -> Tag {
     let tally = &run.tally;
-    let count = |count: u64| thousands(&count.to_string());
     let rows = [
         ("Committed", count(tally.committed)),
         ("Aborted", count(tally.aborted)),
@@ -111,8 +110,7 @@ pub fn files(run: &Run) -> Tag {
         let tail = tail.map(|(nth, line)| tag!(li).key(nth).text(line.to_owned()));
         let head = match lines {
             0 => " · empty".to_owned(),
-            1 => " · 1 record".to_owned(),
-            n => [" · ", &thousands(&n.to_string()), " records"].concat(),
+            n => [" · ", &counted(n as u64, "record")].concat(),
         };
         tag!(div, class: "commit-file")
             .key(u64::from(node))

@@ -8,13 +8,13 @@ mod measure;
 
 use std::fmt::Write;
 
+use lab_kit::measure::numbers::counted;
 use widgets::path::{command, length};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::token::text_width;
 
 use self::measure::{Measure, Run};
-use super::words;
 use crate::snowflake::layout::{Field, Layout, Role};
 
 /// Draws an id under a layout, so many pixels wide.
@@ -85,7 +85,7 @@ fn parts(layout: &Layout, id: u64) -> Vec<Part> {
             }
             role => class(role),
         };
-        let (name, bits) = (field.name, words::count(field.bits.into(), "bit"));
+        let (name, bits) = (field.name, counted(field.bits, "bit"));
         Part { field, shift, class, name, bits, value: value.to_string() }
     });
     parts.collect()

@@ -2,14 +2,14 @@
 
 use super::content::{Block, Subject, row, table};
 use super::estimate::{Estimate, Rounding};
-use super::numbers::{amount, several};
 use crate::architecture::knobs::{Design, FanOut, REPEATED_CLICKS, Redirect};
 use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::{amount, counted};
 
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let design = subject.design;
     let exact = Estimate::new(design, Rounding::Exact);
-    let lookups = several(design.lookups(), "lookup");
+    let lookups = counted(design.lookups(), "lookup");
     let (write, stores, read, answers) = if subject.is_shortener() {
         let redirects = format!("redirects with status {}", design.redirect.name());
         ("POST /links", "stores a long URL, and returns its code", "GET /{code}", redirects)

@@ -2,10 +2,11 @@
 
 use super::content::{Block, NO_NUMBER, Row, Subject, row, table};
 use super::estimate::{ALPHABET, Codes, DAYS_A_YEAR, Estimate, Rounding};
-use super::numbers::{amount, bytes, count, percent, several};
+use super::numbers::{count, percent};
 use crate::architecture::knobs::FanOut;
 use crate::architecture::parts::Part;
 use lab_kit::check::words::whole;
+use lab_kit::measure::numbers::{amount, bytes, counted};
 
 /// The bytes of the id by which a feed names a post.
 const ID_SIZE: f64 = 8.0;
@@ -13,12 +14,12 @@ const ID_SIZE: f64 = 8.0;
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let design = subject.design;
     let exact = Estimate::new(design, Rounding::Exact);
-    let years = several(design.years, "year");
+    let years = counted(design.years, "year");
     let shard = format!(
         "After {years}, each database machine holds {} of records. The database has {}, and each replica is a \
          full copy of its shard.",
         bytes(exact.records_a_day * exact.days / f64::from(design.shards)),
-        several(design.shards, "shard"),
+        counted(design.shards, "shard"),
     );
     let mut blocks = vec![
         Block::Fields(&["record-size", "years", "code-length"]),
@@ -78,10 +79,10 @@ fn codes(subject: Subject<'_>, days: f64) -> [Block; 2] {
     let rows = vec![
         row(
             "Codes",
-            &format!("{} from an alphabet of {ALPHABET}", several(design.code_length, "character")),
+            &format!("{} from an alphabet of {ALPHABET}", counted(design.code_length, "character")),
             &[whole(codes.0)],
         ),
-        row("Links", &format!("after {}", several(design.years, "year")), &[count(links)]),
+        row("Links", &format!("after {}", counted(design.years, "year")), &[count(links)]),
         row(
             "Share taken",
             "the chance that a new or guessed code exists",

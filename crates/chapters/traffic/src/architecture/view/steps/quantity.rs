@@ -24,7 +24,7 @@ const COUNTS: &[Unit] = &[
 ];
 const SIZES: &[Unit] = &[
     (1, &["B", "byte", "bytes"]),
-    (1_000, &["KB", "k", "kilobyte", "kilobytes"]),
+    (1_000, &["kB", "k", "kilobyte", "kilobytes"]),
     (1_000_000, &["MB", "m", "megabyte", "megabytes"]),
     (1_000_000_000, &["GB", "g", "gigabyte", "gigabytes"]),
     (1_000_000_000_000, &["TB", "t", "terabyte", "terabytes"]),
@@ -78,7 +78,7 @@ impl Quantity {
         let fraction =
             Design::KNOBS.iter().position(|it| it.key.strip_suffix("-fraction") == Some(key));
         let (units, step, advice) = match knob.unit {
-            "B" => (SIZES, 1, "Write a size, such as 500 B or 300 KB."),
+            "B" => (SIZES, 1, "Write a size, such as 500 B or 300 kB."),
             "GB" => (SIZES, 1_000_000_000, "Write a size, such as 75 GB or 1 TB."),
             "µs" => (TIMES, 1, "Write a time, such as 500 µs or 10 ms."),
             "%" => (SHARES, 1, "Write a share, such as 10 %."),
@@ -338,7 +338,7 @@ mod tests {
         let users = [1_000, 13_824_000, 250_000_000].map(|it| Quantity::of("users").write(it));
         assert_eq!(users, ["1,000", "13,824,000", "250 million"]);
         let sizes = [500, 1_024, 1_270].map(|it| Quantity::of("record-size").write(it));
-        assert_eq!(sizes, ["500 B", "1,024 B", "1.27 KB"]);
+        assert_eq!(sizes, ["500 B", "1,024 B", "1.27 kB"]);
     }
 
     #[test]

@@ -3,9 +3,9 @@
 use super::content::{Block, Row, Subject, row, table};
 use super::estimate::{DAYS_A_YEAR, Estimate, Rounding, SECONDS_A_DAY};
 use super::measured::Measured;
-use super::numbers::{amount, bytes, several};
 use crate::architecture::knobs::{Design, Redirect};
 use kernel::Span;
+use lab_kit::measure::numbers::{amount, bytes, counted};
 
 const FIELDS: &[&str] = &[
     "users",
@@ -23,7 +23,7 @@ const FIELDS: &[&str] = &[
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let paper = format!(
         "On paper, a day has {} seconds and a year has {} days. Each amount of one user keeps one digit: \
-         2.5 KB become {}.",
+         2.5 kB become {}.",
         amount(Rounding::Paper.divisor(SECONDS_A_DAY)),
         amount(Rounding::Paper.factor(DAYS_A_YEAR)),
         bytes(Rounding::Paper.factor(2_500.0)),
@@ -78,7 +78,7 @@ fn rows(subject: Subject<'_>) -> Vec<Row> {
         ),
         line("Pictures a day", "users × share × size", |it| bytes(it.pictures_a_day), absent()),
         line(
-            &format!("Storage after {}", several(design.years, "year")),
+            &format!("Storage after {}", counted(design.years, "year")),
             "(records + pictures) × days",
             |it| bytes((it.records_a_day + it.pictures_a_day) * it.days),
             absent(),

@@ -1,9 +1,10 @@
 //! Step 4: the parts, with their machines, utilisation and price.
 
 use super::content::{Block, Row, Subject, row, table, title};
-use super::numbers::{amount, dollars, percent, several};
+use super::numbers::{dollars, percent};
 use crate::architecture::knobs::{Design, Shape};
 use crate::architecture::parts::{CORE_PRICE, MEMORY_PRICE, Part};
+use lab_kit::measure::numbers::{amount, counted};
 
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let design = subject.design;
@@ -51,7 +52,7 @@ pub fn present(design: &Design) -> impl Iterator<Item = Part> {
 
 /// The size or the setting of a part, in a few words.
 pub fn description(design: &Design, part: Part) -> String {
-    let cores = several(design.cores_of(part), "core") + " each";
+    let cores = counted(design.cores_of(part), "core") + " each";
     match part {
         Part::Cdn => format!("answers {} % of reads", design.cdn_hits),
         Part::Limiter => format!("{} requests a second", amount(design.limit.into())),
@@ -60,7 +61,7 @@ pub fn description(design: &Design, part: Part) -> String {
         Part::Server => {
             let shape = match design.shape {
                 Shape::Monolith => "a monolith".to_owned(),
-                Shape::Microservices => several(design.pools(), "microservice"),
+                Shape::Microservices => counted(design.pools(), "microservice"),
             };
             let scaling = format!(", autoscaled up to {}", design.autoscale);
             format!(
@@ -71,7 +72,7 @@ pub fn description(design: &Design, part: Part) -> String {
         Part::Cache => format!("{} GB each", amount(design.memory.into())),
         Part::Database => {
             let (shards, copies) =
-                (several(design.shards, "shard"), several(design.copies(), "machine"));
+                (counted(design.shards, "shard"), counted(design.copies(), "machine"));
             format!("{shards} of {copies}, {cores}")
         }
         Part::HotRow => "one lock in the database".to_owned(),

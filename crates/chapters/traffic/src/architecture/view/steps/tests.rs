@@ -103,7 +103,8 @@ fn a_shortener_has_codes_and_a_redirect() {
 
 #[test]
 fn a_feed_stores_entries_only_if_posts_are_copied() {
-    let copied = ["**Post**", "followers | 8 B | 32 GB |", "GET /feed", "needs 1,000,000 copies"];
+    let copied =
+        ["**Post**", "followers | 8 bytes | 32 GB |", "GET /feed", "needs 1,000,000 copies"];
     assert_has(&file("job=20&fans=1000000"), &copied);
     let on_read = file("job=20&fan-out=on-read");
     assert!(

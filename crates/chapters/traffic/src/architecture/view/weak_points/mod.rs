@@ -3,10 +3,10 @@
 mod search;
 
 use super::layout::Spot;
-use super::reading::percent;
 use crate::architecture::knobs::Architecture;
 use crate::architecture::parts::Part;
 use gloo::timers::callback::Timeout;
+use lab_kit::measure::numbers::percentage;
 use search::{Finding, Search};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -108,7 +108,7 @@ fn outcome(search: &Search) -> String {
     match search.findings.first() {
         Some(Finding { has_failed: true, answered, .. }) => format!(
             "This design is overloaded or fails without a fault: {} of requests are answered. Mend that first.",
-            percent(answered.unwrap_or(0.0))
+            percentage(answered.unwrap_or(0.0) / 100.0)
         ),
         _ if !search.is_done() => format!("Run {} of {}…", runs + 1, parts + 1),
         _ if search.findings.iter().any(|it| !it.is_sure) => {
@@ -135,7 +135,7 @@ fn row(finding: &Finding) -> Option<Tag> {
     };
     let share = match finding.answered {
         _ if part == Part::Worker && finding.has_failed => "jobs are not done".into(),
-        Some(share) => [&percent(share), " answered in the outage"].concat(),
+        Some(share) => [&percentage(share / 100.0), " answered in the outage"].concat(),
         None => "no request came in the outage".into(),
     };
     let link = tag!(a, href: ["#/lab/architecture?", &finding.link].concat(), "aria-label": ["Show it: ", name].concat())

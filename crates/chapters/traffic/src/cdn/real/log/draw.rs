@@ -15,7 +15,7 @@ use super::reply::Held;
 use super::sample;
 use crate::cdn::real::choice::choice;
 use crate::cdn::trace::{By, Contender, Point};
-use lab_kit::measure::numbers::{count, things};
+use lab_kit::measure::numbers::{bytes, count, things};
 
 const INTRODUCTION: &str = "How much of your traffic would a cache answer, and does its policy matter? \
      Drop the access log of a web server, proxy or CDN here, as text or JSON lines, also as .gz. A \
@@ -102,7 +102,7 @@ fn result(panel: &Panel, held: &Held, width: u32, link: &Scope<Panel>) -> Tag {
         Some(file) => file.name().into(),
         None => AttrValue::Static(sample::WHAT),
     };
-    let bytes = held.bytes.map(|bytes| [", ", &megabytes(bytes), " in all"].concat());
+    let bytes = held.bytes.map(|size| [", ", &bytes(size as f64), " in all"].concat());
     let size = [
         &things(held.requests, "request", "requests"),
         " for ",
@@ -222,8 +222,4 @@ fn plot(panel: &Panel, width: u32) -> Plot {
         width: width.clamp(160, 512),
         height: 360,
     }
-}
-
-fn megabytes(bytes: u64) -> String {
-    [&count(bytes.div_ceil(1_000_000)), " MB"].concat()
 }
