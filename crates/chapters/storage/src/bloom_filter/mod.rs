@@ -18,8 +18,6 @@ mod scenarios;
 mod server;
 mod state;
 #[cfg(feature = "view")]
-mod units;
-#[cfg(feature = "view")]
 mod view;
 mod words;
 
