@@ -5,9 +5,10 @@ use super::gauge::{gauge, reading};
 use crate::limits::{Limiter, Rule};
 use crate::rate_limiter::knobs::{Mistake, RateLimiter};
 use crate::rate_limiter::state::Lane;
-use crate::rate_limiter::words::{Event, amount, seconds};
+use crate::rate_limiter::words::{Event, amount};
 use kernel::decimal::plain;
 use kernel::{Frame, Span, Time};
+use lab_kit::measure::numbers::seconds;
 use lab_kit::view::Scene;
 use widgets::circle::Place;
 use widgets::diagram::{
