@@ -64,10 +64,11 @@ test("without service workers the page still starts, and does not reload for eve
   page.on("load", () => (loads += 1));
   await page.goto(host.url);
   await started(page);
-  // Longer than a reload would take to begin.
-  await page.waitForTimeout(1_000);
+  // This asks for the service worker after the page's own try, which would note a reload before it began one.
+  await assert.rejects(page.evaluate(() => globalThis.faultlineOffline.hasAll()));
+  assert.equal(await page.evaluate(() => sessionStorage.getItem("faultline.isolation-reloads")), null);
   assert.equal(await page.evaluate(() => crossOriginIsolated), false);
-  assert.ok(loads <= 3, `${loads} loads`);
+  assert.equal(loads, 1);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -5,7 +5,9 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
-use rustdoc_types::{Attribute, Crate, Id, Impl, Item, ItemEnum, StructKind, VariantKind};
+use rustdoc_types::{
+    Attribute, Crate, GenericParamDefKind, Id, Impl, Item, ItemEnum, StructKind, Type, VariantKind,
+};
 
 use crate::list::{IS, List, REQUIRES};
 use crate::paths::Names;
@@ -98,7 +100,7 @@ fn shape(krate: &Crate, item: &Item) -> Vec<String> {
         fields.sort();
         is_exhaustive(item).then(|| format!("literal {} {{ {} }}", name(item), fields.join(", ")))
     };
-    let mut facts = Vec::new();
+    let mut facts = defaults(item);
     match &item.inner {
         ItemEnum::Struct(content) => match &content.kind {
             StructKind::Plain { fields, has_stripped_fields: false } => {
@@ -130,6 +132,38 @@ fn shape(krate: &Crate, item: &Item) -> Vec<String> {
         _ => {}
     }
     facts
+}
+
+/// The defaults of an item's parameters, which its signature leaves out.
+fn defaults(item: &Item) -> Vec<String> {
+    let generics = match &item.inner {
+        ItemEnum::Struct(content) => &content.generics,
+        ItemEnum::Enum(content) => &content.generics,
+        ItemEnum::Trait(content) => &content.generics,
+        ItemEnum::TypeAlias(content) => &content.generics,
+        _ => return Vec::new(),
+    };
+    let default = |kind: &GenericParamDefKind| match kind {
+        GenericParamDefKind::Type { default, .. } => default.as_ref().map(type_name),
+        GenericParamDefKind::Const { default, .. } => default.clone(),
+        GenericParamDefKind::Lifetime { .. } => None,
+    };
+    let parameters = generics.params.iter();
+    parameters
+        .filter_map(|it| Some(format!("default {} = {}", it.name, default(&it.kind)?)))
+        .collect()
+}
+
+/// A type's name without its path and its arguments.
+fn type_name(of: &Type) -> String {
+    match of {
+        Type::ResolvedPath(path) => path.path.rsplit("::").next().unwrap_or_default().to_owned(),
+        Type::Generic(name) | Type::Primitive(name) => name.clone(),
+        Type::Tuple(parts) => {
+            format!("({})", parts.iter().map(type_name).collect::<Vec<_>>().join(", "))
+        }
+        _ => "_".to_owned(),
+    }
 }
 
 /// An item's name without its path.

@@ -69,6 +69,7 @@ const BREAKING: &[(&str, &str, &str)] = &[
     ("pub struct S { pub a: u8 }", "pub struct S { pub a: u8, pub b: u8 }", "- literal S { a }"),
     ("pub struct S(pub u8);", "pub struct S(pub u8, u8);", "- struct S(pub u8)"),
     ("pub struct S;", "pub struct S(u8);", "- literal S"),
+    ("pub struct S<A = u8>(A);", "pub struct S<A = i8>(A);", "- default A = u8"),
     ("pub enum E { A }", "pub enum E { A, B }", "- match A"),
     ("pub enum E { A }", "#[non_exhaustive] pub enum E { A }", "- match A"),
     ("pub enum E { A { a: u8 } }", "pub enum E { A { a: u8, b: u8 } }", "- literal A { a }"),

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use super::{Context, Outcome, one_case};
 use crate::run;
@@ -16,12 +16,18 @@ const UPDATE: &str = "UPDATE_API";
 /// The variable that names a checkout of the release, and has the list of released items written from it.
 const RELEASE: &str = "API_RELEASE";
 
+/// The commit that is released.
+const COMMIT: &str = "d0872f40";
+
 /// Nothing that is released has changed, and what is public beyond it is listed.
 pub fn api(context: &Context<'_>) -> Result<Outcome> {
     let project = context.project;
     let (task, root, target) = match env::var_os(RELEASE) {
         Some(checkout) => {
             let root = project.root.join(checkout);
+            let head =
+                run::read(Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&root))?;
+            ensure!(head.starts_with(COMMIT), "{RELEASE} must name a checkout of {COMMIT}");
             ("release", root.clone(), root.join("target"))
         }
         None => {
@@ -29,6 +35,10 @@ pub fn api(context: &Context<'_>) -> Result<Outcome> {
             (task, project.root.clone(), project.target.clone())
         }
     };
+    ensure!(
+        task == "check" || env::var_os("CI").is_none(),
+        "CI compares the lists, and writes none"
+    );
     run::run(context.tools.command("cargo").args(["build", "--package", "released"]))?;
 
     let json = target.join("doc");

@@ -125,7 +125,7 @@ const STAGES: &[Stage] = &[
     },
     Stage {
         name: "pure-wasm",
-        about: "kernel and labs build for wasm32 without a browser, with the same golden traces",
+        about: "kernel and labs need no browser, and have the same golden traces in wasm32",
         seconds: 45,
         run: pure_wasm::pure_wasm,
     },
