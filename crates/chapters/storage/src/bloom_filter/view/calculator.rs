@@ -100,7 +100,7 @@ mod tests {
         ] {
             assert_eq!(
                 answer(names, rate).unwrap()[0],
-                "1.20\u{a0}MB: 9.59 bits per name, and 7 hashes."
+                "1.2 MB: 9.59 bits per name, and 7 hashes."
             );
         }
         for (names, rate) in

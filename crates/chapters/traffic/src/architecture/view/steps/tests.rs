@@ -159,5 +159,5 @@ fn the_link_in_the_file_opens_the_same_design() {
 fn the_largest_numbers_keep_their_units() {
     let link =
         "traffic=manual&users=2000000000&writes=1000&record-size=10000000&years=100&code-length=10";
-    assert_has(&file(link), &["| 730 ZB |", "| 73 quadrillion |", "the run measures no rates"]);
+    assert_has(&file(link), &["| 730 ZB |", "| 7.3 × 10¹⁶ |", "the run measures no rates"]);
 }
