@@ -51,10 +51,16 @@ impl Toolbox {
         command
     }
 
-    /// The same with a low priority.
-    pub fn web_command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
+    /// A command with a low priority.
+    pub fn command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = project::behind_others(program);
         command.current_dir(&self.root).env("PATH", &self.path);
+        command
+    }
+
+    /// A command with a low priority that compiles for wasm32.
+    pub fn web_command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
+        let mut command = self.command_behind_others(program);
         wasm_std::select(&mut command, self.toolchain);
         command
     }

@@ -1,6 +1,7 @@
 //! Tests that run on this machine.
 
 use std::fs;
+use std::num::NonZero;
 use std::path::Path;
 use std::process::Command;
 use std::thread;
@@ -63,8 +64,13 @@ pub fn unit(context: &Context<'_>) -> Result<Outcome> {
 /// The tests of all labs, which share what they have computed, and the examples in the documentation, which
 /// nextest cannot run.
 fn in_one_process(context: &Context<'_>) -> Result<Counts> {
-    let mut counts = cases(tests(context).args(["--test", LABS]), count::in_cargo_output)?;
-    counts += cases(tests(context).arg("--doc"), count::in_cargo_output)?;
+    let mut counts = Counts::default();
+    for targets in [&["--test", LABS][..], &["--doc"]] {
+        // Tests with time-outs run beside these.
+        let mut cargo = context.tools.command_behind_others("cargo");
+        cargo.args(["test", "--no-fail-fast"]).args(BUILD).args(targets);
+        counts += cases(&mut cargo, count::in_cargo_output)?;
+    }
     Ok(counts)
 }
 
@@ -73,6 +79,9 @@ fn in_one_process(context: &Context<'_>) -> Result<Counts> {
 fn in_own_processes(context: &Context<'_>, skips: &Path) -> Result<Counts> {
     let mut nextest = context.tools.command("cargo");
     nextest.args(["nextest", "run", "--no-fail-fast"]).args(BUILD).env(SKIPS, skips);
+    // More at once than there are cores, because many wait.
+    let at_once = thread::available_parallelism().map_or(1, NonZero::get) + 2;
+    nextest.args(["--config-file", "xtask/nextest.toml", "--test-threads", &at_once.to_string()]);
     nextest.arg("--filterset").arg(format!("not binary_id(labs::{LABS})"));
     cases(&mut nextest, count::in_nextest_output)
 }
