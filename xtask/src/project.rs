@@ -64,7 +64,7 @@ impl Project {
 pub fn behind_others(program: impl AsRef<OsStr>) -> Command {
     let Ok(nice) = which::which("nice") else { return Command::new(program) };
     let mut command = Command::new(nice);
-    command.args(["-n", "10"]).arg(program);
+    command.args(["-n", "19"]).arg(program);
     command
 }
 
