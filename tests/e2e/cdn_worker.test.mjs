@@ -222,7 +222,8 @@ test("removed, it leaves nothing behind", async () => {
   await startEdge(page);
   await ask(page, "a file of this site");
   await button(page, "Remove the edge").click();
-  await button(page, "Start the edge").waitFor();
+  // This button is there at once, and can be pressed when the removal has ended.
+  await button(page, "Start the edge").click({ trial: true });
   const left = await page.evaluate(async () => {
     const workers = await navigator.serviceWorker.getRegistrations();
     const stores = (await caches.keys()).filter((name) => name.startsWith("faultline.edge"));
