@@ -37,12 +37,12 @@ const DIGESTS: &str = "SHA256SUMS";
 pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
     let target = project.target.join("package");
     let installed =
-        part("install the program as the README says", "about 15 min the first time", || {
+        part("install the program as the README says", "about 10 min the first time", || {
             install(project, tools, &target)
         })?;
     must_work(project, tools, &installed)?;
     site::for_host(project, tools)?;
-    let program = part("compile the program with the released site inside", "about 3 min", || {
+    let program = part("compile the program with the released site inside", "about 2 min", || {
         program(project, tools, &target)
     })?;
     must_work(project, tools, &program)?;
