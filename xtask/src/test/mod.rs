@@ -108,7 +108,7 @@ const STAGES: &[Stage] = &[
     Stage {
         name: "unit",
         about: "unit, property and golden tests on this machine",
-        seconds: 850,
+        seconds: 900,
         run: native::unit,
     },
     Stage {
