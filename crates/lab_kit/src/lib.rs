@@ -9,6 +9,7 @@
 //! | [`guide`] | stories and challenges |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
+//! | [`question`] | the questions of *Check* and *Many runs*, and their answers |
 //! | `view` | pictures: the shared stage and the space-time diagram |
 //! | [`web`] | browser interfaces for the tab *For real* |
 //! | [`testing`] | helpers for a lab's unit tests |
@@ -18,6 +19,7 @@ pub mod chunk;
 pub mod guide;
 mod lab;
 pub mod measure;
+pub mod question;
 pub mod testing;
 #[cfg(feature = "view")]
 pub mod view;

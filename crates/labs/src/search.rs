@@ -29,7 +29,8 @@ pub struct Job {
     link: link::Link,
     /// The limit of memory, in bytes.
     memory: u64,
-    is_small: bool,
+    /// Whether the verdict names the model's horizon among its bounds, as a small system and a question do.
+    is_bounded: bool,
 }
 
 impl Job {
@@ -98,8 +99,14 @@ impl Job {
             first,
             link,
             memory: u64::MAX,
-            is_small,
+            is_bounded: is_small,
         })
+    }
+
+    /// The same search, complete once it has seen all up to the model's horizon. A question is searched so.
+    #[must_use]
+    pub fn up_to_horizon(self) -> Job {
+        Job { is_bounded: true, ..self }
     }
 
     /// The same search within a limit of memory.
@@ -174,8 +181,7 @@ impl Job {
             Outcome::Cut(_) if self.checker.is_out_of_memory() => End::Cut(
                 ["the memory limit of ", &words::memory(self.memory), " was reached"].concat(),
             ),
-            // A small system names its horizon among its bounds.
-            Outcome::Cut(Cut::Horizon) if self.is_small && report.frontier == 0 => End::Complete,
+            Outcome::Cut(Cut::Horizon) if self.is_bounded && report.frontier == 0 => End::Complete,
             Outcome::Cut(cut) => End::Cut(words::cut(cut)),
             Outcome::NotCheckable(why) => End::NotCheckable((*why).to_owned()),
             Outcome::Running => End::Cut("it was ended early".to_owned()),

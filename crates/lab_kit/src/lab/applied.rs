@@ -73,6 +73,13 @@ impl Small {
 }
 
 impl Entry {
+    /// A knob's value as a reader sees it. Links and commands have [`kernel::Knob::write`] instead.
+    pub fn in_words(&self, knob: &kernel::Knob, value: i64) -> String {
+        let words = self.choices.iter().find(|(key, _)| *key == knob.key);
+        let word = words.and_then(|(_, words)| words.get(usize::try_from(value).ok()?));
+        word.map_or_else(|| knob.write(value), |word| (*word).to_owned())
+    }
+
     /// Makes a recipe use the data with this digest, or the lab's own.
     pub fn set_data(&self, recipe: &mut Recipe, digest: Option<u64>) {
         if std::mem::replace(&mut recipe.data, digest).is_some() == digest.is_some() {

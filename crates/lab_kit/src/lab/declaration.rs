@@ -9,6 +9,7 @@ use crate::guide::{Guide, Scenario};
 use crate::lab::intake::{Data, Intake};
 use crate::lab::source::Source;
 use crate::measure::formula::Formula;
+use crate::question::Questions;
 use kernel::sweep::Length;
 use kernel::{Knob, Model};
 
@@ -32,6 +33,11 @@ pub trait Lab: Model {
     const LESSON: Lesson;
     /// Story, challenges, and what comes after them.
     const GUIDE: Guide = Guide::NONE;
+    /// What the tabs *Check* and *Many runs* ask.
+    const QUESTIONS: Questions = Questions::new(&[], &[]);
+    /// The words for the values of choices: each knob's key, and its words in the order of its values. A knob
+    /// whose values are words already needs none.
+    const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[];
     /// The workload and the faults that the solution of a task must cope with.
     const SCENARIO: Scenario = Scenario::new("", &[]);
     /// What the lab claims of itself. One test tries the claims of all labs.

@@ -10,6 +10,7 @@ use crate::guide::{Guide, Scenario};
 use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
+use crate::question::Questions;
 #[cfg(feature = "view")]
 use crate::view::lab_view::Below;
 use kernel::model::Allowance;
@@ -44,6 +45,8 @@ pub struct Entry {
     pub lesson: Lesson,
     /// Story, challenges, and what comes after them.
     pub guide: Guide,
+    /// What the tabs *Check* and *Many runs* ask.
+    pub questions: Questions,
     /// What the lab claims of itself; empty in a page.
     pub trials: &'static [Trial],
     /// Numbers that are no metric of a run.
@@ -80,6 +83,7 @@ pub struct Entry {
     pub listed_knobs: &'static [Knob],
     #[doc(hidden)]
     pub has_messages: bool,
+    pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
     scenario: Scenario,
     build: Build,
     searcher: Searcher,
@@ -176,6 +180,8 @@ impl Entry {
             ways: L::WAYS,
             lesson: L::LESSON,
             guide: L::GUIDE,
+            questions: L::QUESTIONS,
+            choices: L::CHOICES,
             scenario: L::SCENARIO,
             trials: if cfg!(target_arch = "wasm32") { &[] } else { L::TRIALS },
             counts: L::COUNTS,

@@ -47,6 +47,7 @@ impl Lab for MyLab {
     const PRESETS: &'static [Preset] = PRESETS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &[(&str, &str)] = &[(

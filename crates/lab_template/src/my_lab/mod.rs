@@ -5,6 +5,7 @@
 mod card;
 mod guide;
 mod model;
+mod questions;
 #[cfg(feature = "view")]
 mod view;
 

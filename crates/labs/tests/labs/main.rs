@@ -9,6 +9,7 @@ mod guides;
 mod intake;
 mod numbers;
 mod promises;
+mod questions;
 mod registry;
 mod repairs;
 mod scope;
@@ -30,6 +31,7 @@ fn main() {
         intake::tests(),
         numbers::tests(),
         promises::tests(),
+        questions::tests(),
         registry::tests(),
         repairs::tests(),
         scope::tests(),

@@ -39,6 +39,7 @@ impl Lab for BlockingQueue {
          then waits behind more items than before.",
     )];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -39,6 +39,7 @@ pub mod model;
 pub mod parameters;
 mod presets;
 mod program;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 pub mod record;

@@ -38,6 +38,7 @@ mod metrics;
 pub mod model;
 mod presets;
 pub mod program;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 pub mod room;

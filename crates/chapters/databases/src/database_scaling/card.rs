@@ -140,6 +140,7 @@ impl Lab for DatabaseScaling {
         ("Splits", &["hot-shard", "split", "lost-row", "no-pause", "vertical-split"]),
     ];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;

@@ -12,6 +12,7 @@ mod laws;
 mod model;
 mod observer;
 mod query;
+mod questions;
 mod router;
 mod serve;
 mod split;

@@ -14,6 +14,7 @@ mod measures;
 mod model;
 mod order;
 mod question;
+mod questions;
 mod ranking;
 mod reader;
 mod shop;

@@ -19,6 +19,7 @@ mod orders;
 mod own;
 mod program;
 mod published;
+mod questions;
 #[doc(hidden)]
 pub mod real;
 mod round;

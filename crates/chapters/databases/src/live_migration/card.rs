@@ -234,6 +234,7 @@ impl Lab for LiveMigration {
         ("Two databases side by side", &["strangler", "strangler-by-request", "cqrs", "services"]),
     ];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;

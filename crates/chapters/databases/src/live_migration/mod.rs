@@ -12,6 +12,7 @@ mod migration;
 mod model;
 mod names;
 mod observer;
+mod questions;
 mod rules;
 mod services;
 mod state;

@@ -17,6 +17,7 @@ mod machines;
 mod metrics;
 mod model;
 mod observer;
+mod questions;
 mod state;
 #[cfg(test)]
 mod tests;

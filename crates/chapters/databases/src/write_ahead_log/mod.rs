@@ -16,6 +16,7 @@ mod measures;
 mod model;
 mod observer;
 mod page;
+mod questions;
 mod recovery;
 mod state;
 #[cfg(test)]

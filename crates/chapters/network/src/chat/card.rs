@@ -51,6 +51,7 @@ impl Lab for Chat {
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;

@@ -16,6 +16,7 @@ pub mod message;
 mod metrics;
 pub mod model;
 mod presets;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 pub mod replay;

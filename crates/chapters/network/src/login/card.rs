@@ -199,6 +199,7 @@ impl Lab for Login {
         ("Passwords and tokens", &["password", "token", "forged", "wrong-site", "removed"]),
     ];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;

@@ -17,6 +17,7 @@ mod laws;
 mod message;
 mod model;
 mod policy;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod record;

@@ -16,6 +16,7 @@ mod laws;
 mod metrics;
 mod model;
 mod packet;
+mod questions;
 mod reader;
 #[cfg(feature = "view")]
 mod real;

@@ -29,6 +29,7 @@ pub mod past;
 #[cfg(any(feature = "view", test))]
 mod pasted;
 mod presets;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod telling;

@@ -11,6 +11,7 @@ mod coverage;
 mod guide;
 mod laws;
 mod model;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 #[cfg(test)]

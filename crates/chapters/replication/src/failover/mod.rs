@@ -10,6 +10,7 @@ mod guide;
 mod laws;
 pub mod log;
 pub mod model;
+mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;

@@ -11,6 +11,7 @@ mod gossip;
 mod guide;
 mod knobs;
 mod model;
+mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;

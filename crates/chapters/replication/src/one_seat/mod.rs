@@ -13,6 +13,7 @@ pub mod laws;
 mod locks;
 mod measures;
 pub mod model;
+mod questions;
 pub mod rules;
 #[cfg(test)]
 mod scenarios;

@@ -9,6 +9,7 @@ mod guide;
 mod laws;
 pub mod model;
 mod published;
+mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;

@@ -40,6 +40,7 @@ mod moving;
 pub mod placing;
 pub mod post_file;
 mod presets;
+mod questions;
 mod shard;
 mod showing;
 pub mod state;

@@ -37,6 +37,7 @@ pub mod placed;
 mod presets;
 #[cfg(test)]
 mod property_tests;
+mod questions;
 pub mod shard_file;
 mod telling;
 #[cfg(test)]

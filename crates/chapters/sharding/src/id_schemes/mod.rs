@@ -28,6 +28,7 @@ mod local;
 mod metrics;
 pub mod model;
 mod presets;
+mod questions;
 mod remote;
 pub mod scheme;
 pub mod score;

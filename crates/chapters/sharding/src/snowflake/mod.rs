@@ -37,6 +37,7 @@ pub mod model;
 pub mod overtaking;
 pub mod parameters;
 mod presets;
+mod questions;
 pub mod telling;
 #[cfg(test)]
 mod tests;

@@ -165,6 +165,7 @@ impl Lab for BloomFilter {
         ("Mistakes", &["clear-bits", "wrap", "race", "trust-filter"]),
     ];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;

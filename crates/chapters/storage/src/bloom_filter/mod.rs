@@ -9,6 +9,7 @@ mod knobs;
 mod laws;
 mod model;
 mod names;
+mod questions;
 mod rates;
 #[cfg(feature = "view")]
 mod real;

@@ -51,6 +51,7 @@ impl Lab for IndexPages {
          memory, even in a pool of eight.",
     )];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;

@@ -30,6 +30,7 @@ mod metrics;
 pub mod model;
 pub mod predict;
 mod presets;
+mod questions;
 pub mod reality;
 mod setup;
 pub mod table;

@@ -10,6 +10,7 @@ pub mod files;
 mod guide;
 mod key;
 mod model;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 #[cfg(test)]

@@ -14,6 +14,7 @@ mod observer;
 #[cfg(any(test, feature = "view"))]
 mod published;
 mod query;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod steps;

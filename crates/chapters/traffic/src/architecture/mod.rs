@@ -18,6 +18,7 @@ mod model;
 mod observer;
 mod parts;
 mod popularity;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 #[cfg(test)]

@@ -20,6 +20,7 @@ pub mod notes;
 mod placing;
 mod presets;
 mod purge;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod shelf;

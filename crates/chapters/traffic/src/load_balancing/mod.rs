@@ -12,6 +12,7 @@ mod knobs;
 mod laws;
 mod metrics;
 mod model;
+mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;

@@ -156,6 +156,7 @@ impl Lab for MessageQueue {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: Scenario = SCENARIO;

@@ -12,6 +12,7 @@ mod model;
 mod observer;
 #[cfg(feature = "view")]
 mod picture;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod rules;

@@ -106,6 +106,7 @@ impl Lab for RateLimiter {
     const KNOBS: &'static [Knob] = RateLimiter::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;

@@ -9,6 +9,7 @@ mod laws;
 mod metrics;
 mod model;
 mod observer;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 mod record;

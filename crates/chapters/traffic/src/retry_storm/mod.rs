@@ -11,6 +11,7 @@ mod knobs;
 mod laws;
 mod model;
 mod observer;
+mod questions;
 mod rules;
 #[cfg(test)]
 mod scenarios;

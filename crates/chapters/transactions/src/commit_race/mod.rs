@@ -21,6 +21,7 @@ mod laws;
 mod metrics;
 pub mod model;
 mod presets;
+mod questions;
 pub mod racer;
 pub mod score;
 #[cfg(test)]

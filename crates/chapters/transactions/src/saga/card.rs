@@ -42,6 +42,7 @@ impl Lab for Saga {
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(HALF_DONE, "But an order can be half done for a while, and other orders see that.")];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -46,6 +46,7 @@ impl Lab for TextbookTwoPhaseCommit {
          may always abort, as a real one does after a crash.",
     )];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -21,6 +21,7 @@ mod guide;
 mod laws;
 pub mod model;
 mod presets;
+mod questions;
 mod telling;
 #[cfg(test)]
 mod tests;

@@ -31,6 +31,7 @@ mod metrics;
 pub mod participant;
 mod presets;
 pub mod protocol;
+mod questions;
 pub mod rules;
 mod showing;
 mod telling;

@@ -42,6 +42,7 @@ impl Lab for TwoPhaseCommit {
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(BLOCKED, "But the services can be blocked: their locks are held, and none can decide.")];
     const LESSON: Lesson = lesson::LESSON;
+    const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -39,6 +39,7 @@ pub mod participant;
 mod presets;
 pub mod protocol;
 mod published;
+mod questions;
 #[cfg(feature = "view")]
 mod real;
 pub mod rules;
