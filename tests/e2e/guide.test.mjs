@@ -83,7 +83,7 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
   await press(page, "Try 1");
   await says(page, /Try this · 1 of \d ✓/);
   await tab(page, "Practice");
-  await page.locator(".practice li", { hasText: "Start the search" }).first().click();
+  await page.locator(".practice li", { hasText: "before its record is on disk" }).first().click();
   await page.locator(".tried:visible").waitFor();
   const ticks = () => page.evaluate(() => Object.values(localStorage).join().match(/try-/g).length);
   assert.equal(await ticks(), 1);

@@ -26,7 +26,7 @@ const STORY: &[Stop] = &[
 pub const TRIES: &[Stop] = &[Stop::new(
     &[From("careful&timeout=500"), Rest],
     Figure("sent"),
-    "Make the time-out shorter than a round trip. Every payment is sent twice.",
+    "The time-out is shorter than a round trip. Watch the client send every payment twice.",
 )];
 
 const CHALLENGES: &[Challenge] = &[

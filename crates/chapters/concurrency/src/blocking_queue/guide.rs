@@ -68,19 +68,18 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("if-instead-of-while"), Said("took a4"), Skip, Judged(NOTHING_TWICE)],
         Look::Law(NOTHING_TWICE),
-        "Test with “if” instead of “while”. C2 is woken, but C1 is faster. Both \
-         take the same item.",
+        "These consumers test with “if”. C2 is woken, but C1 is faster. Watch both take the same item.",
     ),
     Stop::new(
         &[From(ONE_AND_ONE), Said("works on a1"), Skip, Sabotage, Judged(NO_DEADLOCK)],
         Look::Law(NO_DEADLOCK),
-        "Kill the thread that holds the lock. The lock is never released, so the other thread \
-         waits for ever.",
+        "The thread that holds the lock is killed. The lock is never released. Watch the other thread wait for \
+         ever.",
     ),
     Stop::new(
         &[From("no-bound&memory=10&service=200"), Judged(MEMORY_LASTS)],
         Look::Stage,
-        "Remove the bound. No producer waits, so the queue grows until the process dies.",
+        "This queue has no bound, so no producer waits. Watch it grow until the process dies.",
     ),
     Stop::new(
         &[
@@ -92,13 +91,13 @@ pub(super) const TRIES: &[Stop] = &[
             Said("producer 1*fell asleep"),
         ],
         Look::Stage,
-        "Put three queues in a row, with a slow last stage. Backpressure reaches the producer \
-         through all of them.",
+        "Three queues stand in a row, with a slow last stage. Watch backpressure reach the producer through all of \
+         them.",
     ),
     Stop::new(
         &[From("poison-pill&items=1&grain=sections"), Rest],
         Look::Stage,
-        "End with a poison pill. Each consumer finds it, leaves it for the next one and ends.",
+        "The producer ends with a poison pill. Watch each consumer find it, leave it for the next one and end.",
     ),
     Stop::new(
         &[From("one-condition"), Tab("check")],
@@ -109,8 +108,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("m-m-1-k"), Tab("many")],
         Look::Stage,
-        "Reject items when the queue is full. Vary “capacity” in many runs, and compare the share \
-         of items lost with its formula.",
+        "This queue rejects items when it is full. Vary “capacity”, and compare the share of items lost with its \
+         formula.",
     ),
 ];
 

@@ -58,35 +58,34 @@ pub(super) const TRIES: &[Stop] = &[
             Said("round is over"),
         ],
         Look::Stage,
-        "Compute under a global interpreter lock. There are four cores, but only one thread runs \
-         at a time.",
+        "These threads compute under a global interpreter lock. Watch the four cores: only one thread runs at a \
+         time.",
     ),
     Stop::new(
         &[From("interpreter-lock-waiting&work=4"), Said("round is over")],
         Look::Stage,
-        "Wait for answers under an interpreter lock. The waits overlap, so threads help again.",
+        "These threads wait for answers under an interpreter lock. Watch the waits overlap: threads help again.",
     ),
     Stop::new(
         &[From("compare-and-swap&threads=2&additions=1"), Said("tries again"), Said("wrote 2")],
         Look::Stage,
-        "Use compare-and-swap instead of a lock. A thread finds the counter changed and tries \
-         again, so no update is lost.",
+        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and try \
+         again. No update is lost.",
     ),
     Stop::new(
         &[From("starvation"), Reaches("passed_over", 14.0)],
         Look::Stage,
-        "Always prefer thread t1. There is no deadlock, but t2 and t3 never get the core: \
-         starvation.",
+        "The scheduler always prefers thread t1. There is no deadlock. Watch t2 and t3: they never get the core.",
     ),
     Stop::new(
         &[From("counter-with-a-mutex"), Said("wrote 1"), Do("crash:0")],
         Look::Stage,
-        "Crash one thread. All threads of its process die with it.",
+        "One thread crashes. Watch all threads of its process die with it.",
     ),
     Stop::new(
         &[From("messages"), Said("sent a message"), Do("crash:1"), Said("wrote")],
         Look::Stage,
-        "Crash one of several processes. The others continue.",
+        "One of several processes crashes. Watch the others continue.",
     ),
     Stop::new(
         &[From("works-on-my-machine"), Tab("check")],

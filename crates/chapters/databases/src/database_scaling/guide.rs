@@ -66,14 +66,13 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("session"), ANN_READS],
         Stage,
-        "Choose “A session with a log position”. Ann’s read carries the position of her write. The replica is \
-         behind it, so the primary answers.",
+        "Ann’s read carries the log position of her write. The replica is behind that position. Watch the primary \
+         answer instead.",
     ),
     Stop::new(
         &[From("going-back"), Judged(MONOTONIC)],
         Stage,
-        "Choose “Reads go back in time”. Ann reads 4 likes, and then 3 from a slower replica. Monotonic reads \
-         forbid that.",
+        "Watch Ann read 4 likes, and then 3 from a slower replica. Monotonic reads forbid that.",
     ),
     Stop::new(
         &[
@@ -81,31 +80,30 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:20,turn:machines:1:6:6,show:throughput"),
         ],
         Stage,
-        "On Many runs, vary “Copies or shards” for replicas with 50 % writes. Six copies answer only 1.7 times as many \
-         requests as one.",
+        "Half of these requests are writes. Follow the curve: six copies answer only 1.7 times as many requests as \
+         one.",
     ),
     Stop::new(
         &[From("rising-keys"), SETTLED, Skip, A_WHILE],
         Stage,
-        "Choose “Rising keys by range”. Every insert goes to the last shard. Then set “Layout at the start” \
-         to hash.",
+        "The keys rise, and the shards hold ranges. Watch every insert go to the last shard. Then set “Layout at \
+         the start” to hash.",
     ),
     Stop::new(
         &[From("hashed-keys"), Tab("many=runs:20,turn:machines:1:6:6,show:last_shard")],
         Stage,
-        "On Many runs, vary “Copies or shards” for “Rising keys by hash”. The last of n shards gets one insert \
-         in n. By range it gets all.",
+        "The keys rise, and a hash chooses the shard. Follow the curve: the last of n shards gets one insert in n. \
+         By range it gets all.",
     ),
     Stop::new(
         &[From("lost-row"), Judged(NO_LOSS)],
         Stage,
-        "Choose “A split loses a row”. Ann inserts two posts after the copy has begun. No change follows the copy, \
-         so both are lost.",
+        "Ann inserts two posts after the copy has begun. No change follows the copy. Watch both posts get lost.",
     ),
     Stop::new(
         &[From("vertical-split"), SETTLED, Skip, Do("row"), ANN_READS],
         Stage,
-        "Choose “A vertical split”, and press “Ann reads all columns”. One row now needs both machines.",
+        "The columns are split between two machines, and Ann reads all columns. Watch one row need both machines.",
     ),
     Stop::new(
         &[From("layout=hash&load=0"), Do("range"), Said("answered")],

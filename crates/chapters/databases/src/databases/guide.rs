@@ -40,8 +40,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("two-trees"), Said("up to 384"), Skip, Said("up to 448")],
         Stage,
-        "Writes count too. A B+ tree rewrites scattered pages. An LSM tree collects orders in memory, and writes \
-         them as sorted runs. Here it writes far fewer pages.",
+        "Writes count too. A B+ tree rewrites 8 pages for 8 orders. An LSM tree collects 64 orders for as many \
+         pages. With its merges, it writes a third as much.",
     ),
     Stop::new(
         &[From("shop")],
@@ -55,50 +55,50 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("nine-stores"), Do("open-graph"), Do("ask-friends")],
         Stage,
-        "Press Graph, then “friends”. Each order is an edge from a customer to a friend. The store reads only \
-         the pages along two edges. With its index, Rows does the same.",
+        "Each order is an edge from a customer to a friend. Watch the graph store read only the pages along two \
+         edges. With its index, Rows does the same.",
     ),
     Stop::new(
         &[From("nine-stores"), Do("open-wide-columns"), Do("ask-customer")],
         Stage,
-        "Press Wide columns, then “customer”. Each run is sorted by customer, so these orders lie together. For \
-         “one order”, this store must scan.",
+        "Each run is sorted by customer. Watch the pages that light up: these orders lie together. Then press “one \
+         order”: this store must scan.",
     ),
     Stop::new(
         &[From("nine-stores"), Do("open-text"), Do("ask-word")],
         Stage,
-        "Press Text index, then “word”. One page lists the ids of all orders with that word. Rows and Documents have such an \
-         index too.",
+        "Watch the text index: one page lists the ids of all orders with that word. Rows and Documents have such \
+         an index too.",
     ),
     Stop::new(
         &[From("nine-stores&probes=1"), Do("open-vectors"), Judged(MISSES)],
         Stage,
-        "Set Probes to 1, press Vectors, then “similar” a few times. The index reads one cell. A cross marks a near \
-         order that it misses in another cell.",
+        "With one probe, the vector index reads one cell. Look for the cross: it marks a near order that the index \
+         misses in another cell.",
     ),
     Stop::new(
         &[From("few-customers"), Said("orders of customer")],
         Stage,
-        "Choose “An index that does not pay”. This customer has orders on every page. With the index, Rows reads \
-         more than the 47 pages of a scan.",
+        "This customer has orders on every page. Watch Rows: with the index, it reads more than the 47 pages of a \
+         scan.",
     ),
     Stop::new(
         &[From("forgotten-index"), Judged(SAME)],
         Stage,
-        "Choose “A forgotten index”. Three stores look the customer up in an index, and miss the new order. The \
+        "A new order skips the indexes. Watch three stores look the customer up in an index, and miss it. The \
          other six find it.",
     ),
     Stop::new(
         &[From("ascending-keys"), Said("up to 544"), Skip, Rest],
         Stage,
-        "Choose “Ascending keys”. Now the B+ tree writes each page once, and beats this LSM tree, which still \
-         merges its runs.",
+        "The keys ascend, so the B+ tree writes each page once. Watch it beat this LSM tree, which still merges \
+         its runs.",
     ),
     Stop::new(
         &[From("two-trees"), Tab("many=runs:2,turn:ratio:2:9:8,show:lsm_written")],
         Stage,
-        "In “B+ tree and LSM tree”, vary Size ratio on Many runs. The pages that the LSM tree writes follow the \
-         formula of its write amplification.",
+        "Size ratio varies here. Compare the pages that the LSM tree writes with the formula of its write \
+         amplification.",
     ),
 ];
 

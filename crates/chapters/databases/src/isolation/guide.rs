@@ -58,58 +58,55 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("non-repeatable-read"), END],
         Stage,
-        "Choose the preset “Non-repeatable read”. Ann reads the same row twice, and gets two values.",
+        "Ann reads the same row twice. Watch her get two values.",
     ),
     Stop::new(
         &[From("phantom"), Said("phantom")],
         Stage,
-        "Choose “Phantom”. Ann’s read lock covers the row x, but not the row that Bob inserts.",
+        "Ann’s read lock covers the row x. Watch the row that Bob inserts: no lock covers it.",
     ),
     Stop::new(
         &[From("lost-update&level=repeatable-read&engine=innodb"), END],
         Stage,
-        "In “Lost update”, set Level to repeatable-read: Ann is refused. Set Engine to innodb: the \
-         update is lost again.",
+        "The level is repeatable read, and the engine is InnoDB. Watch the update get lost. Then set Engine to \
+         PostgreSQL: Ann is refused.",
     ),
     Stop::new(
         &[From("lost-update&program=increments"), END],
         Stage,
-        "In “Lost update”, set Program to increments. The database adds, so Bob waits and both \
-         payments count.",
+        "Here the database adds to the balance itself. Watch Bob wait, so that both payments count.",
     ),
     Stop::new(
         &[From("serializable-by-locks"), END],
         Stage,
-        "Choose “Serializable by locks”. Each cook waits for the other’s read lock, and the database \
-         ends the deadlock.",
+        "Watch each cook wait for the other’s read lock. The database ends the deadlock.",
     ),
     Stop::new(
         &[From("higher-level"), END],
         Stage,
-        "Choose “A higher level breaks it”. Bob waits for the lock, and still misses Ann’s booking. \
-         Then set Level to read-committed.",
+        "Watch Bob wait for the lock, and still miss Ann’s booking. Then set Level to read committed.",
     ),
     Stop::new(
         &[From("same-value"), END],
         Stage,
-        "Choose “The same value again”. Ann sets x to 70, and then reads 50 from her snapshot.",
+        "Ann sets x to 70. Watch her next read: she gets 50 from her snapshot.",
     ),
     Stop::new(
         &[From("own"), END],
         Stage,
-        "Choose “Your own transactions”, and press “Edit”. The table there \
-         names the weakest level that keeps them right.",
+        "Press “Edit”, and write your own transactions. The table there names the weakest level that keeps them \
+         right.",
     ),
     Stop::new(
         &[From("serializable&program=two-ids"), END],
         Stage,
-        "Set Program to two-ids, and read the table below the player. Serializable refuses 16 of 90 \
-         orders. With “Declare read-only” it refuses 4.",
+        "Read the table below the player: serializable refuses 16 of 90 orders. With “Declare read-only” it \
+         refuses 4.",
     ),
     Stop::new(
         &[From("cooks"), Tab("check")],
         Stage,
-        "On Check, run the table for PostgreSQL, MySQL or SQL Server. Compare their repeatable read.",
+        "Run the table for PostgreSQL, MySQL or SQL Server. Compare their repeatable read.",
     ),
 ];
 

@@ -70,43 +70,42 @@ pub const TRIES: &[Stop] = &[
             Judged(COMPLETE),
         ],
         Stage,
-        "Choose “The steps by hand”. Press steps 1, 3, 4 and 5, and leave out the copy. The new database lacks the \
-         older rows.",
+        "Steps 1, 3, 4 and 5 are taken, but not the copy. Watch the new database: it lacks the older rows.",
     ),
     Stop::new(
         &[From("read-by-id"), Said("is skipped")],
         Stage,
-        "Choose “A skipped change”. A trigger takes its id before the commit. A lower id commits after a higher one \
-         was read, and is skipped.",
+        "A trigger takes its id before the commit. Watch a lower id commit after a higher one was read. That \
+         change is skipped.",
     ),
     Stop::new(
         &[From("dual-writes"), Said("client A writes rice"), Do("crash")],
         Stage,
-        "In “Dual writes”, press “Crash a client” while a write is on its way to the new database. Only the old \
-         database has that write.",
+        "A client crashes while its write is on the way to the new database. Compare the databases: only the old \
+         one has that write.",
     ),
     Stop::new(
         &[From("early-switch"), Judged(COMPLETE)],
         Stage,
-        "Choose “Switch too early”. An acknowledged write is still in the stream, and the clients cannot find it.",
+        "The switch comes while an acknowledged write is still in the stream. Watch the clients: they cannot find \
+         it.",
     ),
     Stop::new(
         &[From("no-way-back"), Judged(COMPLETE)],
         Stage,
-        "Choose “No way back”. After the switch no stream runs backwards, so the switch back loses writes. Compare \
+        "After the switch no stream runs backwards. Watch the switch back lose writes. Then compare the preset \
          “The way back”.",
     ),
     Stop::new(
         &[From("catch-up"), Said("has caught up")],
         Stage,
-        "Choose “A backlog”. The 60 changes need about 60 / (5 − 2) = 20 s. Then set Change rate to 6, and watch \
-         the backlog grow.",
+        "Watch the backlog: its 60 changes need about 60 / (5 − 2) = 20 s. Then set Change rate to 6, and watch it \
+         grow.",
     ),
     Stop::new(
         &[From("catch-up&rows=1"), Do("restart-stream"), Said("the stream overwrites")],
         Stage,
-        "In “A backlog”, set Rows to 1, and press “Restart the stream”. The stream repeats three changes, so the \
-         row goes back before it catches up.",
+        "The stream restarts, and repeats three changes. Watch the row go back before it catches up.",
     ),
     Stop::new(
         &[
@@ -117,14 +116,13 @@ pub const TRIES: &[Stop] = &[
             Said("user leaves"),
         ],
         Stage,
-        "In “Ten per cent of the requests”, let many users read. About 65 % of them meet both databases. Set \
+        "A tenth of the requests goes to the new database. Watch about 65 % of the users meet both databases. Set \
          “Route by” to user, and none does.",
     ),
     Stop::new(
         &[From("services"), Said("answer; own databases: 0"), Do("rename")],
         Stage,
-        "Choose “Shared or own databases”, and press “Rename a column of Orders”. Only on the shared database do \
-         the neighbours fail.",
+        "Orders renames a column. Watch its neighbours: they fail only on the shared database.",
     ),
 ];
 

@@ -59,37 +59,36 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("shrinking"), Said("Bob reads"), Do("abort-a"), Said("that Ann rolled back")],
         Stage,
-        "Choose “Growing and shrinking”. Press “Abort Ann” when Bob has x. Bob has read a write that is rolled back. \
-         Release at-commit prevents that.",
+        "Ann releases x early, Bob reads it, and Ann aborts. Watch Bob: he has read a write that is rolled back. \
+         Holding locks until the commit prevents that.",
     ),
     Stop::new(
         &[From("deadlock&deadlocks=wound-wait"), Said("Bob has rolled back")],
         Stage,
-        "In “Deadlock”, set Deadlocks to wound-wait: the older Ann aborts Bob, so no cycle forms. With wait-die, the \
+        "Under wound-wait, watch the older Ann abort Bob, so no cycle forms. Then set Deadlocks to wait-die: the \
          younger Bob aborts himself instead of waiting.",
     ),
     Stop::new(
         &[From("deadlock&deadlocks=lock-order"), END],
         Stage,
-        "In “Deadlock”, set Deadlocks to lock-order. Both lock x first, and no transaction aborts. With time-out, \
-         both abort.",
+        "Watch both transactions lock x first, so that neither aborts. Then set Deadlocks to time-out: both abort.",
     ),
     Stop::new(
         &[From("livelock&back-off=on"), END],
         Stage,
-        "In “Livelock”, switch Back-off on. Random pauses separate the restarts, and both transactions commit.",
+        "Back-off is on. Watch random pauses separate the restarts, until both transactions commit.",
     ),
     Stop::new(
         &[From("three-managers"), Said("Cleo still waits")],
         Stage,
-        "Choose “Three lock managers”. Each site sees one wait, and only the graphs together have a cycle. \
-         Set Lock managers to central, and the deadlock is found.",
+        "Watch the three sites: each sees one wait, and only the graphs together have a cycle. Then set Lock \
+         managers to central, and the deadlock is found.",
     ),
     Stop::new(
         &[From("optimistic&mistake=late-write"), END],
         Stage,
-        "In “Read, compute, validate, write”, set Mistake to late-write. Bob validates before Ann has written, so \
-         both commit.",
+        "Here a transaction writes some time after its validation. Watch Bob validate before Ann has written, so \
+         that both commit.",
     ),
     Stop::new(
         &[
@@ -99,8 +98,8 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:10,turn:size:5:9:3,show:deadlocks"),
         ],
         Stage,
-        "Choose “Gray’s formulas”, and turn Rows per transaction on Many runs. Deadlocks rise steeply, much nearer \
-         to the refined estimate than to Gray’s.",
+        "Rows per transaction varies here. Follow the curve: deadlocks rise steeply, much nearer to the refined \
+         estimate than to Gray’s.",
     ),
     Stop::new(
         &[
@@ -110,8 +109,8 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:10,turn:control:0:2:3,show:throughput"),
         ],
         Stage,
-        "Choose “Unlimited CPUs”, and turn Control on Many runs: optimistic wins by far. Then set CPUs to 1 and At \
-         once to 25: locks win.",
+        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and At once \
+         to 25: locks win.",
     ),
 ];
 

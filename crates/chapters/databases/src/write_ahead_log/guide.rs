@@ -60,44 +60,42 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("consistency"), Said("refuses")],
         Stage,
-        "Choose “Consistency: a constraint”, the C of ACID. The database refuses a transfer that would \
-         make Ann’s balance negative.",
+        "This is the C of ACID. A transfer would make Ann’s balance negative. Watch the database refuse it.",
     ),
     Stop::new(
         &[From("isolation&mistake=no-read-lock"), Said("the reader sees")],
         Stage,
-        "In “Isolation: a reader waits”, the I of ACID, set Mistake to no-read-lock. The reader no longer \
-         waits, and sees 190 instead of 200.",
+        "This is the I of ACID. The reader takes no lock, so it does not wait. Watch it see 190 instead of 200.",
     ),
     Stop::new(
         &[From("group-commit"), CONFIRMED],
         Stage,
-        "Choose “Group commit”. One fsync confirms four transfers. Many runs measures 178 commits a \
-         second, and 99 with Fsync at each-commit.",
+        "Watch one fsync confirm four transfers. Many runs measures 178 commits a second, and 99 with an fsync for \
+         each commit.",
     ),
     Stop::new(
         &[From("lying-disk"), Said("transfer 2 is confirmed")],
         Stage,
-        "Choose “A disk that lies”. Transfer 2 is confirmed while its records are still in the cache. \
-         Play on: the power cut loses it.",
+        "Watch transfer 2: it is confirmed while its records are still in the cache. Play on: the power cut loses \
+         it.",
     ),
     Stop::new(
         &[From("torn-page"), Said("replaces")],
         Stage,
-        "Choose “A torn page”. The full-page image in the log replaces Bob’s page. Switch Full-page \
-         images off, and the database cannot open.",
+        "Watch the full-page image in the log replace Bob’s torn page. Then switch Full-page images off, and the \
+         database cannot open.",
     ),
     Stop::new(
         &[From("recovery-cut-off"), Said("during recovery"), Said("skips")],
         Stage,
-        "Choose “A recovery is cut off”. A page keeps the number of its last record, the LSN, so redo skips \
-         record 1. With Mistake at no-page-lsn, Ann pays twice.",
+        "A page keeps the number of its last record, the LSN. Watch the second redo skip record 1. Without the \
+         LSN, Ann would pay twice.",
     ),
     Stop::new(
         &[From("wal-reset"), Said("as done")],
         Stage,
-        "Choose “SQLite’s WAL-reset bug, simplified”. The checkpoint’s mark lies beyond the end of the log. \
-         Recovery will skip the next transfer.",
+        "Watch the checkpoint’s mark: it lies beyond the end of the log. Recovery will skip the next transfer. The \
+         bug is simplified here.",
     ),
     Stop::new(
         &[
@@ -105,8 +103,8 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:20,turn:checkpoint-every:4:256:7,show:commit_rate"),
         ],
         Stage,
-        "In “Long recovery”, vary Checkpoint every on Many runs. Commits a second peak near 32. \
-         Young’s formula, in the lesson, gives 37.",
+        "“Checkpoint every” varies here. Follow the curve: commits a second peak near 32. Young’s formula, in the \
+         lesson, gives 37.",
     ),
 ];
 

@@ -80,26 +80,25 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("two-by-hand&cues="), Do("say 1"), Do("crash 1"), Said("Bob sees A1")],
         Look::Stage,
-        "Crash Ada’s server while A1 is on its way. She reconnects to the other server and \
-         resends the message.",
+        "Ada’s server crashes while A1 is on its way. Watch her reconnect to the other server and resend the \
+         message.",
     ),
     Stop::new(
         &[From("by-time"), Judged(NO_GAP)],
         Look::Law(NO_GAP),
-        "Resume by time instead of by position. A1 was written before B1 but stored after it, so \
-         Ada never sees A1.",
+        "Ada resumes by time instead of by position. A1 was written before B1 but stored after it. Watch her \
+         window: she never sees A1.",
     ),
     Stop::new(
         &[From("early-welcome"), Judged(NO_DOUBLE)],
         Look::Law(NO_DOUBLE),
-        "Let Bob resume at a server that does not have A1 yet. That server gets A1 later and \
-         sends it to Bob again.",
+        "Bob resumes at a server that does not have A1 yet. Watch that server get A1 later, and send it to Bob \
+         again.",
     ),
     Stop::new(
         &[From("slow-reader"), Said("Bob sees A1"), Skip, Said("too slowly")],
         Look::Stage,
-        "Let Cleo read slowly. Her send queue fills up, and the server disconnects her to protect \
-         its memory.",
+        "Cleo reads slowly. Watch her send queue fill up, until the server disconnects her to protect its memory.",
     ),
     Stop::new(
         &[From("by-hand&cues="), Tab("check")],

@@ -66,42 +66,44 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("removed"), Judged(AT_ONCE)],
         Law(AT_ONCE),
-        "Set “Login by” and “Rights from” to token. Press “Take Alice off the list”. Her token still opens the album.",
+        "Alice’s rights are in her token, and she is taken off the list. Watch her token still open the album.",
     ),
     Stop::new(
         &[From("removed&rights=list"), Judged(REMOVED_REFUSED)],
         Stage,
-        "Do the same with “Rights from” at list. Photos reads its access control list, and refuses the next request.",
+        "Alice is taken off the list again, but Photos reads its access control list. Watch Photos refuse her next \
+         request.",
     ),
     Stop::new(
         &[From("forged"), Judged(UNCHANGED)],
         Law(UNCHANGED),
-        "Choose “The signature is not checked”. Mallory writes Alice’s name into a token, and reads the album.",
+        "Photos does not check the signature. Watch Mallory write Alice’s name into a token, and read the album.",
     ),
     Stop::new(
         &[From("no-state"), Judged(NO_CSRF)],
         Law(NO_CSRF),
-        "Choose “Lured into another account”. Without state and PKCE, one link logs Alice in as Mallory.",
+        "This login has neither state nor PKCE. Watch one link log Alice in as Mallory.",
     ),
     Stop::new(
         &[From("public-client"), Judged(NO_TOKEN)],
         Law(NO_TOKEN),
-        "Choose “An app without a secret”. Mallory brings the stolen code straight to Accounts, and gets the token.",
+        "This app has no secret. Watch Mallory bring the stolen code straight to Accounts, and get the token.",
     ),
     Stop::new(
         &[From("leaked-request"), Judged(NO_CSRF)],
         Law(NO_CSRF),
-        "Choose “The request leaks”. Mallory’s code is bound to Alice’s challenge, so every check passes.",
+        "Alice’s request leaks, so Mallory’s code is bound to Alice’s challenge. Watch every check pass.",
     ),
     Stop::new(
         &[From("phishing"), Judged(NO_TAKEOVER)],
         Law(NO_TAKEOVER),
-        "Choose “Mallory writes the request”. Alice’s code is bound to Mallory’s challenge, so PKCE cannot protect it.",
+        "Mallory writes the request, so Alice’s code is bound to Mallory’s challenge. Watch the code: PKCE cannot \
+         protect it.",
     ),
     Stop::new(
         &[From("code-flow"), Tab("check")],
         Stage,
-        "Open “Check”, and run the grids. They show which check stops which attack, compared with RFC 9700.",
+        "Run the grids. They show which check stops which attack, compared with RFC 9700.",
     ),
 ];
 

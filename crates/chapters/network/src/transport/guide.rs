@@ -55,24 +55,25 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("back-off"), Said("loses TCP packet 7"), Skip, Said("4000 ms expires")],
         Stage,
-        "Lose the last word three times. Only a time-out can notice that, and it doubles each time: 1, 2, 4 seconds.",
+        "The last word is lost three times, and only a time-out can notice that. Watch the time-out double: 1, 2, \
+         4 seconds.",
     ),
     Stop::new(
         &[From("old-syn"), Said("gets the reset")],
         Stage,
-        "Deliver the SYN of an earlier connection. The server waits for a third packet, gets a reset, and opens \
+        "The SYN of an earlier connection arrives. Watch the server wait for a third packet, get a reset, and open \
          nothing.",
     ),
     Stop::new(
         &[From("two-way"), Judged(AGREE)],
         Law(AGREE),
-        "Do the same with a two-way handshake. The server opens a connection that the client never asked for.",
+        "An old SYN meets a two-way handshake. Watch the server open a connection that the client never asked for.",
     ),
     Stop::new(
         &[From("wrap"), Judged(ORDER)],
         Law(ORDER),
-        "Number packets with one bit, and delay the first word. The server takes it for the third, which has the \
-         same number.",
+        "Packets are numbered with one bit, and the first word is delayed. Watch the server take it for the third, \
+         which has the same number.",
     ),
     Stop::new(
         &[From("alternating-bit"), Tab("check")],
@@ -83,25 +84,25 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("sawtooth"), Reaches("round_trips", 45.0), Skip, Reaches("round_trips", 58.0)],
         Stage,
-        "Send a file with 1 % loss. A loss halves the window, so TCP stays near Mathis’s 12.2 packets in a round trip.",
+        "A file is sent with 1 % loss. Watch each loss halve the window. TCP stays near Mathis’s 12.2 packets in a \
+         round trip.",
     ),
     Stop::new(
         &[From("call"), Rest],
         Stage,
-        "Connect two browsers by WebRTC. Bob’s router drops Alice’s first packet, but that packet opens her own \
+        "Two browsers connect by WebRTC. Watch Alice’s first packet: Bob’s router drops it, but it opens her own \
          router for Bob.",
     ),
     Stop::new(
         &[From("relay"), Rest],
         Stage,
-        "Give Alice a symmetric NAT. It sends to Bob from another port than STUN saw, so the call needs the TURN \
-         server.",
+        "Alice has a symmetric NAT. Watch it send to Bob from another port than STUN saw. So the call needs the \
+         TURN server.",
     ),
     Stop::new(
         &[From("overtaking"), Tab("check")],
         Stage,
-        "Check TCP with Overtaking on, so that packets arrive in any order. Then set Sequence number to 1 bit, and \
-         check again.",
+        "Here packets arrive in any order. Check TCP. Then set Sequence number to 1 bit, and check again.",
     ),
 ];
 

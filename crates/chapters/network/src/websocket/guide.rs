@@ -92,8 +92,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("way=events&seed=3"), Said("input 1 arrived")],
         Look::Stage,
-        "Use server-sent events: one answer that never ends. News arrives at once, but the page’s \
-         input needs a request of its own.",
+        "Server-sent events are one answer that never ends. Watch news arrive at once. The page’s input needs a \
+         request of its own.",
     ),
     Stop::new(
         &[
@@ -103,7 +103,7 @@ pub(super) const TRIES: &[Stop] = &[
             Reaches("poll_bytes", 5000.0),
         ],
         Look::Topic(WITH_SOCKET),
-        "Poll as fast as possible. Compare the bytes of overhead with those of the WebSocket.",
+        "This page polls as fast as possible. Compare its bytes of overhead with those of the WebSocket.",
     ),
     Stop::new(
         &[
@@ -111,19 +111,18 @@ pub(super) const TRIES: &[Stop] = &[
             Said("news 1 arrived"),
         ],
         Look::Stage,
-        "Open a new connection for each request, on a slow network. Every poll waits for a TCP \
-         handshake first.",
+        "Each request opens a new connection, on a slow network. Watch every poll wait for a TCP handshake first.",
     ),
     Stop::new(
         &[From("between-two-polls"), Judged(LONG_POLLING)],
         Look::Law(LONG_POLLING),
-        "Use long polling without a cursor. News that comes between two requests is lost, though \
-         no connection breaks.",
+        "This long polling has no cursor. Watch news that comes between two requests: it is lost, though no \
+         connection breaks.",
     ),
     Stop::new(
         &[From("way=websocket&cursor=off"), Tab("check")],
         Look::Stage,
-        "Search for the shortest way in which a WebSocket without a cursor loses a text.",
+        "This WebSocket has no cursor. Search for the shortest counterexample in which it loses a text.",
     ),
 ];
 

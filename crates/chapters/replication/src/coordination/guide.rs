@@ -53,27 +53,30 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("herd"), Said("broker 6 is not"), Skip, Reaches("wakeups", 5.0)],
         Figure("wakeups"),
-        "Let six brokers watch the first node, and crash the controller. All five others wake at once, but only one can lead.",
+        "Six brokers watch the first node, and the controller crashes. Count the wake-ups: all five others wake at \
+         once, but only one can lead.",
     ),
     Stop::new(
         &[From("members&ephemeral=off"), Judged(LISTED)],
         Named("/brokers"),
-        "Make the nodes persistent and crash broker 2. The tree still lists it as a member.",
+        "The nodes are persistent, and broker 2 crashes. Watch the tree: it still lists that broker as a member.",
     ),
     Stop::new(
         &[From("lost&named=on"), Said("controller of epoch 1")],
         Named("/election"),
-        "Lose the answer to a create, with the broker's name in the node. The broker finds its node and leads.",
+        "The answer to a create is lost, but the node has the broker's name. Watch the broker find its node and \
+         lead.",
     ),
     Stop::new(
         &[From("leaders"), Said("crashes"), Skip, Rest],
         Named("Broker 3"),
-        "Crash a broker that is not the controller. Only its log partition moves, and the epoch stays.",
+        "A broker crashes that is not the controller. Watch only its log partition move. The epoch stays.",
     ),
     Stop::new(
         &[From("forgetful"), Said("restarts"), Skip, Judged(FENCED)],
         Named("Broker 2"),
-        "Switch Epoch on disk off, and restart broker 2 during the old controller's pause. Broker 2 forgets epoch 2 and obeys epoch 1.",
+        "The epoch is not on disk, and broker 2 restarts during the old controller's pause. Watch it forget epoch \
+         2 and obey epoch 1.",
     ),
     Stop::new(
         &[From("line"), Tab("real")],

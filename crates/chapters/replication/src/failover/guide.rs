@@ -54,22 +54,24 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("two-leaders"), Said("acknowledged write D")],
         Stage,
-        "Disconnect the leader. Two servers lead for a while, but only the new one can acknowledge writes.",
+        "The leader is disconnected, and two servers lead for a while. Watch the writes: only the new leader can \
+         acknowledge them.",
     ),
     Stop::new(
         &[From("split-votes"), Said("crashed"), Skip, Reaches("elections", 6.0)],
         Figure("elections"),
-        "Take the jitter away. The terms rise, and no candidate ever gets a second vote.",
+        "The time-outs have no jitter. Watch the terms rise: no candidate ever gets a second vote.",
     ),
     Stop::new(
         &[From("split-votes&mistake=no-vote"), Said("crashed"), Skip, Judged(ONE)],
         Law(ONE),
-        "Skip the vote as well. Both followers declare themselves the leader of term 2.",
+        "There is no jitter, and no vote either. Watch both followers declare themselves the leader of term 2.",
     ),
     Stop::new(
         &[From("old-copies"), Rest],
         Law(KEPT),
-        "Count the copies of an earlier term’s write. Write A reaches two of three servers, and is still replaced.",
+        "This leader counts the copies of an earlier term’s write. Watch write A: it reaches two of three servers, \
+         and is still replaced.",
     ),
     Stop::new(
         &[From("five"), Tab("many=runs:100,turn:timeout:100:500:5,show:gap")],

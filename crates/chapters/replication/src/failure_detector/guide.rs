@@ -56,27 +56,27 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("majority"), Said("s2 suspects"), Said("heartbeat"), Said("heartbeat")],
         Named("s2"),
-        "Cut one link where a majority must agree. Server s2 suspects s1, but cannot declare it dead.",
+        "One link is cut, and a majority must agree. Watch s2: it suspects s1, but cannot declare it dead.",
     ),
     Stop::new(
         &[From("helpers"), Said("s2 has no ack"), Skip, Said("s2 has its ack")],
         Stage,
-        "Cut the same link in SWIM. Follow the ping through a helper, and the ack back to s2.",
+        "The same link is cut in SWIM. Follow the ping through a helper, and the ack back to s2.",
     ),
     Stop::new(
         &[From("slow&incarnations=off"), Said("runs again"), Skip, Said(" 99 dead")],
         Law(ACCURATE),
-        "Take the incarnation numbers away. Server s1 runs again, and still all declare it dead.",
+        "These servers have no incarnation numbers. Watch s1 run again, while all still declare it dead.",
     ),
     Stop::new(
         &[From("phi&jitter=0&fault=crash&fault-after=17"), Rest],
         Named("s2"),
-        "Give phi accrual a steady network. The time-out shrinks from 2.5 s to 1.6 s before s1 crashes.",
+        "Phi accrual has a steady network here. Watch the time-out shrink from 2.5 s to 1.6 s before s1 crashes.",
     ),
     Stop::new(
         &[From("dies-out"), Rest],
         Figure("unaware"),
-        "Let gossip stop early. See how many servers it misses: Demers and others found 18 % in 1987.",
+        "This gossip stops early. See how many servers it misses: Demers and others found 18 % in 1987.",
     ),
     Stop::new(
         &[From("swim"), Tab("many=runs:300,show:notice")],

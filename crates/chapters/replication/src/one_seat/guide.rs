@@ -60,42 +60,47 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("tokens&guard=token-on-read-too"), Said("rejects")],
         Stage,
-        "Let reads record their token too. B's read raises the seat's token to 2, so A's write is rejected.",
+        "Here reads record their token too. Watch B's read raise the seat's token to 2, so that A's write is \
+         rejected.",
     ),
     Stop::new(
         &[From("jump"), Judged(ONCE)],
         Named("Redis 3"),
-        "Run Kleppmann's first counterexample to Redlock. One clock jumps, and both buyers get three of five servers.",
+        "This is Kleppmann's first counterexample to Redlock. One clock jumps. Watch both buyers get three of five \
+         servers.",
     ),
     Stop::new(
         &[From("before&seats=1"), Said("checks its clock")],
         Named("Buyer A"),
-        "Run his second: A pauses before it reads the answers. Redlock's time check catches this pause.",
+        "This is Kleppmann's second counterexample: A pauses before it reads the answers. Watch Redlock's time \
+         check catch this pause.",
     ),
     Stop::new(
         &[From("after&seats=1"), Judged(ONCE)],
         Law(ONCE),
-        "Move that pause behind the time check. Redlock sells the seat twice.",
+        "Here A pauses after the time check. Watch Redlock sell the seat twice.",
     ),
     Stop::new(
         &[From("tokens&guard=only-if-free&mistake=blind-delete"), Judged(OWN)],
         Law(OWN),
-        "Release the lock without comparing its owner. A resumes and deletes the lock of B.",
+        "A release does not compare the lock’s owner. Watch A resume and delete the lock of B.",
     ),
     Stop::new(
         &[From("key&mistake=no-expiry"), Said("B does not get"), Do("crash A")],
         Law(ENDS),
-        "Take the lifetime away and crash the holder. The seat stays locked for ever.",
+        "The lock has no lifetime, and its holder crashes. Watch the seat stay locked for ever.",
     ),
     Stop::new(
         &[From("stadium&scope=block"), Rest],
         Figure("per_hour"),
-        "Lock each block instead of the whole stadium. Sales double from 12 to 24 seats an hour.",
+        "Each block has a lock, instead of the whole stadium. Watch the sales: they double from 12 to 24 seats an \
+         hour.",
     ),
     Stop::new(
         &[From("seats=1&punctual=on"), Tab("check")],
         Stage,
-        "Let Check trust timing. With 0 pauses it proves the plain lock safe. With 1 pause it finds a double sale.",
+        "Here Check trusts timing. With 0 pauses it proves the plain lock safe. With 1 pause it finds a double \
+         sale.",
     ),
 ];
 

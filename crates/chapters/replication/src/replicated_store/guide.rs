@@ -91,12 +91,13 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("consistent"), Judged(READABLE)],
         Named("s1"),
-        "Partition s1 with R = W = 2. No read is stale, because s1 refuses to answer.",
+        "Server s1 is partitioned, with R = W = 2. Watch s1 refuse to answer, so that no read is stale.",
     ),
     Stop::new(
         &[From("last-wins"), Said("took the write CARM"), Skip, Judged(KEPT)],
         Topic("versions"),
-        "Use timestamps instead of vector clocks: the last write wins. CARM replaces CART, and the T is lost without an error.",
+        "Timestamps replace the vector clocks, so the last write wins. Watch CARM replace CART: the T is lost \
+         without an error.",
     ),
     Stop::new(
         &[From("quorums"), Tab("check")],
@@ -106,12 +107,12 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("hints"), Said("CART was acknowledged")],
         Named("s4"),
-        "Crash two replicas under a sloppy quorum. The fallback s4 keeps a copy until s2 returns.",
+        "Two replicas crash under a sloppy quorum. Watch the fallback s4 keep a copy until s2 returns.",
     ),
     Stop::new(
         &[From("goes-back"), Judged(MONOTONIC)],
         Law(MONOTONIC),
-        "Leave out blocking read repair with R = W = 2. One read returns CART, and the next only CAR.",
+        "R = W = 2, but there is no blocking read repair. Watch one read return CART, and the next only CAR.",
     ),
     Stop::new(
         &[
@@ -124,7 +125,8 @@ pub const TRIES: &[Stop] = &[
             Rest,
         ],
         Named("s3"),
-        "Read at a replica that missed a write. The replies differ, so the read repairs that replica before it returns.",
+        "A read begins at a replica that missed a write, so the replies differ. Watch the read repair that replica \
+         before it returns.",
     ),
     Stop::new(
         &[From("slow-writes"), Tab("many=runs:100,turn:write-latency:5:200:6,show:fresh")],

@@ -72,14 +72,13 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("offset-skips"), Judged(NO_SKIP)],
         Look::Law(NO_SKIP),
-        "Delete a post between two pages that are fetched by offset. All rows move up, and Ada \
-         never sees one of Bob’s posts.",
+        "A post is deleted between two pages that are fetched by offset. Watch all rows move up: Ada never sees \
+         one of Bob’s posts.",
     ),
     Stop::new(
         &[From("shard-down"), Said("crashes"), Skip, Said("the page says so")],
         Look::Named("Shard 3"),
-        "Crash a shard while users read. A page waits for the shard, comes without its posts, and \
-         says so.",
+        "A shard crashes while users read. Watch a page wait for the shard, come without its posts, and say so.",
     ),
     Stop::new(
         &[
@@ -90,20 +89,18 @@ pub(super) const TRIES: &[Stop] = &[
             Said("has moved"),
         ],
         Look::Named("Shard 3"),
-        "Crash and restart the shard that has to hand Bob over. The move still ends with all his \
-         posts on the new shard.",
+        "The shard that has to hand Bob over crashes and restarts. Watch the move still end with all his posts on \
+         the new shard.",
     ),
     Stop::new(
         &[From("stride"), Judged(IDS_ARE_UNIQUE)],
         Look::Law(IDS_ARE_UNIQUE),
-        "Let two shards count in steps of two, then add a third. The new shard makes an id that \
-         is taken.",
+        "Two shards count in steps of two, and a third joins. Watch the new shard make an id that is taken.",
     ),
     Stop::new(
         &[From("collision&cues=&first-posts=1"), Tab("check")],
         Look::Stage,
-        "Search all runs in which each shard counts by itself. Look for the shortest way to a \
-         page that lacks a post.",
+        "Here each shard counts by itself. Search for the shortest counterexample: a page that lacks a post.",
     ),
 ];
 

@@ -63,13 +63,13 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lookups=0"), Do("remove-shard:3")],
         Look::Figure("modulo_percent"),
-        "Remove one of eight shards. Only its own keys move. Compare their number with that of \
-         modulo hashing.",
+        "One of eight shards leaves. Watch only its own keys move. Compare their number with that of modulo \
+         hashing.",
     ),
     Stop::new(
         &[From("lookups=0"), Do("weight:2:3")],
         Look::Named("s2:"),
-        "Give s2 three times the weight, as for a larger machine. Keys move to s2 and to no other \
+        "Shard s2 gets three times the weight, as for a larger machine. Watch keys move to s2, and to no other \
          shard.",
     ),
     Stop::new(
@@ -84,19 +84,18 @@ pub(super) const TRIES: &[Stop] = &[
             Judged(ANSWERED),
         ],
         Look::Law(ANSWERED),
-        "Keep a replica in each of three zones, then lose one zone after another. The look-up \
-         fails only when the last zone is dead.",
+        "Each of three zones has a replica, and one zone dies after another. Watch the look-up: it fails only when \
+         the last zone is dead.",
     ),
     Stop::new(
         &[From("strategy=jump&lookups=0"), Do("remove-shard:3")],
         Look::Stage,
-        "Remove a shard from the middle under jump hashing. Jump hashing refuses, and says why.",
+        "A shard in the middle is to leave under jump hashing. Read why jump hashing refuses.",
     ),
     Stop::new(
         &[From("strategy=maglev&lookups=0"), Do("add:1"), Judged(WHEN_JOINING)],
         Look::Law(WHEN_JOINING),
-        "Add a shard under Maglev hashing. A few keys move without need, and the broken law names \
-         one.",
+        "A shard joins under Maglev hashing. A few keys move without need. Read the broken law: it names one.",
     ),
     Stop::new(
         &[From("luck"), Tab("many=runs:100,turn:virtual-nodes:1:100:3,show:spread")],

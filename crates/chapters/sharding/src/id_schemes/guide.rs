@@ -79,25 +79,23 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("request-every=0&repair=0&range=50"), Do("request 1"), Rest, Do("crash writer 1")],
         Look::Named("Leased ranges"),
-        "Crash a writer that has just leased 50 numbers. No row will ever get the other 49.",
+        "A writer crashes that has just leased 50 numbers. Watch its range: no row will ever get the other 49.",
     ),
     Stop::new(
         &[From("overload"), Reaches("counter", 150.0), Skip, Said("Central counter*no id")],
         Look::Named("Central counter"),
-        "Send 20 requests a second to a counter that can serve 16. The waits grow until requests \
-         fail.",
+        "The counter gets 20 requests a second, and can serve 16. Watch the waits grow until requests fail.",
     ),
     Stop::new(
         &[From("eight-random-bits"), Said("request 33 came"), Skip, Judged(RANDOM)],
         Look::Law(RANDOM),
-        "Leave a UUID eight random bits, enough for 256 ids. The 36th request already gets a \
-         duplicate.",
+        "This UUID has eight random bits, enough for 256 ids. Watch the 36th request already get a duplicate.",
     ),
     Stop::new(
         &[From("forgetful-worker"), Judged(SNOWFLAKE)],
         Look::Law(SNOWFLAKE),
-        "Crash a writer and set its clock back. It has forgotten its last Snowflake id and makes \
-         it again.",
+        "A writer crashes, and its clock is set back. It has forgotten its last Snowflake id. Watch it make that \
+         id again.",
     ),
     Stop::new(
         &[

@@ -68,25 +68,24 @@ pub(super) const TRIES: &[Stop] = &[
             Said("waits at worker 2"),
         ],
         Look::Stage,
-        "Let requests wait while the clock is behind. None fails, but worker 2 stalls for a \
-         second.",
+        "Requests wait while the clock is behind, so none fails. Watch worker 2 stall for a second.",
     ),
     Stop::new(
         &[From("reset"), Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Let a worker reset its sequence when its clock goes back. The clock reaches the old tick \
-         again, and an id is repeated.",
+        "This worker resets its sequence when its clock goes back. Watch the clock reach the old tick again: an id \
+         is repeated.",
     ),
     Stop::new(
         &[From("waited-a-tick"), Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Let a worker wait one tick after a crash, and set its clock back meanwhile. Waiting was \
-         not enough.",
+        "A worker waits one tick after a crash, and its clock is set back meanwhile. Watch it repeat an id all the \
+         same.",
     ),
     Stop::new(
         &[From("runs-out"), Said("tick 30"), Skip, Said("has run out")],
         Look::Stage,
-        "Give the time only five bits. After seven seconds no worker can make another id.",
+        "The time has only five bits. Watch the workers: after seven seconds none can make another id.",
     ),
     Stop::new(
         &[From("field"), Tab("check")],

@@ -69,36 +69,36 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("too-full"), Reaches(FREE, 199.0), Skip, Said("finds * free")],
         Stage,
-        "Choose “Too full”: 16 names in the same 32 bits. Few bits are still 0, so about half of the free names are \
+        "Here 16 names share the same 32 bits. Watch how few bits are still 0. About half of the free names are \
          false positives.",
     ),
     Stop::new(
         &[From("too-many-hashes"), Reaches(FREE, 199.0), Skip, Said("finds * free")],
         Stage,
-        "Raise Hashes from 3 to 12. Each name tests more bits, but nearly all bits are now 1. False positives rise.",
+        "Here a name has 12 hashes instead of 3. Watch the bits: nearly all are 1. So false positives rise, though \
+         each name tests more bits.",
     ),
     Stop::new(
         &[From("blocked"), Reaches(FREE, 49_900.0), Skip, Said("is taken")],
         Stage,
-        "Choose “One cache line”. In this blocked filter, all 6 bits of a name lie in one cache line. Set Kind to \
-         plain, and they are spread over 6 lines.",
+        "Watch the 6 bits of a name: in this blocked filter, all lie in one cache line. Set Kind to plain, and \
+         they are spread over 6 lines.",
     ),
     Stop::new(
         &[From("wrap"), Judged(NEVER_FREE)],
         Stage,
-        "Choose “A counter wraps”. Four names share a counter of 2 bits. It wraps from 3 to 0, and all four are called \
-         free.",
+        "Four names share a counter of 2 bits. Watch it wrap from 3 to 0: all four are called free.",
     ),
     Stop::new(
         &[From("race"), Judged(NEVER_FREE)],
         Stage,
-        "Choose “Two writers”. Both copy the empty word. The writer of bob writes its copy back last, and erases the \
-         bits of ann.",
+        "Two writers copy the empty word. Watch the writer of bob write its copy back last, and erase the bits of \
+         ann.",
     ),
     Stop::new(
         &[From("trust-filter"), Judged(NEVER_TAKEN)],
         Stage,
-        "Set Mistake to trust-filter. The server no longer asks the database, so it refuses the free name mia.",
+        "This server no longer asks the database. Watch it refuse the free name mia.",
     ),
 ];
 

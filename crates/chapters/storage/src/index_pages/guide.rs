@@ -60,23 +60,22 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("four-keys"), Rest, Skip, Do("look-up:any")],
         Look::Stage,
-        "Look up 100 random rows instead of recent ones. Now every kind of key reads from disk.",
+        "The look-ups go to 100 random rows instead of recent ones. Watch every kind of key read from disk.",
     ),
     Stop::new(
         &[From("four-keys"), Rest, Skip, Do("rebuild")],
         Look::Named("UUIDv4"),
-        "Rebuild the trees. The pages of UUIDv4 become full, and its tree shrinks.",
+        "The trees are rebuilt. Watch the pages of UUIDv4 become full, and its tree shrink.",
     ),
     Stop::new(
         &[From("always-in-the-middle"), Reaches("auto_pages", 12.0)],
         Look::Named("auto-increment"),
-        "Split every full page in the middle. Ascending keys now leave half-empty pages behind.",
+        "Every full page is split in the middle. Watch ascending keys leave half-empty pages behind.",
     ),
     Stop::new(
         &[From("an-index-beside-it&batch=100"), Rest],
         Look::Figure("auto_reads"),
-        "Add an index on another column. Its order is random for every table, so all four read \
-         from disk.",
+        "Each table has an index on another column, whose order is random. Watch all four read from disk.",
     ),
     Stop::new(
         &[From("four-keys"), Tab("many=runs:10,turn:pool:8:512:7,show:uuid4_reads")],

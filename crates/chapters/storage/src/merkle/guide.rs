@@ -49,17 +49,18 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("anywhere"), Rest],
         Figure("hashes"),
-        "Miss ten scattered writes among 32,768 keys. One would cost 31 hashes, and ten cost about 240.",
+        "A replica misses ten scattered writes among 32,768 keys. Watch the hashes: one write would cost 31, and \
+         ten cost about 240.",
     ),
     Stop::new(
         &[From("neighbours"), Rest],
         Figure("hashes"),
-        "Miss ten neighbouring writes. They share a path, and cost only about 50 hashes.",
+        "A replica misses ten neighbouring writes. Watch them share a path: they cost only about 50 hashes.",
     ),
     Stop::new(
         &[From("xor"), Rest],
         Law(SOUND),
-        "Leave the keys out of the hashes. Look for two keys that still differ below an equal hash.",
+        "These hashes leave the keys out. Look for two keys that still differ below an equal hash.",
     ),
     Stop::new(
         &[From("million"), Tab("real")],

@@ -58,42 +58,44 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("menu"), Rest, Skip, Do("ask (fish OR noodle) NOT rice")],
         Stage,
-        "Press “Type” in the picture, and search for (fish OR noodle) NOT rice. You can also write your own texts there.",
+        "Watch the query (fish OR noodle) NOT rice walk its lists. Then press “Type” in the picture, and write \
+         your own query or texts.",
     ),
     Stop::new(
         &[From("plays"), Said("NOT removes")],
         Stage,
-        "Choose “Brutus and Caesar”. Text 2 has both names, but the list of Calpurnia removes it.",
+        "Text 2 has both names. Watch the list of Calpurnia remove it.",
     ),
     Stop::new(
         &[From("raw-query"), Rest, Skip, Do("browse")],
         Stage,
-        "Choose “The query keeps its capital”, and press “Index”. It has a list for “thai”, but none for “Thai”.",
+        "This query keeps its capital. Look at the index: it has a list for “thai”, but none for “Thai”.",
     ),
     Stop::new(
         &[From("stuffed"), Rest, Skip, Do("ask soup")],
         Stage,
-        "In “The stuffed text”, search for its repeated word alone. The stuffed text wins under BM25 too, but by little.",
+        "The query is the word that one text repeats. Compare the scores: the stuffed text wins under BM25 too, \
+         but by little.",
     ),
     Stop::new(
         &[From("common-word"), Rest],
         Stage,
-        "Choose “A word in most texts”. The idf of “soup” is negative, so the only hit without soup ranks first.",
+        "The idf of “soup” is negative. Look at the ranking: the only hit without soup comes first.",
     ),
     Stop::new(
         &[From("forgetful"), Judged(STAYS_DELETED)],
         Stage,
-        "Choose “Deleted texts come back”. A merge loses a delete mark, and the query finds that text again.",
+        "Watch a merge lose a delete mark. The query then finds that text again.",
     ),
     Stop::new(
         &[From("london"), Rest],
         Stage,
-        "Choose “Windy London”. The score is that of rank_bm25’s README, in all eight decimals.",
+        "This is the example of rank_bm25’s README. Look at the score: it is the same in all eight decimals.",
     ),
     Stop::new(
         &[From("changing"), Tab("many=runs:20,turn:refresh:1000:10000:4,show:copies")],
         Stage,
-        "Choose “Texts come and go”. On Many runs, raise “Refresh every”. Texts wait longer, but merges copy less.",
+        "“Refresh every” rises here, so texts wait longer. Follow the curve: merges copy less.",
     ),
 ];
 

@@ -85,37 +85,40 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("monolith"), Until(secs::<5>)],
         Look::Stage,
-        "Run a monolith on ten servers. Each server can take any request. Note the p50.",
+        "A monolith runs on ten servers. Each server can take any request. Note the p50.",
     ),
     Stop::new(
         &[From("microservices"), Until(secs::<5>)],
         Look::Stage,
-        "Divide the same servers among five microservices. Each request waits in three queues, so the p50 is higher.",
+        "Five microservices divide the same servers. Each request waits in three queues. Watch the p50: it is \
+         higher.",
     ),
     Stop::new(
         &[From("larger-machine"), Until(secs::<5>)],
         Look::Stage,
-        "Run one server with 16 cores. Note the p50. Then kill the server: all requests fail.",
+        "One server has 16 cores. Note the p50. Then kill the server: all requests fail.",
     ),
     Stop::new(
         &[From("more-machines"), Until(secs::<5>)],
         Look::Stage,
-        "Divide the same cores among eight servers. The p50 is higher. Kill one server: the others take its requests.",
+        "Eight servers divide the same cores. Watch the p50: it is higher. Then kill one server: the others take \
+         its requests.",
     ),
     Stop::new(
         &[From("autoscaling"), Until(secs::<50>)],
         Look::Stage,
-        "Let the autoscaler meet a spike. It needs two steps, and requests fail for over half a minute.",
+        "The autoscaler meets a spike, and needs two steps. Watch the chart: requests fail for over half a minute.",
     ),
     Stop::new(
         &[From("cache-dies"), Until(secs::<20>)],
         Look::Stage,
-        "Let the cache die. All reads overload the database, and time out. So the restarted cache stays empty.",
+        "The cache dies. All reads overload the database, and time out. Watch the restarted cache stay empty.",
     ),
     Stop::new(
         &[From("cache-dies&limit=350"), Until(secs::<20>)],
         Look::Stage,
-        "Protect that database with a rate limit of 350. Reads fill the cache again, but its hit ratio rises ever more slowly.",
+        "A rate limit of 350 protects that database, so reads fill the cache again. Watch its hit ratio rise ever \
+         more slowly.",
     ),
     Stop::new(
         &[
@@ -123,7 +126,7 @@ pub const TRIES: &[Stop] = &[
             Judged(KEPT),
         ],
         Look::Law(KEPT),
-        "Set Replication to asynchronous, and let a primary die. Its replica takes over without the latest writes.",
+        "Replication is asynchronous, and a primary dies. Watch its replica take over without the latest writes.",
     ),
     Stop::new(
         &[From("retry-storm"), Until(secs::<15>)],
@@ -133,7 +136,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("test-system"), Tab("many=runs:20,show:mean_latency")],
         Look::Stage,
-        "Measure the test system on Many runs. Compare its mean latency with Jackson’s formula: 12.815 ms.",
+        "This measures the test system. Compare its mean latency with Jackson’s formula: 12.815 ms.",
     ),
     Stop::new(
         &[From("small"), Tab("check")],
@@ -149,7 +152,8 @@ pub const TRIES: &[Stop] = &[
             Until(secs::<24>),
         ],
         Look::Stage,
-        "Give each part a spare, and set Fault to each. Five machines die in turn. Requests fail only until a failover.",
+        "Each part has a spare, and five machines die in turn. Watch the chart: requests fail only until a \
+         failover.",
     ),
 ];
 

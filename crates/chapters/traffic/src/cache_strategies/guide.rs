@@ -63,27 +63,27 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("read-through"), Said("hit")],
         Stage,
-        "Choose the preset “Read-through”. The cache fetches by itself, and the reader never talks to the database.",
+        "Watch the cache fetch by itself. The reader never talks to the database.",
     ),
     Stop::new(
         &[From("write-around"), Said("gets the stale")],
         Stage,
-        "Choose “Write-around”. The write bypasses the cache, so the reader gets v1 until the TTL ends.",
+        "Watch the write bypass the cache. The reader gets v1 until the TTL ends.",
     ),
     Stop::new(
         &[From("refresh-ahead"), Said("starts to refresh"), Said("database answers"), Said("hit")],
         Stage,
-        "Choose “Refresh-ahead”. After half the TTL, a hit starts a fetch. Reads keep hitting meanwhile.",
+        "After half the TTL, a hit starts a fetch. Watch the reads keep hitting meanwhile.",
     ),
     Stop::new(
         &[From("eviction"), Said("evicts")],
         Stage,
-        "Choose “Eviction”. LRU evicts jam to make room for ham. Set Eviction to fifo: tea goes. With lfu, egg goes.",
+        "Watch LRU evict jam to make room for ham. Then set Eviction to FIFO: tea goes. With LFU, egg goes.",
     ),
     Stop::new(
         &[From("ring"), Reaches("answered", 400.0), Skip, Sabotage],
         Stage,
-        "Choose “Four caches on a ring”, and press Break it. Only the keys of the dead cache move, and miss.",
+        "Four caches stand on a ring, and one dies. Watch its keys: only they move, and miss.",
     ),
     Stop::new(
         &[
@@ -94,18 +94,18 @@ pub const TRIES: &[Stop] = &[
             Rest,
         ],
         Stage,
-        "Set Workload to manual and Mistake to set-after-write. Pause, write twice, and press the second set. The \
-         older value arrives last, and stays.",
+        "Two writers set the cache after their writes, and the second set arrives first. Watch the older value \
+         arrive last, and stay.",
     ),
     Stop::new(
         &[From("write-back-load"), Tab("many=runs:100,show:unsaved")],
         Stage,
-        "Choose “Write-back under load”. On Many runs, compare the writes that a crash would lose with the formula.",
+        "This write-back cache is under load. Compare the writes that a crash would lose with the formula.",
     ),
     Stop::new(
         &[From("lamport"), Tab("check")],
         Stage,
-        "Choose “Lamport’s cache”. On Check, count its states. Then run the table of strategies.",
+        "Search Lamport’s cache, and count its states. Then run the table of strategies.",
     ),
 ];
 

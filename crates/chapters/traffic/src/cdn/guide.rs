@@ -75,30 +75,29 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Ada gets*hit"),
         ],
         Look::Stage,
-        "Stop the edge in Frankfurt. Ada’s request goes to Singapore, which has a copy already.",
+        "The edge in Frankfurt stops. Watch Ada’s request go to Singapore, which has a copy already.",
     ),
     Stop::new(
         &[From("stampede"), Said("Everybody wants"), Skip, Reaches("loads", 40.0)],
         Look::Stage,
-        "Send a crowd to edges that pass every miss on. Requests for one picture pile up at the \
-         origin.",
+        "A crowd meets edges that pass every miss on. Watch requests for one picture pile up at the origin.",
     ),
     Stop::new(
         &[From("scan"), Said("Somebody in Europe"), Skip, Said("Frankfurt asks for*76")],
         Look::Named("Frankfurt"),
-        "Let a scan push popular objects out. In the next second, Frankfurt on average answers 45 \
-         of 100 requests at once under LRU and 62 under S3-FIFO.",
+        "A scan pushes popular objects out. Watch Frankfurt: in the next second, it on average answers 45 of 100 \
+         requests at once under LRU and 62 under S3-FIFO.",
     ),
     Stop::new(
         &[From("modulo"), Said("A machine in"), Skip, Said("Frankfurt asks")],
         Look::Named("Frankfurt"),
-        "Stop one of an edge’s four machines. In the next second, Frankfurt’s hits average 61 of \
-         100 by modulo and 79 on the ring.",
+        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hits average 61 of 100 by \
+         modulo and 79 on the ring.",
     ),
     Stop::new(
         &[From("origin-down&cues="), Said("revalidated"), Skip, Do("down"), Said(": stale")],
         Look::Stage,
-        "Stop the origin. The edges keep the site partly alive with stale copies.",
+        "The origin stops. Watch the edges keep the site partly alive with stale copies.",
     ),
     Stop::new(
         &[From("six-edges&objects=100"), Tab("many=runs:10,turn:room:1000:10000:4,show:hit_ratio")],

@@ -66,27 +66,32 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("office"), Reaches("longest", 10.0)],
         FIRST,
-        "Hash the address when half of the users share one proxy. Server 1 gets most of the requests.",
+        "The balancer hashes the address, and half of the users share one proxy. Watch server 1 get most of the \
+         requests.",
     ),
     Stop::new(
         &[From("sleeping"), Reaches("longest", 6.0)],
         Look::Law(BUSIEST),
-        "Add a new server beside three with sleeping connections. Requests queue there while the others are idle.",
+        "A new server stands beside three with sleeping connections. Watch requests queue there while the others \
+         are idle.",
     ),
     Stop::new(
         &[From("by-hand&cues=Sget"), Said("sends GET 1"), Do("crash 1"), Judged(SAVED)],
         Look::Named("server 2"),
-        "Crash a server while a GET is on its way. The balancer tries another server, and the client gets its answer.",
+        "A server crashes while a GET is on its way. Watch the balancer try another server, so that the client \
+         gets its answer.",
     ),
     Stop::new(
         &[From("by-hand"), Said("carries out"), Do("crash 1"), Judged(UNSURE)],
         Look::Law(ONCE),
-        "Crash a server that works on a POST. The balancer must not resend it, so the client gets an error.",
+        "A server crashes while it works on a POST. The balancer must not resend it. Watch the client get an \
+         error.",
     ),
     Stop::new(
         &[From("crash&policy=ip-hash&mistake=hash-modulo"), Said("2 out"), Skip, Judged(STICKY)],
         Look::Law(STICKY),
-        "Take the hash modulo the number of healthy servers. After a crash, clients of other servers move too.",
+        "The hash is taken modulo the number of healthy servers, and one crashes. Watch clients of other servers \
+         move too.",
     ),
     Stop::new(
         &[

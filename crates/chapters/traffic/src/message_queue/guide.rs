@@ -51,7 +51,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("one-more"), Said("charges foobar 4")],
         Look::Stage,
-        "Kafka keeps order by hashing each key to a queue partition. Add a fourth, and the key foobar moves \
+        "This queue keeps order by hashing each key to a queue partition. Add a fourth, and the key foobar moves \
          from number 0 to 2. Its payment 4 overtakes payment 3.",
     ),
 ];
@@ -60,12 +60,13 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("delete-first"), Judged(KEPT)],
         Look::Stage,
-        "Set Mistake to delete-first, and crash a busy worker. The queue has no copy, so the payment is lost.",
+        "This worker deletes a message before its work, and crashes. Watch the payment: the queue has no copy, so \
+         it is lost.",
     ),
     Stop::new(
         &[From("crash&order=none&workers=3"), Judged(ORDERED)],
         Look::Stage,
-        "Set Order to none and Workers to 3, and crash a busy worker. While ann 1 is hidden, ann 2 overtakes it.",
+        "This queue keeps no order, and a busy worker crashes. Watch ann 2 overtake ann 1 while ann 1 is hidden.",
     ),
     Stop::new(
         &[
@@ -76,20 +77,20 @@ pub const TRIES: &[Stop] = &[
             Said("hidden for 8 s"),
         ],
         Look::Topic("timeline"),
-        "Set Mistake to no-dead-letters, and send a poison message. The back-off doubles to 8 s, \
-         and ann’s payments pile up.",
+        "A poison message meets a queue without dead letters. Watch the back-off double to 8 s, and ann’s payments \
+         pile up.",
     ),
     Stop::new(
         &[From("full"), Said("is full"), Said("is full")],
         Look::Stage,
-        "Send faster than the workers can charge, with a Capacity of 6. The producer has to wait: \
-         that is backpressure.",
+        "The producer sends faster than the workers can charge, with a Capacity of 6. Watch it wait: that is \
+         backpressure.",
     ),
     Stop::new(
         &[From("deadline"), Reaches("charged", 435.0), Skip, Reaches("charged", 455.0)],
         Look::Stage,
-        "Give a request 500 ms, with 40 ms of work at 80 % load. The work alone is fast enough, but \
-         p99 with the wait is not.",
+        "A request has 500 ms, with 40 ms of work at 80 % load. Watch p99: the work alone is fast enough, but with \
+         the wait it is not.",
     ),
     Stop::new(
         &[From("random-work"), Tab("many=runs:20,turn:timeout:1000:8000:4,show:deliveries")],
@@ -111,8 +112,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("late-delete"), Said("refuses"), Skip, Said("dead-letter")],
         Look::Topic("timeline"),
-        "Switch on “Refuse late deletes”, as in a FIFO queue of SQS. The work outlasts each time-out, so ann 1 becomes \
-         a dead letter, though it is charged. A heartbeat prevents that.",
+        "This queue refuses late deletes, as a FIFO queue of SQS does. The work outlasts each time-out. Watch ann \
+         1 become a dead letter, though it is charged. A heartbeat prevents that.",
     ),
 ];
 

@@ -60,37 +60,39 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("race&mistake=none"), Reaches("sent", 8.0)],
         Law(FIXED),
-        "Set Mistake to none with three servers. Each request changes the shared count atomically, and exactly 5 pass.",
+        "Three servers change the shared count atomically. Count the requests that pass: exactly 5.",
     ),
     Stop::new(
         &[From("nginx&burst=0"), Reaches("sent", 25.0)],
         Figure("refused"),
-        "Send 25 requests at once to nginx with its default, burst=0. The rate is 10 a second, but only 1 passes.",
+        "nginx gets 25 requests at once, with its default, burst=0. The rate is 10 a second. Watch only 1 pass.",
     ),
     Stop::new(
         &[From("nginx"), Reaches("sent", 25.0)],
         Figure("delayed"),
-        "Set “nginx: burst” to 20. Now 1 passes at once, 20 wait up to 2 s, and 4 are refused.",
+        "Here “nginx: burst” is 20. Watch 1 request pass at once, 20 wait up to 2 s, and 4 get refused.",
     ),
     Stop::new(
         &[From("nginx&nodelay=on"), Reaches("sent", 25.0)],
         Figure("at_once"),
-        "Switch “nginx: nodelay” on as well. The same 21 requests pass, but all at once.",
+        "Here “nginx: nodelay” is on as well. Watch the same 21 requests pass, but all at once.",
     ),
     Stop::new(
         &[From("nginx&burst=12&delay=8"), Reaches("peak", 13.0)],
         Figure("delayed"),
-        "Set “nginx: burst” to 12 and “nginx: delay” to 8. Now 9 pass at once, 4 wait, and 12 are refused.",
+        "Here “nginx: burst” is 12, and “nginx: delay” is 8. Watch 9 requests pass at once, 4 wait, and 12 get \
+         refused.",
     ),
     Stop::new(
         &[From("edge&algorithm=sliding-log"), Reaches("sent", 15.0)],
         Figure("peak"),
-        "Send three bursts to the sliding log. The first five entries stay for 5 s, so both later bursts are refused.",
+        "Three bursts meet the sliding log. The first five entries stay for 5 s. Watch both later bursts get \
+         refused.",
     ),
     Stop::new(
         &[From("edge&algorithm=sliding-counter"), Reaches("sent", 15.0)],
         Figure("peak"),
-        "Send the same bursts to the sliding counter. It weighs the first 5 requests as 1, so 9 pass within 5 s.",
+        "The same bursts meet the sliding counter. It weighs the first 5 requests as 1. Watch 9 pass within 5 s.",
     ),
     Stop::new(
         &[From("side-by-side"), Tab("many=runs:100,show:refused_log")],

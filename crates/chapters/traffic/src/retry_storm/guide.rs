@@ -64,29 +64,29 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("layers"), Reaches("tries", 243.0)],
         Look::Stage,
-        "Send one request through five layers with three tries each. The paused server gets 3⁵ = 243 tries.",
+        "One request passes five layers with three tries each. Watch the paused server get 3⁵ = 243 tries.",
     ),
     Stop::new(
         &[From("back-off"), Until(ms::<6_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "Use back-off with jitter at 70 % load. The retries come later, but all of them come.",
+        "The clients use back-off with jitter at 70 % load. Watch the retries: they come later, but all of them \
+         come.",
     ),
     Stop::new(
         &[From("budget"), Until(ms::<7_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "Use a retry budget. Ten requests earn one retry, so the tries stay below the capacity and the queue shrinks.",
+        "Ten requests earn one retry, so the tries stay below the capacity. Watch the queue shrink.",
     ),
     Stop::new(
         &[From("deadline"), Until(ms::<6_000>), Skip, Until(ms::<9_000>)],
         Look::Stage,
-        "Use deadlines. The server drops what it cannot finish in time, and its answers are useful \
-         right after the pause.",
+        "The server drops what it cannot finish in time. Watch its answers: they are useful right after the pause.",
     ),
     Stop::new(
         &[From("short-queue&mistake=long-queue"), Until(ms::<8_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "Limit the queue to 150 tries. That is more than one time-out of work, so the storm lasts. \
-         A limit of 50 ends it.",
+        "The queue holds 150 tries, which is more than one time-out of work. Watch the storm last. A limit of 50 \
+         ends it.",
     ),
     Stop::new(
         &[
@@ -98,7 +98,7 @@ pub const TRIES: &[Stop] = &[
             Until(ms::<17_000>),
         ],
         Look::Stage,
-        "Press “Empty the queue” during the storm. New tries are in time again, and the retries stop.",
+        "The queue is emptied during the storm. Watch new tries come in time again, and the retries stop.",
     ),
     Stop::new(
         &[From("storm"), Tab("many=runs:100,turn:load:15:40:6,show:answered_share")],

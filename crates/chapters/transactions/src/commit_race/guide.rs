@@ -87,13 +87,13 @@ pub(super) const TRIES: &[Stop] = &[
             Said("2PC*is in doubt"),
         ],
         Look::Stage,
-        "Crash all three coordinators after the votes. Two-phase commit keeps its locks. \
+        "All three coordinators crash after the votes. Compare the shops: two-phase commit keeps its locks. \
          Three-phase commit aborts, and the saga stays half done.",
     ),
     Stop::new(
         &[From("scarce"), Said("Saga*no rider"), Skip, Judged(SAGA_UNDOES)],
         SAGA,
-        "Run the shops with one rider. Only in the saga is a dish gone and then back.",
+        "The shops have one rider. Watch the dishes: only in the saga is one gone and then back.",
     ),
     Stop::new(
         &[
@@ -103,7 +103,7 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Saga: Order 1 is confirmed"),
         ],
         SAGA,
-        "Order from five services. The saga asks one after the other, so its customer gets the \
+        "The order needs five services. Watch the saga ask one after the other, so that its customer gets the \
          answer last.",
     ),
     Stop::new(

@@ -84,25 +84,25 @@ pub(super) const TRIES: &[Stop] = &[
             Said("lost"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "Crash the DeliveryService during an order. No lock is held, but the order stays half done \
-         until you restart the service.",
+        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you \
+         restart the service.",
     ),
     Stop::new(
         &[From("one-order&style=choreographed&services=3&refusals=0"), Rest],
         Look::Stage,
-        "Use choreography. Each service tells the next one, and the coordinator leads only the \
-         first step.",
+        "This saga uses choreography. Watch each service tell the next one. The coordinator leads only the first \
+         step.",
     ),
     Stop::new(
         &[From("keyless"), Judged(STEPS_ONCE)],
         Look::Stage,
-        "Leave out the idempotency key. A request is resent, and the service takes a second dish.",
+        "A request is resent without an idempotency key. Watch the service take a second dish.",
     ),
     Stop::new(
         &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "Let a compensation overtake its step. The service keeps no tombstone, so it takes a dish \
-         for a cancelled order.",
+        "A compensation overtakes its step, and the service keeps no tombstone. Watch it take a dish for a \
+         cancelled order.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],

@@ -70,13 +70,13 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("abort-after-all-prepared"), Rest],
         Look::Stage,
-        "Abort though all managers are prepared. A commit is allowed then, but never required.",
+        "All managers are prepared. Watch the transaction manager abort: a commit is allowed then, but never \
+         required.",
     ),
     Stop::new(
         &[From("managers=3"), Tab("check")],
         Look::Stage,
-        "Prove it for three managers. Start the search, and compare its 288 states with the \
-         published count.",
+        "Prove it for three managers. Compare the search’s 288 states with the published count.",
     ),
     Stop::new(
         &[From("managers=5"), Tab("check")],

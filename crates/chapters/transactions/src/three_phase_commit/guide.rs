@@ -59,26 +59,24 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("one-is-ahead"), Said("is cut"), Skip, Rest],
         Look::Stage,
-        "Crash the coordinator between two pre-commits. One service brings the other to \
-         pre-committed, and both commit.",
+        "The coordinator crashes between two pre-commits. Watch one service bring the other to pre-committed, so \
+         that both commit.",
     ),
     Stop::new(
         &[From("alone"), Said("is cut"), Skip, Judged(ALL_AGREE)],
         Look::Law(ALL_AGREE),
-        "Let each service decide alone after a crash between two pre-commits. One commits, and the \
-         other aborts.",
+        "Each service decides alone after a crash between two pre-commits. Watch one commit, and the other abort.",
     ),
     Stop::new(
         &[From("known-to-be-up"), Said("is cut"), Skip, Judged(COMMITTED)],
         Look::Stage,
-        "Cut a service off, with a failure detector that is never wrong. All servers wait until \
-         the link is healed, and agree.",
+        "A service is cut off, and the failure detector is never wrong. Watch all servers wait until the link is \
+         healed, and agree.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
         Look::Stage,
-        "Start the search with the perfect detector. It proves that no running server has to wait \
-         for a crashed one.",
+        "This search has the perfect detector. It proves that no running server has to wait for a crashed one.",
     ),
     Stop::new(
         &[From("one-order&detector=time-outs"), Tab("check")],

@@ -75,12 +75,12 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lost-vote"), Said("prepare 1 sent"), Skip, Rest],
         Look::Stage,
-        "Lose a vote. Both services said yes, but the coordinator times out and aborts the order.",
+        "Both services vote yes, but one vote is lost. Watch the coordinator time out and abort the order.",
     ),
     Stop::new(
         &[From("lost-decision"), Said("decides to commit"), Skip, Rest],
         Look::Law(ALL_AGREE),
-        "Lose the decision. The service in doubt asks the coordinator, and commits too.",
+        "The decision is lost. Watch the service in doubt ask the coordinator, and commit too.",
     ),
     Stop::new(
         &[
@@ -92,20 +92,19 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Inventory*has aborted"),
         ],
         Look::Stage,
-        "Let the services ask each other when the coordinator crashes. One has not voted yet, so \
-         both can safely abort.",
+        "The coordinator crashes. Watch the services ask each other: one has not voted yet, so both can safely \
+         abort.",
     ),
     Stop::new(
         &[From("hasty"), Said("Delivery*is in doubt"), Skip, Judged(ALL_AGREE)],
         Look::Law(ALL_AGREE),
-        "Send “commit” before it is on disk. The coordinator crashes, forgets its decision and \
-         tells the second service to abort.",
+        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell \
+         the second service to abort.",
     ),
     Stop::new(
         &[From("one-order&mistake=forgetful"), Tab("check")],
         Look::Stage,
-        "Let a service vote before its record is on disk. Start the search: it finds the shortest \
-         way to a broken law.",
+        "A service votes before its record is on disk. The search finds the shortest counterexample.",
     ),
     Stop::new(
         &[From("bad-network"), Tab("many")],
