@@ -1,9 +1,9 @@
 //! The address always is the link to what is seen.
 
-use crate::guide::Guide;
+use super::LabPage;
 use crate::session::Session;
 use crate::shell::browser;
-use crate::shell::route::Route;
+use crate::shell::route::{QUESTION, Route};
 use crate::ui::tab_row::Tab;
 use gloo::timers::callback::Timeout;
 use kernel::link;
@@ -108,8 +108,8 @@ impl Address {
     }
 
     /// Keeps this moment in the browser's history. In a frame, *Back* belongs to the page around it.
-    pub fn keep(&mut self, session: &Session, guide: &Guide, tab: Tab) {
-        self.write(session, guide, tab);
+    fn keep(&mut self, seen: Option<(String, String)>, tab: Tab) {
+        self.write(seen, tab);
         self.is_kept = self.embed.is_none();
     }
 
@@ -123,13 +123,10 @@ impl Address {
 
     /// Writes the link of what is seen. A link that no address carries is left out:
     /// the knobs and the file say it.
-    pub fn write(&mut self, session: &Session, guide: &Guide, tab: Tab) {
+    fn write(&mut self, seen: Option<(String, String)>, tab: Tab) {
         self.waiting = None;
-        if session.journey().is_some() {
-            return;
-        }
+        let Some((guide, text)) = seen else { return };
         let is_kept = std::mem::take(&mut self.is_kept);
-        let (guide, text) = guide.address(session);
         let tab =
             if self.embed.is_some() { "" } else { tab.in_address(&guide, &self.many, &self.real) };
         let is_same = !self.is_new(&text, &guide)
@@ -152,5 +149,33 @@ impl Address {
             browser::replace_fragment(&route.write());
         }
         self.link = text;
+    }
+}
+
+impl LabPage {
+    /// The part on the guide and the link that say what is seen. A question needs no link: it has its own settings.
+    pub(super) fn seen(&self, session: &Session) -> (String, String) {
+        let is_measuring_a_question = self.show.tab == Tab::Many
+            && (self.address.many.is_empty() || self.address.many.starts_with("question:"));
+        match self.question() {
+            Some(key) => ([QUESTION, key].concat(), String::new()),
+            None if is_measuring_a_question && !self.has_own_run() => Default::default(),
+            None => self.guide.address(session),
+        }
+    }
+
+    /// The same, unless a link is still on its way.
+    fn seen_at_rest(&self) -> Option<(String, String)> {
+        let session = self.session.as_ref().ok().filter(|session| session.journey().is_none())?;
+        Some(self.seen(session))
+    }
+
+    pub(super) fn write_address(&mut self) {
+        self.address.write(self.seen_at_rest(), self.show.tab);
+    }
+
+    /// Keeps this moment in the browser's history.
+    pub(super) fn keep_address(&mut self) {
+        self.address.keep(self.seen_at_rest(), self.show.tab);
     }
 }

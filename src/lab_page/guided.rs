@@ -1,13 +1,14 @@
 //! What a user or an address asks goes through the guide, and from there to the session. The tab follows.
 //!
-//! All tabs share one run. A story shows only on *Story*, and a task only on *Practice*. A user who changes the
-//! story's run comes to *Play*.
+//! A story shows only on *Story*, and a task only on *Practice*. A user who changes the run of a story or of a
+//! question comes to *Play*.
 
-use super::{LabPage, sharing};
+use super::{LabPage, LabPageProps, sharing};
 use crate::guide::{Ask, Guide, Mode};
 use crate::session::Msg;
 use crate::shell::browser;
-use crate::shell::route::STORY;
+use crate::shell::route::{QUESTION, STORY};
+use crate::tabs::check::Inquiry;
 use crate::ui::tab_row::Tab;
 use yew::prelude::*;
 
@@ -60,15 +61,23 @@ impl LabPage {
     /// Shows the run of any address. One that names none opens the story.
     pub(super) fn follow_run(&mut self, ctx: &Context<Self>) {
         let (Ok(session), props) = (&mut self.session, ctx.props()) else { return };
-        let parts = [&props.link, &props.many, &props.real, &props.guide];
-        let is_bare = props.embed.is_none()
-            && parts.iter().all(|part| part.is_empty())
-            && !matches!(Tab::of(&props.tab), Some(Tab::Play | Tab::Check | Tab::Practice));
-        self.guide.open(if is_bare { "story=1" } else { &props.guide }, &props.link, session);
+        let question = props.guide.strip_prefix(QUESTION);
+        let has_no_run = props.embed.is_none() && props.link.is_empty() && props.guide.is_empty();
+        let is_bare = has_no_run && props.many.is_empty() && props.real.is_empty();
+        let opens_play = match Tab::of(&props.tab) {
+            Some(Tab::Play | Tab::Check | Tab::Practice | Tab::Many) if is_bare => true,
+            _ => question.is_some() || has_no_run && props.many.starts_with("question:"),
+        };
+        let part = if is_bare && !opens_play { "story=1" } else { &props.guide };
+        self.guide.open(part, &props.link, session);
+        if opens_play && props.link.is_empty() {
+            session.open_play();
+        }
+        self.take_over_stage();
         self.address.followed(&props.link, &props.guide);
         (self.show.buttons, self.show.is_arranged) = Default::default();
         // Most links arrive at once. Then no other run is seen before theirs.
-        if session.journey().is_some() {
+        if self.session.as_ref().is_ok_and(|session| session.journey().is_some()) {
             self.play_on(ctx, browser::now_ms());
         }
     }
@@ -81,20 +90,42 @@ impl LabPage {
         let tab = named.unwrap_or_else(|| Tab::implied(&props.guide, &props.many, &props.real));
         let is_shown = props.embed.is_none() && LabPage::tabs(ctx).contains(&tab);
         match if is_shown { tab } else { tab_of(&self.guide, Tab::Play) } {
-            tab @ (Tab::Play | Tab::Check | Tab::Practice) if named.is_none() => {
-                self.show.tab = tab
+            Tab::Check => self.follow_question(ctx),
+            tab @ (Tab::Play | Tab::Practice) if named.is_none() => self.show.tab = tab,
+            tab => {
+                if self.runs.is_borrowed {
+                    self.stage_for(tab);
+                }
+                self.open(tab);
             }
-            tab => self.open(tab),
         }
         self.renew(ctx);
     }
 
+    /// Opens *Check* on the question of the address. An address with a run has the form for that run.
+    fn follow_question(&mut self, ctx: &Context<Self>) {
+        let LabPageProps { lab, link, guide, .. } = ctx.props();
+        let questions = lab.questions.check;
+        self.open(Tab::Check);
+        match guide.strip_prefix(QUESTION) {
+            Some(key) => {
+                let nth = questions.iter().position(|question| question.key == key);
+                self.ask(nth.unwrap_or(0));
+                self.runs.unknown_key = nth.is_none().then(|| key.chars().take(40).collect());
+            }
+            _ if link.is_empty() && guide.is_empty() => self.ask(0),
+            _ => self.runs.inquiry = Inquiry::Form,
+        }
+    }
+
     /// Opens the tab that the user has chosen.
     pub(super) fn choose(&mut self, ctx: &Context<Self>, tab: Tab) {
-        let Ok(session) = &mut self.session else { return };
-        if tab == Tab::Story && self.guide.is_left_by(&Msg::Guide(Ask::Stop(0)), session) {
-            self.address.keep(session, &self.guide, self.show.tab);
+        let Ok(session) = &self.session else { return };
+        let is_left = self.guide.is_left_by(&Msg::Guide(Ask::Stop(0)), session);
+        if tab == Tab::Story && is_left && !self.runs.is_borrowed {
+            self.keep_address();
         }
+        self.stage_for(tab);
         self.open(tab);
         self.wanted = Some(TOP);
         self.renew(ctx);
@@ -119,9 +150,14 @@ impl LabPage {
 
     /// Does what a person asks.
     pub(super) fn apply(&mut self, ctx: &Context<Self>, msg: Msg) {
+        let is_borrowed = self.runs.is_borrowed;
+        if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
+            self.keep_address();
+        }
         let Ok(session) = &mut self.session else { return };
-        if self.guide.is_left_by(&msg, session) {
-            self.address.keep(session, &self.guide, self.show.tab);
+        let borrowed = is_borrowed.then(|| session.run().recipe().clone());
+        if matches!(msg, Msg::Watch(_)) {
+            self.runs.heading = None;
         }
         let (is_preset, here) = (matches!(msg, Msg::Preset(_)), self.show.tab);
         let restarts = is_preset || matches!(msg, Msg::Turn(..));
@@ -145,6 +181,13 @@ impl LabPage {
         if !self.show.tab.has_stage() && restarts {
             session.pause();
         }
+        if borrowed.is_some_and(|recipe| recipe != *session.run().recipe()) {
+            self.take_over_stage();
+            match restarts {
+                true => self.runs.inquiry = Inquiry::Form,
+                false => self.show.tab = Tab::Play,
+            }
+        }
         if let Some(tab) = tab {
             self.lead_to(tab);
         }
@@ -158,6 +201,12 @@ impl LabPage {
             (Some(tab), _) => {
                 if tab == Tab::Many {
                     self.address.measure(part.to_owned());
+                }
+                match (tab, self.guide.mode()) {
+                    // A line of *Try this* is about the run that it has set.
+                    (Tab::Check, Mode::Try(_)) => self.runs.inquiry = Inquiry::Form,
+                    (Tab::Check, _) => self.ask(0),
+                    _ => self.stage_for(tab),
                 }
                 self.open(tab);
                 self.wanted = Some(if tab == Tab::Lesson && !part.is_empty() { part } else { TOP });

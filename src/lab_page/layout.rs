@@ -27,6 +27,7 @@ impl LabPage {
         let scenery = tab.has_stage().then(|| {
             let player = self.controls.filter(|_| tab != Tab::Story);
             tag!(div, class: "scenery")
+                .maybe(self.controls.and_then(|controls| (controls.heading)(self, ctx, session)))
                 .child(self.stage(ctx, session))
                 .maybe(player.map(|it| (it.transport)(self, ctx, session, tab != Tab::Check)))
                 .child(self.details(ctx, session))

@@ -7,6 +7,7 @@ mod controls;
 mod guided;
 mod layout;
 mod panels;
+mod runs;
 mod sharing;
 mod stage;
 mod steady;
@@ -19,7 +20,7 @@ use crate::share::{Embed, Telling, Told, Wanted};
 use crate::shell::browser;
 use crate::shell::help;
 use crate::shell::masthead::unplayable;
-use crate::tabs::check::Asked;
+use crate::tabs::check;
 use crate::tabs::many::{self, Wish};
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
@@ -29,7 +30,6 @@ use controls::Pending;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use kernel::{Deed, Ghost, LawInfo, Mark, link};
-use lab_kit::check::findings::From;
 use lab_kit::view::Callbacks;
 use lab_kit::view::lazy::Draw;
 use lab_kit::view::space_time::{Look, Story, Wish as StoryWish};
@@ -79,6 +79,7 @@ pub struct LabPage {
     controls: Option<&'static Controls>,
     pending: Pending,
     guide: Guide,
+    runs: runs::Runs,
     address: Address,
     show: Show,
     on: Callback<Msg>,
@@ -120,8 +121,6 @@ struct Show {
     /// The width of what stands below the stage.
     below: u32,
     laws: Rc<[LawInfo]>,
-    /// The search that was asked for last.
-    asked: Option<Rc<Asked>>,
     /// The many runs that were asked for last.
     many_asked: Option<Rc<many::Asked>>,
     /// What became of the latest wish to hand the run on.
@@ -141,8 +140,8 @@ pub enum PageMsg {
     Below(u32),
     /// The space-time diagram asks something.
     Story(StoryWish),
-    /// A search is wanted.
-    Check(From),
+    /// The tab *Check* asks something.
+    Check(check::Wish),
     /// The tab of many runs asks something.
     Many(Wish),
     /// What is shown for real is to stand in the address.
@@ -196,6 +195,7 @@ impl Component for LabPage {
             controls: Controls::here(*lab),
             pending: Pending::default(),
             guide: Guide::new(lab.0),
+            runs: runs::Runs::default(),
             show: Show::new(session.as_ref().ok()),
             session,
             on,
@@ -238,7 +238,9 @@ impl Component for LabPage {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: PageMsg) -> bool {
-        let Ok(session) = &mut self.session else { return false };
+        if self.session.is_err() {
+            return false;
+        }
         match msg {
             PageMsg::Frame(now_ms) => return self.play_on(ctx, now_ms),
             PageMsg::Width(width) => {
@@ -255,7 +257,7 @@ impl Component for LabPage {
             PageMsg::LoadControls => self.load_controls(ctx),
             PageMsg::ControlsLoaded(missing) => self.controls_loaded(ctx, missing),
             PageMsg::Address => {
-                self.address.write(session, &self.guide, self.show.tab);
+                self.write_address();
                 // Only a frame shows the address: in its way to the whole page.
                 return ctx.props().embed.is_some();
             }
@@ -299,11 +301,9 @@ impl LabPage {
             }
             PageMsg::Story(wish) => self.tell(ctx, wish),
             PageMsg::Choose(tab) => self.choose(ctx, tab),
-            PageMsg::Check(from) => {
-                let number = self.show.asked.as_ref().map_or(0, |asked| asked.number) + 1;
-                let link = link::write(session.entry().knobs, session.run());
-                let step = session.run().playhead().step;
-                self.show.asked = Some(Rc::new(Asked { number, link, from, step }));
+            PageMsg::Check(wish) => {
+                self.grant(wish);
+                self.renew(ctx);
             }
             PageMsg::Many(Wish::Run) => {
                 let number = self.show.many_asked.as_ref().map_or(0, |asked| asked.number) + 1;
@@ -430,7 +430,6 @@ impl Show {
             look: Look::default(),
             below: 0,
             laws: session.map_or_else(Vec::new, |session| session.run().laws()).into(),
-            asked: None,
             many_asked: None,
             telling: Telling::default(),
             is_helping: false,

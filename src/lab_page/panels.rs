@@ -60,8 +60,12 @@ impl LabPage {
             is_own_data: run.recipe().data.is_some(),
             system: if is_shown { self.system(ctx).into() } else { Html::default() },
             is_shown,
-            asked: self.show.asked.clone(),
-            on_ask: ctx.link().callback(PageMsg::Check),
+            inquiry: self.runs.inquiry,
+            visit: self.runs.visit,
+            unknown_key: self.runs.unknown_key.clone(),
+            has_own_run: self.has_own_run(),
+            asked: self.runs.asked.clone(),
+            on_wish: ctx.link().callback(PageMsg::Check),
             on: self.on.clone(),
         })
     }

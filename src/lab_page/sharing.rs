@@ -63,7 +63,8 @@ impl LabPage {
         {
             return share::copy("Link to the task", share::address(&task), on_told);
         }
-        let (guide, link) = self.guide.address(session);
+        let (guide, link) =
+            if embed.is_some() { self.guide.address(session) } else { self.seen(session) };
         if Carrier::of(&link) != Carrier::Address {
             let why = format!(
                 "this run is too long for an address ({} characters): save it as JSON, and open \

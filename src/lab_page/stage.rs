@@ -6,9 +6,11 @@ use crate::panels::offers::event_list;
 use crate::player::timeline::{Timeline, timeline};
 use crate::player::transport::{Transport, transport};
 use crate::session::Session;
+use crate::tabs::check::{Heading, Wish};
 use crate::ui::measured::measured;
 use crate::ui::still::Part;
 use crate::ui::tab_row::Tab;
+use crate::ui::words::sentence;
 use kernel::Time;
 use lab_kit::view::space_time::Sight;
 use lab_kit::view::{Scene, legend};
@@ -37,6 +39,27 @@ impl LabPage {
             .child(travelling(session.journey()))
             .child(measured(ctx.link().callback(PageMsg::Width), picture))
             .child(tag!(div, class: "guide-ring", "aria-hidden": "true"))
+    }
+
+    /// What the picture of a question shows, and what its latest step did.
+    pub(super) fn heading(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
+        let is_shown = self.show.tab == Tab::Check && self.runs.is_borrowed;
+        let Heading { title, ending } = self.runs.heading.clone().unwrap_or_default();
+        let reading = &self.show.reading;
+        let is_there = session.journey().is_none();
+        let said = match (ending, reading.lines.last()) {
+            (Some((last, why)), _) if is_there && reading.playhead.step == last => {
+                tag!(p, class: "tone-lost").text(why)
+            }
+            (Some(_), Some(line)) if is_there => tag!(p).text(sentence(&line.text)),
+            _ => tag!(p),
+        };
+        let play_on = tag!(button, class: "plain")
+            .clicked(ctx.link().callback(|_| PageMsg::Check(Wish::PlayOn)))
+            .text("Play on from here");
+        is_shown.then(|| {
+            tag!(div, class: "stage-heading").child(tag!(b).text(title)).child(play_on).child(said)
+        })
     }
 
     /// The player, with or without *Break it*.

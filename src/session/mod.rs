@@ -3,6 +3,7 @@
 //! All that a page can do to a run is a [`Msg`]. The session alone changes the run; everything
 //! that is shown is read off it.
 
+mod aside;
 mod caption;
 mod notice;
 mod opening;
@@ -12,6 +13,7 @@ mod reading;
 mod tests;
 mod walk;
 
+pub use aside::SetAside;
 pub use caption::Caption;
 pub use notice::{Notice, Weight};
 pub use opening::Outdated;

@@ -60,6 +60,8 @@ impl Session {
     pub(super) fn set_out(&mut self, first: u64) {
         if first <= self.run.playhead().step {
             self.walk_from(first, WATCH_MS_MAX);
+        } else {
+            self.pause();
         }
     }
 

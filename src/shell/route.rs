@@ -23,7 +23,7 @@ pub enum Route {
         many: String,
         /// What the lab's panel of the tab *For real* shows; empty where nothing is said of it.
         real: String,
-        /// What the guide shows, with its key: `story=3`, `task=blocked`; empty where nothing is said of it.
+        /// What the guide shows, with its key: `story=3`, `task=blocked`, `question=crash`; empty where nothing is said of it.
         guide: String,
         /// The key of the tab; empty where the rest of the address says which it is.
         tab: String,
@@ -50,6 +50,8 @@ pub const CONTRAST: &str = "contrast";
 pub const STORY: &str = "story=";
 /// The key of a task.
 pub const TASK: &str = "task=";
+/// The key of a question of *Check*.
+pub const QUESTION: &str = "question=";
 
 /// The path of the list of terms.
 const TERMS: &str = "terms";
@@ -85,7 +87,8 @@ impl Route {
             _ if path == NUMBERS => Route::Numbers,
             Some(slug) if !slug.contains('/') => {
                 let parts = query.split('&').filter(|part| !part.is_empty());
-                let (of_page, link): (Vec<_>, Vec<_>) = parts.partition(|part| is_of_page(part));
+                let (of_page, link): (Vec<_>, Vec<_>) =
+                    parts.partition(|part| is_of_page(part) || part.starts_with(QUESTION));
                 let embed = of_page.iter().find_map(|part| part.strip_prefix(EMBED));
                 let embed = embed.map(|options| options.trim_start_matches('=').to_owned());
                 let value = |key: &str| {
@@ -93,8 +96,9 @@ impl Route {
                     value.unwrap_or_default().to_owned()
                 };
                 let (slug, many, real) = (slug.to_owned(), value(MANY), value(REAL));
-                let guide =
-                    of_page.iter().find(|part| part.starts_with(STORY) || part.starts_with(TASK));
+                let is_guide =
+                    |part: &&&str| [STORY, TASK, QUESTION].iter().any(|key| part.starts_with(key));
+                let guide = of_page.iter().find(is_guide);
                 let guide = guide.copied().unwrap_or_default().to_owned();
                 Route::Lab { slug, link: link.join("&"), embed, many, real, guide, tab: value(TAB) }
             }
@@ -217,6 +221,7 @@ mod tests {
             lab("", None),
             lab("", Some("")).guided("story=3".to_owned()),
             lab("seed=1", None).guided("task=a.b".to_owned()),
+            lab("", None).guided("question=crash".to_owned()),
             lab("", Some("")),
             lab("shards=9&seed=7f", None),
             lab("shards=9", Some("caption,knobs")),

@@ -3,5 +3,6 @@
 pub mod check;
 pub mod lesson;
 pub mod many;
+pub mod question;
 pub mod real;
 pub mod scope;

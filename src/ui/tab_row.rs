@@ -1,6 +1,6 @@
 //! The modes of a lab, as a row of tabs.
 
-use crate::shell::route::{STORY, TASK};
+use crate::shell::route::{QUESTION, STORY, TASK};
 use crate::ui::hear::on_click;
 use crate::ui::words::truth;
 use web_sys::HtmlElement;
@@ -42,6 +42,7 @@ impl Tab {
         match () {
             () if !real.is_empty() => Tab::Real,
             () if !many.is_empty() => Tab::Many,
+            () if guide.starts_with(QUESTION) => Tab::Check,
             () if guide.starts_with(TASK) => Tab::Practice,
             () if guide.strip_prefix(STORY).is_some_and(|stop| stop != "off") => Tab::Story,
             () => Tab::Play,

@@ -22,8 +22,19 @@ pub enum Errand {
 pub struct Bounds {
     /// The worker's memory may grow to so many bytes.
     pub memory: u64,
-    /// Whether the lab's small system is searched.
-    pub is_small: bool,
+    /// What is searched.
+    pub system: System,
+}
+
+/// The system of a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum System {
+    /// The one of the order's link.
+    Linked,
+    /// The lab's small system, with the other knobs of the link.
+    Small,
+    /// The one of the link, up to the model's horizon.
+    OfQuestion,
 }
 
 impl Errand {

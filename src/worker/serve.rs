@@ -1,7 +1,7 @@
 //! The worker's side: it hears orders and answers them.
 
 use super::measure::Bench;
-use super::protocol::{Bounds, Errand, Piece, Reply};
+use super::protocol::{Bounds, Errand, Piece, Reply, System};
 use gloo::timers::callback::Timeout;
 use js_sys::Uint8Array;
 use kernel::check::Memory;
@@ -156,7 +156,11 @@ fn hear(scope: &DedicatedWorkerGlobalScope, mut on_order: impl FnMut(JsValue) + 
 /// the worker.
 fn search(order: &Order, bounds: Bounds) {
     let began = now_ms();
-    let job = if bounds.is_small { Job::begin_small(order) } else { Job::begin(order, None) };
+    let job = match bounds.system {
+        System::Linked => Job::begin(order, None),
+        System::Small => Job::begin_small(order),
+        System::OfQuestion => Job::begin(order, None).map(Job::up_to_horizon),
+    };
     let mut job = match job {
         Ok(job) => job.within(Memory { limit: bounds.memory, used: memory }),
         Err(why) => return post(&Reply::Failed(why)),
@@ -179,7 +183,13 @@ fn search(order: &Order, bounds: Bounds) {
 /// Plays the settings of a search, and reports the ticked laws that break.
 fn play(order: &Order, bounds: Bounds, ticked: &[usize]) {
     let broken = labs::find(&order.slug).map(|entry| {
-        ticks::broken_in_runs(entry, order, entry.small.filter(|_| bounds.is_small), ticked, None)
+        ticks::broken_in_runs(
+            entry,
+            order,
+            entry.small.filter(|_| bounds.system == System::Small),
+            ticked,
+            None,
+        )
     });
     post(&Reply::Played(broken.unwrap_or_default()));
 }

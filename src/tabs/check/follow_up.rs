@@ -53,6 +53,11 @@ impl FollowUp {
         beyond().or_else(rests_on).map(|order| Errand::Search(order, bounds))
     }
 
+    /// Whether another setting is known to break a proved law.
+    pub fn has_breach(&self) -> bool {
+        self.rests_on.as_ref().is_some_and(|rests_on| rests_on.broken().next().is_some())
+    }
+
     /// Records the result of the runs.
     pub fn record_runs(&mut self, broken: Vec<BrokenInRun>) {
         self.ticked.clear();

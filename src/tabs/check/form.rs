@@ -57,7 +57,6 @@ pub fn form(props: &Form) -> Tag {
          from here would need yours.",
     );
     tag!(div, class: "check-form")
-        .child(tag!(h2).text("Settings of the search"))
         .maybe(props.small.map(|parts| size(props, parts)))
         .child(fields)
         .child(bounds(props))

@@ -1,6 +1,7 @@
-//! The Check tab: can it ever go wrong? A search in a worker, its progress, and its report; and the
-//! grids of the lab, cell by cell in the same worker.
+//! The Check tab: can it ever go wrong? It opens on a question of the lab. A user's own search, the grids and the
+//! tallies use the same worker.
 
+mod answer;
 mod beyond;
 mod clerk;
 mod follow_up;
@@ -9,34 +10,33 @@ mod grid;
 mod plan;
 mod progress;
 mod props;
+mod questions;
 mod replies;
 mod report;
 mod rests_on;
 mod searched;
+mod side;
 mod table;
 mod tally;
 mod way;
 
-pub use props::{Asked, CheckProps};
+pub use props::{Asked, CheckProps, Heading, Inquiry, Wish};
 
 use crate::session::{Msg, Watch};
 use crate::shell::browser;
-use crate::terms::Explainer;
+use crate::ui::words::sentence;
 use crate::worker::Heard;
-use crate::worker::protocol::{self, Bounds};
+use crate::worker::protocol::{self, Bounds, System};
+use answer::Answering;
 use clerk::Clerk;
 use follow_up::FollowUp;
-use form::{Form, form, start};
 use grid::{Board, Shown, grid};
 use kernel::Budget;
-use lab_kit::check::findings::{Answer, Count, Findings, From, Order};
+use lab_kit::check::findings::{Answer, Count, Findings, Order};
 use lab_kit::check::tally::Errand;
-use lab_kit::check::words;
 use lab_kit::view::lazy::Draw;
 use lab_kit::{Chunk, chunk};
 use plan::{Plan, Turn};
-use progress::progress;
-use report::{Report, report};
 use searched::Searched;
 use std::rc::Rc;
 use tally::{Desk, tally};
@@ -70,7 +70,9 @@ enum Phase {
 /// What the worker is at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Task {
-    /// The search that was asked for.
+    /// A search of a question, by the question's index.
+    Question(usize),
+    /// The search that a user asked for.
     Search,
     /// What follows its verdict.
     FollowUp,
@@ -82,6 +84,8 @@ enum Task {
 
 /// The tab. It lives as long as the page, so that a search goes on behind another tab.
 pub struct CheckTab {
+    /// The lab's questions, from the time that each is first asked.
+    answers: Vec<Option<Answering>>,
     plan: Plan,
     phase: Phase,
     /// The last search.
@@ -100,6 +104,8 @@ pub struct CheckTab {
 
 /// What happens to the tab.
 pub enum CheckMsg {
+    /// The trace of one of the question's searches is to be played.
+    Play(usize),
     /// Something of the plan is another.
     Turn(Turn),
     /// The small system is chosen, or the one on the stage.
@@ -127,6 +133,7 @@ impl Component for CheckTab {
     fn create(ctx: &Context<Self>) -> CheckTab {
         let props = ctx.props();
         let mut tab = CheckTab {
+            answers: props.lab.questions.check.iter().map(|_| None).collect(),
             searched: None,
             follow_up: FollowUp::default(),
             plan: Plan::new(),
@@ -138,12 +145,21 @@ impl Component for CheckTab {
             clerk: Clerk::default(),
         };
         tab.resize(props, props.proposes_small());
+        tab.open_question(ctx);
         tab
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &CheckProps) -> bool {
         let props = ctx.props();
+        if props.visit != old.visit {
+            self.open_question(ctx);
+        }
         match &props.asked {
+            Some(asked) if props.asked != old.asked && props.inquiry == Inquiry::OwnRun => {
+                self.plan = Plan::new();
+                self.resize(props, props.proposes_small());
+                self.begin(ctx, Searched::new(props, &self.plan, asked));
+            }
             // "Check without the mistake" turns knobs and asks at once. Its search keeps the same faults.
             Some(asked) if props.asked != old.asked => {
                 self.begin(ctx, Searched::new(props, &self.plan, asked));
@@ -160,6 +176,7 @@ impl Component for CheckTab {
 
     fn update(&mut self, ctx: &Context<Self>, msg: CheckMsg) -> bool {
         match msg {
+            CheckMsg::Play(nth) => self.play(ctx.props(), nth),
             CheckMsg::Turn(turn) => self.plan.turn(turn),
             CheckMsg::Resize(is_small) => self.resize(ctx.props(), is_small),
             CheckMsg::Allow(budget, limit) => {
@@ -188,24 +205,12 @@ impl Component for CheckTab {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let props = ctx.props();
         let grids = (0..self.boards.len()).map(|nth| self.grid(ctx, nth));
-        let question = props.lab.card.check.unwrap_or_default();
-        let shown = self.form(ctx);
-        let side = tag!(section, class: "side check", "aria-label": "Check")
-            .child(Explainer::of_lab().text(tag!(p, class: "question"), question))
-            .child(start(&shown))
-            .child(self.outcome(ctx))
-            .child(form(&shown));
         let is_bare = self.desks.is_empty() && self.boards.is_empty();
         let tables = tag!(div, class: "check details", id: "check-tables", hidden: is_bare)
             .children((0..self.desks.len()).map(|nth| self.tally(ctx, nth)))
             .children(grids);
-        let more =
-            tag!(a, href: "#check-tables", hidden: is_bare).text("Many settings in one table ↓");
-        [Html::from(side.child(more).child(props.system.clone())), tables.into()]
-            .into_iter()
-            .collect()
+        [Html::from(self.side(ctx, is_bare)), tables.into()].into_iter().collect()
     }
 }
 
@@ -215,73 +220,9 @@ impl CheckTab {
         self.plan.propose(props.default_limits(is_small));
     }
 
-    /// Whether the worker does what a user asked for. What follows a verdict gives way to that.
+    /// Whether the worker does what a user asked for. A question, and what follows a verdict, give way to that.
     fn is_busy(&self) -> bool {
-        self.task.is_some_and(|task| task != Task::FollowUp)
-    }
-
-    fn form(&self, ctx: &Context<Self>) -> Form {
-        let (props, link) = (ctx.props(), ctx.link());
-        Form {
-            plan: self.plan,
-            small: props.lab.small.map(|small| small.parts),
-            on_resize: link.callback(CheckMsg::Resize),
-            allowances: props.allowances,
-            has_messages: props.has_messages,
-            interchangeable: props.interchangeable,
-            is_searching: self.task == Some(Task::Search),
-            is_busy: self.is_busy(),
-            is_own_data: props.is_own_data,
-            on_ask: props.on_ask.clone(),
-            on_turn: link.callback(CheckMsg::Turn),
-            on_cancel: link.callback(|()| CheckMsg::Cancel),
-        }
-    }
-
-    fn outcome(&self, ctx: &Context<Self>) -> Tag {
-        let shown = match &self.phase {
-            Phase::Idle => Explainer::of_page().text(
-                tag!(p, class: "soft"),
-                "The search tries every possible order of events, the shortest runs first. So the \
-                 first counterexample that it finds is the shortest. You can use the page meanwhile.",
-            ),
-            Phase::Starting => progress(&Count::default(), 0, "Starting", String::new()),
-            Phase::Searching(count, limit) => {
-                progress(count, *limit, "Searching", words::prospect(count, *limit))
-            }
-            Phase::Cancelled(count, limit) => {
-                progress(count, *limit, "Cancelled: this is no proof", String::new())
-            }
-            Phase::Done(findings) => self.report(ctx, findings),
-            Phase::Failed(why) => failure(why),
-        };
-        tag!(div, class: "check-outcome").child(shown)
-    }
-
-    fn report(&self, ctx: &Context<Self>, findings: &Findings) -> Tag {
-        let (props, link) = (ctx.props(), ctx.link());
-        let Some(searched) = &self.searched else { return tag!(span, hidden: true) };
-        let is_searching = self.task == Some(Task::FollowUp);
-        let beyond = self.follow_up.beyond.as_ref().map(|beyond| beyond::Shown {
-            beyond,
-            is_searching,
-            is_busy: self.is_busy(),
-            most_states: self.plan.most_states(),
-            on_allow: link.callback(|(budget, limit)| CheckMsg::Allow(budget, limit)),
-            on: &props.on,
-        });
-        report(Report {
-            entry: props.lab.0,
-            findings,
-            searched,
-            laws: &props.laws,
-            beyond,
-            rests_on: (self.follow_up.rests_on.as_ref())
-                .map(|it| rests_on::rests_on(it, is_searching, &props.knobs, &props.on)),
-            broken_in_runs: &self.follow_up.broken_in_runs,
-            on_again: (!self.is_busy()).then(|| props.on_ask.reform(|()| From::Start)),
-            on: &props.on,
-        })
+        self.task.is_some_and(|task| !matches!(task, Task::FollowUp | Task::Question(_)))
     }
 
     fn grid(&self, ctx: &Context<Self>, nth: usize) -> Tag {
@@ -312,7 +253,9 @@ impl CheckTab {
     }
 
     fn begin(&mut self, ctx: &Context<Self>, searched: Searched) {
-        self.stop_follow_up();
+        if self.task.is_some() {
+            self.dismiss();
+        }
         let order = searched.order.clone();
         self.searched = Some(searched);
         self.follow_up = FollowUp::default();
@@ -323,15 +266,26 @@ impl CheckTab {
     /// Plays the first counterexample beside its verdict, unless the user has gone on to something else.
     fn watch(&mut self, props: &CheckProps, findings: &Findings) {
         let broken = props.laws.iter().zip(&findings.laws).find_map(|(law, answer)| match answer {
-            Answer::Broken(_, trace) => way::watched(way::To::Break(law.name), trace),
+            Answer::Broken(why, trace) => {
+                Some((way::watched(way::To::Break(law.name), trace)?, why, trace.steps))
+            }
             _ => None,
         });
-        if let Some(watch) = broken.filter(|_| props.is_shown && !props.is_own_data) {
-            let is_resized = self.searched.as_ref().is_some_and(|it| it.knobs != props.knobs);
-            self.is_watching = is_resized || props.preset.is_some();
-            // The verdict says what the picture shows, and nothing plays unasked where less motion is wanted.
-            let first = if browser::is_motion_reduced() { u64::MAX } else { watch.first };
-            props.on.emit(Msg::Watch(Watch { first, note: String::new(), ..watch }));
+        let is_wanted = props.is_shown && !matches!(props.inquiry, Inquiry::Question(_));
+        let Some((watch, why, steps)) = broken.filter(|_| is_wanted && !props.is_own_data) else {
+            return;
+        };
+        let is_resized = self.searched.as_ref().is_some_and(|it| it.knobs != props.knobs);
+        self.is_watching = is_resized || props.preset.is_some();
+        let ending = Some((watch.first + steps, sentence(why)));
+        // The verdict says what the picture shows, and nothing plays unasked where less motion is wanted.
+        let first = if browser::is_motion_reduced() { u64::MAX } else { watch.first };
+        let watch = Watch { first, note: String::new(), ..watch };
+        match props.inquiry {
+            Inquiry::Form => props.on.emit(Msg::Watch(watch)),
+            _ => props
+                .on_wish
+                .emit(Wish::Show(watch, Heading { title: answer::SHORTEST.to_owned(), ending })),
         }
     }
 
@@ -346,8 +300,9 @@ impl CheckTab {
         }
     }
 
-    fn stop_follow_up(&mut self) {
-        if self.task == Some(Task::FollowUp) {
+    /// Ends what gives way to a user's wish.
+    fn make_way(&mut self) {
+        if self.task.is_some() && !self.is_busy() {
             self.dismiss();
         }
     }
@@ -355,7 +310,7 @@ impl CheckTab {
     /// Judges the next cell of a grid, where there is one.
     fn judge(&mut self, ctx: &Context<Self>, nth: usize) {
         let lab = ctx.props().lab;
-        self.stop_follow_up();
+        self.make_way();
         self.task = None;
         while let Some(cell) = self.boards[nth].next() {
             match self.boards[nth].grid.order(lab.0, cell, self.plan.most_states()) {
@@ -368,7 +323,7 @@ impl CheckTab {
     /// Counts the next row of a tally, where there is one.
     fn count(&mut self, ctx: &Context<Self>, nth: usize) {
         let lab = ctx.props().lab;
-        self.stop_follow_up();
+        self.make_way();
         self.task = None;
         while let Some(errand) = self.desks[nth].counting.next() {
             let counting = &mut self.desks[nth].counting;
@@ -380,9 +335,13 @@ impl CheckTab {
     }
 
     fn bounds(&self, task: Task) -> Bounds {
-        let is_small = matches!(task, Task::Search | Task::FollowUp)
-            && self.searched.as_ref().is_some_and(|searched| searched.small.is_some());
-        Bounds { memory: self.plan.most_memory(), is_small }
+        let is_small = self.searched.as_ref().is_some_and(|searched| searched.small.is_some());
+        let system = match task {
+            Task::Question(_) => System::OfQuestion,
+            Task::Search | Task::FollowUp if is_small => System::Small,
+            _ => System::Linked,
+        };
+        Bounds { memory: self.plan.most_memory(), system }
     }
 
     fn send(&mut self, ctx: &Context<Self>, task: Task, order: Order) {
@@ -420,6 +379,11 @@ impl CheckTab {
         let why = why.trim_end_matches('.').to_owned();
         // What the worker itself could still say of its end says more than the browser does.
         match self.task {
+            Some(Task::Question(nth)) => {
+                if let Some(answering) = &mut self.answers[nth] {
+                    answering.failure = Some(why);
+                }
+            }
             Some(Task::Search) => self.phase = Phase::Failed(why),
             Some(Task::Cell(grid, _)) => self.boards[grid].failure = Some(why),
             Some(Task::Row(tally, _)) => self.desks[tally].failure = Some(why),
@@ -428,10 +392,4 @@ impl CheckTab {
         }
         self.dismiss();
     }
-}
-
-/// Why nothing came of it.
-fn failure(why: &str) -> Tag {
-    tag!(p, class: "error", role: "alert")
-        .text(format!("The search failed: {why}. Start it again to retry."))
 }

@@ -1,6 +1,6 @@
 //! The tab's properties, and the search that they propose.
 
-use crate::session::Msg;
+use crate::session::{Msg, Watch};
 use crate::ui::lab_ref::LabRef;
 use kernel::model::Allowance;
 use kernel::{Interchangeable, LawInfo, Purse};
@@ -20,6 +20,47 @@ pub struct Asked {
     pub from: From,
     /// The step that the run shows.
     pub step: u64,
+}
+
+/// What the tab asks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Inquiry {
+    /// A question of the lab, by its index.
+    Question(usize),
+    /// Whether the run of *Play* can break a law.
+    OwnRun,
+    /// Whether the system on the stage can, under the settings of the form.
+    Form,
+}
+
+impl Default for Inquiry {
+    fn default() -> Inquiry {
+        Inquiry::Question(0)
+    }
+}
+
+/// The words above the picture of a question.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Heading {
+    /// What the picture shows.
+    pub title: String,
+    /// The last step of a trace, and what is wrong there.
+    pub ending: Option<(u64, String)>,
+}
+
+/// What the tab asks of its page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Wish {
+    /// A question of the lab, by its index.
+    Question(usize),
+    /// A search of the run of *Play*.
+    OwnRun,
+    /// A search of the run on the stage, under the settings of the form.
+    Search(From),
+    /// This picture beside an answer.
+    Show(Watch, Heading),
+    /// The run in that picture, on the tab *Play*.
+    PlayOn,
 }
 
 /// Properties of the tab.
@@ -45,10 +86,18 @@ pub struct CheckProps {
     pub system: Html,
     /// Whether it is the tab that is shown.
     pub is_shown: bool,
-    /// The search that was asked for last.
+    /// What the tab asks.
+    pub inquiry: Inquiry,
+    /// Counts the times that it was asked.
+    pub visit: u32,
+    /// The key of a question in the address that the lab does not have.
+    pub unknown_key: Option<String>,
+    /// Whether the user has chosen or changed a run in *Play*.
+    pub has_own_run: bool,
+    /// The search of a user's run that was asked for last.
     pub asked: Option<Rc<Asked>>,
-    /// Hears that a search is wanted.
-    pub on_ask: Callback<From>,
+    /// Hears what the tab asks of its page.
+    pub on_wish: Callback<Wish>,
     /// Hears what the session is to do.
     pub on: Callback<Msg>,
 }

@@ -28,6 +28,7 @@ impl CheckTab {
             (Reply::Progress(count), Some(Task::Search)) => {
                 self.phase = Phase::Searching(count, self.plan.most_states());
             }
+            (Reply::Done(findings), Some(Task::Question(nth))) => self.record(ctx, nth, findings),
             (Reply::Done(findings), Some(Task::Search)) => {
                 if let Some(searched) = &self.searched {
                     let CheckProps { lab, laws, .. } = ctx.props();
@@ -38,14 +39,18 @@ impl CheckTab {
                 self.follow_up(ctx);
             }
             (Reply::Done(findings), Some(Task::FollowUp)) => {
+                let had_breach = self.follow_up.has_breach();
                 self.follow_up.record(&ctx.props().laws, &findings);
+                if !had_breach {
+                    self.play_first_breach(ctx.props());
+                }
                 self.follow_up(ctx);
             }
             (Reply::Played(broken), Some(Task::FollowUp)) => {
                 self.follow_up.record_runs(broken);
                 self.follow_up(ctx);
             }
-            (Reply::Failed(why), Some(Task::FollowUp)) => self.fail(&why),
+            (Reply::Failed(why), Some(Task::FollowUp | Task::Question(_))) => self.fail(&why),
             (Reply::Failed(why), Some(Task::Search)) => {
                 self.phase = Phase::Failed(why);
                 self.task = None;

@@ -53,14 +53,63 @@ pub fn report(report: Report<'_>) -> Tag {
     let unexposed = scope.unexposed(entry).filter(|_| findings.verdict() == Verdict::Holds);
     let warning = report.beyond.as_ref().and_then(|shown| shown.beyond.warning()).or(unexposed);
     let warnings = warning.into_iter().chain(ticks::warning(laws, broken_in_runs));
-    let warnings = warnings.map(|text| tag!(span, class: "tone-lost").text([" ", &text].concat()));
+    let warnings = warnings.map(|text| tag!(span, class: "tone-wait").text([" ", &text].concat()));
     let repair = report
         .on_again
         .as_ref()
         .map(|again| scope::repair(entry, &scope.mistakes, "Check without the mistake", on, again));
+    let is_small = searched.small.is_some();
+    let Tables { violations, others } =
+        tables(entry, findings, laws, unrelated, (is_small, broken_in_runs), on);
+    let headline = ticks::of_system(search::headline(entry, laws, findings), is_small);
+    let warnings: Vec<_> = warnings.collect();
+    let (answer, class) = match findings.verdict() {
+        Verdict::Holds if warnings.is_empty() => ("No, in no order of events.", "answer tone-ok"),
+        Verdict::Holds => ("No, but only within this scope.", "answer tone-wait"),
+        Verdict::Broken => ("Yes.", "answer tone-lost"),
+        Verdict::Unfinished => ("Undecided.", "answer"),
+    };
+    let said = tag!(div, role: "status")
+        .child(tag!(p, class: class).text(answer))
+        .child(tag!(p, class: "check-headline").text(headline).children(warnings));
+    let beyond = report.beyond.as_ref().map(|shown| beyond::beyond(shown, &Explainer::of_page()));
+    let tables = tag!(div, class: "check-tables")
+        .maybe(report.rests_on)
+        .child(scope::scope(entry, &scope, repair))
+        .maybe(beyond)
+        .children(others);
+    let verdict = tag!(div, class: "check-verdict").child(said).child(violations);
+    tag!(div, class: "check-report").child(verdict).child(tables)
+}
+
+/// All laws of a question's search, and its figures.
+pub fn all_laws(
+    entry: &Entry,
+    findings: &Findings,
+    laws: &[LawInfo],
+    unrelated: &[&str],
+    on: &Callback<Msg>,
+) -> Tag {
+    let Tables { violations, others } = tables(entry, findings, laws, unrelated, (false, &[]), on);
+    tag!(div, class: "check-tables").child(violations).children(others)
+}
+
+/// The laws that a search has broken; and the other laws, the situations and its figures.
+struct Tables {
+    violations: Tag,
+    others: [Tag; 4],
+}
+
+/// The tables. A tick is qualified where a small system was searched, or a run breaks its law.
+fn tables(
+    entry: &Entry,
+    findings: &Findings,
+    laws: &[LawInfo],
+    unrelated: &[&str],
+    (is_small, broken_in_runs): (bool, &[BrokenInRun]),
+    on: &Callback<Msg>,
+) -> Tables {
     let (terms, ours) = (Explainer::of_lab(), Explainer::of_page());
-    let headline =
-        ticks::of_system(search::headline(entry, laws, findings), searched.small.is_some());
     let is_broken = |answer: &Answer| matches!(answer, Answer::Broken(..));
     let in_run = |law: &LawInfo| broken_in_runs.iter().find(|it| laws[it.law].name == law.name);
     let laws = || {
@@ -75,33 +124,24 @@ pub fn report(report: Report<'_>) -> Tag {
     let judged = laws().filter(|(law, answer)| law.kind != Kind::Sometimes && !is_broken(answer));
     let judged = judged.map(|(law, answer)| {
         let words = words::of_law(law.kind, answer, findings);
-        let words = ticks::qualify(words, searched.small.is_some(), in_run(law));
-        verdict(law, words, in_run(law), on, &terms)
+        verdict(law, ticks::qualify(words, is_small, in_run(law)), in_run(law), on, &terms)
     });
     let seen = laws().filter(|(law, _)| law.kind == Kind::Sometimes);
     let seen = seen.map(|(law, answer)| sample(entry, findings, law, answer, on, &terms));
-    let class = match findings.verdict() {
-        Verdict::Holds => "check-headline tone-ok",
-        _ if findings.laws.iter().any(is_broken) => "check-headline tone-lost",
-        _ => "check-headline",
-    };
-    let verdict = tag!(div, class: "check-verdict")
-        .child(tag!(p, class: class, role: "status").text(headline).children(warnings))
-        .child(table("Violations", &["Law", "Why", "Shortest trace", "Watch"], violations, &ours));
-    let tables = tag!(div, class: "check-tables")
-        .maybe(report.rests_on)
-        .child(scope::scope(entry, &scope, repair))
-        .maybe(report.beyond.as_ref().map(|shown| beyond::beyond(shown, &ours)))
-        .child(table("Laws", &["Law", "Verdict"], judged, &ours))
-        .child(table(
-            "Situations that test the laws",
-            &["Situation", "Example", "Watch"],
-            seen,
+    Tables {
+        violations: table(
+            "Violations",
+            &["Law", "Why", "Shortest trace", "Watch"],
+            violations,
             &ours,
-        ))
-        .child(numbers(&findings.count))
-        .child(ours.text(tag!(p, class: "soft"), &words::small_print(findings)));
-    tag!(div, class: "check-report").child(verdict).child(tables)
+        ),
+        others: [
+            table("Laws", &["Law", "Verdict"], judged, &ours),
+            table("Situations that test the laws", &["Situation", "Example", "Watch"], seen, &ours),
+            numbers(&findings.count),
+            ours.text(tag!(p, class: "soft"), &words::small_print(findings)),
+        ],
+    }
 }
 
 /// A law that is broken: why, and the way there.

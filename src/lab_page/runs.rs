@@ -1,0 +1,155 @@
+//! Whose run is on the stage.
+//!
+//! *Play*, *Practice*, *Many runs* and a user's own search share one run. A story and a question of *Check* borrow
+//! the stage for runs of their own. That run of *Play* waits meanwhile, and is back with the next of those tabs.
+
+use super::LabPage;
+use crate::guide::{Ask, Mode};
+use crate::session::{Msg, SetAside};
+use crate::tabs::check::{Asked, Heading, Inquiry, Wish};
+use crate::ui::tab_row::Tab;
+use kernel::link;
+use lab_kit::check::findings::From;
+use std::rc::Rc;
+
+/// The state of the tab *Check*, and the run of *Play* while it is not on the stage.
+#[derive(Default)]
+pub(super) struct Runs {
+    /// What the tab *Check* asks.
+    pub(super) inquiry: Inquiry,
+    /// Counts the times that it was asked, so that a question plays again when it is asked again.
+    pub(super) visit: u32,
+    /// The search of a user's run that was asked for last.
+    pub(super) asked: Option<Rc<Asked>>,
+    /// The key of a question in the address that the lab does not have.
+    pub(super) unknown_key: Option<String>,
+    /// The words above the picture of a question.
+    pub(super) heading: Option<Heading>,
+    /// Whether a question has put its run on the stage.
+    pub(super) is_borrowed: bool,
+    /// The run that a user has chosen or changed in *Play*.
+    waiting: Option<SetAside>,
+}
+
+impl LabPage {
+    fn is_play_on_stage(&self) -> bool {
+        !self.runs.is_borrowed && !matches!(self.guide.mode(), Mode::Story(_))
+    }
+
+    /// Whether the run of *Play* is another than the one that it opens on.
+    pub(super) fn has_own_run(&self) -> bool {
+        match &self.session {
+            Ok(session) if self.is_play_on_stage() => !session.is_opening(),
+            _ => self.runs.waiting.is_some(),
+        }
+    }
+
+    /// The key of the question that is in sight.
+    pub(super) fn question(&self) -> Option<&'static str> {
+        let (Inquiry::Question(nth), Ok(session)) = (self.runs.inquiry, &self.session) else {
+            return None;
+        };
+        let question = session.entry().questions.check.get(nth)?;
+        (self.show.tab == Tab::Check).then_some(question.key)
+    }
+
+    /// Puts the run on the stage that a pressed tab opens on.
+    pub(super) fn stage_for(&mut self, tab: Tab) {
+        let is_fresh = matches!(self.guide.mode(), Mode::Story(_));
+        match (tab, self.runs.inquiry) {
+            _ if tab == self.show.tab => {}
+            (Tab::Story, _) => {
+                self.set_play_aside();
+                self.runs.is_borrowed = false;
+            }
+            (Tab::Check, Inquiry::Question(nth)) => self.ask(nth),
+            (Tab::Check, Inquiry::Form) if !is_fresh => self.bring_play_back(),
+            (Tab::Check, _) => self.ask(0),
+            (Tab::Play | Tab::Practice | Tab::Many, _) => self.bring_play_back(),
+            (Tab::Real | Tab::Lesson, _) => {}
+        }
+    }
+
+    /// Shows a question of *Check*, by its index. A lab without it has the form.
+    pub(super) fn ask(&mut self, nth: usize) {
+        if !self.session.as_ref().is_ok_and(|it| nth < it.entry().questions.check.len()) {
+            self.runs.inquiry = Inquiry::Form;
+            return self.bring_play_back();
+        }
+        self.borrow_stage(Inquiry::Question(nth));
+    }
+
+    /// Does what the tab *Check* asks.
+    pub(super) fn grant(&mut self, wish: Wish) {
+        match wish {
+            Wish::Question(nth) => self.ask(nth),
+            Wish::OwnRun => {
+                self.bring_play_back();
+                self.search(From::Start);
+                self.borrow_stage(Inquiry::OwnRun);
+            }
+            Wish::Search(from) => {
+                self.take_over_stage();
+                self.runs.inquiry = Inquiry::Form;
+                self.search(from);
+            }
+            Wish::Show(watch, heading) => {
+                let is_wanted = self.runs.is_borrowed && self.show.tab == Tab::Check;
+                if let (Ok(session), true) = (&mut self.session, is_wanted) {
+                    session.apply(Msg::Watch(watch));
+                    self.runs.heading = Some(heading);
+                }
+            }
+            Wish::PlayOn => {
+                self.take_over_stage();
+                self.show.tab = Tab::Play;
+                self.wanted = Some(super::guided::TOP);
+            }
+        }
+    }
+
+    /// Makes the run on the stage that of *Play*.
+    pub(super) fn take_over_stage(&mut self) {
+        (self.runs.is_borrowed, self.runs.heading) = (false, None);
+    }
+
+    fn search(&mut self, from: From) {
+        let Ok(session) = &self.session else { return };
+        let number = self.runs.asked.as_ref().map_or(0, |asked| asked.number) + 1;
+        let link = link::write(session.entry().knobs, session.run());
+        let step = session.run().playhead().step;
+        self.runs.asked = Some(Rc::new(Asked { number, link, from, step }));
+    }
+
+    fn borrow_stage(&mut self, inquiry: Inquiry) {
+        if self.is_play_on_stage() && self.has_own_run() {
+            self.keep_address();
+        }
+        self.set_play_aside();
+        if let Ok(session) = &mut self.session {
+            self.guide.apply(Msg::Guide(Ask::Leave), session);
+            session.pause();
+        }
+        (self.runs.inquiry, self.runs.visit) = (inquiry, self.runs.visit + 1);
+        (self.runs.is_borrowed, self.runs.heading, self.runs.unknown_key) = (true, None, None);
+    }
+
+    fn set_play_aside(&mut self) {
+        let (is_on_stage, is_own) = (self.is_play_on_stage(), self.has_own_run());
+        if let (Ok(session), true) = (&mut self.session, is_on_stage) {
+            self.runs.waiting = if is_own { session.set_aside() } else { None };
+        }
+    }
+
+    fn bring_play_back(&mut self) {
+        let is_on_stage = self.is_play_on_stage();
+        let (Ok(session), false) = (&mut self.session, is_on_stage) else { return };
+        self.guide.apply(Msg::Guide(Ask::Leave), session);
+        match self.runs.waiting.take() {
+            Some(run) => session.bring_back(run),
+            None => session.open_play(),
+        }
+        (self.show.buttons, self.show.is_arranged) = Default::default();
+        self.take_over_stage();
+    }
+}
