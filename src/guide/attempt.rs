@@ -3,11 +3,14 @@
 use super::Ask;
 use crate::session::{BY_EVENTS, Handling, Msg, Session};
 use kernel::{Recipe, Run, Time};
-use lab_kit::guide::{Assignment, Goal, Judging, Ruling, name_of};
+use lab_kit::guide::{Assignment, Goal, Judging, Practice, Ruling, name_of};
+use std::rc::Rc;
 
 /// An attempt at a task.
 pub struct Attempt {
     pub task: Assignment,
+    /// Its goals, with their words.
+    pub goals: Rc<[(Goal<'static>, String)]>,
     start: Recipe,
     pub stand: Stand,
     /// The judgement that was begun last. It goes on only while the stand is [`Stand::Judging`].
@@ -37,11 +40,12 @@ impl Attempt {
     pub fn open(code: &str, link: &str, session: &mut Session) -> Option<Attempt> {
         let entry = session.entry();
         let read = Assignment::read(entry, code)
-            .and_then(|task| Ok((task.with(|it| it.start(entry))?, task)));
+            .and_then(|task| Ok((task.with(|it| it.start(entry))?, task.checklist(entry)?, task)));
         session.follow(link);
         let refuse = |why| session.complain(format!("this task cannot be opened: {why}"));
-        let (start, task) = read.map_err(refuse).ok()?;
-        let mut attempt = Attempt { task, start, stand: Stand::Moving, judging: None };
+        let (start, goals, task) = read.map_err(refuse).ok()?;
+        let mut attempt =
+            Attempt { task, goals: goals.into(), start, stand: Stand::Moving, judging: None };
         if link.is_empty() {
             attempt.begin(attempt.start.clone(), session);
             if let Some(guess) = attempt.task.challenge.and_then(|it| it.guess) {
@@ -57,6 +61,13 @@ impl Attempt {
         self.task.challenge.filter(|_| is_solved).map(|it| it.key)
     }
 
+    /// The topic of the picture, where the lab has one for tasks, or for the answer to this guess.
+    pub fn topic(&self, practice: &Practice) -> Option<&'static str> {
+        let is_guessed = matches!(self.stand, Stand::Guessed(..));
+        let of_guess = practice.guess_topics.iter().find(|it| is_guessed && it.0 == self.task.code);
+        of_guess.map(|it| it.1).or(practice.task_topic)
+    }
+
     /// Whether moves other than knobs are allowed.
     pub fn has_deeds(&self) -> bool {
         self.task.with(|task| task.may.iter().any(|may| !may.ends_with('=')))
@@ -66,6 +77,10 @@ impl Attempt {
     pub fn moves(&self, recipe: &Recipe) -> usize {
         let turned = self.start.knobs.iter().zip(&recipe.knobs).filter(|(was, is)| was != is);
         turned.count() + recipe.cues.iter().filter(|cue| cue.step > self.given()).count()
+    }
+
+    fn allows_knob(&self, key: &str) -> bool {
+        self.task.with(|task| task.allows_knob(key))
     }
 
     /// The step of the task's own last action.
@@ -93,6 +108,7 @@ impl Attempt {
         let run = session.run();
         let name = match &msg {
             Msg::Reset => return self.begin(self.start.clone(), session),
+            Msg::Turn(nth, _) if !self.allows_knob(session.entry().knobs[*nth].key) => None,
             Msg::Turn(nth, value) => {
                 // The task's own actions come back, even if another value had made them impossible.
                 let is_guess = matches!(self.stand, Stand::Guessed(..));
@@ -184,12 +200,13 @@ impl Attempt {
     }
 }
 
-/// Shows a run from a step to where a goal is decided.
+/// Shows a run from a step to where a goal is decided. A picture of the whole run is shown at its end.
 fn replay(mut run: Run, first: u64, goal: Goal<'_>, session: &mut Session) -> Result<(), String> {
-    if let Some(step) = goal.decided_at(session.entry(), &run)? {
+    let is_whole = session.entry().practice.task_topic.is_some();
+    if let Some(step) = goal.decided_at(session.entry(), &run)?.filter(|_| !is_whole) {
         run.seek(step.max(first)).map_err(|drift| drift.to_string())?;
     }
     run.take_dropped();
-    session.show(run, first);
+    session.show(run, if is_whole { u64::MAX } else { first });
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! What the guide says beside the picture: the caption of the run, a stop of the story, or a task.
 
 use super::attempt::Stand;
+use super::goals::checklist;
 use super::shown::Tasked;
 use super::{Ask, Damage, Mode, Shown};
 use crate::session::Msg;
@@ -10,7 +11,7 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
-use lab_kit::guide::Look;
+use lab_kit::guide::{Look, Ruling};
 use labs::path::{LEVELS, Level};
 use widgets::diagram::Colour;
 use widgets::tag;
@@ -29,6 +30,8 @@ struct Parts {
     /// Ways out, of less weight.
     exits: Vec<Button>,
     said: Vec<Tag>,
+    /// What follows it. A screen reader does not announce its changes.
+    unannounced: Vec<Tag>,
     /// Whether what the run itself says stands below.
     has_note: bool,
 }
@@ -106,17 +109,13 @@ fn layout(
     let (tone, note) = &shown.note;
     let note = tag!(p, class: ["guide-note ", tone].concat(), hidden: !parts.has_note, title: note.clone())
         .text(note.clone());
-    let stops: Vec<String> = match &shown.task {
-        Some(task) => vec![task.ask.clone()],
-        None if kind == "story" || is_embed => {
-            guide.story.iter().map(|stop| stop.say.to_owned()).collect()
-        }
-        None => Vec::new(),
-    };
-    let rooms = stops.into_iter().map(|say| tag!(span, "data-stop": say));
+    let has_stops = shown.task.is_none() && (kind == "story" || is_embed);
+    let stops = guide.story.iter().filter(|_| has_stops);
+    let rooms = stops.map(|stop| tag!(span, "data-stop": stop.say));
     let caption =
         (kind == "free").then(|| [lab.0.presets[shown.caption.home].note, &ending(10)].concat());
-    let text = tag!(div).child(tag!(div, "aria-live": "polite").children(parts.said)).child(note);
+    let said = tag!(div, "aria-live": "polite").children(parts.said);
+    let text = tag!(div).child(said).children(parts.unannounced).child(note);
     let look = shown
         .look
         .map(|look| if matches!(look, Look::Named(_) | Look::Part(_)) { "part" } else { "stage" });
@@ -212,12 +211,20 @@ fn of_story(lab: LabRef, nth: usize, shown: &Shown, terms: &Explainer) -> Parts 
         exits: vec![ask("Watch again", Ask::Stop(nth)), ask("Play on from here", Ask::Leave)],
         said: vec![coloured(lab, shown.say, terms)],
         has_note: true,
+        ..Parts::default()
     }
 }
 
+/// The title of a line of *Try this* or of a challenge.
+fn heading(title: &'static str) -> Tag {
+    tag!(h3, class: "guide-title").text(title)
+}
+
 fn of_try(lab: LabRef, mode: Mode, shown: &Shown) -> Parts {
+    let mut text = Vec::new();
     let (title, mut buttons) = match mode {
         Mode::Try(nth) => {
+            text.extend(lab.0.practice.tries.get(nth).copied().map(heading));
             let count = lab.0.guide.tries.len();
             let last = ask("Finish", Ask::Tab("practice"));
             let tick = if shown.progress.has(&super::practice::tried(nth)) { " ✓" } else { "" };
@@ -226,7 +233,8 @@ fn of_try(lab: LabRef, mode: Mode, shown: &Shown) -> Parts {
         _ => ("Without the protection".to_owned(), Vec::new()),
     };
     buttons.insert(0, ask("Leave", Ask::Leave));
-    Parts { title, buttons, said: vec![said(lab, shown.say)], has_note: true, ..Parts::default() }
+    text.push(said(lab, shown.say));
+    Parts { title, buttons, said: text, has_note: true, ..Parts::default() }
 }
 
 /// The end of the story, and the ways on: prove it, try a challenge, read the interview card.
@@ -262,87 +270,104 @@ fn next_lab(lab: LabRef, is_embed: bool) -> Option<Tag> {
 }
 
 fn of_task(lab: LabRef, task: &Tasked, is_embed: bool) -> Parts {
-    let challenges = lab.0.guide.challenges;
-    let mut title = format!("Moves {}/{}", task.moves.0, task.moves.1);
-    // Beside “Yes” and “No”, a verb would read as a third answer.
-    let leave = if task.is_guess() { "Cancel" } else { "Leave" };
-    let mut buttons: Vec<_> = (!is_embed).then(|| ask(leave, Ask::Leave)).into_iter().collect();
-    let mut text = vec![said(lab, &task.ask)];
-    let (reset, judge) = (("Reset", Some(Msg::Reset)), ask("Judge", Ask::Judge));
-    let moving = task.nth.map(|_| ask("Hint", Ask::Hint)).into_iter().chain([reset.clone(), judge]);
+    let leave = |name| (!is_embed).then(|| ask(name, Ask::Leave)).into_iter().collect::<Vec<_>>();
     let word = |is_yes| if is_yes { "yes" } else { "no" };
-    match &task.stand {
-        Stand::Guessing(question) => {
-            (title, text) = ("Guess first".to_owned(), vec![said(lab, question)]);
-            buttons.extend([ask("Yes", Ask::Guess(true)), ask("No", Ask::Guess(false))]);
-        }
+    let (title, said, answers) = match &task.stand {
+        Stand::Guessing(question) => (
+            "Guess first",
+            vec![said(lab, question)],
+            vec![ask("Yes", Ask::Guess(true)), ask("No", Ask::Guess(false))],
+        ),
         Stand::Guessed(question, mine, truth, how) => {
-            title = if mine == truth { "✓ Right" } else { "✕ Wrong" }.to_owned();
             let answers = format!("You guessed {}. The run says {}. ", word(*mine), word(*truth));
-            text = vec![said(lab, question), small(answers, &sentence(how))];
-            buttons.push(("Start the challenge", Some(Msg::Reset)));
+            (
+                if mine == truth { "✓ Right" } else { "✕ Wrong" },
+                vec![said(lab, question), small(answers, &sentence(how))],
+                vec![("Start the challenge", Some(Msg::Reset))],
+            )
         }
-        Stand::Moving => {
-            let how = match (task.has_deeds, task.has_events, task.knobs.is_empty()) {
-                (false, false, _) => {
-                    "Use the knobs, and keep the system working. Then press “Judge”."
-                }
-                (_, _, false) => {
-                    "Set the knobs first. Step to the right moment and act. Then press “Judge”."
-                }
-                (false, true, _) => {
-                    "Step on, and press a message or timer in the picture. Then press “Judge”."
-                }
-                (true, ..) => "Step to the right moment and make your move. Then press “Judge”.",
-            };
-            text.push(small("", how));
-            buttons.extend(moving);
+        _ => return of_attempt(lab, task, leave("Leave"), is_embed),
+    };
+    // Beside “Yes” and “No”, a verb would read as a third answer.
+    let buttons = [leave("Cancel"), answers].concat();
+    Parts { title: title.to_owned(), buttons, said, ..Parts::default() }
+}
+
+/// A task after its guess: what is to be done, how the attempt stands, and the goals.
+fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bool) -> Parts {
+    let (challenges, practice) = (lab.0.guide.challenges, &lab.0.practice);
+    let titled = task.nth.and_then(|nth| practice.challenges.get(nth));
+    let mut text = Vec::from_iter(titled.map(|it| heading(it.0)));
+    text.push(said(lab, &task.ask));
+    let tool = practice.tool.filter(|_| !is_embed);
+    text.extend(tool.map(|(link, id)| tag!(p).child(tag!(a, href: ["#", id].concat()).text(link))));
+    text.push(standing(task));
+    let mut unannounced = vec![checklist(task)];
+    let reset = ("Reset", Some(Msg::Reset));
+    let ruling = if let Stand::Judged(ruling) = &task.stand { Some(ruling) } else { None };
+    if ruling.is_some_and(|it| it.outcome.is_solved()) {
+        unannounced.extend(task.nth.map(|nth| small("Why: ", challenges[nth].why)));
+        let link = if is_embed { "“Open in Faultline”" } else { "The address of this page" };
+        unannounced.push(small("", &[link, " is the link to your solution."].concat()));
+        buttons.push(reset);
+        match task.nth.filter(|_| !is_embed).map(|nth| challenges.get(nth + 1)) {
+            Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
+            Some(None) => unannounced.extend(next_lab(lab, is_embed)),
+            None => {}
         }
-        Stand::Told(what) => {
-            text.push(small(*what, ""));
-            buttons.extend(moving);
-        }
-        Stand::Judging => {
-            text.push(small("Judging… ", "The same setting is played under other seeds."));
-            buttons.extend(moving);
-        }
-        Stand::Judged(ruling) if ruling.outcome.is_solved() => {
-            let goals = ruling.outcome.goals.iter().map(|(_, how)| sentence(how));
-            let goals: Vec<_> =
-                (ruling.seeds > 1).then(|| ruling.scope()).into_iter().chain(goals).collect();
-            text.push(small("✓ Solved. ", &goals.join(" ")));
-            text.extend(task.nth.map(|nth| small("Why: ", challenges[nth].why)));
-            let link =
-                if is_embed { "“Open in Faultline”" } else { "The address of this page" };
-            text.push(small("", &[link, " is the link to your solution."].concat()));
-            let next = task.nth.filter(|_| !is_embed).map(|nth| challenges.get(nth + 1));
-            buttons.push(reset);
-            match next {
-                Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
-                Some(None) => text.extend(next_lab(lab, is_embed)),
-                None => {}
-            }
-        }
-        Stand::Judged(ruling) => {
-            let outcome = &ruling.outcome;
-            let missed = outcome.goals.iter().filter(|(is_met, _)| !is_met).map(|(_, how)| how);
-            let reasons = outcome.foul.iter().chain(missed.filter(|_| outcome.foul.is_none()));
-            for (nth, why) in reasons.enumerate() {
-                text.push(small(if nth == 0 { "✕ Not yet. " } else { "✕ " }, &sentence(why)));
-            }
-            text.extend(ruling.missed.clone().map(|link| {
-                // In another tab, so that the attempt stays.
-                let href = Route::run(lab.card.slug, link).write();
-                tag!(p)
-                    .child(tag!(a, href: href, target: "_blank").text("Open the run that missed"))
-            }));
-            buttons.extend(moving);
-        }
+    } else {
+        unannounced.extend(ruling.and_then(|it| it.missed.clone()).map(|link| {
+            // In another tab, so that the attempt stays.
+            let href = Route::run(lab.card.slug, link).write();
+            tag!(p).child(tag!(a, href: href, target: "_blank").text("Open the run that missed"))
+        }));
+        buttons.extend(task.nth.map(|_| ask("Hint", Ask::Hint)));
+        buttons.extend([reset, ask("Judge", Ask::Judge)]);
     }
     // The right moment for a move is found by what has just happened.
     let has_note =
         (task.has_deeds || task.has_events) && matches!(task.stand, Stand::Moving | Stand::Told(_));
-    Parts { title, buttons, said: text, has_note, ..Parts::default() }
+    let title = format!("Moves {}/{}", task.moves.0, task.moves.1);
+    Parts { title, buttons, said: text, unannounced, has_note, ..Parts::default() }
+}
+
+/// The line above the goals: what to do next, or the verdict.
+fn standing(task: &Tasked) -> Tag {
+    let how = match (task.has_deeds, task.has_events, task.knobs.is_empty()) {
+        (false, false, _) => "Use the knobs, and keep the system working. Then press “Judge”.",
+        (_, _, false) => {
+            "Set the knobs first. Step to the right moment and act. Then press “Judge”."
+        }
+        (false, true, _) => {
+            "Step on, and press a message or timer in the picture. Then press “Judge”."
+        }
+        (true, ..) => "Step to the right moment and make your move. Then press “Judge”.",
+    };
+    let (tone, bold, rest) = match &task.stand {
+        Stand::Told(what) => (None, *what, String::new()),
+        Stand::Judging => {
+            (None, "Judging… ", "The same setting is played under other seeds.".into())
+        }
+        Stand::Judged(ruling) if ruling.outcome.is_solved() => {
+            let scope = if ruling.seeds > 1 { ruling.scope() } else { String::new() };
+            (Some("tone-ok"), "✓ Solved. ", scope)
+        }
+        Stand::Judged(ruling) => (Some("tone-lost"), "✕ Not yet. ", objection(ruling)),
+        _ => (None, "", how.to_owned()),
+    };
+    let line = tag!(p, class: "standing").child(tag!(b, class: tone).text(bold));
+    prose(line, &rest, &Explainer::of_lab())
+}
+
+/// The rule that a solution does not keep, or else the number of goals that it misses.
+fn objection(Ruling { outcome, .. }: &Ruling) -> String {
+    let missed = outcome.goals.iter().filter(|(is_met, _)| !is_met).count();
+    match (&outcome.foul, missed, outcome.goals.len()) {
+        (Some(foul), ..) => sentence(foul),
+        (None, _, 1) => "The goal is missed.".to_owned(),
+        (None, 1, all) => format!("1 of {all} goals is missed."),
+        (None, _, all) => format!("{missed} of {all} goals are missed."),
+    }
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@
 
 mod attempt;
 mod bar;
+mod goals;
 mod pointer;
 mod practice;
 mod shown;
@@ -182,9 +183,12 @@ impl Guide {
         Ask::Stop(self.reached)
     }
 
-    /// The topic of the stop that is shown, if it has one.
+    /// The topic of the task or the stop that is shown, if it has one.
     pub fn topic(&self) -> Option<&'static str> {
-        self.stops().last()?.topic()
+        match &self.attempt {
+            Some(attempt) => attempt.topic(&self.entry.practice),
+            None => self.stops().last()?.topic(),
+        }
     }
 
     /// The page of the task that was made of a run last.

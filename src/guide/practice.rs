@@ -10,9 +10,11 @@ use crate::tabs::lesson::{prose, section};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::tab_row::Tab;
 use crate::ui::words::{capital, sentence};
 use kernel::Kind;
 use lab_kit::guide::Assignment;
+use lab_kit::measure::numbers::counted;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -26,42 +28,55 @@ pub(super) fn tried(nth: usize) -> String {
 
 /// The tab.
 pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Html {
-    let challenges = lab.0.guide.challenges.iter().enumerate().map(|(nth, it)| {
-        let is_done = shown.progress.has(&[progress::TASK, it.key].concat());
-        line(("Challenge", nth), it.ask, is_done, Ask::Task(it.key.to_owned()), on)
-    });
-    let challenges = section("Challenges").child(tag!(ul, class: "to-do").children(challenges));
+    let guide = &lab.0.guide;
+    let lead = format!(
+        "Solve {}, or watch {}.",
+        counted(guide.challenges.len() as u64, "challenge"),
+        counted(guide.tries.len() as u64, "short experiment")
+    );
     tag!(div, class: "practice")
-        .child(challenges)
+        .child(tag!(p, class: "practice-lead").text(lead))
+        .child(challenges(lab, &shown.progress, on))
         .child(try_this(lab, &shown.progress, on))
         .child(setting(lab, shown, laws, on))
         .into()
 }
 
-fn try_this(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
-    let tries = lab.0.guide.tries.iter().enumerate();
-    let tries = tries
-        .map(|(nth, it)| line(("Try", nth), it.say, progress.has(&tried(nth)), Ask::Try(nth), on));
-    section("Try this").child(tag!(ul, class: "to-do").children(tries))
+fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
+    let titled = lab.0.guide.challenges.iter().zip(lab.0.practice.challenges).enumerate();
+    let lines = titled.map(|(nth, (it, (title, _)))| {
+        let is_done = progress.has(&[progress::TASK, it.key].concat());
+        let start = button(("Challenge", nth), (title, it.ask), is_done);
+        // Terms are explained once the text stands on the stage.
+        let ask = prose(tag!(p), it.ask, &Explainer::silent());
+        tag!(li)
+            .child(start.clicked(on_click(on, Msg::Guide(Ask::Task(it.key.to_owned())))))
+            .child(tag!(div).child(tag!(b).text(*title)).child(ask))
+    });
+    section("Challenges").child(tag!(ul, class: "to-do").children(lines))
 }
 
-/// The button covers the whole line. Terms are explained once the text stands on the stage.
-fn line(
-    (kind, nth): (&str, usize),
-    text: &'static str,
-    is_done: bool,
-    ask: Ask,
-    on: &Callback<Msg>,
-) -> Tag {
-    let name = format!("{kind} {}{}", nth + 1, if is_done { ", done" } else { "" });
-    let button = tag!(button, class: "icon", "aria-label": name, "aria-description": text)
-        .clicked(on_click(on, Msg::Guide(ask)))
-        .child(if is_done {
-            tag!(b, class: "tone-ok").text("✓").into()
-        } else {
-            crate::ui::icons::play()
-        });
-    tag!(li).child(button).child(prose(tag!(p), text, &Explainer::silent()))
+fn try_this(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
+    let titled = lab.0.guide.tries.iter().zip(lab.0.practice.tries).enumerate();
+    let lines = titled.map(|(nth, (it, title))| {
+        let start = button(("Try", nth), (title, it.say), progress.has(&tried(nth)));
+        let tab = it.tab().and_then(|tab| Tab::of(tab.split('=').next()?));
+        tag!(li)
+            .child(start.clicked(on_click(on, Msg::Guide(Ask::Try(nth)))))
+            .child(tag!(div).text(*title))
+            .maybe(tab.map(|tab| tag!(small).text(tab.label())))
+    });
+    section("Try this").child(tag!(ul, class: "to-do").children(lines))
+}
+
+/// The button of a line. It covers the whole line.
+fn button((kind, nth): (&str, usize), (title, text): (&str, &'static str), is_done: bool) -> Tag {
+    let name = format!("{kind} {}: {title}{}", nth + 1, if is_done { ", done" } else { "" });
+    let sign = match is_done {
+        true => tag!(b, class: "tone-ok").text("✓").into(),
+        false => crate::ui::icons::play(),
+    };
+    tag!(button, class: "icon", "aria-label": name, "aria-description": text).child(sign)
 }
 
 fn setting(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Tag {

@@ -7,8 +7,9 @@ use crate::panels::laws::face;
 use crate::session::{BY_EVENTS, Caption, LawRow, Reading, Session};
 use crate::shell::progress::Progress;
 use crate::ui::words::{capital, sentence};
-use kernel::{Kind, Verdict};
-use lab_kit::guide::Look;
+use kernel::{Figure, Kind, Verdict};
+use lab_kit::guide::{Goal, Look};
+use std::rc::Rc;
 
 /// What the guide shows.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,6 +39,10 @@ pub struct Tasked {
     /// Its number among the lab's challenges.
     pub(super) nth: Option<usize>,
     pub(super) stand: Stand,
+    /// Its goals with their words, and the figures and laws of the run that give their values.
+    pub(super) goals: Rc<[(Goal<'static>, String)]>,
+    pub(super) figures: Rc<[Figure]>,
+    pub(super) laws: Rc<[LawRow]>,
     /// So many moves were made, of so many.
     pub(super) moves: (usize, usize),
     /// The knobs that it allows.
@@ -139,6 +144,9 @@ fn tasked(attempt: &Attempt, session: &Session, reading: &mut Reading) -> Tasked
             ask: attempt.task.ask.clone(),
             nth: entry.guide.challenges.iter().position(|it| it.key == attempt.task.code),
             stand: attempt.stand.clone(),
+            goals: attempt.goals.clone(),
+            figures: reading.figures.clone(),
+            laws: reading.laws.clone(),
             moves: (attempt.moves(session.run().recipe()), task.moves),
             knobs: (0..entry.knobs.len())
                 .filter(|&nth| task.allows_knob(entry.knobs[nth].key))

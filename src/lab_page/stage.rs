@@ -95,8 +95,10 @@ impl LabPage {
     }
 
     /// What there is to read and to use below the player. It is hidden on other tabs, so its tools keep their state.
+    /// A task shows it too, where the lab has a tool for tasks.
     pub(super) fn details(&self, ctx: &Context<Self>, session: &Session) -> Tag {
-        let is_shown = self.show.tab == Tab::Play;
+        let has_tool = self.guide.is_in_task() && ctx.props().lab.practice.tool.is_some();
+        let is_shown = self.show.tab == Tab::Play || self.show.tab == Tab::Practice && has_tool;
         let details = tag!(div, class: "details", id: "details", hidden: !is_shown);
         match self.controls.filter(|_| is_shown || self.show.below > 0) {
             Some(controls) => details.children((controls.details)(self, ctx, session)),

@@ -85,7 +85,8 @@ impl Tab {
         }
     }
 
-    fn label(self) -> &'static str {
+    /// Its words on the page.
+    pub fn label(self) -> &'static str {
         match self {
             Tab::Story => "Story",
             Tab::Play => "Play",

@@ -180,6 +180,27 @@ test("a brief tells a failed design why, and a repaired design solves it", async
   await close();
 });
 
+test("the picture of a brief has the judge’s figures, and names each death", async () => {
+  const { page, complaints, close } = await open(browser);
+  const press = (name) => page.getByRole("button", { name, exact: true }).click();
+  await openLab(page, site, "task=url-shortener", SLUG);
+  await press("Yes");
+  await says(page, "64 % of new codes are already taken");
+  await press("Start the challenge");
+  await spot(page, "Add a load balancer").click();
+  await spot(page, "Add a cache").click();
+  await press("Judge");
+  await page.locator(".guide").getByText("Not yet.").waitFor();
+  const [answered, p95] = await page.locator(".goals li b").allTextContents();
+  const figures = await picture(page).locator(".arch-figure .bold").allTextContents();
+  assert.deepEqual([figures[2], figures[0]], [answered, p95]);
+  for (const part of ["server", "cache", "database"]) {
+    await says(page, `${part} dies`);
+  }
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
 test("a failover counts down, and the picture says what the run gives away", async () => {
   const { page, complaints, close } = await open(browser);
   await openLab(page, site, "users=2000000&replicas=1&failover=30&fault=database&fault-at=1&outage=60&seed=1", SLUG);

@@ -73,7 +73,7 @@ test("a field turns its knob, keeps the focus, and is in the link", async () => 
   await page.reload();
   assert.equal(await size.inputValue(), "1 MB");
 
-  const writes = await enter(steps, "Writes a day", "1/10");
+  const writes = await enter(steps, "Daily writes per user", "1/10");
   await page.waitForURL(/writes=0&.*writes-fraction=1000/);
   assert.equal(await writes.inputValue(), "0.1");
   const memory = await enter(steps, "Memory of a cache machine", "64 GiB");
@@ -83,14 +83,43 @@ test("a field turns its knob, keeps the focus, and is in the link", async () => 
   await close();
 });
 
+test("the sheet computes a size that the run cannot have, and gives the run one that it can", async () => {
+  const { page, steps, complaints, close } = await openSteps("seed=1", { reducedMotion: "reduce" });
+  await enter(steps, "Daily reads per user", "100");
+  await page.waitForURL(/reads=100/);
+  await enter(steps, "Daily users", "100M");
+  await steps.getByText("This lab simulates at most 100,000 requests a second.").waitFor();
+  assert.deepEqual(await cells(steps, "Reads a second"), ["100,000", "115,741", "not simulated"]);
+  await enter(steps, "Daily reads per user", "0.5");
+  await page.waitForURL(/users=100000000&.*reads-fraction=5000/);
+  await steps.getByText("not simulated. ").waitFor({ state: "detached" });
+  assert.deepEqual((await cells(steps, "Reads a second")).slice(0, 2), ["500", "578.7"]);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the sheet is one press from a brief, and leaves the brief’s workload alone", async () => {
+  const { page, steps, complaints, close } = await openSteps("task=social-feed", { reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "Open the estimation sheet" }).click();
+  await page.waitForFunction(() => document.querySelector(".design-field").getBoundingClientRect().top < 500);
+  await enter(steps, "Daily users", "20M");
+  await steps.getByText("A task keeps its own workload.").waitFor();
+  assert.equal((await cells(steps, "Requests a second"))[1], "2,083");
+  await page.locator(".guide", { hasText: "Moves 0/" }).waitFor();
+  await steps.getByRole("button", { name: "Use the values of the run" }).click();
+  assert.equal(await steps.getByLabel("Daily users").inputValue(), "10 million");
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
 test("a wrong text gets a message at its field, and changes nothing", async () => {
   const { page, steps, complaints, close } = await openSteps("seed=1", { reducedMotion: "reduce" });
   const texts = [
     ["Daily users", "1,5", /“1,5” is ambiguous\. Write thousands as in 1,500/],
-    ["Daily users", "2 billion", /at most 100,000 requests a second.*the most is 1,234,285,714\./],
+    ["Daily users", "3 trillion", /too large\. The most is 2 trillion\./],
     ["Size of a record", "5 ms", /“ms” is not a unit of this field\. Write a size/],
-    ["Years kept", "101", /too large\. The most is 100\./],
-    ["Reads a day", "<b>x</b>", /“<b>x<\/b>” does not begin with a number/],
+    ["Users with a picture", "101 %", /too large\. The most is 100 %\./],
+    ["Daily reads per user", "<b>x</b>", /“<b>x<\/b>” does not begin with a number/],
   ];
   for (const [label, text, message] of texts) {
     const shown = await steps.getByLabel(label).inputValue();

@@ -80,10 +80,10 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "", LAB);
   await tab(page, "Practice");
-  await press(page, "Try 1");
+  await press(page, "Try 1: A lost vote");
   await says(page, /Try this · 1 of \d ✓/);
   await tab(page, "Practice");
-  await page.locator(".practice li", { hasText: "before its record is on disk" }).first().click();
+  await page.locator(".practice li", { hasText: "A vote that is not on disk" }).first().click();
   await page.locator(".tried:visible").waitFor();
   const ticks = () => page.evaluate(() => Object.values(localStorage).join().match(/try-/g).length);
   assert.equal(await ticks(), 1);
@@ -100,7 +100,7 @@ test("a line of Try this says in full why a law broke", async () => {
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "", LAB);
   await tab(page, "Practice");
-  await press(page, "Try 4");
+  await press(page, /^Try 4:/);
   const note = page.locator(".guide-note", { hasText: "”: broken." });
   const [seen, whole] = await note.evaluate((it) => [it.clientHeight, it.scrollHeight]);
   assert.ok(seen > 36 && seen === whole, `${seen} of ${whole} pixels, where two lines have 36`);
@@ -144,6 +144,21 @@ test("a challenge is guessed, solved, and counted on the path", async () => {
   await close();
 });
 
+test("a task lists its goals from the start, and Judge ticks them", async () => {
+  const { page, complaints, close } = await open(browser, STILL);
+  const goals = page.getByRole("list", { name: "Goals" }).getByRole("listitem");
+  const signs = () => goals.locator(".sign").allTextContents();
+  await openLab(page, site, "task=refuse-nobody", "snowflake");
+  await goals.first().getByText("No request is refused").waitFor();
+  assert.deepEqual(await signs(), ["○", "○", "○", "○"]);
+  await press(page, "Judge");
+  await says(page, "1 of 4 goals is missed.");
+  assert.deepEqual(await signs(), ["✕", "✓", "✓", "✓"]);
+  assert.deepEqual(await goals.locator("b").allTextContents(), ["4", "0", "not broken", "94"]);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
 test("progress that a release has stored is shown", async () => {
   const { page, close } = await open(browser, STILL);
   await page.addInitScript((stored) => Object.assign(localStorage, stored), JSON.parse(released("progress.json")));
@@ -151,7 +166,7 @@ test("progress that a release has stored is shown", async () => {
   assert.match(await page.locator('.cards a[href="#/lab/failover"] small').textContent(), /^✓.*1 solved$/);
   await openLab(page, site, "story=off", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
-  for (const done of ["Challenge 1, done", "Try 2, done"]) {
+  for (const done of ["Challenge 1: Lose a write, done", "Try 2: Split votes, done"]) {
     await page.locator(".practice").getByLabel(done).waitFor();
   }
   await close();

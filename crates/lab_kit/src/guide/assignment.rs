@@ -146,6 +146,19 @@ impl Assignment {
         }
     }
 
+    /// Its goals, each with its words as a line of a list.
+    ///
+    /// # Errors
+    /// When the task starts nowhere in this lab.
+    #[doc(hidden)]
+    pub fn checklist(&self, entry: &Entry) -> Result<Vec<(Goal<'static>, String)>, String> {
+        let laws = entry.run(&self.from)?.laws();
+        let mut titled = entry.guide.challenges.iter().zip(entry.practice.challenges);
+        let own = titled.find(|(challenge, _)| challenge.key == self.code).map(|(_, it)| it.1);
+        let mut own = own.unwrap_or_default().iter();
+        Ok(self.goals.iter().map(|goal| (*goal, goal.words(&laws, &mut own))).collect())
+    }
+
     /// Reads its start, goals and moves.
     pub fn with<T>(&self, read: impl FnOnce(Task<'_>) -> T) -> T {
         read(self.task(&self.allowed()))

@@ -2,9 +2,9 @@
 
 use super::stop::verdict;
 use crate::Entry;
-use kernel::decimal::significant;
+use kernel::decimal::{significant, thousands};
 use kernel::sweep::{Length, Measuring};
-use kernel::{Breach, Machine, Recipe, Run, Verdict};
+use kernel::{Breach, Figure, Kind, LawInfo, Machine, Recipe, Run, Verdict};
 
 /// What a run must do.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -39,41 +39,160 @@ impl PartialEq for Hazard {
     }
 }
 
+/// How a goal came out.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Whether it is met.
+    pub is_met: bool,
+    /// Its value in the solution's own run, in a word or two: “26.1 ms”, “not broken”.
+    pub value: String,
+    /// What the value does not say: other seeds, a step, the cause of a miss. It may be empty.
+    pub note: String,
+    /// All of it in sentences that need no list around them.
+    pub(super) sentences: String,
+}
+
+impl Finding {
+    /// The miss of a goal whose figure these settings do not have.
+    pub(super) fn unmeasured() -> Finding {
+        let note = "This setting does not measure the figure of the goal.".to_owned();
+        Finding { is_met: false, value: NO_VALUE.to_owned(), sentences: note.clone(), note }
+    }
+
+    /// The same as [`Outcome::goals`](super::Outcome::goals) has it.
+    pub(super) fn outcome(&self) -> (bool, String) {
+        (self.is_met, self.sentences.clone())
+    }
+}
+
+/// What stands for a value that is not known.
+const NO_VALUE: &str = "–";
+
+/// A figure as a list of goals has it. A picture that shows the same figure writes it in the same way.
+pub fn figure_text(value: Option<f64>, unit: &str) -> String {
+    value.map_or_else(|| NO_VALUE.to_owned(), |value| with_unit(digits(value, 3), unit))
+}
+
+/// A number with so many significant digits, and no zeros at the end of its fraction.
+fn digits(number: f64, count: u32) -> String {
+    let text = significant(number, count);
+    thousands(if text.contains('.') {
+        text.trim_end_matches('0').trim_end_matches('.')
+    } else {
+        &text
+    })
+}
+
+fn with_unit(number: String, unit: &str) -> String {
+    if unit.is_empty() { number } else { [&number, " ", unit].concat() }
+}
+
+fn law_value(kind: Kind, verdict: &Verdict) -> &'static str {
+    match verdict {
+        Verdict::Broken(_) => "broken",
+        Verdict::Seen(_) => "seen",
+        _ if kind == Kind::Sometimes => "not seen",
+        _ => "not broken",
+    }
+}
+
+fn kind_of(laws: &[LawInfo], law: &str) -> Kind {
+    laws.iter().find(|it| it.name == law).map_or(Kind::Always, |it| it.kind)
+}
+
 impl Goal<'_> {
     /// Whether a run that was played to its end meets the goal, and how it came out.
     ///
     /// # Errors
     /// When the lab has no such law, figure or metric.
     pub fn judge(&self, entry: &Entry, run: &Run) -> Result<(bool, String), String> {
+        Ok(self.finding(entry, run)?.outcome())
+    }
+
+    pub(super) fn finding(&self, entry: &Entry, run: &Run) -> Result<Finding, String> {
+        let at = |step: u64| format!("It happens at step {step}.");
         match *self {
             Goal::Break(law) | Goal::See(law) | Goal::Keep(law) => {
-                let (has_happened, how) = match verdict(run, law)? {
-                    Verdict::Broken(breach) => (
+                let verdict = verdict(run, law)?;
+                let is_wanted = !matches!(self, Goal::Keep(_));
+                let (has_happened, note, sentences) = match &verdict {
+                    Verdict::Broken(Breach { step, why, .. }) => (
                         true,
-                        format!("Step {} breaks the law “{law}”: {}.", breach.step, breach.why),
+                        format!("At step {step}: {why}."),
+                        format!("Step {step} breaks the law “{law}”: {why}."),
                     ),
-                    Verdict::Seen(step) => {
-                        (true, format!("Step {step} shows the situation “{law}”."))
-                    }
-                    Verdict::NotYet => {
-                        (false, format!("No step of this run shows the situation “{law}”."))
-                    }
-                    Verdict::Holds | Verdict::Waiting(_) => {
-                        (false, format!("No step of this run breaks the law “{law}”."))
-                    }
+                    Verdict::Seen(step) => (
+                        true,
+                        if is_wanted { String::new() } else { at(*step) },
+                        format!("Step {step} shows the situation “{law}”."),
+                    ),
+                    Verdict::NotYet => (
+                        false,
+                        String::new(),
+                        format!("No step of this run shows the situation “{law}”."),
+                    ),
+                    Verdict::Holds | Verdict::Waiting(_) => (
+                        false,
+                        String::new(),
+                        format!("No step of this run breaks the law “{law}”."),
+                    ),
                 };
-                Ok((has_happened != matches!(self, Goal::Keep(_)), how))
+                let value = law_value(kind_of(&run.laws(), law), &verdict).to_owned();
+                Ok(Finding { is_met: has_happened == is_wanted, value, note, sentences })
             }
-            Goal::Avoid(Hazard { words, .. }) => Ok(match self.decided_at(entry, run)? {
-                Some(step) => (false, format!("At step {step}, {words}.")),
-                None => (true, format!("There is no step at which {words}.")),
-            }),
+            Goal::Avoid(Hazard { words, .. }) => {
+                let step = self.decided_at(entry, run)?;
+                let (value, sentences) = match step {
+                    Some(step) => ("seen", format!("At step {step}, {words}.")),
+                    None => ("not seen", format!("There is no step at which {words}.")),
+                };
+                let note = step.map(at).unwrap_or_default();
+                Ok(Finding { is_met: step.is_none(), value: value.to_owned(), note, sentences })
+            }
             Goal::AtMost(key, bound) | Goal::AtLeast(key, bound) => {
                 let mut spread = Spread::new(key, bound, matches!(self, Goal::AtMost(..)));
                 spread.add(entry, run)?;
-                Ok(spread.judge())
+                Ok(spread.finding())
             }
         }
+    }
+
+    /// The goal as a line of a list. A goal about a figure takes the next of the lab's own sentences.
+    pub(super) fn words(&self, laws: &[LawInfo], own: &mut std::slice::Iter<'_, &str>) -> String {
+        let mut of_figure = |key: &str, side, bound| match own.next() {
+            Some(words) => (*words).to_owned(),
+            None => format!("“{key}” is at {side} {}", digits(bound, 3)),
+        };
+        match *self {
+            Goal::Break(law) => format!("Break the law “{law}”"),
+            Goal::Keep(law) if kind_of(laws, law) == Kind::Sometimes => {
+                format!("Avoid this: “{law}”")
+            }
+            Goal::See(law) | Goal::Keep(law) => law.to_owned(),
+            Goal::Avoid(hazard) => format!("There is no step at which {}", hazard.words),
+            Goal::AtMost(key, bound) => of_figure(key, "most", bound),
+            Goal::AtLeast(key, bound) => of_figure(key, "least", bound),
+        }
+    }
+
+    /// Its value in a run that is under way, given that run's figures and how each law stands.
+    #[doc(hidden)]
+    pub fn value(
+        &self,
+        figures: &[Figure],
+        law: &dyn Fn(&str) -> Option<(Kind, Verdict)>,
+    ) -> String {
+        let value = match *self {
+            Goal::Break(name) | Goal::See(name) | Goal::Keep(name) => {
+                law(name).map(|(kind, verdict)| law_value(kind, &verdict).to_owned())
+            }
+            Goal::AtMost(key, _) | Goal::AtLeast(key, _) => {
+                figures.iter().find(|it| it.key == key).map(|it| figure_text(it.value, it.unit))
+            }
+            Goal::Avoid(_) => None,
+        };
+        value.unwrap_or_else(|| NO_VALUE.to_owned())
     }
 
     /// The step that decides the goal, if a run decides it before its end.
@@ -109,6 +228,8 @@ pub(super) struct Spread<'a> {
     unit: &'static str,
     runs: usize,
     misses: usize,
+    /// The value of the first run, which is the solution's own.
+    own: Option<f64>,
     /// The lowest and the highest value.
     range: Option<(f64, f64)>,
     worst: Option<Miss>,
@@ -126,8 +247,8 @@ struct Miss {
 
 impl<'a> Spread<'a> {
     fn new(key: &'a str, bound: f64, is_upper: bool) -> Self {
-        let (label, unit) = ("", "");
-        Spread { key, bound, is_upper, label, unit, runs: 0, misses: 0, range: None, worst: None }
+        let (label, unit, own, range) = ("", "", None, None);
+        Spread { key, bound, is_upper, label, unit, runs: 0, misses: 0, own, range, worst: None }
     }
 
     /// A spread without runs, if the goal is about a figure.
@@ -150,9 +271,13 @@ impl<'a> Spread<'a> {
             (_, Some(it)) => (it.label, it.unit, measure(entry, run.recipe(), key)?),
             _ => return Err(format!("there is no figure “{key}”")),
         };
+        let value = value.filter(|is| !is.is_nan());
+        if self.runs == 0 {
+            self.own = value;
+        }
         self.runs += 1;
         let mut by = f64::INFINITY;
-        if let Some(is) = value.filter(|is| !is.is_nan()) {
+        if let Some(is) = value {
             let (low, high) = self.range.unwrap_or((is, is));
             self.range = Some((low.min(is), high.max(is)));
             by = if self.is_upper { is - self.bound } else { self.bound - is };
@@ -171,54 +296,34 @@ impl<'a> Spread<'a> {
     }
 
     /// Whether all runs meet the bound, and how they came out.
-    pub fn judge(&self) -> (bool, String) {
-        let Spread { label, runs, misses, .. } = self;
-        let (side, wrong) = if self.is_upper { ("most", "high") } else { ("least", "low") };
-        let goal = format!("at {side} {}", self.with_unit(significant(self.bound, 3)));
-        let has_no_value = self.worst.as_ref().is_some_and(|worst| worst.by.is_infinite());
-        let mut said = match self.range.filter(|_| !has_no_value) {
-            None => format!("The figure “{label}” ends without a value. The goal is {goal}."),
-            Some((low, high)) => {
-                let (low, high) = (self.written(low), self.written(high));
-                let ends = self.with_unit(match low == high {
-                    true => ["at ", &low].concat(),
-                    false => ["between ", &low, " and ", &high].concat(),
-                });
-                let how = match misses {
-                    0 => "within".to_owned(),
-                    _ => ["too ", wrong, " for"].concat(),
-                };
-                format!("The figure “{label}” ends {ends}. That is {how} the goal of {goal}.")
-            }
-        };
-        if let Some(Miss { seed, why, .. }) = &self.worst {
-            if *runs > 1 {
-                said += &format!(
-                    " The goal is missed under {misses} of {runs} seeds. The worst is seed {seed:x}."
-                );
-            }
-            said.extend(why.iter().flat_map(|why| [" ", why]));
+    pub fn finding(&self) -> Finding {
+        let Spread { label, unit, runs, misses, .. } = *self;
+        let value =
+            self.own.map_or("no value".to_owned(), |own| with_unit(self.written(own), unit));
+        let mut notes = Vec::new();
+        if let Some((low, high)) = self.range.map(|it| (self.written(it.0), self.written(it.1)))
+            && low != high
+        {
+            notes.push(format!("Under {runs} seeds: {low} to {}.", with_unit(high, unit)));
         }
-        (*misses == 0, said)
+        if let Some(Miss { seed, why, .. }) = &self.worst {
+            if runs > 1 {
+                notes.push(format!("Missed under {misses} of {runs}. The worst is seed {seed:x}."));
+            }
+            notes.extend(why.clone());
+        }
+        let note = notes.join(" ");
+        let side = if self.is_upper { "most" } else { "least" };
+        let bound = figure_text(Some(self.bound), unit);
+        let sentences = format!("“{label}”: {value}. The goal is at {side} {bound}. {note}");
+        Finding { is_met: misses == 0, value, note, sentences: sentences.trim_end().to_owned() }
     }
 
     /// A value with enough digits to tell it from the bound.
     fn written(&self, value: f64) -> String {
         // Reading the number back would bring the parser of floats to the page.
-        let plain = |number, digits| {
-            let text = significant(number, digits);
-            if text.contains('.') {
-                text.trim_end_matches('0').trim_end_matches('.').to_owned()
-            } else {
-                text
-            }
-        };
-        let is_clear = |digits: &u32| plain(value, *digits) != plain(self.bound, *digits);
-        significant(value, (3..7).find(is_clear).unwrap_or(3))
-    }
-
-    fn with_unit(&self, number: String) -> String {
-        if self.unit.is_empty() { number } else { [&number, " ", self.unit].concat() }
+        let is_clear = |count: &u32| digits(value, *count) != digits(self.bound, *count);
+        digits(value, (3..7).find(is_clear).unwrap_or(3))
     }
 }
 

@@ -1,6 +1,6 @@
 //! A judgement that is made run by run, so that a page can draw in between.
 
-use super::Outcome;
+use super::{Finding, Outcome};
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
@@ -17,12 +17,16 @@ pub struct Ruling {
     pub seeds: u64,
     /// The link of a run that misses a goal, if the solution's own run meets all.
     pub missed: Option<String>,
+    /// How each goal came out, as the lines of a list.
+    #[doc(hidden)]
+    pub findings: Vec<Finding>,
 }
 
 impl Ruling {
     /// The ruling on one run.
-    pub(super) fn of(outcome: Outcome) -> Ruling {
-        Ruling { outcome, seeds: 1, missed: None }
+    pub(super) fn of(moves: Vec<String>, foul: Option<String>, findings: Vec<Finding>) -> Ruling {
+        let goals = findings.iter().map(Finding::outcome).collect();
+        Ruling { outcome: Outcome { moves, foul, goals }, seeds: 1, missed: None, findings }
     }
 
     /// A sentence that says how many seeds were tried.

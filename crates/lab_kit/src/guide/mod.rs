@@ -6,14 +6,18 @@
 mod assignment;
 mod goal;
 mod judging;
+mod practice;
 mod repair;
 mod scenario;
 mod stop;
 mod task;
 
 pub use assignment::Assignment;
+#[doc(hidden)]
+pub use goal::{Finding, figure_text};
 pub use goal::{Goal, Hazard, measure};
 pub use judging::{Judging, Ruling, SEEDS};
+pub use practice::Practice;
 pub use scenario::{Scenario, Work};
 pub use stop::{Go, Look, STEPS, Stop, told, verdict};
 pub use task::{Challenge, Guess, Outcome, Task, name_of};

@@ -5,7 +5,7 @@
 
 use super::goal::Spread;
 use super::judging::{Judging, Ruling, SEEDS, pause};
-use super::{Goal, Outcome, Task, verdict};
+use super::{Goal, Task, verdict};
 use crate::Entry;
 use kernel::{Cue, Deed, Machine, Recipe, Run, Time, Verdict, link};
 
@@ -100,9 +100,10 @@ impl<'a> Baseline<'a> {
             if let Some(objection) = Judging::new(self.objection(&restored)).finish()? {
                 return Ok(Some(objection));
             }
-            let goals = vec![(true, String::new()); self.task.goals.len()];
-            let mut ruling = Ruling::of(Outcome { moves: Vec::new(), foul: None, goals });
-            Judging::new(self.try_luck(&self.judged_run(&restored)?, &mut ruling)).finish()?;
+            let run = self.judged_run(&restored)?;
+            let findings = self.task.goals.iter().map(|goal| goal.finding(self.entry, &run));
+            let mut ruling = Ruling::of(Vec::new(), None, findings.collect::<Result<_, _>>()?);
+            Judging::new(self.try_luck(&run, &mut ruling)).finish()?;
             if ruling.outcome.is_solved() {
                 return Ok(None);
             }
@@ -196,7 +197,8 @@ impl<'a> Baseline<'a> {
             }
         }
         for (at, spread) in spreads {
-            ruling.outcome.goals[at] = spread.judge();
+            ruling.findings[at] = spread.finding();
+            ruling.outcome.goals[at] = ruling.findings[at].outcome();
             ruling.missed = ruling.missed.take().or(spread.missed());
         }
         Ok(())

@@ -1,8 +1,8 @@
 //! Something to do in a lab, and how a run is judged against it.
 
-use super::Goal;
 use super::judging::{Judging, Ruling, pause};
 use super::repair::Baseline;
+use super::{Finding, Goal};
 use crate::Entry;
 use kernel::{Cue, Deed, Recipe, Run, Time};
 
@@ -141,14 +141,14 @@ impl Task<'_> {
         }
         run.advance(Time::END, self.steps.saturating_sub(run.playhead().step));
         let judge = |goal: &Goal<'_>| {
-            goal.judge(entry, &run).or_else(|_| {
+            goal.finding(entry, &run).or_else(|_| {
                 // Some settings hide a figure. That is a miss, unless the task's own start lacks the figure too.
                 goal.judge(entry, &entry.start(start.clone())?)?;
-                Ok((false, "This setting does not measure the figure of the goal.".to_owned()))
+                Ok(Finding::unmeasured())
             })
         };
-        let goals = self.goals.iter().map(judge).collect::<Result<_, String>>()?;
-        let mut ruling = Ruling::of(Outcome { moves, foul: fouls.into_iter().next(), goals });
+        let findings = self.goals.iter().map(judge).collect::<Result<_, String>>()?;
+        let mut ruling = Ruling::of(moves, fouls.into_iter().next(), findings);
         let is_repair =
             is_by_knobs && !self.goals.iter().any(|goal| matches!(goal, Goal::Break(_)));
         if is_repair && ruling.outcome.is_solved() {

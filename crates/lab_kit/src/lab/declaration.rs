@@ -5,7 +5,7 @@ use crate::check::grid::Grid;
 use crate::check::small::Small;
 use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
-use crate::guide::{Guide, Scenario};
+use crate::guide::{Guide, Practice, Scenario};
 use crate::lab::intake::{Data, Intake};
 use crate::lab::source::Source;
 use crate::measure::formula::Formula;
@@ -33,6 +33,8 @@ pub trait Lab: Model {
     const LESSON: Lesson;
     /// Story, challenges, and what comes after them.
     const GUIDE: Guide = Guide::NONE;
+    /// The titles of its things to try and its challenges, and the words of their goals.
+    const PRACTICE: Practice = Practice::new(&[], &[]);
     /// What the tabs *Check* and *Many runs* ask.
     const QUESTIONS: Questions = Questions::new(&[], &[]);
     /// The words for the values of choices: each knob's key, and its words in the order of its values. A knob

@@ -6,7 +6,7 @@ use crate::check::small::Small;
 use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
 use crate::chunk::{Chunk, Missing};
-use crate::guide::{Guide, Scenario};
+use crate::guide::{Guide, Practice, Scenario};
 use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
@@ -45,6 +45,8 @@ pub struct Entry {
     pub lesson: Lesson,
     /// Story, challenges, and what comes after them.
     pub guide: Guide,
+    /// Titles, and the words of goals.
+    pub practice: Practice,
     /// What the tabs *Check* and *Many runs* ask.
     pub questions: Questions,
     /// What the lab claims of itself; empty in a page.
@@ -180,6 +182,7 @@ impl Entry {
             ways: L::WAYS,
             lesson: L::LESSON,
             guide: L::GUIDE,
+            practice: L::PRACTICE,
             questions: L::QUESTIONS,
             choices: L::CHOICES,
             scenario: L::SCENARIO,

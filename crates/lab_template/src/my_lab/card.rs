@@ -50,6 +50,7 @@ impl Lab for MyLab {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &[(&str, &str)] = &[(
         "twice",
         "The client resends before the answer arrives, and the server charges each copy.",

@@ -29,6 +29,15 @@ pub const TRIES: &[Stop] = &[Stop::new(
     "The time-out is shorter than a round trip. Watch the client send every payment twice.",
 )];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &["A short time-out"],
+    &[
+        ("Charge twice", &[]),
+        ("Charge once", &[]),
+        ("No needless resend", &["At most 4 requests are sent"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice",

@@ -2,6 +2,7 @@
 //!
 //! `cargo test -p labs --test labs lab::failover::guides -- --nocapture` prints each stop with the log that leads to it.
 
+use kernel::decimal::{plain, thousands};
 use kernel::{Class, Deed, Range, Recipe, Run, Span, Time, Verdict, link};
 use lab_kit::Entry;
 use lab_kit::guide::Go::{Do, From, Said};
@@ -9,6 +10,7 @@ use lab_kit::guide::{Challenge, Go, Goal, Look, SEEDS, Stop, Task, name_of, told
 
 tests! {
     each_lab: guides_are_complete;
+    each_lab: practice_has_titles_and_goals_in_words;
     each_lab: every_stop_is_reached;
     each_lab: break_it_breaks_a_law_or_says_what_protects_it;
     each_lab: a_search_solves_every_challenge;
@@ -107,6 +109,39 @@ fn guides_are_complete(entry: &'static Entry) -> Vec<Result<(), String>> {
         ensure(!guide.systems.is_empty(), "a real system is named"),
         ensure(!guide.interview.follow_ups.is_empty(), "there is a card for interviews"),
     ]
+}
+
+fn practice_has_titles_and_goals_in_words(entry: &'static Entry) -> Vec<Result<(), String>> {
+    let (guide, practice) = (&entry.guide, &entry.practice);
+    let titles = practice.tries.iter().chain(practice.challenges.iter().map(|it| &it.0));
+    let mut results = vec![
+        ensure(practice.tries.len() == guide.tries.len(), "each line of “Try this” has a title"),
+        ensure(practice.challenges.len() == guide.challenges.len(), "each challenge has a title"),
+    ];
+    results.extend(titles.map(|title| {
+        let is_short = (1..=36).contains(&title.chars().count()) && !title.ends_with('.');
+        ensure(is_short, &format!("{title}: a title has at most 36 letters, and no full stop"))
+    }));
+    results.extend(guide.tries.iter().map(|Stop { say, .. }| {
+        ensure(!say.starts_with("Choose "), &format!("{say}: the line has chosen its scene itself"))
+    }));
+    for (challenge, (title, sentences)) in guide.challenges.iter().zip(practice.challenges) {
+        let bounds = Vec::from_iter(challenge.task.goals.iter().filter_map(|goal| match goal {
+            Goal::AtMost(_, bound) | Goal::AtLeast(_, bound) => Some(*bound),
+            _ => None,
+        }));
+        let is_complete = bounds.len() == sentences.len();
+        results
+            .push(ensure(is_complete, &format!("{title}: each goal on a figure has a sentence")));
+        results.extend(bounds.into_iter().zip(*sentences).map(|(bound, words)| {
+            // “No request fails” and “The saga commits the order” need no digit.
+            let is_in_words = [0.0, 1.0].contains(&bound) && !words.contains(char::is_numeric);
+            let number = thousands(&plain(bound));
+            let has_bound = words.split(' ').any(|word| word == number);
+            ensure(is_in_words || has_bound, &format!("{words}: the bound is {number}"))
+        }));
+    }
+    results
 }
 
 fn every_stop_is_reached(entry: &'static Entry) -> Vec<Result<(), String>> {

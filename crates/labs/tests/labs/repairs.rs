@@ -223,7 +223,7 @@ fn a_figure_must_meet_its_goal_under_every_seed() -> Result<(), String> {
     let how = &lucky.goals[0].1;
     assert!(!lucky.is_solved() && how.contains(&format!("The worst is seed {worst:x}.")), "{how}");
     let sure = judged(highest)?;
-    assert!(sure.is_solved() && sure.goals[0].1.contains("ends between"), "{sure:?}");
+    assert!(sure.is_solved() && sure.goals[0].1.contains("Under 10 seeds: "), "{sure:?}");
     Ok(())
 }
 

@@ -197,12 +197,14 @@ fn a_lucky_repair_gets_the_link_of_the_run_that_missed() {
     let lucky = faultline(&["judge", &link(2), "--json"], b"").json();
     assert_eq!((lucky["solved"].as_bool(), lucky["seeds"].as_u64()), (Some(false), Some(10)));
     let (missed, how) = (lucky["missed"].as_str().unwrap(), &lucky["goals"][0]["outcome"]);
-    assert!(how.as_str().unwrap().contains("between 37.8 and 73.7 ms"), "{how}");
+    assert!(how.as_str().unwrap().contains("37.8 to 73.7 ms"), "{how}");
     let replayed = faultline(&["replay", missed], b"").out;
     assert!(replayed.contains("time in a buffer: 73.7"), "{replayed}");
     assert!(faultline(&["judge", &link(2)], b"").out.contains(missed));
     let sure = faultline(&["judge", &link(1)], b"");
     assert!(sure.code == Some(0) && sure.out.contains("Judged under 10 seeds."), "{}", sure.out);
+    assert!(sure.out.contains("  met      No item is lost: 0\n"), "{}", sure.out);
+    assert_eq!(lucky["goals"][0]["goal"], "Items wait at most 60 ms");
     // Actions fit the timing of one run.
     assert_eq!(faultline(&["judge", &address(TASK, SOLUTION), "--json"], b"").json()["seeds"], 1);
 }

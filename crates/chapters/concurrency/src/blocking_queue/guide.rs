@@ -113,6 +113,23 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "“if” instead of “while”",
+        "The lock holder dies",
+        "A queue without a bound",
+        "Backpressure in a pipeline",
+        "A poison pill",
+        "The shortest deadlock",
+        "Rejected items and their formula",
+    ],
+    &[
+        ("End the deadlock", &["At least 20 items are finished"]),
+        ("A spurious wake-up", &[]),
+        ("Shorten the wait", &["Items wait at most 60 ms", "No item is lost"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "nobody-sleeps",

@@ -95,6 +95,23 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Computing under an interpreter lock",
+        "Waiting under an interpreter lock",
+        "Compare-and-swap",
+        "Starvation",
+        "A thread crashes",
+        "A process crashes",
+        "It works on my machine",
+    ],
+    &[
+        ("Lose an update", &[]),
+        ("Feed the philosophers", &[]),
+        ("Twice as fast", &["The job is at least 2 times as fast"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-an-update",

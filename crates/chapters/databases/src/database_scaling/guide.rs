@@ -113,6 +113,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Read your own write",
+        "Reads go back in time",
+        "Replicas under many writes",
+        "Rising keys by range",
+        "Rising keys by hash",
+        "A split loses rows",
+        "A vertical split",
+        "What a query costs",
+    ],
+    &[
+        ("Spread the inserts", &["No request is refused"]),
+        ("Lose a row in a split", &[]),
+        ("Go back in time", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "spread-inserts",

@@ -102,6 +102,33 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Friends in a graph",
+        "One customer in wide columns",
+        "A word in a text index",
+        "A vector index misses",
+        "An index that does not pay",
+        "A forgotten index",
+        "Ascending keys",
+        "Write amplification and its formula",
+    ],
+    &[
+        ("Get a wrong answer", &[]),
+        (
+            "Tune the vector index",
+            &[
+                "At least 99 % of the most similar orders are found",
+                "A search reads at most 5 pages",
+            ],
+        ),
+        (
+            "Tune the LSM tree",
+            &["Write amplification is at most 2.5", "A read needs at most 3 pages"],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "wrong-answer",

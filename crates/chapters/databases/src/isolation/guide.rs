@@ -110,6 +110,22 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A non-repeatable read",
+        "A phantom",
+        "One level, two engines",
+        "Let the database add",
+        "Serializable by locks",
+        "A higher level breaks it",
+        "The same value again",
+        "Your own transactions",
+        "Refusals without need",
+        "Three databases compared",
+    ],
+    &[("Empty the kitchen", &[]), ("Keep both payments", &[]), ("An impossible report", &[])],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "empty-kitchen",

@@ -126,6 +126,21 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "The copy is left out",
+        "A skipped change",
+        "A crash between dual writes",
+        "Switching too early",
+        "No way back",
+        "Catching up with a backlog",
+        "The stream restarts",
+        "Routing by request or by user",
+        "A shared database",
+    ],
+    &[("Lose a write in the copy", &[]), ("Never back in time", &[]), ("A safe cut-over", &[])],
+);
+
 /// A write that comes in this state fails, or goes to a database that nothing captures.
 const MISROUTED: Hazard = Hazard {
     words: "a client’s next write would fail or be lost",

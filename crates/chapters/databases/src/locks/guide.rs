@@ -114,6 +114,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Locks released early",
+        "Wound-wait and wait-die",
+        "Locks in one order",
+        "Back-off ends a livelock",
+        "A deadlock across sites",
+        "A write after validation",
+        "Gray’s deadlock formula",
+        "Locks or optimistic control",
+    ],
+    &[
+        ("A dirty read", &[]),
+        ("A hidden deadlock", &[]),
+        ("Stop the thrashing", &["At least 30 commits a second"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "dirty-read",

@@ -108,6 +108,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Consistency: a constraint",
+        "Isolation: a reader without a lock",
+        "Group commit",
+        "A disk that lies",
+        "A torn page",
+        "A recovery is cut off",
+        "SQLite’s WAL-reset bug",
+        "How often to checkpoint",
+    ],
+    &[
+        ("Make money disappear", &[]),
+        ("Fast and safe", &["At least 150 commits a second"]),
+        ("Pay twice", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "half-done",

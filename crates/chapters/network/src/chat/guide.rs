@@ -117,6 +117,22 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A server crashes",
+        "Resuming by time",
+        "A server that is behind",
+        "A slow reader",
+        "Every order of events",
+        "Losses without resending",
+    ],
+    &[
+        ("Exactly once", &["At least 2 messages are stored"]),
+        ("See it twice", &[]),
+        ("A broken promise", &[]),
+    ],
+);
+
 /// In its challenge, the first copy happens to be stored before the client is back. A slower store would take both.
 const RENUMBERS: Hazard = Hazard {
     words: "a resend would get a new number, and could be stored twice",

@@ -107,6 +107,20 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Rights in a token",
+        "Rights in a list",
+        "A forged token",
+        "Lured into another account",
+        "An app without a secret",
+        "The request leaks",
+        "Mallory writes the request",
+        "Which check stops which attack",
+    ],
+    &[("Take over an account", &[]), ("Remove a user at once", &[]), ("A downgrade attack", &[])],
+);
+
 const MOVES: &[&str] = &["inject", "redeem", "authorize", "lure"];
 
 const CHALLENGES: &[Challenge] = &[

@@ -106,6 +106,25 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "The time-out doubles",
+        "An old SYN",
+        "A two-way handshake",
+        "Sequence numbers wrap",
+        "The alternating bit",
+        "The sawtooth",
+        "A call through two routers",
+        "A call that needs a relay",
+        "Packets in any order",
+    ],
+    &[
+        ("Force a time-out", &[]),
+        ("Five round trips", &["The file needs at most 5 round trips", "All 300 packets are read"]),
+        ("No relay", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "time-out",

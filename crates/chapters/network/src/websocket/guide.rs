@@ -126,6 +126,27 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Server-sent events",
+        "Polling as fast as possible",
+        "A connection for each poll",
+        "Long polling without a cursor",
+        "A WebSocket loses a text",
+    ],
+    &[
+        ("Lose nothing", &[]),
+        ("Sent, and lost", &[]),
+        (
+            "Cheap polling",
+            &[
+                "News arrives within 0.5 s on average",
+                "The overhead is at most 1,600 bytes a second",
+            ],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-nothing",

@@ -85,6 +85,25 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "The herd effect",
+        "Persistent nodes",
+        "A lost answer",
+        "Another broker crashes",
+        "A forgotten epoch",
+        "A line of browser tabs",
+    ],
+    &[
+        ("Block the line", &[]),
+        ("Fence the old controller", &[]),
+        (
+            "Quick and quiet",
+            &["A new controller takes at most 3 s on average", "There are at most 5 wake-ups"],
+        ),
+    ],
+);
+
 // Links to solutions hold every knob, so each challenge keeps `durable` at its default. No broker restarts in them.
 const CHALLENGES: &[Challenge] = &[
     Challenge {

@@ -85,6 +85,22 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Two leaders at once",
+        "Split votes",
+        "Leaders without a vote",
+        "Copies from an earlier term",
+        "How long a failover takes",
+        "Jitter against split votes",
+    ],
+    &[
+        ("Lose a write", &[]),
+        ("Two leaders", &[]),
+        ("A quick failover", &["A failover takes at most 0.2 s on average"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-a-write",

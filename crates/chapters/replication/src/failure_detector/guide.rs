@@ -95,6 +95,27 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A majority must agree",
+        "A ping through a helper",
+        "No incarnation numbers",
+        "A time-out that adapts",
+        "Gossip dies out",
+        "How soon SWIM notices",
+        "Round robin bounds the wait",
+        "How long gossip takes",
+    ],
+    &[
+        ("A false verdict", &[]),
+        ("A tight time-out", &["The crash is noticed within 3 periods"]),
+        (
+            "Cheap gossip",
+            &["At most 2 % of the servers miss the rumour", "A server sends at most 5.5 messages"],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "false-verdict",

@@ -132,6 +132,7 @@ impl Lab for OneSeat {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = super::measures::FORMULAS;

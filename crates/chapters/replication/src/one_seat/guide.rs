@@ -104,6 +104,24 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Reads record their token",
+        "Redlock: a clock jumps",
+        "Redlock: an early pause",
+        "Redlock: a late pause",
+        "Releasing another’s lock",
+        "A lock without a lifetime",
+        "Smaller locks",
+        "A proof that trusts timing",
+    ],
+    &[
+        ("Sell a seat twice", &[]),
+        ("Save the seat", &[]),
+        ("Sell all seats", &["All 4 seats are sold"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "sell-twice",

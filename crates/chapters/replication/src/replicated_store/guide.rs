@@ -135,6 +135,23 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Consistent, but not available",
+        "The last write wins",
+        "CAP for every R and W",
+        "A sloppy quorum",
+        "A read goes back",
+        "Read repair",
+        "How often a read is fresh",
+    ],
+    &[
+        ("Fresh reads", &["A write takes at most 0.15 s"]),
+        ("Lose a write", &[]),
+        ("A stale read despite a quorum", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "fresh-reads",

@@ -104,6 +104,17 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "An offset skips a post",
+        "A shard is down",
+        "A crash during a move",
+        "A stride meets a new shard",
+        "Each shard counts alone",
+    ],
+    &[("Keep the order", &[]), ("A silent hole", &[]), ("Skip a post", &[])],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "keep-the-order",

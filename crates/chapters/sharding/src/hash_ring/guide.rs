@@ -105,6 +105,22 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A shard leaves",
+        "A larger machine",
+        "Replicas in three zones",
+        "Jump hashing refuses",
+        "Maglev moves extra keys",
+        "Virtual nodes even the load",
+    ],
+    &[
+        ("Grow cheaply", &[]),
+        ("Even the load", &["The fullest shard holds at most 1.15 times its share"]),
+        ("Kill both copies", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "grow-cheaply",

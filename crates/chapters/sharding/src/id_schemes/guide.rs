@@ -107,6 +107,21 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A crash wastes a range",
+        "An overloaded counter",
+        "Too few random bits",
+        "A writer forgets its last id",
+        "Which scheme suffers first",
+    ],
+    &[
+        ("Overlapping ranges", &[]),
+        ("Outlast the crash", &["No request for a leased id fails"]),
+        ("Hide the round trip", &["A request waits at most 25 ms on average"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "forget-a-number",

@@ -100,6 +100,25 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Waiting for the clock",
+        "Resetting the sequence",
+        "One tick is not enough",
+        "Time runs out",
+        "Every move of two clocks",
+        "How far ids are out of order",
+    ],
+    &[
+        (
+            "Refuse nobody",
+            &["No request is refused", "No request is lost", "At least 80 ids are made"],
+        ),
+        ("Eighty ids a second", &["No request is rejected"]),
+        ("The same id twice", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "refuse-nobody",

@@ -102,6 +102,27 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Your own name",
+        "A name is removed",
+        "A filter that is too full",
+        "Too many hashes",
+        "One cache line",
+        "A counter wraps",
+        "Two writers race",
+        "Trusting the filter",
+    ],
+    &[
+        ("Fool the filter", &[]),
+        ("Hide a name", &[]),
+        (
+            "Size a filter",
+            &["At most 1 % false positives are expected", "The filter needs at most 1,250 bytes"],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "fool",

@@ -91,6 +91,22 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Random look-ups",
+        "A rebuild",
+        "Splits in the middle",
+        "A second index",
+        "How much memory is enough",
+        "Every order of eight rows",
+    ],
+    &[
+        ("No disk", &[]),
+        ("Pack the pages", &["The pages of random keys are at least 95 % full"]),
+        ("Late rows", &["The pages of counted keys are at least 80 % full"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "no-disk",

@@ -69,6 +69,20 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Scattered differences",
+        "Neighbouring differences",
+        "Hashes without keys",
+        "Your own two files",
+    ],
+    &[
+        ("Few hashes", &["At most 35 hashes are compared", "At most 10 keys are sent"]),
+        ("Hide a write", &[]),
+        ("Far apart", &["The hashes need at most 8 round trips", "At most 60 hashes are compared"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "few-hashes",

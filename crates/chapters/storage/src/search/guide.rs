@@ -99,6 +99,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "AND, OR and NOT",
+        "Brutus and Caesar",
+        "A query keeps its capital",
+        "A stuffed text",
+        "A word in most texts",
+        "Deleted texts come back",
+        "A published score",
+        "Refreshing less often",
+    ],
+    &[
+        ("Find both soups", &["The query finds at least 2 texts"]),
+        ("Let the spam win", &[]),
+        ("A deleted text returns", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "noodles",

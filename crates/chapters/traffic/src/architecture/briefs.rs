@@ -11,6 +11,11 @@ use kernel::decimal::{fixed, plain, significant, thousands};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Keep};
 use lab_kit::guide::{Challenge, Guess, Scenario, Task, Work};
 
+/// The topic of the picture during a brief: its figures are those that are judged.
+pub const WHOLE_RUN: &str = "whole-run";
+/// The topic of the picture of a shortener's codes.
+pub const CODES: &str = "codes";
+
 /// A task that judges 20 s of a run. The learner may change the parts, and the knobs that are given here.
 macro_rules! task {
     ($from:expr, [$($more:literal),*], $goals:expr $(,)?) => {{
@@ -36,10 +41,8 @@ const TICKETS: &str = "users=1000000&reads=9&writes=4&work=4000&hot=100&spike=10
 pub const BRIEFS: &[Challenge] = &[
     Challenge {
         key: "url-shortener",
-        ask: "Design a URL shortener for 1,270 requests a second. A server, a cache machine and the primary die in \
-              turn. A failover is shortened to 3.5 s. Answer 97 % with a p95 of 100 ms, and lose no link. Cores and \
-              memory may cost 500 dollars a month. Count every click. Codes have at most 8 characters, and at most \
-              2 % may collide.",
+        ask: "The shortener gets 1,270 requests a second. A server, a cache machine and the primary die in turn. A \
+              failover is shortened to 3.5 s. The cost leaves out disks.",
         task: task!(
             SHORTENER,
             ["code-length=", "redirect="],
@@ -67,10 +70,9 @@ pub const BRIEFS: &[Challenge] = &[
     },
     Challenge {
         key: "social-feed",
-        ask: "Design a feed for 1,040 requests a second. A user has 200 followers, and a celebrity posts to five \
-              million. A server, a cache machine, the primary and a queue machine die in turn. A failover is \
-              shortened to 3.5 s. Answer 96 % with a p95 of 60 ms, and lose no post. Cores and memory may cost \
-              1,050 dollars a month. No post may need over 5 s to reach a feed.",
+        ask: "The feed gets 1,040 requests a second. A user has 200 followers, and a celebrity posts to five million. \
+              A server, a cache machine, the primary and a queue machine die in turn. A failover is shortened to \
+              3.5 s. The cost leaves out disks.",
         task: task!(
             FEED,
             ["fan-out="],
@@ -92,9 +94,8 @@ pub const BRIEFS: &[Challenge] = &[
     },
     Challenge {
         key: "ticket-sale",
-        ask: "Design a ticket sale. For 5 s, 150 requests a second become 1,500, and a server dies. Every order \
-              updates one row. Store 1,300 orders, and answer 65 % of all requests with a p99 of 200 ms. You may \
-              refuse the rest, but at most 1 % may fail. The parts may cost 500 dollars a month, without disks.",
+        ask: "For 5 s, the sale’s 150 requests a second become 1,500, and a server dies. Every order updates one row. \
+              You may refuse requests, but few may fail. The cost leaves out disks.",
         task: task!(
             TICKETS,
             ["queued-writes="],

@@ -27,7 +27,7 @@ macro_rules! real {
 
 lab_kit::presets! { Design::KNOBS;
     "small", "Ten million users", real!("database-cores=2&shards=2&seed=1"),
-        "Three servers, a cache and two shards serve 810 requests a second. Press a part to size it or to kill it.";
+        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a part to size it or to kill it.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
         "The example of the estimation sheet: 20,255 requests a second, and 625 GB of cache on nine machines.";
@@ -140,6 +140,7 @@ impl Lab for Architecture {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[

@@ -26,6 +26,8 @@ pub struct Tally {
     /// The requests that ended in an error or a time-out.
     pub failed: u64,
     pub failed_writes: u64,
+    /// Those of them that an overload has failed: by a time-out, or by a full queue.
+    pub timed_out: u64,
     /// The requests that the rate limiter refused.
     pub refused: u64,
     /// The writes that were sent to the database, and those that it stored.
@@ -37,7 +39,8 @@ pub struct Tally {
     pub lag: u64,
     /// The visits to each part.
     pub visits: [u64; PARTS],
-    /// The latencies of the answered requests.
+    /// The latencies of the requests that were answered or have timed out. One of the latter counts with the time
+    /// for which its client waited, and at least with the time-out.
     pub latencies: Latencies,
     samples: u64,
     /// The sums over the samples: of running servers, and of each machine's busy cores.
@@ -60,6 +63,7 @@ impl Tally {
         self.failed += other.failed;
         self.refused += other.refused;
         self.failed_writes += other.failed_writes;
+        self.timed_out += other.timed_out;
         self.database_writes += other.database_writes;
         self.stored += other.stored;
         self.collisions += other.collisions;
@@ -125,7 +129,6 @@ pub struct Point {
     pub answered: u32,
     pub failed: u32,
     pub refused: u32,
-    pub p99: Option<Span>,
     pub servers: u8,
 }
 
@@ -175,7 +178,6 @@ impl Gauges {
             answered: window.answered as u32,
             failed: window.failed as u32,
             refused: window.refused as u32,
-            p99: window.latencies.percentile(99),
             servers: window.servers(design).round() as u8,
         };
         self.total.add(&window);

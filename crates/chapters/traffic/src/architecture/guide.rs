@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::briefs::BRIEFS;
+use super::briefs::{BRIEFS, CODES, WHOLE_RUN};
 use super::laws::{CACHE, DATABASE, KEPT};
 use super::lesson;
 use kernel::Machine;
@@ -157,6 +157,57 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A monolith",
+        "Five microservices",
+        "One large server",
+        "Eight small servers",
+        "Autoscaling comes late",
+        "The cache dies",
+        "A rate limit refills the cache",
+        "A failover loses writes",
+        "A retry storm",
+        "Jackson’s formula",
+        "Single points of failure",
+        "A spare for each part",
+    ],
+    &[
+        (
+            "Design a URL shortener",
+            &[
+                "At least 97 % are answered",
+                "p95 is at most 100 ms",
+                "It costs at most 500 dollars a month",
+                "100 % of the clicks are counted",
+                "At most 2 % of new codes collide",
+                "Codes have at most 8 characters",
+            ],
+        ),
+        (
+            "Design a social feed",
+            &[
+                "At least 96 % are answered",
+                "p95 is at most 60 ms",
+                "A post reaches each feed within 5 s",
+                "It costs at most 1,050 dollars a month",
+            ],
+        ),
+        (
+            "Design a ticket sale",
+            &[
+                "At most 1 % fail",
+                "At least 65 % are answered",
+                "At least 1,300 orders are stored",
+                "p99 is at most 200 ms",
+                "It costs at most 500 dollars a month",
+            ],
+        ),
+    ],
+)
+.with_topics(WHOLE_RUN, &[("url-shortener", CODES)])
+.with_tool("Open the estimation sheet ↓", "design-steps");
+
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "caches=0",
@@ -184,7 +235,8 @@ const SHIELDS: &[Shield] = &[
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The system serves 32 times as many users as at first. Each new part removed one bottleneck, and the \
-             next one appeared. The CDN, the load balancer and the queue are still single points of failure.",
+             next one appeared. The CDN, the load balancer and the queue are still single points of failure. These \
+             users send 50 requests a day. Those of the tab Play send 7, and cost much less.",
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,

@@ -189,9 +189,9 @@ kernel::knobs! {
         /// How requests are spread over time. With manual, you send each one, and there is no spike and no fault.
         minor traffic: Traffic = 1, Traffic::RANGE, "Traffic";
         /// How many reads one user sends in a day.
-        minor reads: u16 = 5, Linear(0, 1_000), "Reads a day";
+        minor reads: u16 = 5, Linear(0, 1_000), "Daily reads per user";
         /// How many writes one user sends in a day.
-        minor writes: u16 = 2, Linear(0, 1_000), "Writes a day";
+        minor writes: u16 = 2, Linear(0, 1_000), "Daily writes per user";
         /// The share of reads that a CDN can answer.
         minor cdn_hits: u8 = 60, Linear(0, 100), "CDN hit ratio", "%";
         /// The share of requests for one hot key. They go to one cache machine and one shard. Its writes take turns.
@@ -244,9 +244,9 @@ kernel::knobs! {
         minor picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
         /// How long data is kept.
         minor years: u8 = 10, Linear(1, 100), "Years kept";
-        /// The ten-thousandths that are added to “Reads a day”.
+        /// The ten-thousandths that are added to “Daily reads per user”.
         minor reads_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a read";
-        /// The ten-thousandths that are added to “Writes a day”.
+        /// The ten-thousandths that are added to “Daily writes per user”.
         minor writes_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a write";
         /// The ten-thousandths that are added to “Cached records of a user”.
         minor cached_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a cached record";
@@ -259,7 +259,7 @@ kernel::knobs! {
 pub const SHEET_KNOBS: usize = 9;
 
 /// A number of two knobs: its whole part, and its fraction.
-pub fn mixed(whole: u16, fraction: u16) -> f64 {
+fn mixed(whole: u16, fraction: u16) -> f64 {
     f64::from(whole) + f64::from(fraction) / PARTS as f64
 }
 
@@ -283,7 +283,8 @@ impl Architecture {
     pub(super) fn new(values: &[i64]) -> Result<Architecture, String> {
         let design = Design::try_read(values)?;
         if !design.has_reads() && !design.has_writes() {
-            Err("The users send nothing. Raise “Reads a day” or “Writes a day”.".into())
+            Err("The users send nothing. Raise “Daily reads per user” or “Daily writes per user”."
+                .into())
         } else if !design.is_manual() && design.rate() * f64::from(design.spike) > MOST_RATE {
             Err("This lab simulates at most 100,000 requests a second. Lower “Daily users”, their requests, or \
                  “Spike”."
@@ -389,7 +390,12 @@ impl Design {
             return 0.0;
         }
         let links = self.users as f64 * self.daily_writes() * 365.0 * f64::from(self.years);
-        (links / 62u64.pow(self.code_length.into()) as f64).min(0.99)
+        (links / self.codes()).min(0.99)
+    }
+
+    /// The number of all codes of this length.
+    pub(super) fn codes(&self) -> f64 {
+        62u64.pow(self.code_length.into()) as f64
     }
 
     /// The number of groups of servers that do not help each other.

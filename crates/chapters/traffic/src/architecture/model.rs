@@ -20,6 +20,14 @@ const METRICS: &[Metric<Architecture>] = &[Metric {
     }),
 }];
 
+/// The labels of the latencies. An error or a refusal ends a request early, so it is left out.
+const LATENCIES: [&str; 4] = [
+    "mean latency of answers and time-outs",
+    "p50 of answers and time-outs",
+    "p95 of answers and time-outs",
+    "p99 of answers and time-outs",
+];
+
 impl Architecture {
     /// Whether a search kills this machine. All others are like one of these: the first two of a part, and of each
     /// microservice.
@@ -107,7 +115,8 @@ impl Model for Architecture {
             figure("answered", "answered", Some(all.answered as f64), ""),
             figure("stored", "writes stored", Some(all.stored as f64), ""),
         ];
-        figures.extend(all.latencies.figures());
+        let latencies = all.latencies.figures().into_iter().zip(LATENCIES);
+        figures.extend(latencies.map(|(figure, label)| Figure { label, ..figure }));
         figures.push(figure("utilisation", "highest utilisation", utilisation, "%"));
         figures.push(figure(
             "cost",

@@ -109,6 +109,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Read-through",
+        "Write-around",
+        "Refresh-ahead",
+        "Eviction",
+        "One of four caches dies",
+        "Two writers set the cache",
+        "What write-back risks",
+        "Lamport’s cache",
+    ],
+    &[
+        ("Make it stale", &[]),
+        ("Stop the stampede", &["There are at most 45 misses"]),
+        ("Beat the lease", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "make-it-stale",

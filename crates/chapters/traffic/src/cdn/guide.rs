@@ -106,6 +106,22 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "An edge stops",
+        "A stampede",
+        "A scan empties the cache",
+        "A machine of an edge stops",
+        "The origin stops",
+        "More room, more hits",
+    ],
+    &[
+        ("The wrong language", &[]),
+        ("Spare the origin", &["The origin gets at most 65 requests"]),
+        ("Outrun the purge", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "wrong-language",

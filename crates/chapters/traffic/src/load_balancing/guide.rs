@@ -103,6 +103,22 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Many users behind one proxy",
+        "Sleeping connections",
+        "A crash during a GET",
+        "A crash during a POST",
+        "Hashing by modulo",
+        "The power of two choices",
+    ],
+    &[
+        ("Pay twice", &[]),
+        ("Stop the errors", &["At most 15 requests fail"]),
+        ("Old counts, slow server", &["The mean response time is at most 5 s"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "pay-twice",

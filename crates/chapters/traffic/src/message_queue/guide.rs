@@ -117,6 +117,25 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Deleting before the work",
+        "A queue without order",
+        "No dead-letter queue",
+        "Backpressure",
+        "A deadline and the wait",
+        "Deliveries and the time-out",
+        "How p99 grows with the work",
+        "How many dead letters",
+        "A late delete is refused",
+    ],
+    &[
+        ("Pay twice", &[]),
+        ("Long work", &["No write is duplicated", "The payment is charged within 13,000 ms"]),
+        ("In time", &["p99 is at most 500 ms"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "pay-twice",

@@ -102,6 +102,32 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "An atomic count",
+        "nginx without a burst",
+        "nginx with a burst",
+        "nginx with nodelay",
+        "nginx with two stages",
+        "The sliding log",
+        "The sliding counter",
+        "Refusals below the limit",
+    ],
+    &[
+        ("Twice the limit", &[]),
+        ("An exact limit", &["At most 5 pass in any 5 seconds", "At least 5 pass without a wait"]),
+        (
+            "Load the page",
+            &[
+                "No request is refused",
+                "At least 6 pass without a wait",
+                "At most 8 pass without a wait",
+                "All 12 requests are sent",
+            ],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice-the-limit",

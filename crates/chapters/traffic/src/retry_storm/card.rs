@@ -141,6 +141,7 @@ impl Lab for RetryStorm {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {

@@ -113,6 +113,24 @@ pub const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Retries in five layers",
+        "Back-off is not enough",
+        "A retry budget",
+        "Deadlines",
+        "A queue that is too long",
+        "Emptying the queue",
+        "The load at which it stays down",
+        "The tail of one queue",
+    ],
+    &[
+        ("Fewer retries", &["The server recovers within 12 s"]),
+        ("Start a storm", &["At least 200 tries pile up"]),
+        ("Nearly full", &["At least 1,000 requests are answered", "No request fails"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "fewer-retries",

@@ -114,6 +114,29 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &["All coordinators crash", "One rider", "Five services", "A bad network"],
+    &[
+        (
+            "Only the saga commits",
+            &[
+                "The saga commits the order",
+                "Two-phase commit does not commit it",
+                "Three-phase commit does not commit it",
+            ],
+        ),
+        ("Half an order", &[]),
+        (
+            "Far apart",
+            &[
+                "Two-phase commit commits the order",
+                "Three-phase commit commits it",
+                "The saga commits it",
+            ],
+        ),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "saga-alone",

@@ -45,6 +45,7 @@ impl Lab for Saga {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const MEASURE: Length = Length {

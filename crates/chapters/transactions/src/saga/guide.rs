@@ -118,6 +118,18 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A service crashes",
+        "Choreography",
+        "No idempotency key",
+        "A compensation overtakes",
+        "Every order of events",
+        "A bad network",
+    ],
+    &[("A step done twice", &[]), ("An abandoned dish", &[]), ("More patience", &[])],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice",

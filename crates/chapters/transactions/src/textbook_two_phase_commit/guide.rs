@@ -91,6 +91,17 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Take the steps yourself",
+        "An abort after all are prepared",
+        "The published 288 states",
+        "Identical managers",
+        "A commit that does not wait",
+    ],
+    &[("All commit", &[]), ("Make them disagree", &[]), ("Abort anyway", &[])],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "all-commit",

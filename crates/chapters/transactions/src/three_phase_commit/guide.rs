@@ -86,6 +86,21 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A crash between pre-commits",
+        "Each service decides alone",
+        "A perfect failure detector",
+        "The proof that nobody waits",
+        "Time-outs break it",
+    ],
+    &[
+        ("Commit without the coordinator", &[]),
+        ("Half an order without a crash", &[]),
+        ("A slow network", &[]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "commit-without-it",

@@ -119,6 +119,23 @@ pub(super) const TRIES: &[Stop] = &[
     ),
 ];
 
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A lost vote",
+        "A lost decision",
+        "The services ask each other",
+        "A commit that is not on disk",
+        "A vote that is not on disk",
+        "A bad network",
+        "Real servers, real crashes",
+    ],
+    &[
+        ("Keep the locks held", &[]),
+        ("Impatient services", &[]),
+        ("Twelve messages", &["At most 12 messages are sent"]),
+    ],
+);
+
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "locks-stay-held",

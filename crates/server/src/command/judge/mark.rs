@@ -14,6 +14,8 @@ use crate::command::recipe::address;
 pub struct Mark {
     pub lab: &'static str,
     pub task: Assignment,
+    /// The words of the task's goals.
+    pub goals: Vec<String>,
     pub ruling: Ruling,
 }
 
@@ -77,7 +79,8 @@ impl Marker {
         if let Some(link) = link.filter(|_| !ruling.outcome.is_solved()) {
             check_whole(entry, &task, &start, link)?;
         }
-        Ok(Mark { lab: entry.card.slug, task, ruling })
+        let goals = task.checklist(entry).map_err(damaged)?.into_iter().map(|it| it.1).collect();
+        Ok(Mark { lab: entry.card.slug, task, goals, ruling })
     }
 
     /// The task against which a link is judged.

@@ -1,5 +1,6 @@
 //! Verdicts as text and as JSON.
 
+use lab_kit::guide::Finding;
 use serde_json::{Value, json};
 
 use super::mark::{Mark, Unjudged};
@@ -22,7 +23,13 @@ pub fn mark_text(mark: &Mark) -> String {
         format!("{}: {}\n", if outcome.is_solved() { "solved" } else { "NOT SOLVED" }, task.ask);
     let mut line = |what: &str, words: &str| text += &format!("  {what:<8} {}\n", printable(words));
     outcome.moves.iter().for_each(|words| line("move", words));
-    outcome.goals.iter().for_each(|(met, how)| line(if *met { "met" } else { "not met" }, how));
+    for (goal, Finding { is_met, value, note, .. }) in mark.goals.iter().zip(&mark.ruling.findings)
+    {
+        line(if *is_met { "met" } else { "not met" }, &format!("{goal}: {value}"));
+        if !note.is_empty() {
+            line("", note);
+        }
+    }
     outcome.foul.iter().for_each(|foul| line("rule", foul));
     line("seeds", &mark.ruling.scope());
     mark.missed().iter().for_each(|link| line("missed", link));
@@ -30,8 +37,12 @@ pub fn mark_text(mark: &Mark) -> String {
 }
 
 pub fn mark_json(mark: &Mark) -> Value {
-    let (Mark { lab, task, ruling }, outcome) = (mark, &mark.ruling.outcome);
-    let goals = outcome.goals.iter().map(|(met, how)| json!({ "met": met, "outcome": how }));
+    let (Mark { lab, task, goals, ruling }, outcome) = (mark, &mark.ruling.outcome);
+    let goals = goals.iter().zip(&ruling.findings).zip(&outcome.goals).map(
+        |((goal, finding), (met, how))| {
+            json!({ "goal": goal, "value": finding.value, "met": met, "outcome": how })
+        },
+    );
     json!({
         "lab": lab,
         "task": task.ask,

@@ -205,18 +205,19 @@ impl<'a> Load<'a> {
         system.check()?;
 
         let millis = |time: Duration| time.as_secs_f64() * 1e3;
-        let mut latencies: Vec<f64> =
-            ended.iter().filter_map(|it| it.latency).map(millis).collect();
+        // As in the model, a time-out counts as a latency.
+        let waited = |it: &Ended| it.latency.or(it.has_timed_out.then_some(timeout));
+        let mut latencies: Vec<f64> = ended.iter().filter_map(waited).map(millis).collect();
         latencies.sort_unstable_by(f64::total_cmp);
-        let answered = latencies.len();
+        let answered = ended.iter().filter(|it| it.latency.is_some()).count();
         let ratio = |sum: f64, count: usize| (count > 0).then(|| sum / count as f64);
         let percentile = |percent: usize| {
-            latencies.get((answered * percent).div_ceil(100).checked_sub(1)?).copied()
+            latencies.get((latencies.len() * percent).div_ceil(100).checked_sub(1)?).copied()
         };
         let outcome = Outcome {
             answered: Some(answered as f64),
             answered_share: ratio(answered as f64 * 100.0, ended.len()),
-            mean: ratio(latencies.iter().sum(), answered),
+            mean: ratio(latencies.iter().sum(), latencies.len()),
             p50: percentile(50),
             p99: percentile(99),
             utilisation,
@@ -230,6 +231,7 @@ impl<'a> Load<'a> {
 struct Ended {
     lateness: Duration,
     latency: Option<Duration>,
+    has_timed_out: bool,
 }
 
 struct Clients<'a> {
@@ -261,9 +263,10 @@ impl Clients<'_> {
             let lateness = due.elapsed();
             let answer =
                 tokio::time::timeout_at((due + timeout).into(), client.send(request)).await;
+            let has_timed_out = answer.is_err();
+            let latency = answer.ok().flatten().map(|_| due.elapsed());
             // The run may be over.
-            let _ = tell
-                .send(Ended { lateness, latency: answer.ok().flatten().map(|_| due.elapsed()) });
+            let _ = tell.send(Ended { lateness, latency, has_timed_out });
         });
     }
 }

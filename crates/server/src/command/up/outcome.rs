@@ -11,7 +11,7 @@ pub struct Outcome {
     pub answered: Option<f64>,
     /// In percent.
     pub answered_share: Option<f64>,
-    /// In milliseconds, of the answered requests.
+    /// In milliseconds, of the requests that were answered or have timed out.
     pub mean: Option<f64>,
     pub p50: Option<f64>,
     pub p99: Option<f64>,

@@ -205,6 +205,12 @@ impl Engine<'_, '_> {
             self.state.observer.ended(it.born, Some(failure));
         }
         self.state.gauges.0.open.failed += 1;
+        if failure == Failure::Overload {
+            // Left out, the slowest requests would make an overload look fast.
+            let waited = Span::micros((self.state.now - it.born) / 1_000);
+            self.state.gauges.0.open.timed_out += 1;
+            self.state.gauges.0.open.latencies.record(waited.max(self.design.timeout));
+        }
         self.state.gauges.0.open.failed_writes += u64::from(it.request.is_write);
         if let Some(part) = self.state.observer.cause(failure) {
             self.state.gauges.0.failed_while_dead[part as usize] += 1;

@@ -71,6 +71,14 @@ fn twice_the_users_overload_the_part_that_the_stop_names() {
 }
 
 #[test]
+fn an_overload_never_improves_the_p99() {
+    for stop in &STORY[..5] {
+        let p99 = gauges(&reach(stop)).reading.latencies.percentile(99).expect(stop.say);
+        assert!(p99 > Span::millis(990), "{p99}: {}", stop.say);
+    }
+}
+
+#[test]
 fn the_causes_of_the_overloads_are_those_that_the_stops_name() {
     let cached = reach(&STORY[2]);
     let total = &gauges(&cached).total;

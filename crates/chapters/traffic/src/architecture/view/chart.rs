@@ -17,6 +17,8 @@ use widgets::tag::Tag;
 const STRETCH: u32 = 20;
 /// The distance between two labels.
 const LINE: f64 = 12.0;
+/// The distance by which the name of an event may pass the right edge of a wide chart.
+const OVERHANG: f64 = 60.0;
 
 /// A count of each window.
 type Series = fn(&Point) -> u32;
@@ -130,35 +132,42 @@ fn names(plot: &Plot<'_>, top: f64, fleet: Option<f64>) -> Option<Tag> {
 
 /// The instants at which the load rose, or a machine died or came back.
 fn events(reading: &Reading<'_>, plot: &Plot<'_>, is_wide: bool) -> Tag {
+    let recent = reading.frame.recent;
+    // A restart's name must not take the room of a death's.
+    let last_death = recent.iter().rev().find(|told| matches!(told.fact, Fact::Died { .. }));
     // In a low chart the names of the series stand as high as these words.
     let latest = plot.points.last().filter(|_| !is_wide);
-    let end = latest.map_or(plot.rect.right(), |last| plot.x(last.nth.into()));
-    let mut free = plot.rect.x;
+    let end = latest.map_or(plot.rect.right() + OVERHANG, |last| plot.x(last.nth.into()));
+    // The place from which each row of names is free.
+    let mut rows = vec![plot.rect.x; if is_wide { 2 } else { 1 }];
     let mark = |told: &kernel::Told<Fact>| {
         let (words, colour) = match told.fact {
             Fact::SpikeBegan { factor } => (format!("× {factor}"), Colour::Wait),
             Fact::Posted { .. } => ("post".into(), Colour::Wait),
-            Fact::Died { .. } if !is_wide => ("crash".into(), Colour::Lost),
+            Fact::Died { id } if !is_wide => (id.part.name().into(), Colour::Lost),
             Fact::Died { id } => ([id.part.name(), " dies"].concat(), Colour::Lost),
-            Fact::Restarted { .. } => ("restart".into(), Colour::Soft),
+            Fact::Restarted { .. } if last_death.is_none_or(|death| death.at < told.at) => {
+                ("restart".into(), Colour::Soft)
+            }
+            Fact::Restarted { .. } => (String::new(), Colour::Soft),
             _ => return None,
         };
         let x =
             plot.x(told.at.as_micros() as f64 / WINDOW.as_micros() as f64).min(plot.rect.right());
-        let words = label(Place::new(x + 3.0, plot.rect.y + 1.0), words)
-            .start()
-            .note()
-            .colour(colour)
-            .halo();
-        let has_room = x >= free && x + words.width() < end;
-        if has_room {
-            free = x + words.width() + 4.0;
-        }
+        let row = rows.iter().position(|free| x >= *free).filter(|_| !words.is_empty());
+        let words = row.and_then(|row| {
+            let at = Place::new(x + 3.0, plot.rect.y + 1.0 + LINE * row as f64);
+            let words = label(at, words).start().note().colour(colour).halo();
+            (x + words.width() < end).then(|| {
+                rows[row] = x + words.width() + 4.0;
+                words
+            })
+        });
         let rule = path(&[('M', &[x, plot.rect.y - 4.0]), ('V', &[plot.rect.bottom()])]);
         let rule = tag!(path, class: ["arch-event ", colour.class()].concat(), d: rule);
-        (x >= plot.rect.x).then(|| tag!(g).child(rule).maybe(has_room.then_some(words)))
+        (x >= plot.rect.x).then(|| tag!(g).child(rule).maybe(words))
     };
-    tag!(g).children(reading.frame.recent.iter().filter_map(mark))
+    tag!(g).children(recent.iter().filter_map(mark))
 }
 
 /// The latest facts, the newest at the bottom.

@@ -4,25 +4,43 @@ use super::layout::Layout;
 use super::reading::{Reading, capital};
 use crate::architecture::caveats;
 use crate::architecture::formulas::mean_latency;
+use crate::architecture::gauges::Tally;
 use crate::architecture::parts::Part;
 use crate::architecture::state::Status;
 use crate::architecture::words::{Fact, Whole};
+use kernel::Span;
 use kernel::decimal::fixed;
-use lab_kit::measure::numbers::{duration, large, percentage, rounded};
+use lab_kit::guide::figure_text;
+use lab_kit::measure::numbers::{amount, duration, large, percentage, rounded};
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Rect, Size, label};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
 
-pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
+/// A figure's value, its name and its colour.
+type Shown = (String, String, Colour);
+
+/// The figures are those of the latest seconds, or of the whole run.
+pub fn draw(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     let canvas = layout.canvas;
-    let (words, colour) = verdict(reading);
+    let whole = is_whole.then(|| reading.state.gauges.0.so_far());
+    let (words, colour) = match (verdict(reading), &whole) {
+        ((_, Colour::Ok), Some(whole)) if whole.failed > 0 => {
+            let share = percentage(whole.share(whole.failed).unwrap_or(0.0) / 100.0);
+            (format!("It keeps up now, but {share} have failed"), Colour::Wait)
+        }
+        (verdict, _) => verdict,
+    };
+    let figures = match &whole {
+        Some(whole) => judged(reading, whole, layout),
+        None => latest(reading, layout),
+    };
     let sizes = canvas.pick([Size::Large, Size::Normal], [Size::Normal, Size::Small]);
     let fits = sizes[0].fitting(&[&words], canvas.width).is_some();
     let title = label(Place::new(canvas.width / 2.0, canvas.pick(18.0, 9.0)), words);
     let row = canvas.pick(Rect::new(90.0, 40.0, 520.0, 42.0), Rect::new(0.0, 36.0, 340.0, 28.0));
-    let figure = |(nth, (value, name, colour)): (usize, (String, &'static str, Colour))| {
+    let figure = |(nth, (value, name, colour)): (usize, Shown)| {
         let column = row.column(nth, 4, 0.0);
         tag!(g, class: canvas.pick("arch-figure large", "arch-figure"))
             .child(label(column.at(0.5, 0.25), value).bold().colour(colour))
@@ -30,14 +48,16 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
     };
     let rule =
         path(&[('M', &[4.0, row.bottom() + canvas.pick(8.0, 3.0)]), ('H', &[canvas.width - 4.0])]);
+    let period = (canvas.is_wide && !reading.design.is_manual()).then(|| {
+        let words = if is_whole { "whole run" } else { "last 2 s" };
+        label(Place::new(12.0, row.at(0.0, 0.25).y), words).start().note()
+    });
     tag!(g)
+        .maybe(period)
         .child(title.size(sizes[usize::from(!fits)]).bold().colour(colour))
-        .child(
-            tag!(g, class: "arch-figures")
-                .children(figures(reading, layout).into_iter().enumerate().map(figure)),
-        )
+        .child(tag!(g, class: "arch-figures").children(figures.into_iter().enumerate().map(figure)))
         .child(tag!(path, class: "hairline", d: rule))
-        .child(load(reading, layout))
+        .child(load(reading, layout, is_whole))
 }
 
 /// One line on how the system is doing: the cause, and then the effect.
@@ -127,34 +147,63 @@ fn of_request(reading: &Reading<'_>) -> (String, Colour) {
     }
 }
 
-fn figures(reading: &Reading<'_>, layout: &Layout) -> [(String, &'static str, Colour); 4] {
+/// The figures of the latest seconds.
+fn latest(reading: &Reading<'_>, layout: &Layout) -> [Shown; 4] {
     let (design, tally) = (reading.design, reading.tally);
-    let latency = |percentile| {
-        tally.latencies.percentile(percentile).map_or("–".into(), |it| duration(it.as_secs_f64()))
-    };
-    let share = tally.share(tally.answered);
-    let colour = match share {
-        Some(99.0..) | None => Colour::Ink,
-        Some(_) if tally.failed < tally.refused => Colour::Wait,
-        Some(_) => Colour::Lost,
-    };
+    let written = |it: Option<Span>| it.map_or("–".into(), |it| duration(it.as_secs_f64()));
+    let share = tally.share(tally.answered).map_or("–".into(), |it| percentage(it / 100.0));
     // The CDN is paid by the request, so a spike raises its price.
     let more = if reading.state.is_spike { f64::from(design.spike - 1) } else { 0.0 };
     let cost = design.cost(reading.state.running().into()) + more * design.price(Part::Cdn, 0.0);
     [
-        (latency(50), "p50 latency", Colour::Ink),
-        (latency(99), "p99 latency", Colour::Ink),
-        (share.map_or("–".into(), |it| percentage(it / 100.0)), "answered", colour),
-        (
-            ["$", &rounded(cost)].concat(),
-            layout.canvas.pick("a month, no disks", "a month"),
-            Colour::Ink,
-        ),
+        latency(tally, 50, written),
+        latency(tally, 99, written),
+        answered(tally, share),
+        price(cost, layout),
     ]
 }
 
+/// The figures of the whole run, written as the goals of a task have them.
+fn judged(reading: &Reading<'_>, whole: &Tally, layout: &Layout) -> [Shown; 4] {
+    let written = |it: Option<Span>| figure_text(it.map(|it| it.as_micros() as f64 / 1e3), "ms");
+    [
+        latency(whole, 95, written),
+        latency(whole, 99, written),
+        answered(whole, figure_text(whole.share(whole.answered), "%")),
+        price(reading.design.cost(whole.servers(reading.design)), layout),
+    ]
+}
+
+/// A percentile. Its name says when it is a time-out, or leaves out many errors and refusals.
+fn latency(tally: &Tally, percentile: u8, written: fn(Option<Span>) -> String) -> Shown {
+    let counted = tally.answered + tally.timed_out;
+    let left_out = tally.failed - tally.timed_out + tally.refused;
+    let (name, colour) = match () {
+        () if tally.timed_out * 100 > counted * u64::from(100 - percentile) => {
+            (": time-out", Colour::Lost)
+        }
+        () if left_out * 200 > counted => (" of answers", Colour::Ink),
+        () => (" latency", Colour::Ink),
+    };
+    (written(tally.latencies.percentile(percentile)), format!("p{percentile}{name}"), colour)
+}
+
+fn answered(tally: &Tally, written: String) -> Shown {
+    let colour = match tally.share(tally.answered) {
+        Some(99.0..) | None => Colour::Ink,
+        Some(_) if tally.failed < tally.refused => Colour::Wait,
+        Some(_) => Colour::Lost,
+    };
+    (written, "answered".into(), colour)
+}
+
+fn price(dollars: f64, layout: &Layout) -> Shown {
+    let name = layout.canvas.pick("a month, no disks", "a month");
+    (["$", &rounded(dollars)].concat(), name.into(), Colour::Ink)
+}
+
 /// The users and their requests, and what the run gives away or else the mean latency by a formula.
-fn load(reading: &Reading<'_>, layout: &Layout) -> Tag {
+fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     let (design, is_spike) = (reading.design, reading.state.is_spike);
     let factor = if is_spike { design.spike } else { 1 };
     let (users, rate) = (
@@ -163,6 +212,7 @@ fn load(reading: &Reading<'_>, layout: &Layout) -> Tag {
     );
     let colour = if is_spike { Colour::Wait } else { Colour::Ink };
     let spike = if is_spike { format!("spike × {factor}: ") } else { String::new() };
+    let each = amount(design.daily_reads() + design.daily_writes());
     let means = mean_latency(design).ok().map(|formula| {
         let measured = reading.state.gauges.0.so_far().latencies.mean();
         let measured = measured.map_or("–".into(), |mean| fixed(mean.as_secs_f64() * 1e3, 1));
@@ -177,15 +227,22 @@ fn load(reading: &Reading<'_>, layout: &Layout) -> Tag {
             Some((mean, formula)) => {
                 format!("{rate} requests/s · mean {mean} ms, formula {formula} ms")
             }
-            None => format!("{users} daily users · {spike}{rate} requests/s"),
+            None if is_spike => format!("{users} daily users · {spike}{rate} requests/s"),
+            None => format!("{users} users × {each} requests a day = {rate}/s"),
         };
-        let colour = if caveat.is_some() { Colour::Wait } else { colour };
+        let words = if is_whole { "below: the figures of the whole run".into() } else { words };
+        let colour = if caveat.is_some() && !is_whole { Colour::Wait } else { colour };
         return group.child(label(Place::new(170.0, 25.0), words).size(Size::Small).colour(colour));
     }
     let line = |y, words: String| label(Place::new(12.0, y), words).start();
     let (first, second) = match design.is_manual() {
         true => ("Single requests".into(), "no other load".into()),
-        false => (format!("{users} daily users"), format!("{spike}{rate} requests a second")),
+        false if is_spike => {
+            (format!("{users} daily users"), format!("{spike}{rate} requests a second"))
+        }
+        false => {
+            (format!("{users} daily users"), format!("{each} requests a day each: {rate} a second"))
+        }
     };
     let second = line(139.0, second).colour(colour);
     let means = means.map(|(mean, formula)| {

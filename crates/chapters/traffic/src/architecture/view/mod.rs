@@ -1,6 +1,7 @@
 //! The picture: the whiteboard diagram of a design.
 
 mod chart;
+mod codes;
 mod heading;
 mod layout;
 mod links;
@@ -13,6 +14,7 @@ mod steps;
 mod weak_points;
 mod wires;
 
+use super::briefs::{CODES, WHOLE_RUN};
 use super::knobs::Architecture;
 use super::parts::Part;
 use kernel::Frame;
@@ -43,9 +45,16 @@ impl View for Architecture {
     ];
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let (reading, layout) = (Reading::of(frame), Layout::new(Canvas::of(scene.width)));
+        if topic == CODES {
+            return codes::draw(frame.model, layout.canvas).into();
+        }
         let drawing = tag!(g)
-            .child(heading::draw(&reading, &layout))
+            .child(heading::draw(&reading, &layout, topic == WHOLE_RUN))
             .child(wires::draw(&reading, &layout))
             .child(places::draw(&reading, &layout))
             .child(chart::draw(&reading, &layout));

@@ -8,7 +8,7 @@ use lab_kit::measure::numbers::{amount, counted};
 
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let design = subject.design;
-    let exact = Estimate::new(design, Rounding::Exact);
+    let exact = Estimate::new(subject, Rounding::Exact);
     let lookups = counted(design.lookups(), "lookup");
     let (write, stores, read, answers) = if subject.is_shortener() {
         let redirects = format!("redirects with status {}", design.redirect.name());

@@ -1,6 +1,8 @@
 //! The content of a step, as plain data. The page and the Markdown file show the same blocks.
 
 use super::measured::Measured;
+use super::paper::Typed;
+use super::quantity::Quantity;
 use crate::architecture::knobs::{Architecture, Design};
 use crate::architecture::parts::Part;
 use kernel::{Knob, Span};
@@ -13,9 +15,27 @@ pub const NO_NUMBER: &str = "–";
 pub struct Subject<'a> {
     pub design: &'a Architecture,
     pub measured: Option<&'a Measured>,
+    /// The values of the estimation sheet that the run does not have.
+    pub paper: &'a [Typed],
 }
 
 impl Subject<'_> {
+    /// The value of a field: that on paper, or else the design's.
+    pub fn value(self, key: &str) -> i64 {
+        let typed = self.paper.iter().find(|it| it.0 == key);
+        typed.map_or_else(|| Quantity::of(key).get(self.design.values()), |it| it.1)
+    }
+
+    /// The same as a number of the knob's unit.
+    pub fn number(self, key: &str) -> f64 {
+        Quantity::of(key).number(self.value(key))
+    }
+
+    /// The same design without the values on paper.
+    pub fn as_run(self) -> Self {
+        Subject { paper: &[], ..self }
+    }
+
     /// The cell of a measured number.
     pub fn cell(self, text: impl FnOnce(&Measured) -> String) -> String {
         self.measured.map_or(NO_NUMBER.to_owned(), text)

@@ -13,7 +13,7 @@ const ID_SIZE: f64 = 8.0;
 
 pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let design = subject.design;
-    let exact = Estimate::new(design, Rounding::Exact);
+    let exact = Estimate::new(subject, Rounding::Exact);
     let years = counted(design.years, "year");
     let shard = format!(
         "After {years}, each database machine holds {} of records. The database has {}, and each replica is a \

@@ -1,6 +1,6 @@
 //! The arithmetic of an estimate, exact and rounded as on paper, and that of random codes.
 
-use crate::architecture::knobs::{Design, mixed};
+use super::content::Subject;
 use std::f64::consts::LN_2;
 
 pub const SECONDS_A_DAY: f64 = 86_400.0;
@@ -64,22 +64,22 @@ pub struct Estimate {
 }
 
 impl Estimate {
-    pub fn new(design: &Design, rounding: Rounding) -> Estimate {
-        let of_all = |of_one: f64| design.users as f64 * rounding.factor(of_one);
+    pub fn new(subject: Subject<'_>, rounding: Rounding) -> Estimate {
+        let field = |key| subject.number(key);
+        let of_all = |of_one: f64| field("users") * rounding.factor(of_one);
         let rate = |a_day: f64| of_all(a_day) / rounding.divisor(SECONDS_A_DAY);
-        let records = |count: f64| of_all(count * f64::from(design.record_size));
-        let (reads, writes) = (rate(design.daily_reads()), rate(design.daily_writes()));
-        let cache = records(mixed(design.cached, design.cached_fraction));
-        let pictures = mixed(design.pictures.into(), design.pictures_fraction);
+        let records = |count: f64| of_all(count * field("record-size"));
+        let (reads, writes) = (rate(field("reads")), rate(field("writes")));
+        let cache = records(field("cached"));
         Estimate {
             reads,
             writes,
-            records_a_day: records(design.daily_writes()),
-            pictures_a_day: of_all(pictures * f64::from(design.picture_size) / 100.0),
-            days: rounding.factor(DAYS_A_YEAR) * f64::from(design.years),
+            records_a_day: records(field("writes")),
+            pictures_a_day: of_all(field("pictures") * field("picture-size") / 100.0),
+            days: rounding.factor(DAYS_A_YEAR) * field("years"),
             cache,
-            cache_machines: (cache / (f64::from(design.memory) * 1e9)).ceil(),
-            busy_cores: (reads + writes) * f64::from(design.work) / 1e6,
+            cache_machines: (cache / (field("memory") * 1e9)).ceil(),
+            busy_cores: (reads + writes) * field("work") / 1e6,
         }
     }
 
@@ -116,9 +116,14 @@ mod tests {
     use super::*;
     use crate::architecture::view::steps::content::tests::design;
 
+    fn example(rounding: Rounding) -> Estimate {
+        let design = &design("users=250000000");
+        Estimate::new(Subject { design, measured: None, paper: &[] }, rounding)
+    }
+
     #[test]
     fn the_example_has_its_exact_numbers() {
-        let it = Estimate::new(&design("users=250000000"), Rounding::Exact);
+        let it = example(Rounding::Exact);
         assert_eq!(
             [it.requests(), it.reads, it.writes].map(f64::round),
             [20_255.0, 14_468.0, 5_787.0]
@@ -130,7 +135,7 @@ mod tests {
 
     #[test]
     fn the_example_has_its_numbers_on_paper() {
-        let it = Estimate::new(&design("users=250000000"), Rounding::Paper);
+        let it = example(Rounding::Paper);
         assert_eq!((it.requests(), it.busy_cores), (17_500.0, 175.0));
         assert_eq!((it.records_a_day, it.pictures_a_day, it.days), (250e9, 7.5e12, 4_000.0));
         assert_eq!((it.cache, it.cache_machines), (750e9, 10.0));

@@ -1,8 +1,8 @@
 //! The control of one knob: a text field with its message, or a row of choices.
 
 use super::content::knob;
+use super::paper::Typed;
 use super::quantity::{Quantity, Reading};
-use crate::architecture::knobs::{Architecture, Design};
 use kernel::Range;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -10,57 +10,27 @@ use widgets::tag;
 use yew::html::onblur;
 use yew::prelude::*;
 
-/// The design with some knobs turned, if it can be simulated.
-fn turned(design: &Architecture, turns: &[(usize, i64)]) -> Result<Architecture, String> {
-    let mut values = design.values().to_vec();
-    for &(nth, value) in turns {
-        values[nth] = value;
-    }
-    Architecture::new(&values)
-}
-
-/// The turns that give a field its value. They come one by one, so the design between two must be valid too.
-pub fn turns(design: &Architecture, key: &str, value: i64) -> Vec<String> {
-    let mut turns = Quantity::of(key).split(value);
-    if turned(design, &turns[..1]).is_err() {
-        turns.reverse();
-    }
-    turns.retain(|&(nth, value)| design.values()[nth] != value);
-    turns.iter().map(|&(nth, value)| format!("{}={value}", Design::KNOBS[nth].key)).collect()
-}
-
-/// The value that a text gives a field, if the whole design can be simulated with it.
-pub fn accept(design: &Architecture, key: &str, text: &str) -> Result<Reading, String> {
-    let quantity = Quantity::of(key);
-    let build = |value| turned(design, &quantity.split(value));
-    let reading = quantity.read(text)?;
-    let (mut good, mut bad) = (quantity.get(design.values()), reading.value);
-    let Err(why) = build(bad) else { return Ok(reading) };
-    if bad < good {
-        return Err(why);
-    }
-    while bad - good > 1 {
-        let middle = good.midpoint(bad);
-        *if build(middle).is_ok() { &mut good } else { &mut bad } = middle;
-    }
-    Err(format!("{why} With the other settings, the most is {}.", quantity.write(good)))
-}
-
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    pub design: Architecture,
     /// The knob's key.
     pub name: &'static str,
+    pub value: i64,
+    /// Whether it takes values that its knob cannot hold.
+    pub is_on_paper: bool,
+    /// Hears a number that was typed.
+    pub on_number: Callback<Typed>,
+    /// Hears a choice, as the turn of its knob.
     pub act: Callback<String>,
 }
 
 impl Props {
-    fn value(&self) -> i64 {
-        Quantity::of(self.name).get(self.design.values())
+    fn read(&self, text: &str) -> Result<Reading, String> {
+        let quantity = Quantity::of(self.name);
+        if self.is_on_paper { quantity.read_on_paper(text) } else { quantity.read(text) }
     }
 }
 
-/// A field turns its knob on Enter, or when it loses the focus.
+/// A field gives its value on Enter, or when it loses the focus.
 #[derive(Default)]
 pub struct Field {
     /// The typed text, until the knob has it.
@@ -85,7 +55,7 @@ impl Component for Field {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        if (ctx.props().name, ctx.props().value()) != (old.name, old.value()) {
+        if (ctx.props().name, ctx.props().value) != (old.name, old.value) {
             let rounded = self.rounded.take().filter(|_| ctx.props().name == old.name);
             *self = Field { rounded, ..Field::default() };
         }
@@ -96,13 +66,11 @@ impl Component for Field {
         let props = ctx.props();
         match (msg, &self.draft) {
             (Msg::Typed(text), _) => self.draft = Some(text),
-            (Msg::Finished, Some(text)) => match accept(&props.design, props.name, text) {
+            (Msg::Finished, Some(text)) => match props.read(text) {
                 Ok(Reading { value, is_rounded }) => {
                     let rounded = is_rounded.then(|| (text.trim().to_owned(), value));
                     *self = Field { rounded, ..Field::default() };
-                    for turn in turns(&props.design, props.name, value) {
-                        props.act.emit(turn);
-                    }
+                    props.on_number.emit((props.name, value));
                 }
                 Err(message) => self.message = Some(message),
             },
@@ -117,10 +85,9 @@ impl Component for Field {
         if let Range::Choice(names) = knob.range {
             return choices(props, knob.label, names);
         }
-        let text =
-            self.draft.clone().unwrap_or_else(|| Quantity::of(knob.key).write(props.value()));
+        let text = self.draft.clone().unwrap_or_else(|| Quantity::of(knob.key).write(props.value));
         let rounded =
-            self.rounded.as_ref().filter(|it| it.1 == props.value() && self.draft.is_none());
+            self.rounded.as_ref().filter(|it| it.1 == props.value && self.draft.is_none());
         let note = |(typed, _): &(String, i64)| {
             tag!(p, class: "design-note", role: "status").text(format!("Rounded from {typed}."))
         };
@@ -151,7 +118,7 @@ impl Component for Field {
 fn choices(props: &Props, label: &'static str, names: &'static [&'static str]) -> Html {
     let button = |(value, name): (i64, &&'static str)| {
         let (act, turn) = (props.act.clone(), format!("{}={name}", props.name));
-        let is_chosen = value == props.value();
+        let is_chosen = value == props.value;
         tag!(button, "aria-pressed": is_chosen.to_string())
             .on_click(move |_| act.emit(turn.clone()))
             .text(name.replace('-', " "))

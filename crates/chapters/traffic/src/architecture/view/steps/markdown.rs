@@ -19,7 +19,8 @@ pub fn document(subject: Subject<'_>, site: &str) -> String {
     ];
     for (number, step) in (1..).zip(&STEPS) {
         pieces.push(format!("## {number}. {}\n\n{}", step.name, step.question));
-        pieces.extend((step.blocks)(subject).into_iter().map(|it| block(design, site, it)));
+        let subject = step.subject(subject);
+        pieces.extend((step.blocks)(subject).into_iter().map(|it| block(subject, site, it)));
     }
     pieces.join("\n\n") + "\n"
 }
@@ -33,14 +34,15 @@ fn address(design: &Architecture) -> String {
     format!("#/lab/{}?{query}seed=1", Architecture::CARD.slug)
 }
 
-fn block(design: &Architecture, site: &str, block: Block) -> String {
+fn block(subject: Subject<'_>, site: &str, block: Block) -> String {
+    let design = subject.design;
     let setting = |key: &&str| {
         let (nth, knob) = knob(key);
         let value = match knob.range {
             Range::Choice(_) => knob.write(design.values()[nth]),
             _ => {
                 let quantity = Quantity::of(key);
-                quantity.write(quantity.get(design.values()))
+                quantity.write(subject.value(key))
             }
         };
         format!("- {}: {value}", knob.label)

@@ -14,6 +14,7 @@ mod notation;
 mod numbers;
 mod outline;
 mod panel;
+mod paper;
 mod quantity;
 mod requirements;
 mod structure;

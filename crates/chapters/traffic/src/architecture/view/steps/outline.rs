@@ -11,6 +11,18 @@ pub struct Step {
     pub blocks: fn(Subject<'_>) -> Vec<Block>,
 }
 
+impl Step {
+    /// Whether it is the estimation sheet.
+    pub fn is_sheet(&self) -> bool {
+        self.name == STEPS[0].name
+    }
+
+    /// What it is about. Only the sheet has values on paper: all other steps describe the run.
+    pub fn subject<'a>(&self, subject: Subject<'a>) -> Subject<'a> {
+        if self.is_sheet() { subject } else { subject.as_run() }
+    }
+}
+
 pub const STEPS: [Step; 5] = [
     Step {
         name: "Requirements",

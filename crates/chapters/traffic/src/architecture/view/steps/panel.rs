@@ -5,6 +5,8 @@ use super::field::Field;
 use super::markdown;
 use super::measured::Measured;
 use super::outline::{STEPS, Step, TITLE};
+use super::paper::{Typed, turns};
+use super::quantity::Quantity;
 use crate::architecture::knobs::Architecture;
 use gloo::timers::callback::Timeout;
 use lab_kit::web::download;
@@ -23,15 +25,11 @@ pub struct Props {
     pub act: Callback<String>,
 }
 
-impl Props {
-    fn subject(&self) -> Subject<'_> {
-        Subject { design: &self.design, measured: self.measured.as_ref() }
-    }
-}
-
 #[derive(Default)]
 pub struct Panel {
     step: usize,
+    /// The values of the sheet that the run does not have.
+    paper: Vec<Typed>,
     /// The timer after which a new reading is drawn.
     redraw: Option<Timeout>,
     heading: NodeRef,
@@ -42,6 +40,10 @@ pub enum Msg {
     Choose(usize),
     /// Next or Back. These stand below the step, so the focus goes to the new step's heading.
     Walk(usize),
+    /// A field has a new value.
+    Set(Typed),
+    /// The sheet is to have the values of the run again.
+    ClearPaper,
     Redraw,
     Export,
 }
@@ -56,6 +58,10 @@ impl Component for Panel {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         if ctx.props().design != old.design || ctx.props().act != old.act {
+            // A knob that has moved replaces its value on paper.
+            let value = |design: &Architecture, key| Quantity::of(key).get(design.values());
+            self.paper
+                .retain(|(key, _)| value(&ctx.props().design, key) == value(&old.design, key));
             return true;
         }
         let link = ctx.link().clone();
@@ -68,11 +74,13 @@ impl Component for Panel {
         match msg {
             Msg::Choose(step) => self.step = step,
             Msg::Walk(step) => (self.step, self.is_heading_due) = (step, true),
+            Msg::Set(typed) => self.set(ctx.props(), typed),
+            Msg::ClearPaper => self.paper.clear(),
             Msg::Redraw => self.redraw = None,
             Msg::Export => {
                 let base = gloo::utils::document().base_uri().ok().flatten().unwrap_or_default();
                 let site = base.split(['#', '?']).next().unwrap_or_default();
-                let text = markdown::document(ctx.props().subject(), site);
+                let text = markdown::document(self.subject(ctx.props()), site);
                 download::save("design.md", "text/markdown", &text);
             }
         }
@@ -88,7 +96,12 @@ impl Component for Panel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (props, step) = (ctx.props(), &STEPS[self.step]);
         let heading = tag!(h3, tabindex: "-1").node_ref(self.heading.clone()).text(step.question);
-        let blocks = (step.blocks)(props.subject()).into_iter().map(|it| block(props, it));
+        let subject = step.subject(self.subject(props));
+        let field = |name: &&'static str| {
+            let (value, on_number) = (subject.value(name), ctx.link().callback(Msg::Set));
+            html!(<Field name={*name} {value} is_on_paper={step.is_sheet()} {on_number} act={&props.act} />)
+        };
+        let blocks = (step.blocks)(subject).into_iter().map(|it| block(it, &field));
         tag!(section, class: "design-steps", "aria-labelledby": "design-steps")
             .child(tag!(h2, id: "design-steps").text(TITLE))
             .child(self.rail(ctx))
@@ -99,6 +112,22 @@ impl Component for Panel {
 }
 
 impl Panel {
+    fn subject<'a>(&'a self, props: &'a Props) -> Subject<'a> {
+        Subject { design: &props.design, measured: props.measured.as_ref(), paper: &self.paper }
+    }
+
+    /// Gives a value to the run, if it can be simulated. On the sheet it stands until the run has it.
+    fn set(&mut self, Props { design, act, .. }: &Props, (key, value): Typed) {
+        self.paper.retain(|it| it.0 != key);
+        let mut wanted = &[(key, value)][..];
+        if STEPS[self.step].is_sheet() {
+            let is_new = value != Quantity::of(key).get(design.values());
+            self.paper.extend(is_new.then_some((key, value)));
+            wanted = &self.paper;
+        }
+        turns(design, wanted).into_iter().flatten().for_each(|turn| act.emit(turn));
+    }
+
     fn rail(&self, ctx: &Context<Self>) -> Tag {
         let stop = |(nth, step): (usize, &Step)| {
             let button = tag!(button, "aria-current": (nth == self.step).then_some("step"))
@@ -117,15 +146,17 @@ impl Panel {
         };
         let export =
             tag!(button, class: "design-export").clicked(ctx.link().callback(|_| Msg::Export));
+        let has_paper = !self.paper.is_empty() && STEPS[self.step].is_sheet();
+        let clear = tag!(button).clicked(ctx.link().callback(|_| Msg::ClearPaper));
         tag!(div, class: "row")
             .maybe(self.step.checked_sub(1).and_then(|to| walk("Back", to)))
             .maybe(walk("Next", self.step + 1))
+            .maybe(has_paper.then(|| clear.text("Use the values of the run")))
             .child(export.text("Download as Markdown"))
     }
 }
 
-fn block(Props { design, act, .. }: &Props, block: Block) -> Tag {
-    let field = |name: &&'static str| html!(<Field design={design.clone()} name={*name} {act} />);
+fn block(block: Block, field: &dyn Fn(&&'static str) -> Html) -> Tag {
     let remedy = |Remedy { name, text, lab: (lab, address) }| {
         tag!(li)
             .child(tag!(div).child(tag!(b).text(name)).child(tag!(p).text(text)))

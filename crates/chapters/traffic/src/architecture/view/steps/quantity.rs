@@ -11,6 +11,8 @@ const LONGEST: usize = 36;
 const ROUNDING: f64 = 0.01;
 /// The most by which arithmetic with floats misses a whole number, as a share of it.
 const NOISE: f64 = 1e-13;
+/// The factor by which a value on paper may exceed its knob.
+const BEYOND: i64 = 1_000;
 
 /// A unit: its size in the smallest unit of its kind, and its spellings. The first spelling is the one that is shown.
 type Unit = (u64, &'static [&'static str]);
@@ -95,7 +97,8 @@ impl Quantity {
         if self.fraction.is_some() { PARTS } else { 1 }
     }
 
-    fn bounds(&self) -> (i64, i64) {
+    /// The least and the greatest value that the knobs can hold.
+    pub fn bounds(&self) -> (i64, i64) {
         let (least, most) = Design::KNOBS[self.whole].range.bounds();
         (least * self.parts(), most * self.parts())
     }
@@ -103,6 +106,11 @@ impl Quantity {
     /// The field's value among the values of all knobs.
     pub fn get(&self, values: &[i64]) -> i64 {
         values[self.whole] * self.parts() + self.fraction.map_or(0, |nth| values[nth])
+    }
+
+    /// A value as a number of the knob's unit.
+    pub fn number(&self, value: i64) -> f64 {
+        value as f64 / self.parts() as f64
     }
 
     /// The place and the value of each knob that holds a part of this value.
@@ -113,7 +121,20 @@ impl Quantity {
 
     /// The value that a text means, or the message for the field.
     pub fn read(&self, text: &str) -> Result<Reading, String> {
-        let (text, advice, (least, most)) = (text.trim(), self.advice, self.bounds());
+        self.read_within(text, self.bounds())
+    }
+
+    /// The same on paper, where a value need not fit its knob. A share stays a share.
+    pub fn read_on_paper(&self, text: &str) -> Result<Reading, String> {
+        let (least, most) = self.bounds();
+        self.read_within(
+            text,
+            (least.min(1), if self.units == SHARES { most } else { most * BEYOND }),
+        )
+    }
+
+    fn read_within(&self, text: &str, (least, most): (i64, i64)) -> Result<Reading, String> {
+        let (text, advice) = (text.trim(), self.advice);
         if text.is_empty() {
             return Err(format!("The field is empty. {advice}"));
         }

@@ -3,7 +3,9 @@
 use super::content::{Block, Row, Subject, row, table};
 use super::estimate::{DAYS_A_YEAR, Estimate, Rounding, SECONDS_A_DAY};
 use super::measured::Measured;
-use crate::architecture::knobs::{Design, Redirect};
+use super::numbers::count;
+use super::paper::turns;
+use crate::architecture::knobs::Redirect;
 use kernel::Span;
 use lab_kit::measure::numbers::{amount, bytes, counted};
 
@@ -28,23 +30,34 @@ pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
         amount(Rounding::Paper.factor(DAYS_A_YEAR)),
         bytes(Rounding::Paper.factor(2_500.0)),
     );
+    let table = table(&["Estimate", "On paper", "Exact", "Measured"], rows(subject));
+    if !subject.paper.is_empty() {
+        // Values that can be simulated reach the run at once, unless a task refuses them.
+        let why = turns(subject.design, subject.paper).err();
+        let why = why.as_deref().unwrap_or("A task keeps its own workload.");
+        let text = format!(
+            "These values are computed, but not simulated. {why} The picture and the other steps keep the earlier values."
+        );
+        return vec![Block::Fields(FIELDS), Block::Text(text), table, Block::Note(paper)];
+    }
     vec![
         Block::Fields(FIELDS),
-        table(&["Estimate", "On paper", "Exact", "Measured"], rows(subject)),
+        table,
         Block::Note(paper),
         Block::Note(subject.source().to_owned()),
-        Block::Note(differences(subject.design).join(" ")),
+        Block::Note(differences(subject).join(" ")),
     ]
 }
 
 fn rows(subject: Subject<'_>) -> Vec<Row> {
     let design = subject.design;
-    let [paper, exact] = [Rounding::Paper, Rounding::Exact].map(|it| Estimate::new(design, it));
+    let [paper, exact] = [Rounding::Paper, Rounding::Exact].map(|it| Estimate::new(subject, it));
+    let absent = || "not simulated".to_owned();
     let line = |name: &str, note: &str, text: fn(&Estimate) -> String, measured: String| {
+        let measured = if subject.paper.is_empty() { measured } else { absent() };
         row(name, note, &[text(&paper), text(&exact), measured])
     };
     let stored = |it: &Measured| it.stored * SECONDS_A_DAY * f64::from(design.record_size);
-    let absent = || "not simulated".to_owned();
     vec![
         line(
             "Requests a second",
@@ -78,25 +91,26 @@ fn rows(subject: Subject<'_>) -> Vec<Row> {
         ),
         line("Pictures a day", "users × share × size", |it| bytes(it.pictures_a_day), absent()),
         line(
-            &format!("Storage after {}", counted(design.years, "year")),
+            &format!("Storage after {}", counted(subject.value("years") as u64, "year")),
             "(records + pictures) × days",
             |it| bytes((it.records_a_day + it.pictures_a_day) * it.days),
             absent(),
         ),
         line("Cache", "users × cached records × size", |it| bytes(it.cache), absent()),
         line(
-            &format!("Cache machines of {}", bytes(f64::from(design.memory) * 1e9)),
+            &format!("Cache machines of {}", bytes(subject.number("memory") * 1e9)),
             "cache ÷ memory, rounded up",
-            |it| amount(it.cache_machines),
+            |it| count(it.cache_machines),
             absent(),
         ),
     ]
 }
 
 /// The reasons for which this design measures something else than the estimate says.
-fn differences(design: &Design) -> Vec<&'static str> {
+fn differences(subject: Subject<'_>) -> Vec<&'static str> {
+    let design = subject.design;
     let has_jobs = design.queues == 0 && design.has_writes() && design.job_work() > Span::ZERO;
-    let is_short = Estimate::new(design, Rounding::Exact).busy_cores
+    let is_short = Estimate::new(subject, Rounding::Exact).busy_cores
         > f64::from(design.servers.max(design.autoscale)) * f64::from(design.cores);
     let reasons = [
         (true, "The measured records of a day follow from the rate of stored writes."),

@@ -2,9 +2,10 @@
 
 use super::content::Subject;
 use super::content::tests::design;
-use super::field::{accept, turns};
 use super::markdown::document;
 use super::measured::Measured;
+use super::paper::{Typed, turns};
+use super::quantity::Quantity;
 use crate::architecture::knobs::{Architecture, Design, SHEET_KNOBS};
 use lab_kit::Lab;
 use lab_kit::testing::Driver;
@@ -13,7 +14,7 @@ const SITE: &str = "https://example.org/faultline/";
 
 /// The file of a design that has not run.
 fn file(link: &str) -> String {
-    document(Subject { design: &design(link), measured: None }, SITE)
+    document(Subject { design: &design(link), measured: None, paper: &[] }, SITE)
 }
 
 /// The reading and the file of a design after three seconds.
@@ -21,7 +22,7 @@ fn played(link: &str) -> (Measured, String) {
     let driver = Driver::<Architecture>::NEW;
     driver.look(&driver.played(driver.recipe(link), 3), |design, state| {
         let measured = Measured::of(design, state).unwrap();
-        let file = document(Subject { design, measured: Some(&measured) }, SITE);
+        let file = document(Subject { design, measured: Some(&measured), paper: &[] }, SITE);
         (measured, file)
     })
 }
@@ -62,23 +63,41 @@ fn each_knob_that_the_page_does_not_list_has_a_field() {
 }
 
 #[test]
-fn a_field_refuses_what_cannot_be_simulated() {
-    let refusal = accept(&design("seed=1"), "users", "2 billion").unwrap_err();
-    assert_has(&refusal, &["at most 100,000 requests a second", "the most is 1,234,285,714."]);
-    assert_eq!(accept(&design("seed=1"), "users", "1,234,285,714").unwrap().value, 1_234_285_714);
-    assert_has(
-        &accept(&design("writes=0"), "reads", "0").unwrap_err(),
-        &["The users send nothing."],
-    );
+fn the_sheet_computes_what_cannot_be_simulated_and_says_why() {
+    let sheet = |texts: &[(&'static str, &str)]| {
+        let read =
+            |(key, text): &(_, &str)| (*key, Quantity::of(key).read_on_paper(text).unwrap().value);
+        let paper: Vec<Typed> = texts.iter().map(read).collect();
+        document(Subject { design: &design("seed=1"), measured: None, paper: &paper }, SITE)
+    };
+    let lines = [
+        "- Daily users: 100 million\n",
+        "reads ÷ seconds of a day | 100,000 | 115,741 | not simulated |",
+        "This lab simulates at most 100,000 requests a second.",
+    ];
+    assert_has(&sheet(&[("users", "100M"), ("reads", "100")]), &lines);
+    let lines = [
+        "reads ÷ seconds of a day | 40,000 | 46,296 | not simulated |",
+        "This lab simulates “Daily users” from 1,000 to 2 billion.",
+    ];
+    assert_has(&sheet(&[("users", "8 billion"), ("reads", "0.5")]), &lines);
+    assert_has(&sheet(&[("reads", "0"), ("writes", "0")]), &["The users send nothing."]);
+    assert_has(&sheet(&[("users", "1M")]), &["A task keeps its own workload."]);
+}
+
+#[test]
+fn several_values_reach_the_run_in_an_order_that_can_be_simulated() {
+    let typed = [("users", 2_000_000_000), ("reads", 10_000)];
+    assert_eq!(turns(&design("seed=1"), &typed).unwrap(), ["reads=1", "users=2000000000"]);
 }
 
 #[test]
 fn a_fraction_reaches_its_knobs_and_the_sheet() {
-    let turns = |link, value| turns(&design(link), "writes", value);
+    let turns = |link, value| turns(&design(link), &[("writes", value)]).unwrap();
     assert_eq!(turns("seed=1", 1_000), ["writes=0", "writes-fraction=1000"]);
     assert_eq!(turns("reads=0", 1_000), ["writes-fraction=1000", "writes=0"]);
     assert_eq!(turns("seed=1", 30_000), ["writes=3"]);
-    let lines = ["- Writes a day: 0.1\n", "writes ÷ seconds of a day | 10 | 11.6 |"];
+    let lines = ["- Daily writes per user: 0.1\n", "writes ÷ seconds of a day | 10 | 11.6 |"];
     assert_has(&file("writes=0&writes-fraction=1000"), &lines);
 }
 

@@ -1,0 +1,45 @@
+//! The goals of a task as a checklist: a tick, the goal, and its value.
+
+use super::attempt::Stand;
+use super::shown::Tasked;
+use crate::panels::laws::signed;
+use lab_kit::guide::{Finding, Goal};
+use widgets::tag;
+use widgets::tag::Tag;
+
+/// The list. Until *Judge* has ruled, it has no ticks, and its values are those of the picture.
+pub(super) fn checklist(task: &Tasked) -> Tag {
+    let findings = match &task.stand {
+        Stand::Judged(ruling) => &ruling.findings[..],
+        _ => &[],
+    };
+    let rows = task.goals.iter().enumerate().map(|(nth, (goal, words))| match findings.get(nth) {
+        Some(Finding { is_met: true, value, note, .. }) => {
+            row(("tone-ok", "✓", "met"), words, value, note)
+        }
+        Some(Finding { value, note, .. }) => row(("tone-lost", "✕", "missed"), words, value, note),
+        None => row(("tone-soft", "○", "not judged yet"), words, &value_so_far(task, goal), ""),
+    });
+    tag!(ul, class: "goals", "aria-label": "Goals").children(rows)
+}
+
+fn value_so_far(task: &Tasked, goal: &Goal<'_>) -> String {
+    let law = |name: &str| {
+        task.laws.iter().find(|law| law.name == name).map(|law| (law.kind, law.verdict.clone()))
+    };
+    goal.value(&task.figures, &law)
+}
+
+fn row(
+    (tone, sign, state): (&str, &'static str, &str),
+    goal: &str,
+    value: &str,
+    note: &str,
+) -> Tag {
+    tag!(li)
+        .child(signed(tone, sign))
+        .child(tag!(span).text(goal.to_owned()))
+        .child(tag!(b).text(value.to_owned()))
+        .child(tag!(span, class: "unseen").text([", ", state].concat()))
+        .child(tag!(small, hidden: note.is_empty()).text(note.to_owned()))
+}
