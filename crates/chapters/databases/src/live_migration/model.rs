@@ -135,7 +135,12 @@ impl Model for LiveMigration {
                     count("served", "Acknowledged writes", totals.acknowledged),
                     count("backlog", "Changes in the stream", state.backlog() as u32),
                     count("diverged", "Diverged rows", state.diverged().count() as u32),
-                    Figure { key: "delay", label: "Mean extra wait of a write", value, unit: "ms" },
+                    Figure {
+                        key: "delay",
+                        label: "Mean extra wait of an acknowledged write",
+                        value,
+                        unit: "ms",
+                    },
                 ]
             }
             State::Services(state) => {
@@ -184,7 +189,7 @@ const METRICS: &[Metric<LiveMigration>] = &[
     },
     Metric {
         key: "write_delay",
-        label: "Extra wait of a write",
+        label: "Extra wait of an acknowledged write",
         unit: "s",
         fold: Fold::Spans(|fact| match *fact {
             Fact::Acknowledged { after, .. } => Some(after),

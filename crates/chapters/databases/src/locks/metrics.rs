@@ -35,7 +35,7 @@ pub const METRICS: &[Metric<Locks>] = &[
     },
     Metric {
         key: "response",
-        label: "Response time under load",
+        label: "Response time of committed transactions under load",
         unit: "s",
         fold: Fold::Spans(|fact| effort(fact)?.took),
     },

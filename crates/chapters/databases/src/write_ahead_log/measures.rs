@@ -41,7 +41,7 @@ pub const fn metrics<M: Model<Fact = Fact>>() -> [Metric<M>; 4] {
         },
         Metric {
             key: "recovery_time",
-            label: "Time of the whole recovery",
+            label: "Time of a whole recovery that succeeds",
             unit: "s",
             fold: Fold::Lasted(|fact| match fact {
                 Fact::Restarted(_) => Some(Edge::Begins),

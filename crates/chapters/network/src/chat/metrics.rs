@@ -8,7 +8,7 @@ use super::model::Chat;
 pub(super) const METRICS: &[Metric<Chat>] = &[
     Metric {
         key: "latency",
-        label: "delivery latency",
+        label: "latency of delivered messages",
         unit: "s",
         fold: Fold::Spans(|fact| match fact {
             Fact::Heard { waited, is_double: false, .. } => *waited,

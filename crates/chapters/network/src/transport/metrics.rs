@@ -27,10 +27,10 @@ pub fn figures(lab: &Transport, state: &State) -> Vec<Figure> {
     let rate = read.zip(rounds).map(|(read, rounds): (f64, f64)| read / rounds.max(1.0));
     let figure = |key, label, value, unit| Figure { key, label, value, unit };
     vec![
-        figure("tcp_pause", "longest pause, TCP", pause(lab.has_tcp(), 0), "ms"),
+        figure("tcp_pause", "longest pause that ended, TCP", pause(lab.has_tcp(), 0), "ms"),
         figure("read", "packets read", read, ""),
         figure("resent", "packets resent", history(lab.has_tcp()).map(|it| it.resent.into()), ""),
-        figure("udp_pause", "longest pause, UDP", pause(lab.has_udp(), 1), "ms"),
+        figure("udp_pause", "longest pause that ended, UDP", pause(lab.has_udp(), 1), "ms"),
         figure("round_trips", "round trips of a file", rounds, ""),
         figure("per_round_trip", "packets per round trip", rate, ""),
     ]
