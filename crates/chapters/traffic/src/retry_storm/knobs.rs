@@ -3,7 +3,7 @@
 use crate::arrivals::Arrivals;
 use crate::retries::{Backoff, Trip};
 use kernel::Range::{Linear, Log, Switch};
-use kernel::Span;
+use kernel::{Delay, Span};
 
 /// The length of a queue that is not short. It bounds the memory of a storm that never ends.
 pub const LONG_QUEUE: usize = 2_000;
@@ -72,6 +72,9 @@ kernel::knobs! {
         minor reserve: u8 = 10, Linear(1, 20), "Budget’s reserve";
         /// How many failed tries in a row open the circuit breaker.
         minor failures: u8 = 10, Linear(1, 20), "Breaker opens after";
+        /// If on, jitter draws each wait between a half and one and a half times the back-off, so the mean stays. If
+        /// off, it draws between zero and the back-off, which halves the mean.
+        minor same_mean: bool = 0, Switch, "Jitter keeps the mean wait";
     }
 }
 
@@ -125,10 +128,15 @@ impl RetryStorm {
         Span::micros((self.work.as_micros() * 100).div_ceil(self.load.max(1)))
     }
 
-    pub(super) fn backoff(&self) -> Option<Backoff> {
+    /// The wait before a retry, if the clients back off.
+    pub(super) fn backoff(&self, retry: u8) -> Option<Delay> {
         let has_jitter = self.has(Cure::Jitter);
-        let backoff = Backoff { base: self.timeout, cap: self.timeout * 8, has_jitter };
-        (has_jitter || self.cure == Cure::Backoff).then_some(backoff)
+        let wait = Backoff { base: self.timeout, cap: self.timeout * 8, has_jitter }.before(retry);
+        if has_jitter && self.same_mean {
+            let half = Span::micros(wait.bounds().1.as_micros() / 2);
+            return Some(Delay::Between(half, half * 3));
+        }
+        (has_jitter || self.cure == Cure::Backoff).then_some(wait)
     }
 
     pub(super) fn trip(&self) -> Trip {

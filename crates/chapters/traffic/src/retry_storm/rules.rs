@@ -160,8 +160,8 @@ impl RetryStorm {
         let it = state.calls[at].latest;
         if it.nth > self.retries {
             self.give_up(state, at, cx);
-        } else if let Some(backoff) = self.backoff() {
-            let wait = cx.delay(draw(JITTER, it), backoff.before(it.nth));
+        } else if let Some(backoff) = self.backoff(it.nth) {
+            let wait = cx.delay(draw(JITTER, it), backoff);
             cx.after(wait, Event::Retry { id: it.id });
         } else {
             return false;

@@ -35,6 +35,18 @@ fn a_client_retries_at_each_time_out_or_after_its_back_off() {
 }
 
 #[test]
+fn jitter_halves_the_mean_wait_unless_it_is_set_to_keep_it() {
+    let bounds_ms = |cure, same_mean| {
+        let model = RetryStorm { same_mean, ..study::system(30, 3, cure) };
+        let (least, most) = model.backoff(2).expect("the clients back off").bounds();
+        [least, most].map(|wait| wait.as_micros() / 1_000)
+    };
+    assert_eq!(bounds_ms(Cure::Backoff, true), [2_000, 2_000]);
+    assert_eq!(bounds_ms(Cure::Jitter, false), [0, 2_000]);
+    assert_eq!(bounds_ms(Cure::Jitter, true), [1_000, 3_000]);
+}
+
+#[test]
 fn a_second_pause_extends_the_first_and_interrupted_work_starts_again() {
     let script = [("request", 5), ("pause", 100), ("pause", 900)];
     let run = LAB.scripted("load=0&pause-at=0&pause=200", &script);
@@ -70,6 +82,13 @@ fn back_off_survives_a_longer_pause_but_keeps_the_limit() {
     assert!(is_up("cure=back-off&pause=3500", 20) && !is_up("pause=3500", 20));
     assert!(!is_up("cure=back-off&pause=10000", 50));
     assert!(!is_up("cure=jitter&pause=10000", 50));
+}
+
+#[test]
+fn with_equal_mean_waits_jitter_recovers_as_soon_as_plain_back_off() {
+    let [plain, jitter] = [Cure::Backoff, Cure::Jitter]
+        .map(|cure| study::cured(30, cure).recovery.expect("the server recovers").as_secs_f64());
+    assert!((plain - jitter).abs() < 0.2, "{plain} s and {jitter} s");
 }
 
 #[test]

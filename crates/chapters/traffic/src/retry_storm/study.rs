@@ -15,10 +15,11 @@ pub const CURE_LOADS: [u64; 2] = [30, 70];
 /// The length of each run in seconds.
 pub const LENGTH: u64 = 30;
 
-/// The default system with these knobs.
+/// The default system with these knobs. Jitter keeps the mean wait, so that it differs from back-off in one thing.
 pub fn system(load: u64, retries: u8, cure: Cure) -> RetryStorm {
     let defaults: Vec<_> = RetryStorm::KNOBS.iter().map(|knob| knob.default).collect();
-    RetryStorm { load, retries, cure, arrivals: Arrivals::Steady, ..RetryStorm::read(&defaults) }
+    let arrivals = Arrivals::Steady;
+    RetryStorm { load, retries, cure, arrivals, same_mean: true, ..RetryStorm::read(&defaults) }
 }
 
 /// The history of a run. It ends after [`LENGTH`] seconds, or after the first second at which it `is_enough`.

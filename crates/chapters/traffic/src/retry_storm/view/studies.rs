@@ -19,7 +19,7 @@ use yew::{Html, Properties, component};
 const CURES: [(Cure, &str); 7] = [
     (Cure::None, "retry at once"),
     (Cure::Backoff, "wait 1, 2, 4 s before a retry"),
-    (Cure::Jitter, "random waits, half as long"),
+    (Cure::Jitter, "random waits, same mean"),
     (Cure::Budget, "one retry for ten requests"),
     (Cure::Deadline, "drop tries that are too late"),
     (Cure::ShortQueue, "refuse tries when 50 wait"),
