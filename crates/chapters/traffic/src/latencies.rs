@@ -5,6 +5,14 @@ use kernel::{Figure, Span};
 /// The keys of [`Latencies::figures`], for [`kernel::Model::MEASURED_FIGURES`].
 pub const FIGURES: [&str; 4] = ["mean_latency", "p50", "p95", "p99"];
 
+/// Labels for [`Latencies::labelled`], where failed requests are left out.
+pub const OF_ANSWERED: [&str; 4] = [
+    "mean latency of answered requests",
+    "p50 of answered requests",
+    "p95 of answered requests",
+    "p99 of answered requests",
+];
+
 /// Each doubling of the latency has 2⁶ buckets, so a bucket is at most 1.6 % wide.
 const PRECISION: u32 = 6;
 
@@ -62,7 +70,11 @@ impl Latencies {
 
     /// The mean, p50, p95 and p99, in milliseconds.
     pub fn figures(&self) -> [Figure; 4] {
-        let labels = ["mean latency", "latency, p50", "latency, p95", "latency, p99"];
+        self.labelled(["mean latency", "latency, p50", "latency, p95", "latency, p99"])
+    }
+
+    /// The same with labels that say which requests were recorded.
+    pub fn labelled(&self, labels: [&'static str; 4]) -> [Figure; 4] {
         let spans = [self.mean(), self.percentile(50), self.percentile(95), self.percentile(99)];
         std::array::from_fn(|nth| {
             let value = spans[nth].map(|span| span.as_micros() as f64 / 1e3);

@@ -70,7 +70,7 @@ pub const METRICS: &[Metric<ReplicatedStore>] = &[
     },
     Metric {
         key: "read_time",
-        label: "time of a read",
+        label: "time of an answered read",
         unit: "s",
         fold: Fold::Lasted(|fact| match fact {
             Fact::Asked { .. } => Some(Edge::Begins),
@@ -80,7 +80,7 @@ pub const METRICS: &[Metric<ReplicatedStore>] = &[
     },
     Metric {
         key: "write_time",
-        label: "time of a write",
+        label: "time of an acknowledged write",
         unit: "s",
         fold: Fold::Lasted(|fact| match fact {
             Fact::Wrote { .. } => Some(Edge::Begins),

@@ -110,7 +110,12 @@ impl Model for CacheStrategies {
             count("answered", "answered requests", log.answered + log.acknowledged),
             count("crashes", "crashes", log.crashes),
         ];
-        figures.extend(log.latencies.figures());
+        figures.extend(log.latencies.labelled([
+            "mean latency of answered reads",
+            "p50 of answered reads",
+            "p95 of answered reads",
+            "p99 of answered reads",
+        ]));
         figures
     }
 }

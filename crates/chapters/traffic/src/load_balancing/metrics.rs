@@ -12,7 +12,7 @@ use std::borrow::Cow;
 pub const METRICS: &[Metric<LoadBalancing>] = &[
     Metric {
         key: "response_time",
-        label: "mean response time",
+        label: "mean time of answered requests",
         unit: "s",
         fold: Fold::Spans(
             |fact| if let Fact::Answered { took, .. } = fact { Some(*took) } else { None },

@@ -118,13 +118,13 @@ impl Model for LoadBalancing {
             Figure { key, label, value, unit: "s" }
         };
         vec![
-            Figure { key: "mean", label: "mean response time", value: mean, unit: "s" },
+            Figure { key: "mean", label: "mean time of answered requests", value: mean, unit: "s" },
             count("longest", "longest queue", state.longest() as u32),
             count("answered", "answered", answered),
             count("failed", "failed", failed),
-            percentile("p50", "response time, p50", 50),
-            percentile("p95", "response time, p95", 95),
-            percentile("p99", "response time, p99", 99),
+            percentile("p50", "p50 of answered requests", 50),
+            percentile("p95", "p95 of answered requests", 95),
+            percentile("p99", "p99 of answered requests", 99),
         ]
     }
 

@@ -94,7 +94,12 @@ impl Model for MessageQueue {
             each("redelivered", "delivered again", totals.redelivered, (100.0, "%")),
             each("dead", "dead letters", totals.dead, (100.0, "%")),
         ];
-        figures.extend(totals.latencies.figures());
+        figures.extend(totals.latencies.labelled([
+            "mean latency of charged messages",
+            "p50 of charged messages",
+            "p95 of charged messages",
+            "p99 of charged messages",
+        ]));
         figures
     }
 

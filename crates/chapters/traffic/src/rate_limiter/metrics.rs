@@ -54,10 +54,13 @@ pub fn figures(lab: &RateLimiter, state: &State) -> Vec<Figure> {
         figures.push(count("refused", "refused", totals.refused));
     }
     if lab.has(LeakyBucket) {
-        let labels =
-            ["leaky bucket’s wait, p50", "leaky bucket’s wait, p95", "leaky bucket’s wait, p99"];
-        let percentiles = record.latencies.figures().into_iter().skip(1);
-        figures.extend(percentiles.zip(labels).map(|(figure, label)| Figure { label, ..figure }));
+        let waits = record.latencies.labelled([
+            "leaky bucket’s mean wait of accepted requests",
+            "leaky bucket’s wait of accepted requests, p50",
+            "leaky bucket’s wait of accepted requests, p95",
+            "leaky bucket’s wait of accepted requests, p99",
+        ]);
+        figures.extend(waits.into_iter().skip(1));
     }
     figures
 }

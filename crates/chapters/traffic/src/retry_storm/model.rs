@@ -4,7 +4,7 @@ use super::knobs::RetryStorm;
 use super::rules::GAPS;
 use super::state::{Guard, State};
 use super::words::{Action, BUDGETS, Event, Fact};
-use crate::latencies::FIGURES;
+use crate::latencies::{FIGURES, OF_ANSWERED};
 use crate::retries::{Breaker, RetryBudget};
 use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Search, Span, Until};
 
@@ -100,7 +100,7 @@ impl Model for RetryStorm {
         let count =
             |key, label, value: u32| Figure { key, label, value: Some(value.into()), unit: "" };
         let recovery = history.recovery.map(Span::as_secs_f64);
-        let latencies = history.latencies.figures();
+        let latencies = history.latencies.labelled(OF_ANSWERED);
         let [mean, _, _, p99] = latencies.each_ref().map(|figure| figure.value);
         let tail = p99.zip(mean).filter(|(_, mean)| *mean > 0.0).map(|(p99, mean)| p99 / mean);
         let mut figures = vec![
