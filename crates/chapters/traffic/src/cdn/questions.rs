@@ -1,5 +1,137 @@
 //! The questions of *Check* and *Many runs*.
 
-use lab_kit::question::Questions;
+use kernel::Span;
+use kernel::sweep::Length;
+use lab_kit::question::Measure::Metric;
+use lab_kit::question::{CheckQuestion, Cure, Curve, Failures, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(&[], &[]);
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
+
+const CHECK: &[CheckQuestion] = &[
+    CheckQuestion::new(
+        "purged",
+        "Once a purge is done, can a new request still get the old version?",
+        "No purged version is ever seen again",
+    )
+    .of(
+        "one edge, one picture, two requests, one new version and one purge",
+        "objects=1&lifetime=2&purge-delay=15",
+    )
+    .with_budgets("requests=2&new=1&purges=1")
+    .with_cures(&[Cure::new(
+        "The edge keeps no answer that a purge has overtaken",
+        "mistake=purge-race",
+    )])
+    .with_caveat(
+        "Messages take their usual times here. A purge does not reach the copies in browsers.",
+    ),
+    CheckQuestion::new(
+        "old",
+        "Without a purge, can a visitor see an old version?",
+        "Someone sees an old version",
+    )
+    .of("one edge, one picture, two requests and one new version", "objects=1&lifetime=2")
+    .with_budgets("requests=2&new=1")
+    .with_caveat(
+        "The edge keeps that old copy, and serves it to later visitors until its lifetime ends.",
+    ),
+    CheckQuestion::new(
+        "account",
+        "Can a visitor see another visitor’s account?",
+        "Nobody sees another person’s account",
+    )
+    .of("one edge, two visitors and two requests", "")
+    .with_budgets("requests=2")
+    .with_cures(&[
+        Cure::new("The edge keeps no answer to a signed-in request", "mistake=authorization"),
+        Cure::new("Requests that wait together never share an account", "mistake=waiters"),
+    ]),
+    CheckQuestion::new(
+        "language",
+        "Can a visitor get a page in another visitor’s language?",
+        "Everyone gets pages in their own language",
+    )
+    .of("one edge, two languages and two requests", "objects=2")
+    .with_budgets("requests=2")
+    .with_cures(&[Cure::new(
+        "The edge obeys Vary: it keeps a copy for each language",
+        "mistake=vary",
+    )]),
+];
+
+const MANY: &[ManyQuestion] = &[
+    ManyQuestion::new(
+        "room",
+        "What share of the requests can an edge answer from its copies?",
+        "{a at 2000} with room for 2 MB, and {a at 12000} with 12 MB.",
+    )
+    .of(
+        "one edge that evicts by LRU, and 60 objects of which a few are popular",
+        "edges=1&objects=60&zipf=1&lifetime=86400&requests=50",
+    )
+    .across("room in the edge, in kB", "room=2000,3000,4000,6000,8000,10000,12000")
+    .showing(
+        Quantity::new("Hit ratio", "%").times(0.01),
+        &[Curve::new("hits", "", Metric("hit_ratio"))],
+    )
+    .with_seeds(30)
+    .with_length(Length::after(Span::secs(8), Span::secs(8), 20_000))
+    .with_caveat("No copy expires in these runs. Accounts are never cached, so they always miss."),
+    ManyQuestion::new(
+        "edges",
+        "How long does a visitor wait, with and without a CDN?",
+        "On average {a at 0} without a CDN, and {a at 6} with six edges. \
+         In Oceania: {b at 0} and {b at 6}.",
+    )
+    .of(
+        "visitors in six regions, an origin in Virginia and 8 objects",
+        "objects=8&requests=60&workers=32&lifetime=3600",
+    )
+    .across("regions with an edge", "edges=0,1,2,3,4,5,6")
+    .showing(
+        Quantity::new("Mean time to an answer", "s"),
+        &[
+            Curve::new("all visitors", "", Metric("latency")),
+            Curve::new("Oceania", "", Metric("oceania")),
+        ],
+    )
+    .with_seeds(30)
+    .with_length(Length::after(Span::secs(8), Span::secs(6), 20_000))
+    .with_failures(Failures::Impossible)
+    .with_caveat(
+        "The first edges are in Europe and Asia, and visitors always use the nearest. \
+         Handshakes take no time here.",
+    ),
+    ManyQuestion::new(
+        "lifetime",
+        "How does the lifetime of a copy change the hit ratio?",
+        "A lifetime of 1 s gives {a at 1} hits, and one of 20 s gives {a at 20}.",
+    )
+    .of("one edge, and one picture that is requested once a second", "edges=1&objects=1&requests=1")
+    .across("lifetime of a copy", "lifetime=1,2,3,5,10,20,40")
+    .showing(
+        Quantity::new("Hit ratio", "%").times(0.01),
+        &[Curve::new("hits", "", Metric("hit_ratio"))],
+    )
+    .with_seeds(40)
+    .with_length(Length::after(Span::secs(40), Span::secs(300), 20_000))
+    .with_caveat("A longer lifetime also shows a replaced version for longer."),
+    ManyQuestion::new(
+        "origin",
+        "How many requests reach the origin while the edges are empty?",
+        "Of 400 requests: {a at 400} if each miss goes on, {b at 400} if misses wait together, \
+         {c at 400} with a shield too.",
+    )
+    .of("the first second of six empty edges, and 4 objects", "objects=4&workers=32")
+    .across("requests of visitors in that second", "requests=25,50,100,200,300,400")
+    .showing(
+        Quantity::new("Requests that reach the origin", ""),
+        &[
+            Curve::new("each miss goes on", "collapsing=off", Metric("loads")),
+            Curve::new("misses wait together", "", Metric("loads")),
+            Curve::new("with a shield too", "shield=on", Metric("loads")),
+        ],
+    )
+    .with_seeds(30)
+    .with_length(Length::after(Span::ZERO, Span::secs(1), 20_000)),
+];

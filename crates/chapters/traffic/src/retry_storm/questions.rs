@@ -1,5 +1,128 @@
 //! The questions of *Check* and *Many runs*.
 
-use lab_kit::question::Questions;
+use kernel::Span;
+use kernel::sweep::Length;
+use lab_kit::question::Measure::Metric;
+use lab_kit::question::{CheckQuestion, Cure, Curve, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(&[], &[]);
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
+
+const THREE_REQUESTS: &str = "one server, and three requests with one retry each";
+
+const CHECK: &[CheckQuestion] = &[
+    CheckQuestion::new(
+        "wasted",
+        "After a pause, can the server work on a try that no client waits for?",
+        "The server starts no try that nobody waits for",
+    )
+    .of(THREE_REQUESTS, "")
+    .with_budgets("requests=3&pauses=1")
+    .with_cures(&[Cure::new(
+        "The server drops a try that would miss its deadline",
+        "cure=deadline",
+    )])
+    .with_caveat(
+        "This wasted work keeps a storm going. \
+         A storm itself needs more requests than a search can try.",
+    ),
+    CheckQuestion::new(
+        "breaker",
+        "Can a retry get past an open circuit breaker?",
+        "An open circuit breaker lets no try through",
+    )
+    .of(THREE_REQUESTS, "cure=breaker")
+    .with_budgets("requests=3&pauses=1")
+    .with_cures(&[Cure::new("Retries ask the circuit breaker too", "mistake=retry-past-breaker")])
+    .with_caveat("All clients share one circuit breaker here. Real clients each have their own."),
+    CheckQuestion::new(
+        "late",
+        "Can a try time out although the server worked all that time?",
+        "Only a pause makes an accepted try late",
+    )
+    .of(THREE_REQUESTS, "")
+    .with_budgets("requests=3&pauses=1")
+    .with_cures(&[Cure::new("The queue holds only half a time-out of work", "cure=short-queue")])
+    .with_caveat("A short queue refuses further tries. Each try takes the same time here."),
+    CheckQuestion::new(
+        "budget",
+        "Can retries exceed their budget: a tenth of the requests, plus one?",
+        "Retries stay within 10 % plus a reserve",
+    )
+    .of(THREE_REQUESTS, "cure=budget")
+    .with_budgets("requests=3&pauses=1")
+    .with_cures(&[Cure::new("All requests share one retry budget", "mistake=budget-per-request")]),
+];
+
+const MANY: &[ManyQuestion] = &[
+    ManyQuestion::new(
+        "load",
+        "From which load does a pause of 3 s keep the server down?",
+        "From about {where a below 0.1} load. \
+         Then {there} of the requests are answered, 10 s after the pause has ended.",
+    )
+    .of("one server, and clients with three retries and a time-out of 1 s", "pause-at=1")
+    .across("load without retries", "load=15,20,22,24,26,28,30,35")
+    .showing(
+        Quantity::new("Requests answered, 10 s after the pause", "%").times(0.01),
+        &[Curve::new("three retries", "", Metric("answered_share"))],
+    )
+    .with_seeds(40)
+    .with_length(Length::after(Span::secs(13), Span::secs(2), 100_000))
+    .with_caveat(
+        "Below 1 / (1 + 3 retries) = 25 % the server catches up. \
+         Near that limit, it can need more than 10 s.",
+    ),
+    ManyQuestion::new(
+        "cures",
+        "Which cure saves the most requests from a retry storm?",
+        "{most}: {there} of the requests are answered. \
+         Without a cure it is {a}, and with back-off {b}.",
+    )
+    .of(
+        "20 s of a server at 70 % load, which begin with a pause of 3 s",
+        "load=70&work=50&pause-at=1000",
+    )
+    .showing(
+        Quantity::new("Answered requests", "%").times(0.01),
+        &[
+            Curve::new("no cure", "", Metric("answered_share")),
+            Curve::new("back-off", "cure=back-off", Metric("answered_share")),
+            Curve::new(
+                "back-off with jitter",
+                "cure=jitter&same-mean=on",
+                Metric("answered_share"),
+            ),
+            Curve::new("retry budget", "cure=budget", Metric("answered_share")),
+            Curve::new("deadlines", "cure=deadline", Metric("answered_share")),
+            Curve::new("short queue", "cure=short-queue", Metric("answered_share")),
+            Curve::new("circuit breaker", "cure=breaker", Metric("answered_share")),
+        ],
+    )
+    .with_seeds(50)
+    .with_length(Length::after(Span::secs(1), Span::secs(20), 100_000))
+    .with_caveat(
+        "Dropping or refusing a try costs the server nothing here. \
+         Requests that still wait at the end are not counted.",
+    ),
+    ManyQuestion::new(
+        "back-off",
+        "How much does back-off help the server to survive a pause?",
+        "After a pause of 3 s, it answers on average {a at 3000} without back-off and {b at 3000} \
+         with it. After 8 s, {b at 8000} with it.",
+    )
+    .of("a server at 35 % load, and clients with three retries", "load=35&work=100&pause-at=1")
+    .across("length of the pause", "pause=1000,2000,3000,4000,6000,8000")
+    .showing(
+        Quantity::new("Requests answered, 25 s after the pause began", "%").times(0.01),
+        &[
+            Curve::new("retry at once", "", Metric("answered_share")),
+            Curve::new("back-off", "cure=back-off", Metric("answered_share")),
+            Curve::new("with jitter", "cure=jitter&same-mean=on", Metric("answered_share")),
+        ],
+    )
+    .with_length(Length::after(Span::secs(24), Span::secs(2), 100_000))
+    .with_caveat(
+        "Jitter has the same mean waits as back-off here. \
+         It helps where many clients fail at the same instant, and these do not.",
+    ),
+];
