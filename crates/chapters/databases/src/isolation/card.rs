@@ -164,7 +164,7 @@ impl Lab for Isolation {
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
+    const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
     const COVERAGE: Coverage = COVERAGE;

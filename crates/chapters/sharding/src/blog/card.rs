@@ -53,7 +53,7 @@ impl Lab for Blog {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
+    const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const READ_DATA: Option<ReadData> = Some(|name, bytes| data::INTAKE.read(name, bytes, None));

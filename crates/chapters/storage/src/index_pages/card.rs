@@ -54,7 +54,7 @@ impl Lab for IndexPages {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
-    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
+    const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = FAMILIES;
