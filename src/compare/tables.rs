@@ -5,18 +5,17 @@ use crate::panels::laws::{face, signed};
 use crate::session::{LawRow, Reading};
 use crate::ui::words::capital;
 use kernel::{Figure, Knob, decimal};
+use lab_kit::Entry;
 use lab_kit::measure::sheet::cell;
 use widgets::tag;
 use widgets::tag::{Tag, Value};
 
 /// The knobs in which a run differs from another, in a few words.
-pub fn differences(knobs: &[Knob], values: &[i64], others: &[i64]) -> String {
+pub fn differences(entry: &Entry, values: &[i64], others: &[i64]) -> String {
     let differs =
-        knobs.iter().zip(values.iter().zip(others)).filter(|(_, (own, other))| own != other);
-    let word = |(knob, (value, _)): (&Knob, (&i64, &i64))| {
-        format!("{}: {} {}", knob.label, knob.write(*value), knob.unit).trim_end().to_owned()
-    };
-    let words: Vec<String> = differs.map(word).collect();
+        entry.knobs.iter().zip(values.iter().zip(others)).filter(|(_, (own, other))| own != other);
+    let words: Vec<String> =
+        differs.map(|(knob, (value, _))| entry.setting(knob, *value)).collect();
     match words.is_empty() {
         true => "the same knobs".to_owned(),
         false => words.join(" · "),

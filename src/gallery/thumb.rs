@@ -4,15 +4,14 @@ use crate::session::{Autoplay, Msg, Session};
 use crate::shell::arrival::arrive;
 use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::sight::Sight;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use lab_kit::guide::Stop;
 use lab_kit::view::lazy::Draw;
 use lab_kit::view::{Callbacks, Scene};
 use lab_kit::{Chunk, Entry, Listing, chunk};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
+use web_sys::Element;
 use widgets::diagram::Canvas;
 use widgets::tag;
 use yew::prelude::*;
@@ -181,30 +180,4 @@ fn first_session(lab: LabRef) -> Option<Session> {
     let mut session = session.with_autoplay(Autoplay::Never);
     session.show(Stop::reach(lab.0, poster(lab.0)).ok()?.0, u64::MAX);
     Some(session)
-}
-
-/// Tells whether an element can be seen, as long as it lives.
-struct Sight {
-    observer: IntersectionObserver,
-    _hear: Closure<dyn FnMut(js_sys::Array)>,
-}
-
-impl Sight {
-    fn new(element: &Element, on_seen: Callback<bool>) -> Option<Sight> {
-        let hear = Closure::new(move |entries: js_sys::Array| {
-            let last = entries.get(entries.length().saturating_sub(1));
-            if let Ok(entry) = last.dyn_into::<IntersectionObserverEntry>() {
-                on_seen.emit(entry.is_intersecting());
-            }
-        });
-        let observer = IntersectionObserver::new(hear.as_ref().unchecked_ref()).ok()?;
-        observer.observe(element);
-        Some(Sight { observer, _hear: hear })
-    }
-}
-
-impl Drop for Sight {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
 }

@@ -1,9 +1,10 @@
-//! The text of a lab.
+//! The text of a lab, with pictures of its story.
 
+use super::illustration::illustration;
 use crate::shell::route::Route;
 use crate::terms::Explainer;
 use crate::ui::lab_ref::LabRef;
-use lab_kit::guide::Guide;
+use lab_kit::Illustration;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -13,36 +14,32 @@ use yew::prelude::*;
 pub fn lesson(lab: LabRef) -> Html {
     let lesson = &lab.0.lesson;
     let terms = Explainer::of_lab();
-    let lead = |title: &'static str, text| section(title).child(prose(tag!(p), text, &terms));
     let sources = lesson.sources.iter().map(|source| {
         let link = tag!(a, href: source.url, rel: "noreferrer").text(source.title);
         tag!(li).key(source.url).child(link)
     });
-    let lists = [
-        ("When to use it", lesson.when),
-        ("When not to", lesson.when_not),
-        ("What can go wrong", lesson.wrong),
-        ("Trade-offs", lesson.trade_offs),
-        ("Modelled here", lesson.modelled),
-        ("Not modelled", lesson.not_modelled),
-    ];
-    let lists = lists.into_iter().filter(|(_, sentences)| !sentences.is_empty());
+    let list = |title, sentences| points(lab, title, sentences, &terms);
     let all = tag!(a, href: Route::Terms.write()).text("All terms, each in one sentence");
+    // A picture belongs to one lab: the key keeps its run from another.
     tag!(article, class: "lesson")
+        .key(lab.card.slug)
         .child(tag!(p, class: "lesson-question").text(lab.card.question))
-        .child(
-            tag!(div, class: "lead")
-                .child(lead("What it is", lesson.what))
-                .child(lead("Why", lesson.why)),
-        )
-        .children(lists.map(|(title, sentences)| points(title, sentences, &terms)))
-        .child(afterwards(&lab.0.guide, &terms))
+        .child(paragraph(lab, "What it is", lesson.what, &terms))
+        .child(paragraph(lab, "Why", lesson.why, &terms))
+        .child(list("When to use it", lesson.when))
+        .child(list("When not to", lesson.when_not))
+        .child(list("What can go wrong", lesson.wrong))
+        .child(list("Trade-offs", lesson.trade_offs))
+        .child(list("Modelled here", lesson.modelled))
+        .child(list("Not modelled", lesson.not_modelled))
+        .child(afterwards(lab, &terms))
         .child(section("Sources").child(tag!(ul).children(sources)).child(tag!(p).child(all)))
         .into()
 }
 
 /// Real systems, a card for interviews, and what to do next.
-fn afterwards(guide: &Guide, terms: &Explainer) -> Tag {
+fn afterwards(lab: LabRef, terms: &Explainer) -> Tag {
+    let guide = &lab.0.guide;
     let text = |text| prose(tag!(p), text, terms);
     let systems = guide.systems.iter().map(|system| {
         let source = tag!(a, href: system.source.url, rel: "noreferrer").text(system.source.title);
@@ -71,10 +68,10 @@ fn afterwards(guide: &Guide, terms: &Explainer) -> Tag {
         let link = tag!(a, href: Route::lab(slug).write()).text(labs::listed(slug)?.card.title);
         Some(tag!(li).child(link).child(text(why)))
     });
-    tag!(div, class: "lead afterwards")
+    tag!(div, class: "afterwards")
         .child(interview)
         .child(systems)
-        .child(points("Remember", guide.remember, terms))
+        .child(points(lab, "Remember", guide.remember, terms))
         .child(section("What to do next").child(tag!(ul).children(next)))
 }
 
@@ -83,9 +80,32 @@ pub fn section(title: &'static str) -> Tag {
     tag!(section).child(tag!(h2).text(title))
 }
 
-fn points(title: &'static str, sentences: &'static [&'static str], terms: &Explainer) -> Tag {
-    let points = sentences.iter().map(|text| prose(tag!(li).key(*text), text, terms));
+/// A paragraph, which its pictures may interrupt.
+fn paragraph(lab: LabRef, title: &'static str, text: &str, terms: &Explainer) -> Tag {
+    let (mut section, mut start) = (section(title), 0);
+    for picture in pictures(lab, title) {
+        let before = prose(tag!(p), text[start..picture.after].trim(), terms);
+        section = section.child(before).child(figure(lab, picture, terms));
+        start = picture.after;
+    }
+    section.maybe((start < text.len()).then(|| prose(tag!(p), text[start..].trim(), terms)))
+}
+
+/// A list. Each picture stands within the point that it shows.
+fn points(lab: LabRef, title: &'static str, sentences: &[&'static str], terms: &Explainer) -> Tag {
+    let points = (1..).zip(sentences).map(|(nth, text)| {
+        let own = pictures(lab, title).filter(|it| it.after == nth);
+        prose(tag!(li).key(*text), text, terms).children(own.map(|it| figure(lab, it, terms)))
+    });
     section(title).child(tag!(ul).children(points))
+}
+
+fn pictures(lab: LabRef, title: &'static str) -> impl Iterator<Item = &'static Illustration> {
+    lab.0.illustrations.iter().filter(move |it| it.section == title)
+}
+
+fn figure(lab: LabRef, picture: &Illustration, terms: &Explainer) -> Tag {
+    illustration(lab, picture.stop, prose(tag!(figcaption), picture.caption, terms))
 }
 
 /// Plain prose, in which what stands between backticks is to be typed.

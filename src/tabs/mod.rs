@@ -1,6 +1,7 @@
 //! The tabs below a lab's picture.
 
 pub mod check;
+mod illustration;
 pub mod lesson;
 pub mod many;
 pub mod real;

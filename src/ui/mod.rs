@@ -4,6 +4,7 @@ pub mod hear;
 pub mod icons;
 pub mod lab_ref;
 pub mod measured;
+pub mod sight;
 pub mod still;
 pub mod tab_row;
 pub mod tone;

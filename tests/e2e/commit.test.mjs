@@ -11,7 +11,7 @@ const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
 // Two services, orders at a fixed seed, nothing lost.
 const CALM = "services=2&order-every=300&seed=7";
-const WORK = '.net .message .press[aria-label^="work 1, from Coordinator"]';
+const WORK = '.net .message .press[aria-label^="work on order 1, from Coordinator"]';
 let browser;
 
 before(async () => {

@@ -232,8 +232,8 @@ test("a message that is dropped and one that is doubled change nothing", async (
   const { page, complaints, close } = await open(browser);
   await start(page, { "A message takes": "1500 ms", "An order every": "by hand" });
   await button(page, "Order ramen").click();
-  await meddle(page, "work 1, from Coordinator to InventoryService", "Duplicate");
-  await meddle(page, "prepare 1, from Coordinator to DeliveryService", "Drop");
+  await meddle(page, "work on order 1, from Coordinator to InventoryService", "Duplicate");
+  await meddle(page, "prepare order 1, from Coordinator to DeliveryService", "Drop");
   await page.waitForFunction(
     () => /Order 1 is (confirmed|refused)/.test(document.querySelector(".commit-said").innerText),
   );

@@ -17,7 +17,7 @@ test("workers get their weights' shares, take at least the model's time, and can
   await panel.getByLabel("Requests").fill("1000");
   await panel.getByRole("button", { name: "Start the workers" }).click();
   await panel.getByRole("button", { name: "Stop the workers" }).click();
-  await panel.getByLabel("Policy").selectOption("weighted");
+  await panel.getByLabel("Policy").selectOption("weighted round robin");
   await panel.getByLabel("Requests").fill("26");
   await panel.getByRole("button", { name: "Start the workers" }).click();
   await panel.getByText("Done.").waitFor();

@@ -170,7 +170,7 @@ test("a teacher makes a task of a run, and marks what a learner solves in a fram
   assert.equal(judge(task).status, 1);
   await page.goto(task.replace("?", "?embed&"));
   await says(page, "Change knobs so that this law holds");
-  await page.getByLabel("Protocol").selectOption({ label: "two-phase" });
+  await page.getByLabel("Protocol").selectOption({ label: "two-phase commit" });
   await press(page, "Judge");
   await says(page, "Solved.");
   await page.waitForURL((url) => url.hash.includes("seed=") && !url.hash.includes("protocol=none"));

@@ -52,7 +52,7 @@ test("a clock is set back by keys, and its worker refuses", async () => {
     () => document.querySelector('[role="slider"].handle').getAttribute("aria-valuenow") === "-500",
   );
   assert.match(await clock(page).getAttribute("aria-valuetext"), /500 ms behind/);
-  assert.match(await log(page).textContent(), /the clock of worker 1 jumped back by 250 ms/);
+  assert.match(await log(page).textContent(), /the clock of worker A jumped back by 250 ms/);
   assert.match(await page.locator(".flake-picture .status").textContent(), /^would refuse: \d ticks? behind/);
   await playUntil(page, /refused/);
   assert.deepEqual(complaints, []);
@@ -73,7 +73,7 @@ test("a clock is dragged, and a menu has it stepped by NTP", async () => {
   await page.mouse.up();
   await page.getByText(/^clock \d+(\.\d)? ms ahead$/).waitFor();
   assert.ok(Number(await clock(page).getAttribute("aria-valuenow")) > 100);
-  await page.getByRole("button", { name: /^Worker 1: / }).focus();
+  await page.getByRole("button", { name: /^Worker A: / }).focus();
   await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "NTP steps it" }).press("Enter");
   await page.getByText("corrected", { exact: true }).waitFor();
@@ -125,14 +125,14 @@ test("an id of the run that is pressed is shown in bits, and taken apart", async
   const token = page.locator(".flake-picture .made").nth(-2);
   const id = await token.textContent();
   await token.click();
-  await page.getByText("Worker 1 had made").waitFor();
+  await page.getByText("Worker A had made").waitFor();
   assert.equal(await head.textContent(), id);
   assert.equal(BigInt(`0b${await page.locator(".of-id [aria-hidden]").textContent()}`), BigInt(id));
   assert.equal(await field(page).inputValue(), id);
   // By keys, the id above the lanes is let go, and the latest one is kept.
   await page.getByRole("button", { name: `Id ${id}. Follow the latest id` }).press("Enter");
   await page.getByRole("button", { name: `Id ${latest}. Keep it, and decode it` }).press("Enter");
-  await page.getByText("Worker 1 had made").waitFor();
+  await page.getByText("Worker A had made").waitFor();
   assert.equal(await field(page).inputValue(), latest);
   assert.match(await said(page, "Made, UTC"), /^202[56]-/);
   assert.deepEqual(complaints, []);
@@ -147,7 +147,7 @@ test("what the layouts hold follows the knobs", async () => {
   assert.match(await chosen.textContent(), /^Discord/);
   assert.match(await explorer.getByRole("status").textContent(), /1,024 workers can make 4,096 ids every 1 ms/);
   assert.match(await chosen.textContent(), /2154-05-15/);
-  await page.getByLabel("layout").first().selectOption("sonyflake");
+  await page.getByLabel("layout").first().selectOption("Sonyflake");
   await explorer.locator("tr.chosen", { hasText: "Sonyflake" }).waitFor();
   assert.match(await explorer.getByRole("status").textContent(), /65,536 workers can make 256 ids every 10 ms/);
   assert.deepEqual(complaints, []);

@@ -26,6 +26,10 @@ pub mod view;
 pub mod web;
 
 pub use chunk::{Chunk, Missing};
+#[doc(hidden)]
+pub use lab::applied::in_words;
+#[doc(hidden)]
+pub use lab::declaration::Illustration;
 pub use lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
 pub use lab::entry::{Entry, Listed, Unbuildable};
 pub use lab::intake::{self, Data};

@@ -1,4 +1,4 @@
-//! Markdown as a list of headings, paragraphs and points. What the page cannot show is refused.
+//! Markdown as a list of headings, paragraphs, points and pictures. What the page cannot show is refused.
 
 use std::ops::Range;
 
@@ -14,6 +14,8 @@ pub enum Kind {
     Paragraph,
     /// An item of a list.
     Point,
+    /// A stop of the story, counted from 1. The block's text is the caption.
+    Picture(usize),
 }
 
 pub struct Block {
@@ -44,7 +46,8 @@ pub fn read(text: &str) -> Result<Vec<Block>, Mistake> {
     };
     let options = Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH;
     let parser = Parser::new_with_broken_link_callback(text, options, Some(keep_dead));
-    let mut reader = Reader { text, blocks: Vec::new(), is_in_point: false, is_in_link: false };
+    let mut reader =
+        Reader { text, blocks: Vec::new(), paragraph: "", is_in_point: false, is_in_link: false };
     for (event, range) in parser.into_offset_iter() {
         reader.take(event, range)?;
     }
@@ -54,6 +57,8 @@ pub fn read(text: &str) -> Result<Vec<Block>, Mistake> {
 struct Reader<'a> {
     text: &'a str,
     blocks: Vec<Block>,
+    /// The latest paragraph outside a list, as it is written.
+    paragraph: &'a str,
     is_in_point: bool,
     is_in_link: bool,
 }
@@ -72,7 +77,13 @@ impl Reader<'_> {
                     return refuse("a point has one paragraph. Begin a new point with `- `.");
                 }
             }
-            Event::Start(Tag::Paragraph) => self.begin(Kind::Paragraph, line),
+            Event::Start(Tag::Paragraph) => {
+                self.begin(Kind::Paragraph, line);
+                self.paragraph = written;
+            }
+            Event::Start(Tag::Image { dest_url, .. }) => {
+                self.begin_picture(&dest_url, written, line)?;
+            }
             Event::Start(Tag::Heading { level, .. }) => {
                 self.begin(Kind::Heading(level as usize), line);
             }
@@ -124,6 +135,21 @@ impl Reader<'_> {
             Some(link) if is_in_link => link.title += text,
             _ => block.text += text,
         }
+    }
+
+    /// Makes the paragraph that has just begun a picture.
+    fn begin_picture(&mut self, url: &str, written: &str, line: usize) -> Result<(), Mistake> {
+        let stop = url.strip_prefix("story:").and_then(|stop| stop.parse().ok());
+        let Some(stop @ 1..) = stop else {
+            let what = "the page shows no picture but those of the story. Write `![Caption](story:3)` for stop 3.";
+            return Err(Mistake::at(line, what));
+        };
+        if self.last().kind != Kind::Paragraph || self.paragraph != written {
+            let what = "a picture stands alone. Put it between empty lines, without indentation.";
+            return Err(Mistake::at(line, what));
+        }
+        self.last().kind = Kind::Picture(stop);
+        Ok(())
     }
 
     fn begin_link(
@@ -191,6 +217,6 @@ fn not_shown(event: &Event<'_>) -> &'static str {
         Event::Start(Tag::CodeBlock(_)) => {
             "the page shows no block of code. Remove the indentation, and put code between single backticks."
         }
-        _ => "the page shows no picture, table, quotation or rule. Write a paragraph or a point.",
+        _ => "the page shows no table, quotation or rule. Write a paragraph or a point.",
     }
 }

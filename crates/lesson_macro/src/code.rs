@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::lesson::{Interview, Lesson, Source, System};
+use crate::pictures::Picture;
 
 /// The items of a lab's module `lesson`.
 pub fn constants(lesson: &Lesson, file: &Path) -> String {
@@ -14,6 +15,8 @@ pub fn constants(lesson: &Lesson, file: &Path) -> String {
     let systems = lesson.systems.iter().map(system).collect::<Vec<_>>().join(", ");
     let named = named_sources(lesson);
     let file = file.to_string_lossy();
+    let pictures =
+        lesson.pictures.iter().map(|it| picture(it, &file)).collect::<Vec<_>>().join(", ");
     // By `include_bytes!`, cargo learns that the crate depends on the file. Nothing uses these bytes.
     format!(
         "const _: &[u8] = include_bytes!({file:?});
@@ -32,6 +35,8 @@ pub fn constants(lesson: &Lesson, file: &Path) -> String {
             not_modelled: &{not_modelled:?},
             sources: &[{sources}],
         }};
+
+        pub const ILLUSTRATIONS: &[lab_kit::Illustration] = &[{pictures}];
 
         pub const GUIDE: lab_kit::guide::Guide = lab_kit::guide::Guide {{
             remember: &{remember:?},
@@ -52,6 +57,17 @@ pub fn constants(lesson: &Lesson, file: &Path) -> String {
 
 fn source(Source { title, url, .. }: &Source) -> String {
     format!("lab_kit::Source {{ title: {title:?}, url: {url:?} }}")
+}
+
+/// Only the compiler knows how long the story is, so the code checks the stop.
+fn picture(Picture { section, after, stop, caption, line }: &Picture, file: &str) -> String {
+    let message = format!("{file}:{line}: the story has no stop {stop}.");
+    format!(
+        "{{
+            assert!({stop} <= super::guide::GUIDE.story.len(), \"{{}}\", {message:?});
+            lab_kit::Illustration {{ section: {section:?}, after: {after}, stop: {stop}, caption: {caption:?} }}
+        }}"
+    )
 }
 
 fn system(system: &System) -> String {

@@ -2,6 +2,7 @@
 
 use crate::Mistake;
 use crate::blocks::{Block, Kind, Link};
+use crate::pictures::Picture;
 
 /// Each stands once in a lesson, in any order. This is the order of a lab's static page.
 const HEADINGS: [&str; 13] = [
@@ -42,6 +43,7 @@ pub struct Lesson {
     pub sources: Vec<Source>,
     /// A lab's slug, and why to go there.
     pub next: Vec<(String, String)>,
+    pub pictures: Vec<Picture>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -67,8 +69,12 @@ pub struct Source {
     pub name: Option<String>,
 }
 
-/// The lesson that these blocks make. `exists` says whether a relative link leads to a file.
-pub fn read(blocks: &[Block], exists: &dyn Fn(&str) -> bool) -> Result<Lesson, Mistake> {
+/// The lesson that these blocks and pictures make. `exists` says whether a relative link leads to a file.
+pub fn read(
+    blocks: &[Block],
+    pictures: Vec<Picture>,
+    exists: &dyn Fn(&str) -> bool,
+) -> Result<Lesson, Mistake> {
     let (title, rest) = match blocks {
         [title, rest @ ..] if title.kind == Kind::Heading(1) => (title, rest),
         _ => return Err(Mistake::at(1, "a lesson begins with the lab's title: `# Title`.")),
@@ -108,6 +114,7 @@ pub fn read(blocks: &[Block], exists: &dyn Fn(&str) -> bool) -> Result<Lesson, M
         not_modelled: not_modelled.points(prose)?,
         sources: sources.points(listed_source)?,
         next: next.points(|point| next_lab(point, exists))?,
+        pictures,
     })
 }
 

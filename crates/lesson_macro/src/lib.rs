@@ -1,12 +1,14 @@
 //! Turns a lab's `lesson.md` into constants at build time, so the page carries no parser.
 //!
-//! `docs/teaching.md` describes the format. A file goes through four modules: `encoding` makes text of its bytes,
-//! `blocks` reads the Markdown, `lesson` checks the sections, and `code` writes Rust.
+//! `docs/teaching.md` describes the format. A file goes through five modules: `encoding` makes text of its bytes,
+//! `blocks` reads the Markdown, `pictures` takes out the pictures, `lesson` checks the sections, and `code`
+//! writes Rust.
 
 mod blocks;
 mod code;
 mod encoding;
 mod lesson;
+mod pictures;
 #[cfg(test)]
 mod tests;
 
@@ -23,6 +25,7 @@ use proc_macro::TokenStream;
 /// | --- | --- |
 /// | `TITLE` | the title, for the lab's `Card` |
 /// | `LESSON` | the `Lesson`, with the texts of the lab's `guide::TRIES` as its things to try |
+/// | `ILLUSTRATIONS` | the pictures of the lab's `guide::GUIDE.story` that the lesson places |
 /// | `GUIDE` | a `Guide` with only `remember`, `interview`, `systems` and `next` |
 /// | `sources::LITTLES_LAW` | the `Source` of the link `[Title][littles-law]`, for formulas and trials |
 ///
@@ -49,7 +52,8 @@ fn expand(file: &Path, bytes: &[u8]) -> Result<String, String> {
 
 /// `exists` says whether a relative link leads to a file.
 fn read(bytes: &[u8], exists: &dyn Fn(&str) -> bool) -> Result<lesson::Lesson, Mistake> {
-    lesson::read(&blocks::read(&encoding::decode(bytes)?)?, exists)
+    let (blocks, pictures) = pictures::extract(blocks::read(&encoding::decode(bytes)?)?)?;
+    lesson::read(&blocks, pictures, exists)
 }
 
 /// What is wrong in a file, and what would be right.

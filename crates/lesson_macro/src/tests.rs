@@ -233,6 +233,36 @@ fn what_the_page_cannot_show_is_refused() {
 }
 
 #[test]
+fn a_picture_has_its_place_and_leaves_the_texts_plain() {
+    let file = edited("resends. The", "resends.\n\n![A `resend`.](story:2)\n\nThe")
+        .replace("arrive.\n", "arrive.\n\n![It arrives.](story:5)\n\n");
+    let illustrated = lesson(file).unwrap();
+    let places: Vec<_> = illustrated
+        .pictures
+        .iter()
+        .map(|it| (it.section, it.after, it.stop, &*it.caption))
+        .collect();
+    let first = ("What it is", "A client resends.".len(), 2, "A `resend`.");
+    assert_eq!(places, [first, ("When to use it", 1, 5, "It arrives.")]);
+    assert_eq!(Lesson { pictures: Vec::new(), ..illustrated }, lesson(FILE).unwrap());
+}
+
+#[test]
+fn a_misplaced_picture_is_told_its_form() {
+    for (text, line, words) in [
+        ("Messages get lost.\n\n![Lost](story:0)", 11, "Write `![Caption](story:3)`"),
+        ("Messages get lost. ![Lost](story:1)", 9, "stands alone"),
+        ("Messages get lost.\n\n![Lost](story:1) and more", 11, "stands alone"),
+        ("Messages get lost.\n\n![](story:1)", 11, "says what to see"),
+        ("![Lost](story:1)\n\nMessages get lost.", 9, "Move it down"),
+    ] {
+        assert_refused(edited("Messages get lost.", text), line, words);
+    }
+    assert_refused(edited("twice.", "twice.\n  ![Twice](story:1)"), 23, "stands alone");
+    assert_refused(edited("Crashes.", "Crashes.\n\n![A crash](story:1)"), 62, "only these have");
+}
+
+#[test]
 fn a_malformed_source_is_told_its_form() {
     let paper = "[A paper](https://example.org/paper_(1))";
     for (source, words) in [

@@ -160,7 +160,7 @@ fn cell(shown: &Shown<'_>, cell: usize) -> Tag {
         class: ["cell ", if differs { "differs" } else { "" }].concat(),
         id: id(board.grid, cell),
         "aria-pressed": truth(is_chosen),
-        "aria-label": board.grid.say(shown.lab.knobs, cell, judged),
+        "aria-label": board.grid.describe(shown.lab.0, cell, judged),
         tabindex: if is_chosen || (board.chosen.is_none() && cell == 0) { "0" } else { "-1" })
     .clicked(on_click(&shown.on_look, cell))
     .child(signed(tone, sign))
@@ -213,7 +213,7 @@ fn told(shown: &Shown<'_>) -> Tag {
     let told = tag!(div, class: "grid-told", "aria-live": "polite");
     let Some(cell) = shown.board.chosen else { return told };
     let judged = shown.board.cells[cell].as_ref();
-    let said = sentence(&shown.board.grid.say(shown.lab.knobs, cell, judged));
+    let said = sentence(&shown.board.grid.describe(shown.lab.0, cell, judged));
     let told = told.child(tag!(p).text(said));
     let Some(Judged::Broken(why, way)) = judged else { return told };
     let watch = watch(To::Break(shown.board.grid.law), way, shown.on);

@@ -163,10 +163,20 @@ impl Grid {
     /// # Panics
     /// When the grid names a knob that is not in the list.
     pub fn say(&self, list: &[Knob], cell: usize, judged: Option<&Judged>) -> String {
+        self.say_with(list, &Knob::write, cell, judged)
+    }
+
+    pub(crate) fn say_with(
+        &self,
+        list: &[Knob],
+        write: &dyn Fn(&Knob, i64) -> String,
+        cell: usize,
+        judged: Option<&Judged>,
+    ) -> String {
         let settings = self.settings(cell).map(|(key, value)| {
             let knob = list.iter().find(|knob| knob.key == key);
             let knob = knob.expect("a grid names knobs of its lab");
-            format!("{} {}", knob.label.to_lowercase(), knob.write(value))
+            format!("{} {}", knob.label.to_lowercase(), write(knob, value))
         });
         let settings: Vec<_> = settings.collect();
         let published = match (self.claim.holds)(&self.knobs(list, cell)) {

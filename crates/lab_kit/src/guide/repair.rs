@@ -121,7 +121,7 @@ impl<'a> Baseline<'a> {
         Ok(is_kept.then(|| {
             format!(
                 "The mistake “{}” is switched on. This run only hides it.",
-                self.entry.knobs[at].write(knobs[at])
+                self.entry.in_words(&self.entry.knobs[at], knobs[at])
             )
         }))
     }

@@ -113,7 +113,7 @@ impl Task<'_> {
         }
         for (knob, (was, is)) in entry.knobs.iter().zip(start.knobs.iter().zip(&recipe.knobs)) {
             if was != is {
-                moves.push(format!("{}: {}", knob.label, knob.write(*is)));
+                moves.push(format!("{}: {}", knob.label, entry.in_words(knob, *is)));
                 if !self.allows_knob(knob.key) {
                     fouls.push(format!("The knob “{}” must stay as it is.", knob.label));
                 }

@@ -2,13 +2,20 @@
 //! know it.
 
 use crate::check::findings::Order;
-use crate::check::grid::Grid;
+use crate::check::grid::{Grid, Judged};
 use crate::check::small::Small;
 use crate::check::tally::{Errand, Tally};
 use crate::{Entry, Unbuildable};
-use kernel::{Recipe, Run, link};
+use kernel::decimal::thousands;
+use kernel::{Knob, Range, Recipe, Run, link};
 
 impl Grid {
+    /// A cell as [`Grid::say`] has it, with the lab's words for its values.
+    #[doc(hidden)]
+    pub fn describe(&self, entry: &Entry, cell: usize, judged: Option<&Judged>) -> String {
+        self.say_with(entry.knobs, &|knob, value| entry.in_words(knob, value), cell, judged)
+    }
+
     /// The search of a cell, within so many states.
     ///
     /// # Errors
@@ -72,12 +79,38 @@ impl Small {
     }
 }
 
+/// A knob's value in the words of a lab's [`CHOICES`](crate::Lab::CHOICES), for a view that has no entry.
+pub fn in_words(choices: &[(&str, &[&str])], knob: &Knob, value: i64) -> String {
+    let words = choices.iter().find(|(key, _)| *key == knob.key);
+    let word = words.and_then(|(_, words)| words.get(usize::try_from(value).ok()?));
+    word.map_or_else(|| knob.write(value), |word| (*word).to_owned())
+}
+
+/// A label with a value and its unit.
+pub(crate) fn labelled(label: &str, value: &str, unit: &str) -> String {
+    [label, ": ", value, if unit.is_empty() { "" } else { " " }, unit].concat()
+}
+
 impl Entry {
     /// A knob's value as a reader sees it. Links and commands have [`kernel::Knob::write`] instead.
     pub fn in_words(&self, knob: &kernel::Knob, value: i64) -> String {
-        let words = self.choices.iter().find(|(key, _)| *key == knob.key);
-        let word = words.and_then(|(_, words)| words.get(usize::try_from(value).ok()?));
-        word.map_or_else(|| knob.write(value), |word| (*word).to_owned())
+        in_words(self.choices, knob, value)
+    }
+
+    /// A knob with its value, as a reader sees them: “keys: 10,000”, “resend: never”, “no time-out”.
+    #[doc(hidden)]
+    pub fn setting(&self, knob: &Knob, value: i64) -> String {
+        if let Some((_, words)) = self.zeros.iter().find(|it| it.0 == knob.key && value == 0) {
+            return (*words).to_owned();
+        }
+        let text = match knob.range {
+            Range::Linear(..) | Range::Log(..) => thousands(&value.to_string()),
+            Range::Choice(_) | Range::Switch => self.in_words(knob, value),
+        };
+        // Only a unit of one whole word has a singular: “rows”, but not “ms” or “requests/s”.
+        let is_word = |it: &&str| it.len() > 2 && it.bytes().all(|it| it.is_ascii_lowercase());
+        let singular = knob.unit.strip_suffix('s').filter(|it| value == 1 && is_word(it));
+        labelled(knob.label, &text, singular.unwrap_or(knob.unit))
     }
 
     /// Makes a recipe use the data with this digest, or the lab's own.

@@ -31,6 +31,9 @@ pub trait Lab: Model {
     const WAYS: &'static [PinnedTrace] = Self::COUNTEREXAMPLES;
     /// The text below the stage. A lab writes it in its `lesson.md`, as `docs/teaching.md` describes.
     const LESSON: Lesson;
+    /// The story's pictures that stand in the lesson. Its `lesson.md` places them.
+    #[doc(hidden)]
+    const ILLUSTRATIONS: &'static [Illustration] = &[];
     /// Story, challenges, and what comes after them.
     const GUIDE: Guide = Guide::NONE;
     /// What the tabs *Check* and *Many runs* ask.
@@ -38,6 +41,10 @@ pub trait Lab: Model {
     /// The words for the values of choices: each knob's key, and its words in the order of its values. A knob
     /// whose values are words already needs none.
     const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[];
+    /// The number knobs whose 0 is no amount: each knob's key, and the words that stand for its label and value
+    /// then, such as “no time-out”.
+    #[doc(hidden)]
+    const ZEROS: &'static [(&'static str, &'static str)] = &[];
     /// The workload and the faults that the solution of a task must cope with.
     const SCENARIO: Scenario = Scenario::new("", &[]);
     /// What the lab claims of itself. One test tries the claims of all labs.
@@ -183,6 +190,20 @@ pub struct Lesson {
     pub not_modelled: &'static [&'static str],
     /// Where it is written.
     pub sources: &'static [Source],
+}
+
+/// The picture of a stop, at its place in a lesson.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Illustration {
+    /// The heading of its section.
+    pub section: &'static str,
+    /// How much of the section stands before it: bytes of a paragraph, or points of a list.
+    pub after: usize,
+    /// The stop of the story, counted from 1.
+    pub stop: usize,
+    /// What to see in it.
+    pub caption: &'static str,
 }
 
 /// Reads a file: its name and its bytes. The error says what was wrong, where, and what would be

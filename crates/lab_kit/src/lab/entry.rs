@@ -7,7 +7,7 @@ use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
 use crate::chunk::{Chunk, Missing};
 use crate::guide::{Guide, Scenario};
-use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
+use crate::lab::declaration::{Card, Illustration, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
 use crate::question::Questions;
@@ -83,7 +83,12 @@ pub struct Entry {
     pub listed_knobs: &'static [Knob],
     #[doc(hidden)]
     pub has_messages: bool,
-    pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
+    #[doc(hidden)]
+    pub illustrations: &'static [Illustration],
+    #[doc(hidden)]
+    pub choices: &'static [(&'static str, &'static [&'static str])],
+    #[doc(hidden)]
+    pub zeros: &'static [(&'static str, &'static str)],
     scenario: Scenario,
     build: Build,
     searcher: Searcher,
@@ -181,7 +186,9 @@ impl Entry {
             lesson: L::LESSON,
             guide: L::GUIDE,
             questions: L::QUESTIONS,
+            illustrations: L::ILLUSTRATIONS,
             choices: L::CHOICES,
+            zeros: L::ZEROS,
             scenario: L::SCENARIO,
             trials: if cfg!(target_arch = "wasm32") { &[] } else { L::TRIALS },
             counts: L::COUNTS,

@@ -1,6 +1,6 @@
 //! A lab: its declaration, its entry, and its place in the list.
 
-mod applied;
+pub(crate) mod applied;
 pub mod declaration;
 pub mod entry;
 pub mod intake;

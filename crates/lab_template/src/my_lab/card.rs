@@ -46,6 +46,7 @@ impl Lab for MyLab {
     const KNOBS: &'static [Knob] = MyLab::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;

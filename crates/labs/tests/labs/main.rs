@@ -20,6 +20,7 @@ mod tallies;
 mod terms;
 mod ticks;
 mod trials;
+mod words;
 
 fn main() {
     let modules = [
@@ -41,6 +42,7 @@ fn main() {
         terms::tests(),
         ticks::tests(),
         trials::tests(),
+        words::tests(),
     ];
     libtest_mimic::run(&runner::ARGUMENTS, modules.into_iter().flatten().collect()).exit();
 }

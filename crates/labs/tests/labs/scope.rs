@@ -45,7 +45,7 @@ fn many_runs_name_swept_mistakes_and_faults_from_knobs_and_rates() {
     let plan = Plan::new(entry.begin("loss=100").unwrap(), entry.measure, axes, 1, true).unwrap();
     let scope = Scope::of_runs(entry, &plan);
     assert_eq!(scope.mistakes.iter().map(|it| it.setting).collect::<Vec<_>>(), ["protocol=none"]);
-    assert!(scope.settings.contains(&"protocol: two-phase, none".to_owned()), "{scope:?}");
+    assert!(scope.settings.contains(&"protocol: two-phase commit, none".to_owned()), "{scope:?}");
     assert!(!scope.settings.contains(&"mistake: none".to_owned()), "{scope:?}");
     assert!(scope.faults[0].contains(": 100"), "{scope:?}");
     assert_eq!(scope.faults[1..], ["mean time between faults: 0 to 2 s"]);

@@ -44,12 +44,12 @@ fn lab(entry: &Entry) -> Value {
         "question": entry.card.question,
         "chapter": entry.card.chapter,
         "version": entry.version,
-        "knobs": entry.knobs.iter().map(knob).collect::<Vec<_>>(),
+        "knobs": entry.knobs.iter().map(|it| knob(entry, it)).collect::<Vec<_>>(),
         "presets": entry.presets.iter().map(preset).collect::<Vec<_>>(),
     })
 }
 
-fn knob(knob: &Knob) -> Value {
+fn knob(entry: &Entry, knob: &Knob) -> Value {
     let (low, high) = knob.range.bounds();
     let values = match knob.range {
         Range::Linear(..) | Range::Log(..) => json!({ "from": low, "to": high }),
@@ -57,12 +57,15 @@ fn knob(knob: &Knob) -> Value {
             (low..=high).map(|value| knob.write(value)).collect::<Vec<_>>().into()
         }
     };
+    let words = values.is_array().then(|| (low..=high).map(|value| entry.in_words(knob, value)));
+    let words = words.map(Vec::from_iter);
     json!({
         "key": knob.key,
         "label": knob.label,
         "unit": knob.unit,
         "help": knob.help,
         "values": values,
+        "words": words,
         "default": knob.write(knob.default),
     })
 }

@@ -26,6 +26,23 @@ impl Lab for BlockingQueue {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("lock", &["first to come (barging)", "handed over"]),
+        ("order", &["any waiting thread", "the longest waiting"]),
+        (
+            "when-full",
+            &["block", "reject", "drop the newest", "drop the oldest", "grow without a bound"],
+        ),
+        ("arrivals", &["at once", "constant", "exponential", "bursts"]),
+        ("services", &["no time", "constant", "exponential"]),
+        ("grain", &["one line of code", "one critical section"]),
+        ("ending", &["just leaves", "closes the queue", "puts a poison pill"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[
+        ("put-patience", "no time-out of a put"),
+        ("get-patience", "no time-out of a get"),
+        ("items", "items without end"),
+    ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("How it works", &["full-queue", "two-and-two", "pipeline", "offer-and-poll"]),
@@ -38,6 +55,7 @@ impl Lab for BlockingQueue {
         "The consumer is slower than the producers, so the larger queue fills up too. Each new item \
          then waits behind more items than before.",
     )];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
@@ -118,7 +136,7 @@ impl BlockingQueue {
             return Ok(self);
         }
         Err("a line of code takes no time, and arrivals or services take none either, so time \
-             would stand still: set “a line of code” above 0 ms, or both arrivals and service \
+             would stand still: set “time per line of code” above 0 ms, or both arrivals and service \
              times to something other than “at-once”"
             .to_owned())
     }

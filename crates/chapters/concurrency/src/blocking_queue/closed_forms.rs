@@ -82,7 +82,8 @@ impl Textbook {
         };
         if model.step.as_micros() > 0 {
             return Err(
-                "The formula knows no time under the lock: set “a line of code” to 0 ms.".into()
+                "The formula knows no time under the lock: set “time per line of code” to 0 ms."
+                    .into(),
             );
         }
         if model.stages > 1 || model.slowness > 1 {
@@ -117,8 +118,8 @@ fn losing(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str
         WhenFull::Reject | WhenFull::DropNewest => {
             Ok(of(&mmck(arrivals, services, servers, places)))
         }
-        _ => Err("In the formula a full queue loses new items: set “when the queue is full” to \
-                  reject or drop-newest."
+        _ => Err("In the formula a full queue loses new items: set “when the queue is full” to “reject” or \
+                  “drop the newest”."
             .into()),
     }
 }
@@ -136,8 +137,7 @@ fn waiting(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, st
 fn open(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>> {
     let Textbook { arrivals, services, servers, model, .. } = Textbook::of(knobs)?;
     if model.when_full != WhenFull::Unbounded {
-        return Err("In the formula the queue is never full: set “when the queue is full” to \
-                    unbounded."
+        return Err("In the formula the queue is never full: set “when the queue is full” to “grow without a bound”."
             .into());
     }
     let load = arrivals / services / f64::from(servers);

@@ -55,10 +55,10 @@ kernel::knobs! {
         minor slowness: u8 = 1, Range::Linear(1, 8), "slowness of the last stage";
         /// How long one line of code takes. Set it to 0 where only arrivals and service times
         /// matter.
-        minor step: Span = 100, Range::Linear(0, 500), "a line of code", "ms";
+        minor step: Span = 100, Range::Linear(0, 500), "time per line of code", "ms";
         /// What one step of a thread is: a line of code, or a whole section under the lock. The
         /// verdicts are the same, and the counterexamples are shorter with sections.
-        minor grain: Grain = 0, Grain::RANGE, "a step is";
+        minor grain: Grain = 0, Grain::RANGE, "size of a step";
         /// How many items each producer puts; 0 means without end.
         minor items: u16 = 0, Range::Linear(0, 200), "items per producer";
         /// What the last producer does after the last item: it leaves, closes the queue, or puts a

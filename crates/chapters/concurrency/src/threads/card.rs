@@ -29,6 +29,31 @@ impl Lab for Threads {
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "program",
+            &[
+                "shared counter",
+                "compute",
+                "wait for answers",
+                "compute and wait",
+                "two locks",
+                "philosophers",
+                "life cycle",
+            ],
+        ),
+        ("run-as", &["threads", "threads with a GIL", "processes"]),
+        ("sharing", &["mutex", "no protection", "compare-and-swap", "messages"]),
+        (
+            "locking",
+            &["in any order", "in one fixed order", "with a try-lock", "ask a waiter first"],
+        ),
+        (
+            "mistake",
+            &["none", "join returns too early", "threads are detached", "work after a stop"],
+        ),
+        ("scheduler", &["round robin", "priority"]),
+    ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         (
@@ -71,6 +96,7 @@ impl Lab for Threads {
         "The interpreter lock can pass to another thread between a read and its write. Both threads \
          then read the same value, and the second write overwrites the first.",
     )];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -132,6 +132,34 @@ impl Lab for DatabaseScaling {
     const PICTURE: &'static str =
         "One table is copied or divided among machines, each with its load.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "layout",
+            &[
+                "one machine",
+                "read replicas",
+                "shards by range",
+                "shards by hash",
+                "split by columns",
+            ],
+        ),
+        (
+            "workload",
+            &["even", "hot range", "hot row", "inserts", "range reads", "whole rows", "searches"],
+        ),
+        (
+            "mistake",
+            &[
+                "none",
+                "reads ignore the lag",
+                "one replica for each user",
+                "session forgets its reads",
+                "split without catch-up",
+                "split without a pause",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("load", "no other users")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("One machine", &["full", "larger"]),
@@ -139,6 +167,7 @@ impl Lab for DatabaseScaling {
         ("Shards", &["shards", "hot-row", "rising-keys", "hashed-keys", "scatter-gather"]),
         ("Splits", &["hot-shard", "split", "lost-row", "no-pause", "vertical-split"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -43,7 +43,7 @@ fn throughput(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let copies = match settings.layout {
         Layout::One => 1.0,
         Layout::Replicas => f64::from(settings.machines),
-        _ => return Err("It holds for the layouts “one” and “replicas”.".into()),
+        _ => return Err("It holds for the layouts “one machine” and “read replicas”.".into()),
     };
     let gain = copies / (1.0 + (copies - 1.0) * f64::from(settings.writes) / 100.0);
     Ok((gain * f64::from(settings.capacity())).min(settings.load.into()))
@@ -54,7 +54,7 @@ fn last_shard(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     match (layout, workload == Workload::Inserts && load * writes > 0) {
         (Layout::Range, true) => Ok(100.0),
         (Layout::Hash, true) => Ok(100.0 / f64::from(machines)),
-        _ => Err("It holds for the layouts “range” and “hash”, under a load with inserts.".into()),
+        _ => Err("It holds for the layouts “shards by range” and “shards by hash”, under a load with inserts.".into()),
     }
 }
 

@@ -87,8 +87,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("rising-keys"), SETTLED, Skip, A_WHILE],
         Stage,
-        "Choose “Rising keys by range”. Every insert goes to the last shard. Then set “Layout at the start” \
-         to hash.",
+        "Choose “Rising keys by range”. Every insert goes to the last shard. Then set “Layout at the start” to \
+         “shards by hash”.",
     ),
     Stop::new(
         &[From("hashed-keys"), Tab("many=runs:20,turn:machines:1:6:6,show:last_shard")],

@@ -65,7 +65,7 @@ kernel::knobs! {
         /// The table is on one machine, copied to read replicas, sharded by the range or the hash of its ids, or
         /// split by columns.
         major layout: Layout = 0, Layout::RANGE, "Layout at the start";
-        /// The number of copies or shards at the start. The layout “one” always has one machine, and “columns” two.
+        /// The number of copies or shards at the start. A split by columns always has two machines.
         major machines: u8 = 3, Linear(1, MACHINES as i64), "Copies or shards";
         /// The requests of all other users. At 0, only Ann and Bob send requests.
         major load: u32 = 20, Linear(0, 100), "Load", "requests/s";

@@ -135,8 +135,23 @@ impl Lab for Databases {
     const PICTURE: &'static str =
         "The same orders in nine layouts. The pages that a question reads light up.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("compare", &["nine stores", "ranking", "two trees"]),
+        ("indexes", &["none", "customer and time", "those that the mix uses", "all"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "write forgets the indexes",
+                "read skips the memtable",
+                "old Bloom filter is kept",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("requests", "requests only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = PRESET_GROUPS;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -58,7 +58,7 @@ kernel::knobs! {
         major compare: Compare = 0, Compare::RANGE, "Compare";
         /// How many orders each store has at the start. The two trees start empty, and take this many.
         major orders: u16 = 512, Log(16, 4_096), "Orders";
-        /// The secondary indexes of Rows and Documents. “All” adds words and vectors; “for-the-mix” omits unused ones.
+        /// The secondary indexes of Rows and Documents. “All” adds words and vectors.
         major indexes: Indexes = 2, Indexes::RANGE, "Indexes";
         /// Whether an LSM tree merges new orders into one run for each level, or collects several runs first.
         major compaction: Compaction = 0, Compaction::RANGE, "Compaction";

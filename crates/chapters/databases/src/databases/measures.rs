@@ -139,7 +139,7 @@ fn of_trees(knobs: &[i64]) -> Result<Settings, Cow<'static, str>> {
     if settings.compare == Compare::Trees {
         Ok(settings)
     } else {
-        Err("It needs Compare at trees.".into())
+        Err("It needs Compare at “two trees”.".into())
     }
 }
 

@@ -111,7 +111,7 @@ const FORMULAS: &[Formula] = &[Formula {
     name: "Chance of a lost update",
     gives: "the share of rounds that lose an update, 1 − 2 / 2ᵏ",
     assumptions: &[
-        "A fair coin picks each statement of the program “lost-update”, at read committed.",
+        "A fair coin picks each statement of the program “lost update”, at read committed.",
         "The formula is derived here, for history H4 of the source.",
         "The update is kept only if one transaction runs k statements before the other one reads.",
         "With versions k is 3, up to the commit. With locks k is 2, because the write blocks the reader.",
@@ -132,6 +132,31 @@ fn lost_share(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     Ok(100.0 * (1.0 - 2.0 / f64::from(1 << statements)))
 }
 
+/// The words for a statement of the reader's own program.
+const STATEMENTS: &[&str] = &[
+    "none",
+    "read x",
+    "read y",
+    "search",
+    "lock x",
+    "lock y",
+    "if at least N",
+    "if below N",
+    "if no rows",
+    "set x to N",
+    "set y to N",
+    "add N to x",
+    "add N to y",
+    "set x from x",
+    "set x from y",
+    "set y from x",
+    "set y from y",
+    "insert",
+    "delete x",
+    "delete y",
+    "rollback",
+];
+
 impl Lab for Isolation {
     const CARD: Card = Card {
         slug: "isolation",
@@ -143,6 +168,64 @@ impl Lab for Isolation {
     };
     const PICTURE: &'static str = "Two transactions read and write the versions of a few rows.";
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "program",
+            &[
+                "dirty read",
+                "non-repeatable read",
+                "phantom",
+                "lost update",
+                "increments",
+                "read skew",
+                "write skew",
+                "double booking",
+                "read-only anomaly",
+                "your own",
+                "dirty write",
+                "intermediate read",
+                "circular flow",
+                "vanishing transaction",
+                "phantom delete",
+                "skewed search",
+                "skewed delete",
+                "swap",
+                "two ids",
+                "receipts",
+                "locked booking",
+                "same value",
+            ],
+        ),
+        (
+            "level",
+            &[
+                "read uncommitted",
+                "read committed",
+                "cursor stability",
+                "repeatable read",
+                "snapshot",
+                "serializable",
+            ],
+        ),
+        ("engine", &["versions", "locks", "InnoDB"]),
+        ("reads", &["plain", "FOR UPDATE", "cursor"]),
+        ("mistake", &["none", "short write locks", "no deadlock detection"]),
+        ("a1", STATEMENTS),
+        ("a2", STATEMENTS),
+        ("a3", STATEMENTS),
+        ("a4", STATEMENTS),
+        ("a5", STATEMENTS),
+        ("b1", STATEMENTS),
+        ("b2", STATEMENTS),
+        ("b3", STATEMENTS),
+        ("b4", STATEMENTS),
+        ("b5", STATEMENTS),
+        ("c1", STATEMENTS),
+        ("c2", STATEMENTS),
+        ("c3", STATEMENTS),
+        ("c4", STATEMENTS),
+        ("c5", STATEMENTS),
+    ];
     const EDITED_KNOBS: usize = own::KNOBS.len();
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -161,6 +244,7 @@ impl Lab for Isolation {
         ("Cures", &["snapshot", "serializable", "serializable-by-locks"]),
         ("Surprises", &["higher-level", "same-value"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -68,7 +68,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lost-update&level=repeatable-read&engine=innodb"), END],
         Stage,
-        "In “Lost update”, set Level to repeatable-read: Ann is refused. Set Engine to innodb: the \
+        "In “Lost update”, set Level to repeatable read: Ann is refused. Set Engine to InnoDB: the \
          update is lost again.",
     ),
     Stop::new(
@@ -87,7 +87,7 @@ pub const TRIES: &[Stop] = &[
         &[From("higher-level"), END],
         Stage,
         "Choose “A higher level breaks it”. Bob waits for the lock, and still misses Ann’s booking. \
-         Then set Level to read-committed.",
+         Then set Level to read committed.",
     ),
     Stop::new(
         &[From("same-value"), END],
@@ -103,7 +103,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("serializable&program=two-ids"), END],
         Stage,
-        "Set Program to two-ids, and read the table below the player. Serializable refuses 16 of 90 \
+        "Set Program to “two ids”, and read the table below the player. Serializable refuses 16 of 90 \
          orders. With “Declare read-only” it refuses 4.",
     ),
     Stop::new(

@@ -20,7 +20,7 @@ kernel::knobs! {
     /// Transactions and their database.
     #[derive(Clone, Debug, PartialEq)]
     pub struct Settings {
-        /// The transactions. Most programs have the name of their anomaly. Write “own” below the player.
+        /// The transactions. Most programs have the name of their anomaly. Write your own below the player.
         major program: Example = Example::WriteSkew as i64, Example::RANGE, "Program";
         /// The isolation level of all transactions.
         major level: Level = Level::Snapshot as i64, Level::RANGE, "Level";

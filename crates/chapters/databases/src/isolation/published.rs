@@ -32,7 +32,7 @@ const fn must_fail(scene: &'static str, value: f64) -> Trial {
         assumptions: &[
             "Every order of the statements is played under snapshot isolation.",
             "An order must fail if no serial order that respects real time gives its results.",
-            "The source does not name this criterion. Without real time, no order of “two-ids” is wrong.",
+            "The source does not name this criterion. Without real time, no order of “two ids” is wrong.",
         ],
         source: POSTGRESQL_TESTS,
     })

@@ -216,6 +216,33 @@ impl Lab for LiveMigration {
     const PICTURE: &'static str =
         "A copier and a stream of changes fill a new table, and a proxy switches to it.";
     const KNOBS: &'static [Knob] = LiveMigration::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "plan",
+            &[
+                "seven steps",
+                "steps by hand",
+                "switch and go back",
+                "strangler fig",
+                "CQRS",
+                "a database per service",
+            ],
+        ),
+        ("capture", &["log", "trigger", "dual writes"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "copy before capture",
+                "copier overwrites rows",
+                "changes read by id",
+                "switch too early",
+                "proxy removed too early",
+                "no reverse capture",
+                "position saved first",
+            ],
+        ),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("The migration", &["seven-steps", "by-hand", "trigger", "catch-up", "way-back"]),
@@ -233,6 +260,7 @@ impl Lab for LiveMigration {
         ),
         ("Two databases side by side", &["strangler", "strangler-by-request", "cqrs", "services"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

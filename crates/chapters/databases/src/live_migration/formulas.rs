@@ -45,7 +45,7 @@ pub const FORMULAS: &[Formula] = &[
             let lab = LiveMigration::read(knobs);
             match lab.plan {
                 Plan::Services => Ok(all_up(&lab, lab.services)),
-                _ => Err("It holds under the plan “services”.".into()),
+                _ => Err("It holds under the plan “a database per service”.".into()),
             }
         },
     },
@@ -86,7 +86,7 @@ pub fn met_both(lab: &LiveMigration) -> Value {
             Ok(100.0 * (1.0 - power(lab.share, lab.reads) - power(100 - lab.share, lab.reads)))
         }
         (Plan::Strangler, Routing::User) => Ok(0.0),
-        _ => Err("It holds under the plan “strangler”.".into()),
+        _ => Err("It holds under the plan “strangler fig”.".into()),
     }
 }
 

@@ -59,13 +59,14 @@ kernel::knobs! {
         major plan: Plan = 0, Plan::RANGE, "Plan";
         /// How a write reaches the other database: from the log, from a table that a trigger fills, or from the client.
         major capture: Capture = 0, Capture::RANGE, "Capture";
-        /// The rule that is left out. Read-by-id needs a trigger. The plan “seven-steps” can show each mistake.
+        /// The rule that is left out. Reading by id needs a trigger. The plan “seven steps” can show each mistake.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many writes the clients send each second, on average.
         major change_rate: u32 = 1, Linear(1, 20), "Change rate", "/s";
         /// How many changes of the stream the other database applies each second.
         major apply_rate: u32 = 2, Linear(1, 20), "Apply rate", "/s";
-        /// How many writes the clients send in all. Under the plan “services”, how many requests each service gets.
+        /// How many writes the clients send in all. Under the plan “a database per service”, how many requests each
+        /// service gets.
         minor writes: u32 = 12, Log(1, 1_000), "Writes";
         /// How many rows the table has.
         minor rows: u8 = 6, Linear(1, 8), "Rows";
@@ -77,11 +78,11 @@ kernel::knobs! {
         minor share: u32 = 10, Linear(0, 100), "Share for the new database", "%";
         /// Whether the strangler’s proxy chooses a database once for each user, or for each request.
         minor routing: Routing = 0, Routing::RANGE, "Route by";
-        /// How often each user reads the first row, under the plans “strangler” and “cqrs”.
+        /// How often each user reads the first row, under the plans “strangler fig” and “CQRS”.
         minor reads: u8 = 10, Linear(2, 20), "Reads of a user";
-        /// How many services there are, under the plan “services”.
+        /// How many services there are, under the plan “a database per service”.
         minor services: u8 = 3, Linear(2, 6), "Services";
-        /// The chance that a database is up, under the plan “services”.
+        /// The chance that a database is up, under the plan “a database per service”.
         minor availability: u32 = 90, Linear(50, 100), "Availability of a database", "%";
     }
 }

@@ -182,6 +182,40 @@ impl Lab for Locks {
     const PICTURE: &'static str =
         "Transactions hold locks over time, and their waits close a cycle.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "workload",
+            &[
+                "same order",
+                "opposite orders",
+                "a slow report",
+                "lock upgrade",
+                "allocator",
+                "strict allocator",
+                "any two accesses",
+                "random updates",
+                "200 users",
+            ],
+        ),
+        ("control", &["locks", "no-wait", "optimistic"]),
+        (
+            "deadlocks",
+            &["waits-for graph", "time-out", "wait-die", "wound-wait", "fixed lock order"],
+        ),
+        ("release", &["at the commit", "after the last lock", "after each use"]),
+        ("managers", &["one machine", "central", "primary copy", "at each site"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "deadlocks are ignored",
+                "only local graphs",
+                "locks only its own copy",
+                "writes after a gap",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("cpus", "unlimited CPUs")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Locks", &["any-two", "readers", "shrinking", "not-two-phase"]),
@@ -191,6 +225,7 @@ impl Lab for Locks {
         ),
         ("Numbers", &["one-cpu", "thrashing", "gray", "allocator"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -20,7 +20,7 @@ const BACK_OFF: Delay = Delay::Between(RESTART, Span::secs(3));
 const REPORT: Span = Span::secs(2);
 /// The time for which a round's result stays.
 const REST: Span = Span::secs(3);
-/// A step of the workload “updates” without a limit of machines. It varies, so that clients do not keep in step.
+/// A step of the workload “random updates” without a limit of machines. It varies, so that clients do not keep in step.
 const UPDATE: Delay = Delay::Between(Span::millis(25), Span::millis(75));
 
 const PICKS: Draw = Draw::next(0);
@@ -198,7 +198,7 @@ impl<M: Host> Engine<'_, '_, M> {
         self.commit(who);
     }
 
-    /// Sends the written rows to disk. With locks, only the workload “users” gives that any time.
+    /// Sends the written rows to disk. With locks, only the workload “200 users” gives that any time.
     fn write_phase(&mut self, who: Owner) {
         let client = self.client(who);
         client.phase = Phase::Writing;

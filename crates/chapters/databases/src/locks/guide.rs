@@ -60,7 +60,7 @@ pub const TRIES: &[Stop] = &[
         &[From("shrinking"), Said("Bob reads"), Do("abort-a"), Said("that Ann rolled back")],
         Stage,
         "Choose “Growing and shrinking”. Press “Abort Ann” when Bob has x. Bob has read a write that is rolled back. \
-         Release at-commit prevents that.",
+         Release “at the commit” prevents that.",
     ),
     Stop::new(
         &[From("deadlock&deadlocks=wound-wait"), Said("Bob has rolled back")],
@@ -71,7 +71,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("deadlock&deadlocks=lock-order"), END],
         Stage,
-        "In “Deadlock”, set Deadlocks to lock-order. Both lock x first, and no transaction aborts. With time-out, \
+        "In “Deadlock”, set Deadlocks to “fixed lock order”. Both lock x first, and no transaction aborts. With \
+         time-out, \
          both abort.",
     ),
     Stop::new(
@@ -88,7 +89,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("optimistic&mistake=late-write"), END],
         Stage,
-        "In “Read, compute, validate, write”, set Mistake to late-write. Bob validates before Ann has written, so \
+        "In “Read, compute, validate, write”, set Mistake to “writes after a gap”. Bob validates before Ann has \
+         written, so \
          both commit.",
     ),
     Stop::new(

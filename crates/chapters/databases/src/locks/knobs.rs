@@ -80,14 +80,16 @@ kernel::knobs! {
     /// Transactions and their concurrency control.
     #[derive(Clone, Debug, PartialEq)]
     pub struct Settings {
-        /// The transactions. “updates” and “users” are loads on random rows. The others are small, to follow by eye.
+        /// The transactions. “Random updates” and “200 users” are loads on random rows. The others are small, to
+        /// follow by eye.
         major workload: Workload = Workload::Users as i64, Workload::RANGE, "Workload";
         /// How many transactions may run at once. The small workloads have three at most, the allocators always three.
         major transactions: u16 = 25, Log(2, 200), "At once";
         /// On a conflict a transaction waits for the lock, or starts over at once.
         /// Optimistic control validates at the end.
         major control: Control = 0, Control::RANGE, "Control";
-        /// How the control “locks” ends or prevents a deadlock. With lock-order, a transaction sorts its rows first.
+        /// How the control “locks” ends or prevents a deadlock. With a fixed lock order, a transaction sorts its rows
+        /// first.
         major deadlocks: Deadlocks = 0, Deadlocks::RANGE, "Deadlocks";
         /// When a lock is released. At the commit is strict, after the last lock is two-phase, after use is neither.
         /// Optimistic control has no locks, and ignores this.
@@ -96,14 +98,15 @@ kernel::knobs! {
         minor cpus: u8 = 0, Linear(0, 50), "CPUs";
         /// The rows in the table of a load.
         minor rows: u32 = 1_000, Log(10, 10_000), "Rows";
-        /// The rows of one transaction of a load. For “users” it is the mean.
+        /// The rows of one transaction of a load. For “200 users” it is the mean.
         minor size: u32 = 8, Linear(1, 16), "Rows per transaction";
         /// One machine, or three sites with a copy of every row.
         /// A lock is at site 1, at the row’s primary copy, or at each copy. Optimistic control ignores this.
         minor managers: Managers = 0, Managers::RANGE, "Lock managers";
         /// Whether a transaction pauses for a random time after a refused lock or a time-out, before it starts over.
         minor back_off: bool = 1, Switch, "Back-off";
-        /// A rule that the database leaves out. Only optimistic control has late-write, and only locks have the others.
+        /// A rule that the database leaves out. Only optimistic control writes after a gap, and only locks have the
+        /// other mistakes.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
     }
 }

@@ -154,7 +154,7 @@ fn load(knobs: &[i64]) -> Result<(f64, f64, f64), Cow<'static, str>> {
 fn messages(knobs: &[i64]) -> Value {
     let Settings { workload, control, mistake, managers, transactions, .. } = Settings::read(knobs);
     if workload != Workload::Updates || control == Control::Optimistic || mistake != Mistake::None {
-        return Err("It holds for the workload “updates” with locks.".into());
+        return Err("It holds for the workload “random updates” with locks.".into());
     }
     match managers {
         Managers::OneMachine => Ok(0.0),

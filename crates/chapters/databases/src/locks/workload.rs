@@ -11,7 +11,7 @@ pub type Row = u32;
 
 /// The clients of a small workload.
 pub const NAMES: [&str; 3] = ["Ann", "Bob", "Cleo"];
-/// The clients of the workload “users”.
+/// The clients of the workload “200 users”.
 const USERS: u16 = 200;
 /// The number of transactions that the workload “any-two” picks from.
 pub const ANY_TWO: u32 = 8;

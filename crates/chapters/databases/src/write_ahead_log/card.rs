@@ -211,8 +211,28 @@ impl Lab for WriteAheadLog {
     };
     const PICTURE: &'static str = "Pages and log records go from memory down to the disk.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("fsync", &["at each commit", "for a group of commits", "later"]),
+        ("disk", &["keeps the order", "reorders writes", "lies about fsync"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "page before the log",
+                "no undo",
+                "no LSN in pages",
+                "fsync error is ignored",
+                "log cut at the wrong end",
+                "outdated log length",
+                "no constraint",
+                "no read lock",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("cut-every", "no random power cuts")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = PRESET_GROUPS;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -66,14 +66,14 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("isolation&mistake=no-read-lock"), Said("the reader sees")],
         Stage,
-        "In “Isolation: a reader waits”, the I of ACID, set Mistake to no-read-lock. The reader no longer \
+        "In “Isolation: a reader waits”, the I of ACID, set Mistake to “no read lock”. The reader no longer \
          waits, and sees 190 instead of 200.",
     ),
     Stop::new(
         &[From("group-commit"), CONFIRMED],
         Stage,
         "Choose “Group commit”. One fsync confirms four transfers. Many runs measures 178 commits a \
-         second, and 99 with Fsync at each-commit.",
+         second, and 99 with Fsync at each commit.",
     ),
     Stop::new(
         &[From("lying-disk"), Said("transfer 2 is confirmed")],
@@ -91,7 +91,7 @@ pub const TRIES: &[Stop] = &[
         &[From("recovery-cut-off"), Said("during recovery"), Said("skips")],
         Stage,
         "Choose “A recovery is cut off”. A page keeps the number of its last record, the LSN, so redo skips \
-         record 1. With Mistake at no-page-lsn, Ann pays twice.",
+         record 1. With Mistake at “no LSN in pages”, Ann pays twice.",
     ),
     Stop::new(
         &[From("wal-reset"), Said("as done")],

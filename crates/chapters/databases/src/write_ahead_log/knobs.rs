@@ -58,9 +58,9 @@ kernel::knobs! {
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How long one fsync takes. Every other step of the database takes 1 ms.
         minor fsync_time: u32 = 5, Log(1, 100), "Fsync time", "ms";
-        /// With Fsync at group: how many commits share one fsync.
+        /// With Fsync for a group of commits: how many commits share one fsync.
         minor group_size: u16 = 2, Log(1, 64), "Group size";
-        /// With Fsync at later: how long a record waits in the log buffer. A running fsync adds another window.
+        /// With Fsync “later”: how long a record waits in the log buffer. A running fsync adds another window.
         minor window: u32 = 20, Log(1, 1_000), "Window", "ms";
         /// Whether a power cut can leave a page partly written.
         minor torn_pages: bool = 1, Switch, "Torn pages";

@@ -60,7 +60,7 @@ pub const FORMULAS: &[Formula] = &[
         name: "Commits that share an fsync",
         gives: "g commits in 3g + 1 + f milliseconds, plus the time for checkpoints: the rate stays below g / f",
         assumptions: &[
-            "An fsync takes f milliseconds, and g commits share it. With each-commit, g is 1.",
+            "An fsync takes f milliseconds, and g commits share it. With an fsync at each commit, g is 1.",
             "A transfer takes 3 ms, and writing the log 1 ms. A checkpoint takes 4 + f ms.",
             "The database waits during an fsync, and the power never fails.",
             DERIVED,
@@ -125,7 +125,9 @@ fn millis(span: Span) -> f64 {
 fn commit_rate(knobs: &[i64]) -> Value {
     let it = sound(knobs)?;
     if it.fsync == Fsync::Later || it.cut_every > Span::ZERO {
-        return Err("It needs Fsync at each-commit or group, and no random power cuts.".into());
+        return Err(
+            "It needs Fsync at each commit or for a group, and no random power cuts.".into()
+        );
     }
     let (size, fsync) = (f64::from(it.group()), f64::from(it.fsync_time));
     let groups = f64::from(it.checkpoint_every.div_ceil(it.group()));
@@ -156,7 +158,7 @@ fn redo_time(knobs: &[i64]) -> Value {
     let (transfers, fsync) = (f64::from(it.checkpoint_every), f64::from(it.fsync_time));
     let (cycle, between_cuts) = ((transfers + 1.0) * (4.0 + fsync), millis(it.cut_every));
     if it.fsync != Fsync::EachCommit || between_cuts < 5.0 * cycle {
-        return Err("It needs Fsync at each-commit, and random power cuts that are 5 checkpoints apart, as \
+        return Err("It needs Fsync at each commit, and random power cuts that are 5 checkpoints apart, as \
                     in the preset “Long recovery”."
             .into());
     }

@@ -27,6 +27,20 @@ impl Lab for Chat {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("after-a-cut", &["with the same number", "with a new number", "never"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "acknowledges before storing",
+                "resumes by time",
+                "broadcasts out of order",
+                "lets in a client that is ahead",
+                "broadcasts to all rooms",
+            ],
+        ),
+    ];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "two people on one server",
         preset: Some("by-hand"),
@@ -50,6 +64,7 @@ impl Lab for Chat {
          is lost, but Ada’s client cannot tell the two cases apart.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -7,15 +7,11 @@ use super::model::{Chat, Mistake, Policy};
 kernel::knobs! {
     /// The values of the knobs, in the order of the link.
     struct Values {
-        /// What a client does with messages that were not acknowledged before a disconnect.
-        /// same-number: it resends them with their number (exactly once, in effect). new-number: it
-        /// resends them as new messages (at least once). never-again: it forgets them (at most
-        /// once).
+        /// Whether a client resends messages that were not acknowledged before a disconnect. With the same number,
+        /// each is stored exactly once. With a new number, at least once. Without a resend, at most once.
         major after_a_cut: Policy = 0, Policy::RANGE, "resend";
-        /// A mistake in the server. early-ack: it acknowledges before storing. by-time: clients
-        /// resume by time instead of by position. no-order: it broadcasts without order.
-        /// early-welcome: it lets in a client that has newer messages than the server, as in the
-        /// preset “Resumed at a server that is behind”. every-room: it broadcasts to all rooms.
+        /// A rule that is broken. A client is ahead if it has newer messages than its server, as in the preset
+        /// “Resumed at a server that is behind”.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
         /// How many people chat.
         major people: u8 = 3, Range::Linear(2, 4), "people";

@@ -119,14 +119,7 @@ pub(super) fn name_event(event: &Event, store: &str) -> String {
         Event::Down(who, number, _) => {
             format!("{caption}, {} to {}", server(*number), person(*who))
         }
-        Event::Append(number, _, count) => {
-            let unit = match count {
-                0 => "",
-                1 => " message",
-                _ => " messages",
-            };
-            format!("{caption}{unit}, {} to {store}", server(*number))
-        }
+        Event::Append(number, ..) => format!("{caption}, {} to {store}", server(*number)),
         Event::News(number, ..) => format!("{caption}, the log to {}", server(*number)),
     }
 }
@@ -136,7 +129,7 @@ pub(super) fn caption(event: &Event) -> String {
     match event {
         Event::Speak => "send".into(),
         Event::Connect(_) => "reconnect".into(),
-        Event::Up(_, _, Ask::Join(after, _)) => format!("after {}?", after.seq),
+        Event::Up(_, _, Ask::Join(after, _)) => format!("resume after {}", after.seq),
         Event::Up(who, _, Ask::Say(say)) | Event::Late(who, _, say) => word((*who, say.said.nth)),
         Event::Down(_, _, Tell::Welcome { resumed, past, .. }) => {
             let names: Vec<String> = past.iter().map(|entry| word(name(entry))).collect();
@@ -151,8 +144,8 @@ pub(super) fn caption(event: &Event) -> String {
         Event::Down(_, _, Tell::Stored(mine, _)) => format!("ack {mine}"),
         Event::Down(_, _, Tell::Unknown(mine)) => format!("unknown {mine}"),
         Event::Append(_, _, 0) => "what’s new?".into(),
-        Event::Append(_, _, 1) => "store 1".into(),
-        Event::Append(_, _, count) => format!("store {count}"),
+        Event::Append(_, _, 1) => "store 1 message".into(),
+        Event::Append(_, _, count) => format!("store {count} messages"),
         Event::News(_, _, entries, _) if entries.is_empty() => "nothing new".into(),
         Event::News(_, _, entries, _) => {
             entries.iter().map(|entry| word(name(entry))).collect::<Vec<_>>().join(" ")

@@ -125,7 +125,7 @@ const LIFE_LEFT: Formula = Formula {
         let left = f64::from(lab.lifetime) / 2.0 - HOP.as_secs_f64();
         lab.has_tokens()
             .then_some(left)
-            .ok_or("It needs tokens: set “Login by” to token or single-sign-on.".into())
+            .ok_or("It needs tokens: set “Login by” to token or single sign-on.".into())
     },
 };
 
@@ -192,12 +192,22 @@ impl Lab for Login {
     const PICTURE: &'static str =
         "A browser, two sites and an attacker, each with the secrets that it holds.";
     const KNOBS: &'static [Knob] = Login::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("login", &["code flow", "password", "token", "single sign-on"]),
+        ("pkce", &["off", "plain", "S256", "S256, no downgrade"]),
+        ("rights", &["access control list", "token"]),
+        (
+            "mistake",
+            &["none", "signature not checked", "expiry not checked", "audience not checked"],
+        ),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("The code flow", &["code-flow", "stolen-code", "public-client", "no-state", "downgrade"]),
         ("Where state and PKCE fail", &["leaked-request", "phishing"]),
         ("Passwords and tokens", &["password", "token", "forged", "wrong-site", "removed"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = GUIDE;

@@ -71,7 +71,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("removed&rights=list"), Judged(REMOVED_REFUSED)],
         Stage,
-        "Do the same with “Rights from” at list. Photos reads its access control list, and refuses the next request.",
+        "Do the same with “Rights from” at “access control list”. Photos reads its access control list, and \
+         refuses the next request.",
     ),
     Stop::new(
         &[From("forged"), Judged(UNCHANGED)],

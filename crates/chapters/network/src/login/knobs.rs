@@ -74,8 +74,8 @@ kernel::knobs! {
         /// Whether Photos sends a random value with the code flow’s request, and expects it back from the same
         /// browser.
         major state: bool = 1, Switch, "Check state";
-        /// The challenge that binds a code to one login: the verifier itself (plain) or its hash (s256). Only
-        /// s256-guarded has the downgrade check that RFC 9700 requires: no verifier for a code without a challenge.
+        /// The challenge that binds a code to one login: the verifier itself (plain) or its hash (S256). Only the
+        /// last value has the downgrade check that RFC 9700 requires: no verifier for a code without a challenge.
         major pkce: Pkce = 3, Pkce::RANGE, "PKCE";
         /// For a login by token: whether Photos reads an access control list at each request, or trusts the
         /// rights in the token.

@@ -58,6 +58,13 @@ impl Lab for Transport {
     };
     const PICTURE: &'static str = "One sentence goes by TCP and by UDP, and a word is lost";
     const KNOBS: &'static [Knob] = Transport::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("example", &["a sentence", "a game", "a file", "a call", "alternating bit"]),
+        ("protocol", &["both", "TCP", "UDP"]),
+        ("mistake", &["none", "no resend", "ignores the window", "two-way handshake"]),
+        ("alice-nat", &["none", "full cone", "restricted", "port-restricted", "symmetric"]),
+        ("bob-nat", &["none", "full cone", "restricted", "port-restricted", "symmetric"]),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("TCP beside UDP", &["calm", "hole", "game"]),
@@ -66,6 +73,7 @@ impl Lab for Transport {
         ("Peer to peer", &["call", "relay"]),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = GUIDE;

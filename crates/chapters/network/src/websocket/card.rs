@@ -22,6 +22,8 @@ impl Lab for WebSocket {
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] =
+        &[("way", &["all four", "polling", "long polling", "server-sent events", "WebSocket"])];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Delay and overhead", &["side-by-side", "chatty", "quiet", "new-connections"]),
@@ -34,6 +36,7 @@ impl Lab for WebSocket {
          cursor, that request does not ask for the news of this gap.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

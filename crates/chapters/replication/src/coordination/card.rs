@@ -72,12 +72,16 @@ impl Lab for Coordination {
         ),
     };
     const KNOBS: &'static [Knob] = Coordination::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[("watch", &["the one just ahead", "the first in line"])];
+    const ZEROS: &[(&str, &str)] =
+        &[("crash-after", "no automatic crashes"), ("back-after", "no automatic restart")];
     const PRESETS: &'static [Preset] = PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "old-controller",
         "A shorter time-out only replaces the controller sooner. The paused broker still resumes and sends its commands, and no broker checks their epoch.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

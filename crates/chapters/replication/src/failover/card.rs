@@ -90,6 +90,22 @@ impl Lab for Failover {
         ),
     };
     const KNOBS: &'static [Knob] = Failover::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[(
+        "mistake",
+        &[
+            "none",
+            "acknowledges before copying",
+            "votes without comparing logs",
+            "counts an old term’s copies",
+            "leads without a vote",
+        ],
+    )];
+    const ZEROS: &[(&str, &str)] = &[
+        ("lifetime", "no automatic crashes"),
+        ("heartbeat", "no heartbeats"),
+        ("every", "writes only by hand"),
+        ("elections", "elections without limit"),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Raft at work", &["takeover", "steady", "five"]),
@@ -107,6 +123,7 @@ impl Lab for Failover {
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

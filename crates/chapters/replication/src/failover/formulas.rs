@@ -41,7 +41,8 @@ fn split(it: &Failover) -> Result<f64, Cow<'static, str>> {
     }
     if it.lifetime < (it.period() + it.latency) * 2 {
         return Err(
-            "It assumes that leaders crash after a few broadcasts: raise “auto-crash”.".into()
+            "It assumes that leaders crash after a few broadcasts: raise “leaders crash after”."
+                .into(),
         );
     }
     if it.heartbeat == Span::ZERO || it.timeout <= it.heartbeat.max(it.latency) + it.latency {

@@ -36,7 +36,7 @@ kernel::knobs! {
         /// Leaves out one rule: copy before acknowledging, compare logs, count only this term’s writes, or vote.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
         /// Each leader crashes soon after this time, and restarts once another leads. At 0, only you crash servers.
-        major lifetime: Span = 400, Linear(0, 5_000), "auto-crash (0: off)", "ms";
+        major lifetime: Span = 400, Linear(0, 5_000), "leaders crash after", "ms";
         /// How long a message takes from one server to another.
         minor latency: Span = 15, Log(1, 200), "latency", "ms";
         /// An idle leader sends a heartbeat this often. At 0 it resends nothing, and messages without effect vanish.

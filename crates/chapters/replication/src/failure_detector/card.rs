@@ -117,6 +117,11 @@ impl Lab for FailureDetector {
     };
     const PICTURE: &'static str = "Suspicion spreads by gossip, until the server refutes it.";
     const KNOBS: &'static [Knob] = FailureDetector::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("detector", &["heartbeats", "majority", "phi accrual", "gossip", "SWIM"]),
+        ("fault", &["none", "crash", "pauses", "cut link", "crash at any time"]),
+        ("stops", &["never", "by a counter", "by a coin", "after log n messages"]),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Heartbeats", &["heartbeats", "bad-link", "majority", "phi"]),
@@ -136,6 +141,7 @@ impl Lab for FailureDetector {
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

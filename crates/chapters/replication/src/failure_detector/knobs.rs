@@ -40,7 +40,7 @@ kernel::knobs! {
         /// computes its own time-out.
         major timeout: Span = 3_000, Log(200, 8_000), "Time-out", "ms";
         /// What happens to s1: a crash, repeated pauses of 2 s, or a cut link to s2. In SWIM, “crash” comes
-        /// just as a period begins, and “crash-any-time” in a random round.
+        /// just as a period begins, and “crash at any time” in a random round.
         major fault: Fault = 0, Fault::RANGE, "Fault";
         /// The share of messages that are lost. Above six servers, only this knob loses messages.
         major loss: u32 = 0, Linear(0, 50), "Loss", "%";
@@ -57,9 +57,9 @@ kernel::knobs! {
         /// Whether s1 can overrule a rumour with a higher incarnation number.
         minor incarnations: bool = 1, Switch, "Incarnation numbers";
         /// A counter stops a sender after k receivers in a row knew the rumour. A coin stops it with
-        /// probability 1/k after each message. With log-n it sends k × ⌈log₁₀(n + 1)⌉ messages among n servers.
+        /// probability 1/k after each message. The last rule sends k × ⌈log₁₀(n + 1)⌉ messages among n servers.
         minor stops: Stops = 0, Stops::RANGE, "Gossip stops";
-        /// The k of “Gossip stops”. Consul uses log-n with k = 4.
+        /// The k of “Gossip stops”. Consul stops after log n messages, with k = 4.
         minor persistence: u8 = 1, Linear(1, 10), "Persistence k";
         /// Phi accrual waits until a heartbeat this late has a probability of 10 to the minus phi.
         minor phi: u8 = 8, Linear(1, 12), "Phi threshold";

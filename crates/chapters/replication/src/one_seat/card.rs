@@ -117,6 +117,28 @@ impl Lab for OneSeat {
         check: Some("Can any order of requests, pauses and expiries sell one seat twice?"),
     };
     const KNOBS: &'static [Knob] = OneSeat::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("lock", &["none", "row lock", "status column", "key in Redis", "Redlock"]),
+        (
+            "guard",
+            &["nothing", "tokens on writes", "tokens on reads and writes", "that the seat is free"],
+        ),
+        (
+            "wants",
+            &[
+                "the same seat",
+                "different seats",
+                "pairs, in the same order",
+                "pairs, in opposite orders",
+            ],
+        ),
+        (
+            "mistake",
+            &["none", "deletes any owner’s lock", "locks never expire", "cron job is stopped"],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("gap", "all buyers arrive at once"), ("cron", "expiry is checked on reading")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("One Redis server", &["key", "paused", "tokens"]),
@@ -128,6 +150,7 @@ impl Lab for OneSeat {
         "The lock expires on all five servers during the pause. Buyer B then gets a majority and buys, and A still writes afterwards.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -87,6 +87,12 @@ impl Lab for ReplicatedStore {
         ),
     };
     const KNOBS: &'static [Knob] = ReplicatedStore::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("conflicts", &["vector clocks", "last write wins"]),
+        ("repair", &["none", "on each read", "in the background", "both"]),
+        ("coordinator", &["any replica", "on the small side", "on the large side", "the client"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("rounds", "requests only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Quorums", &["quorums", "goes-back", "fast-writes", "slow-writes"]),
@@ -105,6 +111,7 @@ impl Lab for ReplicatedStore {
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const GRIDS: &'static [Grid] = GRIDS;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -29,6 +29,13 @@ impl Lab for Blog {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("keys", &["Snowflake ids", "auto-increment", "count with a stride"]),
+        ("paging", &["by cursor", "by offset"]),
+        ("moving", &["copy, then switch", "switch, then copy"]),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("joins-after", "no shard joins by itself"), ("patience", "no time-out for shards")];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "two shards, and two users who read their own posts, one on each page",
         preset: Some("by-hand"),
@@ -49,6 +56,7 @@ impl Lab for Blog {
          Bob’s newest post gets a smaller id.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -17,8 +17,8 @@ const NAMES: [&str; 12] =
 kernel::knobs! {
     /// The values of the knobs, in the order of the link.
     struct Values {
-        /// How a shard makes ids: from time, its own number and a sequence (snowflake); by counting
-        /// 1, 2, 3; or by counting in steps as large as the number of shards (stride).
+        /// How a shard makes ids. A Snowflake id has the time, the shard’s number and a sequence. Auto-increment
+        /// counts 1, 2, 3. A stride is a step as large as the number of shards.
         major keys: u32 = 0, Range::Choice(&["snowflake", "auto-increment", "stride"]), "keys";
         /// How the next page is requested: by the id of the last row (cursor), or by the number of
         /// rows to skip (offset).

@@ -58,8 +58,8 @@ kernel::knobs! {
         /// The size of Maglev's table, a prime number. With a larger table the load is more even,
         /// and fewer keys move without need.
         minor table: u32 = 0, Range::Choice(&["65537", "655373"]), "Maglev table", "slots";
-        /// For the strategy ring. With “names”, a shard’s name decides where its points are. With
-        /// “seed”, each seed gives another ring, as other names would.
+        /// For the strategy ring. The shards’ names can decide where their points are. Or each seed gives another
+        /// ring, as other names would.
         minor points: u32 = 0, Range::Choice(&["names", "seed"]), "ring points from";
     }
 }
@@ -85,6 +85,11 @@ impl Lab for HashRing {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("weights", &["equal", "1, 2, 3 in turn", "one heavy shard"]),
+        ("table", &["65,537", "655,373"]),
+        ("points", &["the shards’ names", "the seed"]),
+    ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Shards join and leave", &["eight-on-a-ring", "three-and-a-fourth", "the-report"]),
@@ -112,6 +117,7 @@ impl Lab for HashRing {
              the shares stay uneven.",
         ),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -29,8 +29,7 @@ pub(super) const FORMULAS: &[Formula] = &[Formula {
 fn spread(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let setup = Setup::of(knobs)?;
     if !is_seeded(knobs) {
-        return Err("It is a mean over many rings: set “Strategy” to ring and “Ring points from” \
-                    to seed."
+        return Err("It is a mean over many rings: set “Strategy” to ring and “Ring points from” to “the seed”."
             .into());
     }
     if setup.weights != Weights::Equal || setup.shards < 8 {

@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use kernel::{Bag, Holds, Law};
 
+use super::examples::examples;
 use super::members::{Members, NodeId};
-use super::model::{Event, Fact, HashRing, State};
+use super::model::{Event, Fact, HashRing, Key, State};
 use super::movement::{Cause, Movement};
 use super::placed::Placed;
 use super::placement::Placement;
@@ -29,15 +30,21 @@ pub(super) const LAWS: &[Law<HashRing>] = &[
     Law::sometimes_told("A key’s owner answers a look-up", an_owner_answers),
     Law::always(APART, lists),
     Law::sometimes(REPLICATED, has_replicas),
-    Law::always_told(WHEN_LEAVING, |model, _, facts| stays_put(model, facts, Cause::Left)),
+    Law::always_told(WHEN_LEAVING, |model, state, facts| {
+        stays_put(model, state, facts, Cause::Left)
+    }),
     Law::sometimes_told("A shard leaves, and its keys move", |_, _, facts| {
         moves(facts, Cause::Left)
     }),
-    Law::always_told(WHEN_JOINING, |model, _, facts| stays_put(model, facts, Cause::Joined)),
+    Law::always_told(WHEN_JOINING, |model, state, facts| {
+        stays_put(model, state, facts, Cause::Joined)
+    }),
     Law::sometimes_told("A shard joins, and keys move to it", |_, _, facts| {
         moves(facts, Cause::Joined)
     }),
-    Law::always_told(WHEN_WEIGHED, |model, _, facts| stays_put(model, facts, Cause::Reweighted)),
+    Law::always_told(WHEN_WEIGHED, |model, state, facts| {
+        stays_put(model, state, facts, Cause::Reweighted)
+    }),
     Law::sometimes_told(WEIGHED, |_, _, facts| moves(facts, Cause::Reweighted)),
     Law::always_told(ANSWERED, every_look_up_is_answered),
     Law::sometimes_told(STANDS_IN, a_replica_answers),
@@ -139,12 +146,19 @@ fn moves(facts: &[Fact], cause: Cause) -> Holds {
     }
 }
 
-fn stays_put(model: &HashRing, facts: &[Fact], cause: Cause) -> Holds {
-    let Some(stray) = movement(facts, cause).and_then(|movement| movement.stray) else {
-        return Ok(());
-    };
-    let key = model.places().keys().get(stray.key).unwrap_or_default();
-    let (from, to) = (model.shard_name(stray.from), model.shard_name(stray.to));
+fn stays_put(model: &HashRing, state: &State, facts: &[Fact], cause: Cause) -> Holds {
+    let Some(movement) = movement(facts, cause) else { return Ok(()) };
+    let Some(stray) = movement.stray else { return Ok(()) };
+    // All keys are judged. The reason names one that the picture shows, if such a key has strayed too.
+    let [before, after] = [&movement.before, &movement.after].map(|it| model.places().of(it));
+    let shown = examples(model).into_iter().find_map(|key| {
+        let digest = model.digest(state, &key);
+        let (from, to) = (before.strategy.locate(digest), after.strategy.locate(digest));
+        let is_due = movement.change.removes(from) || movement.change.adds(to);
+        (from != to && !is_due).then_some((key, from, to))
+    });
+    let (key, from, to) = shown.unwrap_or((Key::Nth(stray.key), stray.from, stray.to));
+    let (key, from, to) = (model.key_name(&key), model.shard_name(from), model.shard_name(to));
     let though = match cause {
         Cause::Left => "neither shard was removed",
         Cause::Joined => "neither shard was added",

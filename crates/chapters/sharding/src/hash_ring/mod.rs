@@ -24,6 +24,7 @@ pub mod cluster;
 pub mod comparison;
 mod coverage;
 mod data;
+mod examples;
 pub mod export;
 mod formulas;
 mod guide;

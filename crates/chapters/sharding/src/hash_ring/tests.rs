@@ -124,13 +124,7 @@ fn modulo_moves_three_keys_in_four_and_the_law_names_one() {
     let stray = movement.stray.unwrap();
     assert!(movement.has_moved(stray.key));
     let why = why_broken(&run, WHEN_JOINING);
-    assert_eq!(
-        why,
-        format!(
-            "key-0-{} moved from s{} to s{} though neither shard was added",
-            stray.key, stray.from, stray.to
-        )
-    );
+    assert_eq!(why, "amy moved from s3 to s1 though neither shard was added");
     assert_eq!(verdict(&run, "Every key has exactly one owner"), Verdict::Holds);
 }
 

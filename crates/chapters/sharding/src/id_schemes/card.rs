@@ -24,6 +24,12 @@ impl Lab for IdSchemes {
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("keeps", &["its numbers on disk", "its numbers in memory"]),
+        ("random-bits", &["as the standard says", "8", "4", "2"]),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("request-every", "requests only by hand"), ("repair", "no automatic repair")];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "one writer and one shard, during the first second",
         preset: Some("hurried-shard"),
@@ -46,6 +52,7 @@ impl Lab for IdSchemes {
          long before the central server is back.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

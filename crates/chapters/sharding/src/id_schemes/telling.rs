@@ -128,8 +128,8 @@ pub(super) fn caption(of: &Event) -> String {
     match of {
         Event::Arrive(Site::Coordinator, _) => "a range".to_owned(),
         Event::Arrive(Site::Counter, job) => format!("request {}", job.request),
-        Event::Arrive(Site::Shard(_), job) => format!("insert {}", job.request),
-        Event::Answer(Site::Coordinator, _, first, _) => format!("from {first}"),
+        Event::Arrive(Site::Shard(_), job) => format!("insert for request {}", job.request),
+        Event::Answer(Site::Coordinator, _, first, _) => format!("range from {first}"),
         Event::Answer(_, _, first, _) => number(*first),
         _ => event(of),
     }

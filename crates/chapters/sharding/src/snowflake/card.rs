@@ -18,13 +18,20 @@ impl Lab for Snowflake {
         question: "Can many machines make unique ids in the order of time without asking each \
                    other?",
         chapter: crate::TITLE,
-        sabotage: "Gives worker 2 the number of worker 1",
+        sabotage: "Gives worker B the number of worker A",
         check: Some(
             "Whatever the clocks do: can an id be made twice, be smaller than its worker’s last \
              one, or be out of order by more than the clocks differ?",
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("layout", &["your own", "prototype", "Twitter", "Discord", "Instagram", "Sonyflake"]),
+        ("policy", &["refuse requests", "wait", "borrow ticks", "reset the sequence"]),
+        ("numbers", &["all different", "two are the same"]),
+        ("restart", &["forgets its last id", "waits one tick", "remembers its last id"]),
+        ("moves", &["within the budget", "any number of times"]),
+    ];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "two workers, two ids a tick, and clocks that are at most a tick off",
         preset: None,
@@ -57,6 +64,7 @@ impl Lab for Snowflake {
          length fills up.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -88,7 +88,7 @@ fn served(knobs: &[i64], of: fn(&Snowflake, Ticks) -> f64) -> Result<f64, Cow<'s
     let model = model(knobs)?;
     if model.drift_permille != 0 && model.workers > 1 {
         return Err(
-            "A clock that drifts has more or fewer ticks: set “drift of clock 2” to 0.".into()
+            "A clock that drifts has more or fewer ticks: set “drift of clock B” to 0.".into()
         );
     }
     if model.is_spent_soon() {
@@ -101,7 +101,7 @@ fn served(knobs: &[i64], of: fn(&Snowflake, Ticks) -> f64) -> Result<f64, Cow<'s
 fn out_of_order(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let model = model(knobs)?;
     if model.drift_permille != 0 && model.workers > 1 {
-        return Err("It holds for clocks of the same speed: set “drift of clock 2” to 0.".into());
+        return Err("It holds for clocks of the same speed: set “drift of clock B” to 0.".into());
     }
     if model.is_alike {
         return Err("It holds if each worker has its own number.".into());

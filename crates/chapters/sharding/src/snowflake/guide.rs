@@ -34,19 +34,19 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("made 117"), Skip, Said("behind an earlier id")],
         Look::Stage,
-        "The clock of worker 2 runs fast. Worker 2 makes the id 148, and afterwards worker 1 makes \
+        "The clock of worker B runs fast. Worker B makes the id 148, and afterwards worker A makes \
          the smaller 128. The order is only as good as the clocks.",
     ),
     Stop::new(
         &[Said("made 260"), Skip, Said("refused")],
         Look::Stage,
-        "The fast clock is corrected, so it jumps back to ticks that worker 2 has used. The \
+        "The fast clock is corrected, so it jumps back to ticks that worker B has used. The \
          worker remembers its last id, 292, and refuses the request.",
     ),
     Stop::new(
-        &[Said("made 265"), Skip, Said("worker 2 made")],
+        &[Said("made 265"), Skip, Said("worker B made")],
         Look::Law(UNIQUE),
-        "The clock catches up, and worker 2 continues after 292. Four requests failed, but no id \
+        "The clock catches up, and worker B continues after 292. Four requests failed, but no id \
          was made twice.",
     ),
     Stop::new(
@@ -63,12 +63,12 @@ pub(super) const TRIES: &[Stop] = &[
             From("wait"),
             Said("made 292"),
             Skip,
-            Said("waits at worker 2"),
-            Said("waits at worker 2"),
-            Said("waits at worker 2"),
+            Said("waits at worker B"),
+            Said("waits at worker B"),
+            Said("waits at worker B"),
         ],
         Look::Stage,
-        "Let requests wait while the clock is behind. None fails, but worker 2 stalls for a \
+        "Let requests wait while the clock is behind. None fails, but worker B stalls for a \
          second.",
     ),
     Stop::new(
@@ -104,7 +104,7 @@ pub(super) const TRIES: &[Stop] = &[
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "refuse-nobody",
-        ask: "The clock of worker 2 will be set back. Change one knob so that no request is \
+        ask: "The clock of worker B will be set back. Change one knob so that no request is \
               refused and no id is made twice. The workers must still make 80 ids.",
         task: Task {
             from: "stepped-back",

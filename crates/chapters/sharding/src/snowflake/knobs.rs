@@ -14,7 +14,7 @@ kernel::knobs! {
     /// The values of the knobs, in the order of the link.
     struct Values {
         /// How the 64 bits of an id are divided. “prototype” has 41 + 5 + 12 bits and counts from
-        /// 1970; the bits of “own” are set under “More”.
+        /// 1970; the bits of “your own” are set under “More”.
         major layout: u32 = 0,
             Range::Choice(&["own", "prototype", "twitter", "discord", "instagram", "sonyflake"]),
             "layout";
@@ -31,11 +31,11 @@ kernel::knobs! {
         major skew: i64 = 0, Range::Linear(-1_000, 1_000), "clocks differ", "ms";
         /// Whether each worker has its own number, or the first two have the same one by mistake.
         minor numbers: bool = 0, Range::Choice(&["own", "alike"]), "worker numbers";
-        /// By how many thousandths the clock of worker 2 runs too fast. A negative number makes it
+        /// By how many thousandths the clock of worker B runs too fast. A negative number makes it
         /// slow. Real clocks are wrong by some hundredths of a thousandth.
         minor drift: i64 = 0,
             Range::Linear(-(DRIFT_PERMILLE_MAX as i64), DRIFT_PERMILLE_MAX as i64),
-            "drift of clock 2", "‰";
+            "drift of clock B", "‰";
         /// How many ticks ahead of its clock a worker may go when it borrows.
         minor lent: u64 = 4, Range::Linear(1, 100), "borrowed ticks", "ticks";
         /// How many requests may wait at a worker. It rejects any more.
@@ -44,20 +44,20 @@ kernel::knobs! {
         /// it waits one tick first, or it reads the id from disk.
         minor restart: u32 = 0, Range::Choice(&["forgets", "waits-a-tick", "remembers"]),
             "after a crash";
-        /// How many bits the time has in the layout “own”.
+        /// How many bits the time has in the layout “your own”.
         minor time_bits: u32 = 41, Range::Linear(4, 48), "time", "bits";
-        /// How many bits the worker’s number has in the layout “own”.
+        /// How many bits the worker’s number has in the layout “your own”.
         minor worker_bits: u32 = 2, Range::Linear(0, 16), "worker", "bits";
-        /// How many bits the sequence has in the layout “own”.
+        /// How many bits the sequence has in the layout “your own”.
         minor sequence_bits: u32 = 2, Range::Linear(0, 16), "sequence", "bits";
-        /// How long a tick lasts in the layout “own”.
+        /// How long a tick lasts in the layout “your own”.
         minor tick: u64 = 250, Range::Log(1, 1_000), "tick", "ms";
-        /// How long before the run the layout “own” begins to count the time. With 0 it begins just
+        /// How long before the run the layout “your own” begins to count the time. With 0 it begins just
         /// before the run.
         minor epoch: u64 = 0, Range::Linear(0, 50), "epoch", "years back";
         /// Whether a search may move clocks only as often as its budget allows, or any number of
         /// times.
-        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "clocks are moved";
+        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "a search moves clocks";
         /// No clock is ever further from true time than this, rounded up to whole ticks.
         minor clock_bound: u64 = 1_000, Range::Log(1, 2_000), "clocks are off at most", "ms";
     }

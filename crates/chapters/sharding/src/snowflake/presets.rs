@@ -3,7 +3,7 @@
 
 lab_kit::presets! { super::knobs::KNOBS;
     "stepped-back", "A clock is stepped back", "seed=3",
-        "The clock of worker 2 runs fast until NTP steps it: it sets the clock right at once. The \
+        "The clock of worker B runs fast until NTP steps it: it sets the clock right at once. The \
          worker now refuses requests until its clock has caught up with its last id.",
         &[(8, 300_000, "drift:1:400"), (29, 2_700_000, "sync:1")];
     "wait", "The worker waits instead", "policy=wait&seed=3",
@@ -24,7 +24,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         "A worker resets its sequence when its clock goes back. When the clock reaches the old \
          tick again, the worker repeats an id. This is the shortest counterexample.";
     "same-number", "Two workers, one number", "seed=3",
-        "Worker 2 gets the number of worker 1. Both make the same ids whenever they begin the same \
+        "Worker B gets the number of worker A. Both make the same ids whenever they begin the same \
          tick.",
         &[(21, 1_500_000, "number:1:0")];
     "forgotten", "A worker forgets its last id",

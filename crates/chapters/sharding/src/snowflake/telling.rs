@@ -12,7 +12,12 @@ use lab_kit::measure::numbers::counted;
 
 /// A worker's name, by its place.
 pub fn worker(at: u8) -> String {
-    format!("worker {}", at + 1)
+    format!("worker {}", letter(at))
+}
+
+/// Workers are named by letters, since each also has a number, which is part of its ids.
+pub(super) fn letter(at: u8) -> char {
+    char::from(b'A' + at)
 }
 
 /// Microseconds in milliseconds, with as many decimals as they need.

@@ -50,7 +50,7 @@ fn a_clock_that_is_stepped_back_comes_out_by_policy() {
     let (waiting, _) = played("wait", 3_400);
     assert_eq!(stalled(&waiting), 1);
     let waited = waiting.machine().recent(50).into_iter();
-    assert_eq!(waited.filter(|line| line.text.ends_with("waits at worker 2")).count(), 4);
+    assert_eq!(waited.filter(|line| line.text.ends_with("waits at worker B")).count(), 4);
     let (borrowing, _) = played("borrow", 3_400);
     assert!(borrowing.log(6).iter().any(|line| line.text.ends_with("ahead of its clock")));
 }

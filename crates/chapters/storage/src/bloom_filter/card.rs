@@ -158,12 +158,23 @@ impl Lab for BloomFilter {
     const PICTURE: &'static str =
         "A name points to three bits in a row, and other names have set them.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[(
+        "mistake",
+        &[
+            "none",
+            "clears a name’s bits",
+            "counters wrap around",
+            "no atomic OR",
+            "takes “perhaps” for “taken”",
+        ],
+    )];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Small filters", &["eight-names", "too-full", "too-many-hashes", "counting"]),
         ("Large filters", &["million", "blocked"]),
         ("Mistakes", &["clear-bits", "wrap", "race", "trust-filter"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = GUIDE;

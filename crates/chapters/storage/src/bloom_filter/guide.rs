@@ -98,7 +98,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("trust-filter"), Judged(NEVER_TAKEN)],
         Stage,
-        "Set Mistake to trust-filter. The server no longer asks the database, so it refuses the free name mia.",
+        "Set Mistake to the last value, which takes “perhaps” for “taken”. The server no longer asks the \
+         database, so it refuses the free name mia.",
     ),
 ];
 

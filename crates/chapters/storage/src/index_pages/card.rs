@@ -32,6 +32,8 @@ impl Lab for IndexPages {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] =
+        &[("split", &["in the middle", "at the right edge", "share with neighbours"])];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "eight rows in every order, on pages of 128 bytes",
         preset: Some("every-order"),
@@ -50,6 +52,7 @@ impl Lab for IndexPages {
         "Counted keys use only the path from the root to the last leaf. These few pages stay in \
          memory, even in a pool of eight.",
     )];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

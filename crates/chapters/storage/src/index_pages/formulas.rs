@@ -35,8 +35,8 @@ pub(super) const FORMULAS: &[Formula] = &[
             let setup = many(knobs)?;
             match setup.policy.split {
                 Split::Shared | Split::Packed => {
-                    Err("It does not hold where neighbours share rows. Set “split” to middle or \
-                         edge."
+                    Err("It does not hold where neighbours share rows. Set “split” to “in the middle” or “at \
+                         the right edge”."
                         .into())
                 }
                 _ => Ok(1_000.0 * random_fill(setup.shape(KeyKind::UuidV4).leaf_rows())),
@@ -65,8 +65,8 @@ pub(super) const FORMULAS: &[Formula] = &[
                 }
                 Split::Shared => most,
                 Split::Packed => {
-                    return Err("It does not hold where neighbours share rows. Set “split” to \
-                                middle or edge."
+                    return Err("It does not hold where neighbours share rows. Set “split” to “in the middle” or \
+                                “at the right edge”."
                         .into());
                 }
             };
@@ -122,7 +122,8 @@ fn uniform_reads(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let setup = many(knobs)?;
     if matches!(setup.policy.split, Split::Shared | Split::Packed) {
         return Err(
-            "It does not hold where neighbours share rows. Set “split” to middle or edge.".into()
+            "It does not hold where neighbours share rows. Set “split” to “in the middle” or “at the right \
+             edge”.".into()
         );
     }
     if setup.has_index {

@@ -53,9 +53,8 @@ kernel::knobs! {
         /// recently leaves it.
         major pool: u32 = 40, Range::Log(POOL_PAGES_MIN as i64, POOL_PAGES_MAX as i64),
             "pool", "pages";
-        /// How a full page is split: always in the middle (middle); the last page of a level at its
-        /// right edge, as in PostgreSQL (edge); or only when its neighbours are full too, as in
-        /// SQLite (shared).
+        /// How a full page is split. The last page of a level can be split at its right edge, as in PostgreSQL. Or a
+        /// page shares its rows until its neighbours are full too, as in SQLite.
         major split: u32 = 1, Range::Choice(&["middle", "edge", "shared"]), "split";
         /// Rows arrive out of order: each time, any one of so many waiting rows arrives next. With
         /// 1 they arrive in order.

@@ -126,6 +126,8 @@ impl Lab for Merkle {
     };
     const PICTURE: &'static str = "A Merkle tree halves the range until one key is left.";
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] =
+        &[("mistake", &["none", "XOR without keys", "cached tree"])];
     const PRESETS: &'static [Preset] = PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "few-hashes",
@@ -133,6 +135,7 @@ impl Lab for Merkle {
          need ten more levels: 41 hashes in all.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -22,7 +22,7 @@ kernel::knobs! {
         major depth: u32 = 20, Linear(2, 20), "Depth";
         /// How many children a node has. More children need fewer round trips and more hashes.
         major children: u32 = 0, Choice(&["2", "4", "8", "16"]), "Children";
-        /// With xor, hashes leave out the keys, so equal changes cancel under XOR. A cached tree follows
+        /// If hashes leave out the keys, equal changes cancel under XOR. A cached tree follows
         /// writes, and never reads the disk again.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// Whether the missed writes go to neighbouring keys.

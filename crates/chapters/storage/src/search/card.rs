@@ -141,7 +141,7 @@ fn mean_wait(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let settings = Settings::read(knobs);
     match (settings.texts, settings.refresh.as_secs_f64()) {
         (Collection::Changing, interval) => Ok(interval / 2.0),
-        _ => Err("It holds for writes at random times: set Texts to changing.".into()),
+        _ => Err("It holds for writes at random times: set Texts to “a changing menu”.".into()),
     }
 }
 
@@ -169,6 +169,36 @@ impl Lab for FullTextSearch {
     };
     const PICTURE: &'static str = "Words move from texts into lists, and a query walks two lists.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "texts",
+            &[
+                "a menu",
+                "a stuffed menu",
+                "a changing menu",
+                "Shakespeare’s plays",
+                "windy London",
+                "Elasticsearch’s example",
+            ],
+        ),
+        ("operator", &["AND", "OR", "NOT", "phrase"]),
+        (
+            "ranking",
+            &["BM25", "count of matches", "Lucene", "SQLite FTS5", "the library rank_bm25"],
+        ),
+        ("words", &["as written", "lower case", "stemmed"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "query is not analyzed",
+                "positions are ignored",
+                "merge forgets deletions",
+                "negative idf",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("refresh", "a refresh at each write")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Finding and ranking", &["menu", "phrase", "noodles", "ranking", "stuffed"]),
@@ -176,6 +206,7 @@ impl Lab for FullTextSearch {
         ("Mistakes", &["raw-query", "forgetful", "common-word"]),
         ("Published examples", &["plays", "london", "explain"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

@@ -127,6 +127,42 @@ impl Lab for Architecture {
         ),
     };
     const KNOBS: &'static [Knob] = Design::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "fault",
+            &[
+                "none",
+                "CDN",
+                "rate limiter",
+                "load balancer",
+                "server",
+                "cache",
+                "database",
+                "queue",
+                "worker",
+                "each in turn",
+                "each but the balancer",
+            ],
+        ),
+        (
+            "policy",
+            &[
+                "round robin",
+                "weighted round robin",
+                "IP hash",
+                "least connections",
+                "weighted least connections",
+                "random",
+                "best of two",
+                "best of three",
+            ],
+        ),
+        ("fan-out", &["on write", "on read", "hybrid"]),
+        ("cure", &["none", "back-off with jitter", "retry budget", "circuit breaker"]),
+        ("mistake", &["none", "write-back cache", "queue only in memory", "no idempotency keys"]),
+        ("warm-up", &["by the clock", "by its misses"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("limit", "no rate limiter"), ("autoscale", "no autoscaler")];
     const EDITED_KNOBS: usize = SHEET_KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -136,6 +172,7 @@ impl Lab for Architecture {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;

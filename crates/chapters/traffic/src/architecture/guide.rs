@@ -128,7 +128,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("retry-storm"), Until(secs::<15>)],
         Look::Stage,
-        "Watch retries keep the servers overloaded after a spike. Then set Cure to budget: the servers recover.",
+        "Watch retries keep the servers overloaded after a spike. Then set Cure to “retry budget”: the servers \
+         recover.",
     ),
     Stop::new(
         &[From("test-system"), Tab("many=runs:20,show:mean_latency")],
@@ -149,7 +150,8 @@ pub const TRIES: &[Stop] = &[
             Until(secs::<24>),
         ],
         Look::Stage,
-        "Give each part a spare, and set Fault to each. Five machines die in turn. Requests fail only until a failover.",
+        "Give each part a spare, and set Fault to “each in turn”. Five machines die in turn. Requests fail only \
+         until a failover.",
     ),
 ];
 

@@ -139,8 +139,8 @@ kernel::knobs! {
         major shape: Shape = 0, Shape::RANGE, "Shape";
         /// The factor by which the requests multiply in a spike. At 1, there is no spike.
         major spike: u8 = 1, Linear(1, 20), "Spike", "×";
-        /// The part of which one machine dies by itself. With each, five parts lose a machine in turn. Backend
-        /// spares the load balancer.
+        /// The part of which one machine dies by itself. With “each in turn”, five parts lose a machine one after the
+        /// other.
         major fault: Fault = 0, Fault::RANGE, "Fault";
         /// Whether a CDN answers some reads before they reach your machines.
         minor cdn: bool = 0, Switch, "CDN";
@@ -180,7 +180,7 @@ kernel::knobs! {
         minor redirect: Redirect = 0, Redirect::RANGE, "Redirect";
         /// How often a client sends a request again after a time-out or an error.
         minor retries: u8 = 0, Linear(0, 5), "Retries";
-        /// What limits the retries. Jitter is back-off with random waits, and breaker is a circuit breaker.
+        /// What limits the retries. Jitter makes the waits of a back-off random.
         minor cure: Cure = 0, Cure::RANGE, "Cure";
         /// How long a client waits for the answer to one try.
         minor timeout: Span = 1_000, Log(100, 10_000), "Time-out", "ms";
@@ -226,8 +226,8 @@ kernel::knobs! {
         /// How long a replica needs to take over, once health checks have noticed the dead primary. Amazon RDS
         /// typically needs 60 to 120 s in all.
         minor failover: u16 = 0, Linear(0, 300), "Failover takes", "s";
-        /// With fills, a restarted cache gains a record with each miss that is answered in time, and a few records
-        /// get most reads. With clock, it is full after 10 s under any load.
+        /// By its misses, a restarted cache gains a record with each miss that is answered in time, and a few records
+        /// get most reads. By the clock, it is full after 10 s under any load.
         minor warm_up: WarmUp = 0, WarmUp::RANGE, "Warm-up of the cache";
         /// The share of writes that change a record of the working set. Each evicts its record from the cache.
         minor updates: u8 = 0, Linear(0, 100), "Writes that evict", "%";

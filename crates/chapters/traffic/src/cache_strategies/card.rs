@@ -169,6 +169,32 @@ impl Lab for CacheStrategies {
     };
     const PICTURE: &'static str = "A reader and a writer leave an old value in the cache.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("protection", &["none", "single flight", "lease"]),
+        (
+            "workload",
+            &[
+                "by hand",
+                "reads and writes in turn",
+                "a write races a read",
+                "only writes",
+                "four keys",
+                "endless traffic",
+            ],
+        ),
+        (
+            "mistake",
+            &[
+                "none",
+                "delete before the write",
+                "set instead of delete",
+                "no delete",
+                "TTL counts from arrival",
+            ],
+        ),
+        ("eviction", &["LRU", "FIFO", "LFU"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("ttl", "no TTL")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         (
@@ -186,6 +212,7 @@ impl Lab for CacheStrategies {
         ("Room and crashes", &["eviction", "hit-ratio", "ring", "write-back-load"]),
         ("From the literature", &["lamport"]),
     ];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const GUIDE: Guide = guide::GUIDE;

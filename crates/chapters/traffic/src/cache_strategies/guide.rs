@@ -78,7 +78,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("eviction"), Said("evicts")],
         Stage,
-        "Choose “Eviction”. LRU evicts jam to make room for ham. Set Eviction to fifo: tea goes. With lfu, egg goes.",
+        "Choose “Eviction”. LRU evicts jam to make room for ham. Set Eviction to FIFO: tea goes. With LFU, egg goes.",
     ),
     Stop::new(
         &[From("ring"), Reaches("answered", 400.0), Skip, Sabotage],
@@ -94,7 +94,8 @@ pub const TRIES: &[Stop] = &[
             Rest,
         ],
         Stage,
-        "Set Workload to manual and Mistake to set-after-write. Pause, write twice, and press the second set. The \
+        "Set Workload to “by hand” and Mistake to “set instead of delete”. Pause, write twice, and press the \
+         second set. The \
          older value arrives last, and stays.",
     ),
     Stop::new(

@@ -74,7 +74,8 @@ kernel::knobs! {
         minor fetch: Span = 2_000, Log(20, 5_000), "Fetch time", "ms";
         /// The time for which write-back collects writes before it flushes them to the database.
         minor flush: u64 = 4, Linear(1, 10), "Flush every", "s";
-        /// Above 0, Lamport’s write-through cache runs instead, with so many processors. Only no-delete applies to it.
+        /// Above 0, Lamport’s write-through cache runs instead, with so many processors. Only “no delete” applies to
+        /// it.
         minor processors: u8 = 0, Linear(0, 2), "Lamport’s processors";
     }
 }

@@ -109,7 +109,7 @@ fn traffic(
     let settings = Settings::read(knobs);
     if settings.workload != Workload::Traffic || settings.processors > 0 {
         return Err(
-            "It needs endless requests. Set Workload to traffic, without Lamport’s processors.",
+            "It needs endless requests. Set Workload to “endless traffic”, without Lamport’s processors.",
         );
     }
     if holds(&settings) { Ok(settings) } else { Err(otherwise) }

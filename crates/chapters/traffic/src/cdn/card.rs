@@ -30,6 +30,25 @@ impl Lab for Cdn {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("eviction", &["LRU", "FIFO", "LFU", "S3-FIFO", "W-TinyLFU"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "ignores Vary",
+                "ignores Authorization",
+                "stores a purged answer",
+                "purges edges first",
+                "lifetime from arrival",
+                "refreshes for each reader",
+                "shares with waiting readers",
+                "shares when origin is down",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("requests", "requests only by hand"), ("changes", "changes only by hand")];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "one edge with a picture, a page and an account, each fresh for a second",
         preset: None,
@@ -73,6 +92,7 @@ impl Lab for Cdn {
     const PICTURE: &'static str =
         "An edge near the visitors answers from its copy, far from the origin";
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

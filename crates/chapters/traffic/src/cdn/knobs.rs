@@ -41,12 +41,8 @@ kernel::knobs! {
         /// For how long a cache may serve a picture without asking the origin: its max-age. Pages
         /// change more often and have a quarter of that, though at least a second.
         major lifetime: u32 = 60, Range::Log(1, 86_400), "lifetime", "s";
-        /// What caches do wrong: nothing; keep a page for everybody in the language of the first
-        /// reader (vary); keep somebody’s account for everybody (authorization); store an answer
-        /// that a purge has overtaken (purge-race); purge the edges before the shield
-        /// (edges-first); count a lifetime from the arrival (from-arrival); ask the origin again
-        /// for each reader of a stale copy (refresh); give an account that was never fresh to all
-        /// who waited for it (waiters), or to anybody while the origin is down (fallback).
+        /// A rule that the caches break. Vary says that a page depends on the reader’s language, and Authorization
+        /// that it is one user’s account. The two mistakes that share give away an account that was never fresh.
         major mistake: u8 = 0, Range::Choice(MISTAKES), "mistake";
         /// One more cache, before the origin, which all edges ask for what they do not have.
         minor shield: bool = 0, Range::Switch, "shield";

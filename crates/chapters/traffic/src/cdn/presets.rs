@@ -27,7 +27,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          copy, which may have been replaced.";
     "scan", "A scan through LRU", "seed=1",
         "Somebody in Europe reads sixty objects that nobody else wants. For each of them Frankfurt \
-         removes an object that many ask for. Turn “Eviction” to s3-fifo and compare.",
+         removes an object that many ask for. Turn “Eviction” to S3-FIFO and compare.",
         &[(700, 1_200_000, "scan")];
     "modulo", "One machine of four, by modulo", "machines=4&placement=modulo&objects=20&seed=1",
         "The machine for an object is its hash modulo the number of machines. One of four machines \

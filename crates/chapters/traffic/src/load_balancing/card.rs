@@ -123,6 +123,25 @@ impl Lab for LoadBalancing {
         ),
     };
     const KNOBS: &'static [Knob] = LoadBalancing::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("policy", super::knobs::POLICIES),
+        (
+            "mistake",
+            &[
+                "none",
+                "no second try",
+                "POSTs are resent",
+                "hash modulo servers",
+                "random instead of turns",
+            ],
+        ),
+        ("probe", &["none", "open port", "test request"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[
+        ("load", "requests only by hand"),
+        ("refresh", "counts are always fresh"),
+        ("requests", "requests without end"),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Policies", &["slow", "weights", "office", "hundred"]),
@@ -135,6 +154,7 @@ impl Lab for LoadBalancing {
          The balancer sends it about half of all requests.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -1,8 +1,8 @@
 //! For real: workers are the servers, and the page is the balancer. The model gets the same requests.
 
-use super::knobs::{LoadBalancing, Luck, address, exponential};
+use super::knobs::{LoadBalancing, Luck, POLICIES, address, exponential};
 use balance::{Balancer, Policy, Tries};
-use kernel::Range::Linear;
+use kernel::Range::{Choice, Linear};
 use kernel::rng::{Draws, below};
 use kernel::{Machine, Nature, Span, Time, World, decimal};
 use lab_kit::web::worker_job::{Round, WorkerJob};
@@ -14,7 +14,7 @@ const SEED: u64 = 1;
 kernel::knobs! {
     struct Setup {
         /// How the page chooses a worker.
-        major policy: Policy = 0, Policy::RANGE, "Policy";
+        major policy: Policy = 0, Choice(POLICIES), "Policy";
         /// The other three have 100 %.
         major speed: u16 = 25, Linear(10, 100), "Speed of worker 1", "%";
         /// How much of the capacity of all workers is asked for.

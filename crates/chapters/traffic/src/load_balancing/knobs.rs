@@ -33,6 +33,18 @@ kernel::choices! {
     }
 }
 
+/// The policies in words, for the lab and for its workers.
+pub const POLICIES: &[&str] = &[
+    "round robin",
+    "weighted round robin",
+    "IP hash",
+    "least connections",
+    "weighted least connections",
+    "random",
+    "best of two",
+    "best of three",
+];
+
 kernel::knobs! {
     /// Servers behind a balancer.
     #[derive(Clone, Debug)]
@@ -45,7 +57,8 @@ kernel::knobs! {
         major speed: u16 = 100, Log(10, 1_000), "Speed of server 1", "%";
         /// How often the balancer learns how many connections are open. At 0, it always knows.
         major refresh: Span = 0, Linear(0, 20_000), "Counts refresh every", "ms";
-        /// A rule that is left out. Hash-modulo applies to ip-hash, random-turns to round-robin and weighted.
+        /// A rule that is left out. “Hash modulo servers” applies to IP hash, and “random instead of turns” to both
+        /// kinds of round robin.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many servers there are. More than six are drawn as columns.
         minor servers: u8 = 4, Log(2, 100), "Servers";

@@ -62,7 +62,7 @@ pub const FORMULAS: &[Formula] = &[
             let LoadBalancing { policy, office, clients, servers, .. } = LoadBalancing::read(knobs);
             if policy != Policy::IpHash || clients % servers > 0 || home(1, servers.into()) > 0 {
                 return Err(
-                    "It needs ip-hash, and two to six servers with equally many clients.".into()
+                    "It needs IP hash, and two to six servers with equally many clients.".into()
                 );
             }
             Ok(f64::from(office) + f64::from(100 - office) / f64::from(servers))
@@ -73,8 +73,10 @@ pub const FORMULAS: &[Formula] = &[
 /// At load λ with d choices, a share sᵢ = λ·sᵢ₋₁ᵈ of the servers has i requests or more. Little's law does the rest.
 fn supermarket(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let it = LoadBalancing::read(knobs);
-    let choices =
-        it.policy.draws().ok_or("It needs the policy random, two-choices or three-choices.")?;
+    let choices = it
+        .policy
+        .draws()
+        .ok_or("It needs the policy “random”, “best of two” or “best of three”.")?;
     let is_exact = it.refresh == Span::ZERO && it.sleeping == 0;
     if it.speed != 100 || it.wire > Span::ZERO || it.per_connection {
         return Err(

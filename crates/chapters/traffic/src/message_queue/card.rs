@@ -147,6 +147,19 @@ impl Lab for MessageQueue {
         ),
     };
     const KNOBS: &'static [Knob] = MessageQueue::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("order", &["none", "by key", "by queue partition", "total"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "delete before the work",
+                "not idempotent",
+                "no dead-letter queue",
+                "new partition, no drain",
+            ],
+        ),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Crashes and time-outs", &["crash", "delete-first", "slow", "late-delete", "random-work"]),
@@ -155,6 +168,7 @@ impl Lab for MessageQueue {
         ("Load", &["full", "deadline"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;

@@ -60,7 +60,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("delete-first"), Judged(KEPT)],
         Look::Stage,
-        "Set Mistake to delete-first, and crash a busy worker. The queue has no copy, so the payment is lost.",
+        "Set Mistake to “delete before the work”, and crash a busy worker. The queue has no copy, so the \
+         payment is lost.",
     ),
     Stop::new(
         &[From("crash&order=none&workers=3"), Judged(ORDERED)],
@@ -76,7 +77,7 @@ pub const TRIES: &[Stop] = &[
             Said("hidden for 8 s"),
         ],
         Look::Topic("timeline"),
-        "Set Mistake to no-dead-letters, and send a poison message. The back-off doubles to 8 s, \
+        "Set Mistake to “no dead-letter queue”, and send a poison message. The back-off doubles to 8 s, \
          and ann’s payments pile up.",
     ),
     Stop::new(

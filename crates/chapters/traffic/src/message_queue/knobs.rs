@@ -62,7 +62,7 @@ kernel::knobs! {
         major work: Span = 2_000, Log(10, 60_000), "Work time", "ms";
         /// Which messages are delivered one after the other: none, those of one key or one queue partition, or all.
         major order: Order = 1, Order::RANGE, "Order";
-        /// A rule that is left out. No-drain matters only when you add a queue partition.
+        /// A rule that is left out. A missing drain matters only when you add a queue partition.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// After so many receives without a delete, a message moves to the dead-letter queue.
         minor max_receives: u32 = 3, Linear(1, 10), "Receives at most";

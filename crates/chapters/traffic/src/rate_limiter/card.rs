@@ -104,7 +104,32 @@ impl Lab for RateLimiter {
     const PICTURE: &'static str =
         "Five algorithms judge the same requests, and one passes twice the limit";
     const KNOBS: &'static [Knob] = RateLimiter::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "algorithm",
+            &[
+                "all five",
+                "token bucket",
+                "leaky bucket",
+                "fixed window",
+                "sliding log",
+                "sliding counter",
+            ],
+        ),
+        (
+            "traffic",
+            &[
+                "none",
+                "endless stream",
+                "one burst",
+                "bursts at a window’s edge",
+                "42 requests, then 18",
+            ],
+        ),
+        ("mistake", &["none", "each server counts alone", "read, then write"]),
+    ];
     const PRESETS: &'static [Preset] = PRESETS;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;

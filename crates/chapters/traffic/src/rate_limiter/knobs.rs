@@ -65,7 +65,7 @@ kernel::knobs! {
         /// How many servers take the requests in turn.
         major servers: u8 = 1, Linear(1, 4), "Servers";
         /// A wrong way to keep the count. With none, all servers change one shared count in one atomic step.
-        /// Count-alone needs at least two servers.
+        /// Counting alone needs at least two servers.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// The time that the limit is for.
         minor window: u64 = 5, Log(1, 60), "Window", "s";
@@ -77,13 +77,13 @@ kernel::knobs! {
         minor delay: u64 = 0, Linear(0, 30), "nginx: delay";
         /// Whether the whole excess passes without waiting. It overrules the delay.
         minor nodelay: bool = 0, Switch, "nginx: nodelay";
-        /// How many requests the traffic one-burst has, and the second button in the picture.
+        /// How many requests the traffic “one burst” has, and the second button in the picture.
         minor requests: u8 = 8, Log(2, 50), "Requests at once";
         /// The mean rate of the stream, as a share of the limit.
         minor load: u64 = 80, Log(10, 400), "Load", "%";
         /// How the requests of the stream are spread over time.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
-        /// The time from read to write under read-then-write. The default is long, so that you can watch.
+        /// The time from read to write under “read, then write”. The default is long, so that you can watch.
         minor write_time: Span = 800, Log(1, 2_000), "Write takes", "ms";
     }
 }

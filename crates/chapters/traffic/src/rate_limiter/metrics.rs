@@ -116,7 +116,7 @@ fn offered(knobs: &[i64], algorithm: Algorithm) -> Result<(u64, f64), Cow<'stati
     } else if (lab.traffic, lab.arrivals, lab.mistake)
         != (Traffic::Stream, Arrivals::Random, Mistake::None)
     {
-        Err("It needs the traffic stream, random arrivals, and no mistake.".into())
+        Err("It needs the traffic “endless stream”, random arrivals, and no mistake.".into())
     } else {
         Ok((lab.limit, (lab.limit * lab.load) as f64 / 100.0))
     }

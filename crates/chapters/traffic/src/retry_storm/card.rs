@@ -129,6 +129,33 @@ impl Lab for RetryStorm {
         check: Some("Can one pause cause wasted work, late tries or too many retries?"),
     };
     const KNOBS: &'static [Knob] = RetryStorm::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "cure",
+            &[
+                "none",
+                "back-off",
+                "back-off with jitter",
+                "retry budget",
+                "deadline",
+                "short queue",
+                "circuit breaker",
+                "all together",
+            ],
+        ),
+        (
+            "mistake",
+            &[
+                "none",
+                "deadline checked too early",
+                "budget per request",
+                "queue too long",
+                "retries skip the breaker",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("load", "requests only by hand"), ("pause-at", "pauses only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Storms", &["storm", "recovers", "layers"]),
@@ -137,6 +164,7 @@ impl Lab for RetryStorm {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;

@@ -50,13 +50,14 @@ kernel::knobs! {
         major load: u64 = 30, Linear(0, 100), "Load", "%";
         /// How often a client sends a request again after a time-out or an error.
         major retries: u8 = 3, Linear(0, 5), "Retries";
-        /// What protects the server. Jitter is back-off with random waits, and breaker is a circuit breaker.
+        /// What protects the server. Jitter makes the waits of a back-off random.
         major cure: Cure = 0, Cure::RANGE, "Cure";
         /// How long a client waits for the answer to one try.
         major timeout: Span = 1_000, Log(100, 10_000), "Time-out", "ms";
         /// How long the server stops when it pauses.
         major pause: Span = 3_000, Log(100, 30_000), "Pause", "ms";
-        /// A wrong way to build a cure. In this order, they apply to deadline, budget, short-queue and breaker.
+        /// A wrong way to build a cure. In this order, they apply to deadline, retry budget, short queue and circuit
+        /// breaker.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many callers a request passes on its way to the server. Each has the same time-out and retries.
         minor layers: u8 = 1, Linear(1, LAYERS as i64), "Layers";

@@ -11,6 +11,15 @@ fn written<P: Protocol>(protocol: &P, envelope: &Envelope<P>) -> String {
     format!("{} → {}: {message}", protocol.name(*from), protocol.name(*to))
 }
 
+/// A record in a sentence. Its name begins with the number that it is about: “1 commit”.
+fn recorded<P: Protocol>(protocol: &P, record: &P::Record) -> String {
+    let name = protocol.name_record(record);
+    match name.split_once(' ') {
+        Some((number, what)) => format!("{} {number}: {what}", P::NUMBERED),
+        None => name,
+    }
+}
+
 /// A booked event in a few words.
 pub(super) fn name_event<P: Protocol>(protocol: &P, event: &Event<P>) -> String {
     let name = |node: &Node| protocol.name(*node);
@@ -79,15 +88,15 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
             ..Said::plain(format!("{}: {}", name(node), protocol.name_timer(timer)))
         },
         Fact::Wrote(node, record) => {
-            let record = protocol.name_record(record);
+            let record = recorded(protocol, record);
             Said::plain(format!("{} wrote “{record}”, not on disk yet", name(node)))
         }
         Fact::Forcing(node, record) => {
-            let record = protocol.name_record(record);
+            let record = recorded(protocol, record);
             Said::plain(format!("{} forces “{record}” to disk, and waits", name(node)))
         }
         Fact::Forced(node, record) => {
-            Said::plain(format!("{} has “{}” on disk", name(node), protocol.name_record(record)))
+            Said::plain(format!("{} has “{}” on disk", name(node), recorded(protocol, record)))
         }
         Fact::Crashed(node, records_lost) => {
             let lost = match records_lost {

@@ -21,12 +21,20 @@ impl Lab for CommitRace {
         check: None,
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[("conflict", &["refuse the order", "wait for the lock"])];
+    const ZEROS: &[(&str, &str)] = &[
+        ("order-every", "orders only by hand"),
+        ("patience", "customers never ask again"),
+        ("back-after", "riders do not come back"),
+        ("repair", "no automatic repair"),
+    ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "split",
         "In two-phase commit, a service that has voted yes never decides alone. It keeps its lock \
          until the link is healed, and then does what the coordinator has decided.",
     )];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = crate::shop::COVERAGE;

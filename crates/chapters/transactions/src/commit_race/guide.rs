@@ -56,7 +56,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From(one_order!("detector=time-outs")),
-            Said("3PC*pre-commit 1 sent"),
+            Said("3PC*pre-commit order 1 sent"),
             Do("isolate 2"),
             Said("3PC: Coordinator decides"),
             Skip,

@@ -23,6 +23,24 @@ impl Lab for Saga {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[(
+        "mistake",
+        &[
+            "none",
+            "no idempotency key",
+            "compensation sent once",
+            "answers before logging",
+            "no tombstone",
+            "coordinator logs too late",
+        ],
+    )];
+    const ZEROS: &[(&str, &str)] = &[
+        ("order-every", "orders only by hand"),
+        ("patience", "customers never ask again"),
+        ("back-after", "riders do not come back"),
+        ("repair", "no automatic repair"),
+        ("give-up", "the coordinator never gives up"),
+    ];
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -41,6 +59,7 @@ impl Lab for Saga {
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(HALF_DONE, "But an order can be half done for a while, and other orders see that.")];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

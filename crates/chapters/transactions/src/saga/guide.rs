@@ -52,8 +52,8 @@ const STORY: &[Stop] = &[
             From("one-order&riders=0&stock=1&mistake=one-try"),
             Said("refuses"),
             Skip,
-            Said("undo 1 sent"),
-            Lose("undo 1"),
+            Said("undo order 1 sent"),
+            Lose("undo order 1"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
         "A compensation can also be lost. This coordinator sends it only once. The order stays \
@@ -62,9 +62,9 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("one-order&riders=0&stock=1"),
-            Said("undo 1 sent"),
+            Said("undo order 1 sent"),
             Skip,
-            Lose("undo 1"),
+            Lose("undo order 1"),
             Said("Order 1 is refused"),
         ],
         Look::Stage,

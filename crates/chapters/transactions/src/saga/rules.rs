@@ -62,10 +62,8 @@ kernel::knobs! {
         /// included. With zero, it waits for ever. If the style is choreographed, no server gives
         /// up.
         minor give_up: u16 = 0, Range::Linear(0, 10_000), "give up after", "ms";
-        /// Breaks one rule. Keyless: a service does a step again when the request is resent.
-        /// One-try: a compensation is sent only once. Hasty: a service answers before its step is
-        /// on disk. No-tombstone: a service keeps no note of a compensation. Forgetful: the
-        /// coordinator does not wait for its disk.
+        /// Breaks one rule. Without an idempotency key, a service repeats a step that is resent. A tombstone is the
+        /// note of a compensation. Logging a step means that its record is on disk.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }
 }

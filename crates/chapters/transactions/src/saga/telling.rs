@@ -13,15 +13,15 @@ pub(super) fn name_message(message: &Message) -> String {
     match message {
         Message::Asks(Asks { order, again: false, .. }) => format!("order {}", order.number),
         Message::Asks(Asks { order, .. }) => format!("order {} again", order.number),
-        Message::Answer(number, Outcome::Commit) => format!("{number} confirmed"),
-        Message::Answer(number, Outcome::Abort) => format!("{number} refused"),
-        Message::Do(order, _) => format!("do {}", order.number),
-        Message::Done(number) => format!("done {number}"),
-        Message::Refused(number) => format!("cannot {number}"),
-        Message::Undo(order) => format!("undo {}", order.number),
-        Message::Undone(number) => format!("undone {number}"),
-        Message::AllDone(number) => format!("all done {number}"),
-        Message::Heard(number) => format!("ack {number}"),
+        Message::Answer(number, Outcome::Commit) => format!("order {number} confirmed"),
+        Message::Answer(number, Outcome::Abort) => format!("order {number} refused"),
+        Message::Do(order, _) => format!("do order {}", order.number),
+        Message::Done(number) => format!("done with order {number}"),
+        Message::Refused(number) => format!("cannot do order {number}"),
+        Message::Undo(order) => format!("undo order {}", order.number),
+        Message::Undone(number) => format!("order {number} undone"),
+        Message::AllDone(number) => format!("order {number} all done"),
+        Message::Heard(number) => format!("ack of order {number}"),
     }
 }
 

@@ -108,7 +108,7 @@ fn what_is_over_is_forgotten() {
 fn a_step_that_arrives_after_a_refusal_makes_that_answer_false() {
     let mut run = run_of("one-order&refusals=0&give-up=200&mistake=no-tombstone");
     run.advance(Time::END, 3);
-    let step = run.offers().events.iter().position(|offer| offer.label.ends_with("do 1"));
+    let step = run.offers().events.iter().position(|offer| offer.label.ends_with("do order 1"));
     run.take(Deed::Delay(step.unwrap() as u32, kernel::Span::secs(5))).unwrap();
     run.advance(Time::from_micros(4_000_000), 100);
     assert!(lab_kit::testing::broken(&run).is_empty());

@@ -14,8 +14,7 @@ kernel::knobs! {
     struct Values {
         /// How many servers have to agree. One more makes about six times as many states.
         major managers: u8 = 3, Range::Linear(1, 7), "Resource managers";
-        /// With “hand”, you click the steps. With “seed”, the lab picks each step at random among
-        /// those that are possible.
+        /// You click the steps, or the lab picks each step at random among those that are possible.
         major steps: Steps = 0, Steps::RANGE, "Steps are taken by";
         /// On: the transaction manager commits only after every resource manager has said that it
         /// is prepared. Off: it may commit at any time, which is a mistake.
@@ -39,12 +38,14 @@ impl Lab for TextbookTwoPhaseCommit {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[("steps", &["you", "chance"])];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "abort-anyway",
         "The rule only says when a commit is allowed. Until it has decided, the transaction manager \
          may always abort, as a real one does after a crash.",
     )];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -22,6 +22,17 @@ impl Lab for ThreePhaseCommit {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("conflict", &["refuse the order", "wait for the lock"]),
+        ("mistake", &["none", "a service decides alone", "backup commits too early"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[
+        ("order-every", "orders only by hand"),
+        ("patience", "customers never ask again"),
+        ("back-after", "riders do not come back"),
+        ("repair", "no automatic repair"),
+        ("ask-every", "no resends"),
+    ];
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -38,6 +49,7 @@ impl Lab for ThreePhaseCommit {
          all services uncertain, and aborts the order.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

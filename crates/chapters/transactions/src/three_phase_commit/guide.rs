@@ -9,7 +9,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("one-order"),
-            Said("can commit 1? sent"),
+            Said("can commit order 1? sent"),
             Skip,
             Said("votes yes"),
             Said("votes yes"),
@@ -31,7 +31,7 @@ const STORY: &[Stop] = &[
          pre-committed. So all voted yes, and both commit.",
     ),
     Stop::new(
-        &[From("all-uncertain"), Said("yes 1 arrived"), Skip, Rest],
+        &[From("all-uncertain"), Said("yes to order 1 arrived"), Skip, Rest],
         Look::Stage,
         "Now the crash comes before any pre-commit. Both services are uncertain, so no server can \
          have committed. They abort and release their locks.",

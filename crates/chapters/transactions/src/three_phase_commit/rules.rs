@@ -62,8 +62,8 @@ kernel::knobs! {
         /// How often a server resends what was not answered. With zero, it never does, which is
         /// enough where no message is lost.
         minor ask_every: u16 = 300, Range::Linear(0, 5_000), "resend every", "ms";
-        /// Breaks one rule. Alone: a service that loses the coordinator decides by itself. Hasty: a
-        /// backup coordinator commits before all others are pre-committed.
+        /// Breaks one rule. A service that loses the coordinator decides by itself. Or a backup coordinator commits
+        /// before all others are pre-committed.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }
 }

@@ -12,22 +12,26 @@ pub(super) fn name_message(message: &Message) -> String {
     match message {
         Message::Asks(Asks { order, again: false, .. }) => format!("order {}", order.number),
         Message::Asks(Asks { order, .. }) => format!("order {} again", order.number),
-        Message::Answer(number, Outcome::Commit) => format!("{number} confirmed"),
-        Message::Answer(number, Outcome::Abort) => format!("{number} refused"),
-        Message::Work(order, _) => format!("work {}", order.number),
-        Message::Worked(number, true) => format!("done {number}"),
-        Message::Worked(number, false) => format!("cannot {number}"),
-        Message::CanCommit(number) => format!("can commit {number}?"),
-        Message::Vote(number, true) => format!("yes {number}"),
-        Message::Vote(number, false) => format!("no {number}"),
-        Message::PreCommit(number) => format!("pre-commit {number}"),
-        Message::Ack(number) => format!("ack {number}"),
-        Message::Decide(number, outcome) => format!("{} {number}", outcome.word()),
-        Message::Done(number) => format!("ack commit {number}"),
-        Message::StateAsked(number) => format!("state of {number}?"),
-        Message::State(number, Doubt { is_ahead: true, .. }) => format!("{number} pre-committed"),
-        Message::State(number, Doubt { is_ahead: false, .. }) => format!("{number} uncertain"),
-        Message::Inquire(number, _) => format!("how did {number} end?"),
+        Message::Answer(number, Outcome::Commit) => format!("order {number} confirmed"),
+        Message::Answer(number, Outcome::Abort) => format!("order {number} refused"),
+        Message::Work(order, _) => format!("work on order {}", order.number),
+        Message::Worked(number, true) => format!("done with order {number}"),
+        Message::Worked(number, false) => format!("cannot do order {number}"),
+        Message::CanCommit(number) => format!("can commit order {number}?"),
+        Message::Vote(number, true) => format!("yes to order {number}"),
+        Message::Vote(number, false) => format!("no to order {number}"),
+        Message::PreCommit(number) => format!("pre-commit order {number}"),
+        Message::Ack(number) => format!("ack of order {number}"),
+        Message::Decide(number, outcome) => format!("{} order {number}", outcome.word()),
+        Message::Done(number) => format!("commit ack of order {number}"),
+        Message::StateAsked(number) => format!("state of order {number}?"),
+        Message::State(number, Doubt { is_ahead: true, .. }) => {
+            format!("order {number} pre-committed")
+        }
+        Message::State(number, Doubt { is_ahead: false, .. }) => {
+            format!("order {number} uncertain")
+        }
+        Message::Inquire(number, _) => format!("how did order {number} end?"),
     }
 }
 

@@ -24,9 +24,14 @@ impl View for ThreePhaseCommit {
         signs::TIMER,
         signs::WAITS,
         signs::IN_VAIN,
-        Sign::rare("cluster", 56, || message("work 1"), "asks a service for its part"),
-        Sign::rare("cluster", 50, || message("ack 1"), "the pre-commit is on the service’s disk"),
-        Sign::rare("cluster", 88, || message("state of 1?"), "a backup asks for the state"),
+        Sign::rare("cluster", 121, || message("work on order 1"), "asks a service for its part"),
+        Sign::rare(
+            "cluster",
+            114,
+            || message("ack of order 1"),
+            "the pre-commit is on the service’s disk",
+        ),
+        Sign::rare("cluster", 134, || message("state of order 1?"), "a backup asks for the state"),
         signs::FORCED,
         signs::UNWRITTEN,
     ];

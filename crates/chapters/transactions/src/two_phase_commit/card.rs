@@ -23,6 +23,27 @@ impl Lab for TwoPhaseCommit {
         ),
     };
     const KNOBS: &'static [Knob] = KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("protocol", &["none", "two-phase commit"]),
+        ("conflict", &["refuse the order", "wait for the lock"]),
+        (
+            "mistake",
+            &[
+                "none",
+                "aborts alone in doubt",
+                "commits before logging",
+                "votes before logging",
+                "missing vote counts as yes",
+                "applies a decision twice",
+            ],
+        ),
+    ];
+    const ZEROS: &[(&str, &str)] = &[
+        ("order-every", "orders only by hand"),
+        ("patience", "customers never ask again"),
+        ("back-after", "riders do not come back"),
+        ("repair", "no automatic repair"),
+    ];
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -41,6 +62,7 @@ impl Lab for TwoPhaseCommit {
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =
         &[(BLOCKED, "But the services can be blocked: their locks are held, and none can decide.")];
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;

@@ -40,7 +40,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From(ONE_ORDER),
-            Said("prepare 1 sent"),
+            Said("prepare order 1 sent"),
             Skip,
             Do("crash 2"),
             Said("Inventory*has aborted"),
@@ -73,7 +73,7 @@ const STORY: &[Stop] = &[
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("lost-vote"), Said("prepare 1 sent"), Skip, Rest],
+        &[From("lost-vote"), Said("prepare order 1 sent"), Skip, Rest],
         Look::Stage,
         "Lose a vote. Both services said yes, but the coordinator times out and aborts the order.",
     ),
@@ -85,7 +85,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[
             From("one-order&refusals=0&cooperative=on"),
-            Said("prepare 1 sent"),
+            Said("prepare order 1 sent"),
             Skip,
             Lose("Delivery*prepare"),
             Do("crash 0"),
@@ -190,7 +190,7 @@ const SHIELDS: &[Shield] = &[
         without: Stop::new(
             &[
                 From("one-order&refusals=0&mistake=impatient"),
-                Said("commit 1 sent"),
+                Said("commit order 1 sent"),
                 Skip,
                 Lose("Delivery*commit"),
                 Do("crash 0"),

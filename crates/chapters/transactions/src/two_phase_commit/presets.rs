@@ -54,25 +54,25 @@ lab_kit::presets! { super::rules::KNOBS;
     "impatient", "Aborts while in doubt",
         one_order!("mistake=impatient&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_.5sc0F2_F_F1_.n5cF3_F1"),
-        "The mistake “impatient”: a service votes yes, gets no answer in time and aborts alone. \
+        "A mistake: a service votes yes, gets no answer in time and aborts alone. \
          But the coordinator has decided to commit.";
     "hasty", "Sends before writing",
         one_order!("mistake=hasty&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_F1X_F\
                     _F_.n5cF1_.5sc0F2_F_.n5cF3_F1_A_A_F1_.n5cF1"),
-        "The mistake “hasty”: the coordinator sends “commit” before the record is on its disk. It \
+        "A mistake: the coordinator sends “commit” before the record is on its disk. It \
          crashes, and after the restart it knows nothing of that decision.";
     "forgetful", "Votes before writing",
         one_order!("mistake=forgetful&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_FX\
                     _.n5cF1_F_F_A1"),
-        "The mistake “forgetful”: a service votes yes before the record is on its disk. A crash \
+        "A mistake: a service votes yes before the record is on its disk. A crash \
          makes it forget the vote, but the order is committed.";
     "hopeful", "No answer means yes",
         one_order!("mistake=hopeful&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.8kn4F2_F2"),
-        "The mistake “hopeful”: the coordinator counts a missing vote as yes. It commits before any \
+        "A mistake: the coordinator counts a missing vote as yes. It commits before any \
          service has agreed, and one service refuses the order.";
     "repeating", "Commits twice",
         one_order!("mistake=repeating&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_F_F_.n5cF2_.5sc0F4_F1_.n5cF3_F3"),
-        "The mistake “repeating”: a service receives “commit” twice and takes a second dish for \
+        "A mistake: a service receives “commit” twice and takes a second dish for \
          the same order.";
 }

@@ -73,7 +73,7 @@ kernel::choices! {
 kernel::knobs! {
     /// The knobs before those of the shop.
     struct Own {
-        /// With “two-phase”, the services agree before they act. With “none”, each service does its
+        /// With “two-phase commit”, the services agree before they act. With “none”, each service does its
         /// part at once.
         major protocol: Agreement = 1, Agreement::RANGE, "protocol";
         /// What the coordinator answers about an order that it no longer knows. With “nothing”, it
@@ -91,10 +91,8 @@ kernel::knobs! {
         /// How often a service in doubt asks for the decision. The coordinator resends a decision
         /// as often, until all have acknowledged it.
         minor ask_every: u16 = 300, Range::Linear(20, 5_000), "ask every", "ms";
-        /// Breaks one rule. Impatient: a service in doubt aborts alone. Hasty: the coordinator
-        /// sends “commit” before the record is on disk. Forgetful: a service votes before the
-        /// record is on disk. Hopeful: a missing vote counts as yes. Repeating: a service applies a
-        /// decision twice.
+        /// Breaks one rule. A service is in doubt from its yes until it learns the decision. Logging a vote or a
+        /// decision means that its record is on disk.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }
 }

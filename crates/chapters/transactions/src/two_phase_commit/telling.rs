@@ -12,17 +12,17 @@ pub(super) fn name_message(message: &Message) -> String {
     match message {
         Message::Asks(Asks { order, again: false, .. }) => format!("order {}", order.number),
         Message::Asks(Asks { order, .. }) => format!("order {} again", order.number),
-        Message::Answer(number, Outcome::Commit) => format!("{number} confirmed"),
-        Message::Answer(number, Outcome::Abort) => format!("{number} refused"),
-        Message::Work(order, _) => format!("work {}", order.number),
-        Message::Worked(number, true) => format!("done {number}"),
-        Message::Worked(number, false) => format!("cannot {number}"),
-        Message::Prepare(number) => format!("prepare {number}"),
-        Message::Vote(number, true) => format!("yes {number}"),
-        Message::Vote(number, false) => format!("no {number}"),
-        Message::Decide(number, outcome) => format!("{} {number}", word(outcome)),
-        Message::Ack(number) => format!("ack {number}"),
-        Message::Inquire(number) => format!("how did {number} end?"),
+        Message::Answer(number, Outcome::Commit) => format!("order {number} confirmed"),
+        Message::Answer(number, Outcome::Abort) => format!("order {number} refused"),
+        Message::Work(order, _) => format!("work on order {}", order.number),
+        Message::Worked(number, true) => format!("done with order {number}"),
+        Message::Worked(number, false) => format!("cannot do order {number}"),
+        Message::Prepare(number) => format!("prepare order {number}"),
+        Message::Vote(number, true) => format!("yes to order {number}"),
+        Message::Vote(number, false) => format!("no to order {number}"),
+        Message::Decide(number, outcome) => format!("{} order {number}", word(outcome)),
+        Message::Ack(number) => format!("ack of order {number}"),
+        Message::Inquire(number) => format!("how did order {number} end?"),
     }
 }
 

@@ -66,10 +66,10 @@ fn without(kind: &str) -> Run {
 #[test]
 fn whatever_is_lost_the_order_ends_as_it_should() {
     let lost = [
-        ("lost-prepare", "prepare 1", Outcome::Abort),
-        ("lost-vote", "yes 1", Outcome::Abort),
-        ("lost-decision", "commit 1", Outcome::Commit),
-        ("lost-ack", "ack 1", Outcome::Commit),
+        ("lost-prepare", "prepare order 1", Outcome::Abort),
+        ("lost-vote", "yes to order 1", Outcome::Abort),
+        ("lost-decision", "commit order 1", Outcome::Commit),
+        ("lost-ack", "ack of order 1", Outcome::Commit),
     ];
     for (key, kind, outcome) in lost {
         let mut run = without(kind);

@@ -20,6 +20,7 @@ use crate::check::Budgets;
 use crate::check::coverage::{Mistake, pairs};
 use crate::check::grid::Grid;
 use crate::check::small::Small;
+use crate::lab::applied::labelled;
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Plan};
 use kernel::{Budget, Knob, Range};
@@ -88,7 +89,7 @@ impl Scope {
         untried.retain(|budget| budget.is_fault);
         for (key, label) in fault_knobs {
             if let Some((knob, values)) = values.of(key).filter(|(_, values)| *values != [0]) {
-                scope.faults.push(setting(knob, values));
+                scope.faults.push(setting(entry, knob, values));
                 untried.retain(|budget| budget.label != *label);
             }
         }
@@ -113,7 +114,7 @@ impl Scope {
 
     /// Mistakes, size and settings. `is_named` tells the knobs that the verdict names in another place.
     fn of_knobs(values: &Values<'_>, is_named: &dyn Fn(&str) -> bool) -> Scope {
-        let coverage = &values.entry.coverage;
+        let (entry, coverage) = (values.entry, &values.entry.coverage);
         let mut scope = Scope { mistakes: values.mistakes(), ..Scope::default() };
         for (knob, values) in values.all().filter(|(knob, _)| !is_named(knob.key)) {
             let is_mistake = scope.mistakes.iter().any(|mistake| mistake.knob().0 == knob.key);
@@ -122,9 +123,9 @@ impl Scope {
                 && matches!(knob.range, Range::Choice(_))
                 && (knob.key != "mistake" || scope.mistakes.is_empty());
             if coverage.size.contains(&knob.key) {
-                scope.size.push(setting(knob, values));
+                scope.size.push(setting(entry, knob, values));
             } else if values.len() > 1 || !is_mistake && (is_protocol || values != [knob.default]) {
-                scope.settings.push(setting(knob, values));
+                scope.settings.push(setting(entry, knob, values));
             }
         }
         scope
@@ -170,14 +171,13 @@ impl Scope {
     /// The sentence that qualifies a proof, where a mistake is switched on.
     pub fn unexposed(&self, entry: &Entry) -> Option<String> {
         let mistake = self.mistakes.first()?;
-        let knob = |(key, value)| {
-            let knob = entry.knobs.iter().find(|knob| knob.key == key)?;
-            Some(labelled(knob.label, value, knob.unit))
-        };
         let limits = read_limits(entry, Budgets::default(), mistake.budgets).ok()?;
         let Scope { workload, faults, .. } = Scope::default().with_limits(entry, &limits);
-        let needs: Vec<_> =
-            pairs(mistake.needs).filter_map(knob).chain(workload).chain(faults).collect();
+        let needs: Vec<_> = pairs(mistake.needs)
+            .filter_map(|it| written_setting(entry, it))
+            .chain(workload)
+            .chain(faults)
+            .collect();
         let mut text =
             "But a mistake is switched on, and this scope does not expose it.".to_owned();
         if !needs.is_empty() {
@@ -190,9 +190,10 @@ impl Scope {
 impl Mistake {
     /// The wrong behaviour and the setting that causes it, in words.
     pub fn describe(&self, entry: &Entry) -> String {
-        let (key, value) = self.knob();
-        let label = entry.knobs.iter().find(|knob| knob.key == key).map_or(key, |knob| knob.label);
-        format!("{} ({})", self.text, labelled(label, value, ""))
+        match written_setting(entry, self.knob()) {
+            Some(setting) => format!("{} ({setting})", self.text),
+            None => self.text.to_owned(),
+        }
     }
 
     /// The knob, by its index, and the value that switch it off.
@@ -249,14 +250,25 @@ fn rate_of(budget: Budget) -> Dial {
 }
 
 /// A knob with its values: "keys: 10,000", "cores: 1 to 8".
-fn setting(knob: &Knob, values: &[i64]) -> String {
+fn setting(entry: &Entry, knob: &Knob, values: &[i64]) -> String {
+    if let [value] = values {
+        return entry.setting(knob, *value);
+    }
     let text = match knob.range {
         Range::Linear(..) | Range::Log(..) => span(values, &|it| thousands(&it.to_string())),
         Range::Choice(_) | Range::Switch => {
-            values.iter().map(|it| knob.write(*it)).collect::<Vec<_>>().join(", ")
+            // Some words contain commas.
+            let words: Vec<_> = values.iter().map(|it| entry.in_words(knob, *it)).collect();
+            words.join(if words.iter().any(|it| it.contains(',')) { "; " } else { ", " })
         }
     };
     labelled(knob.label, &text, knob.unit)
+}
+
+/// The words for a key and a value as a link has them.
+fn written_setting(entry: &Entry, (key, value): (&str, &str)) -> Option<String> {
+    let knob = entry.knobs.iter().find(|knob| knob.key == key)?;
+    Some(entry.setting(knob, knob.read(value).ok()?))
 }
 
 /// One number, or the least and the greatest of several.
@@ -274,8 +286,4 @@ fn lower_initial(label: &str) -> String {
         initial.make_ascii_lowercase();
     }
     label
-}
-
-fn labelled(label: &str, value: &str, unit: &str) -> String {
-    [label, ": ", value, if unit.is_empty() { "" } else { " " }, unit].concat()
 }

@@ -1,6 +1,6 @@
 //! The settings that a proof rests on. Each search turns one switch or choice to another value.
 
-use super::{mistakes, setting};
+use super::mistakes;
 use crate::Entry;
 use crate::check::findings::{Answer, Counterexample, End, Findings, From, Order, Verdict};
 use crate::check::small::Small;
@@ -35,6 +35,10 @@ pub struct Change {
     pub knobs: Vec<i64>,
     /// The wrong behaviour, where the lab declares this value as a mistake.
     pub mistake: Option<&'static str>,
+    /// The proof's setting, this search's setting, and its value alone, in words.
+    proved: String,
+    changed: String,
+    value: String,
     order: Order,
     outcome: Option<Outcome>,
 }
@@ -163,7 +167,7 @@ impl RestsOn {
             count => sentences
                 .push(format!("{count} {other}changes break no proved law within this scope.")),
         }
-        let undecided: Vec<_> = self.undecided().map(Change::changed).collect();
+        let undecided: Vec<_> = self.undecided().map(|it| it.changed.as_str()).collect();
         if !undecided.is_empty() {
             sentences.push(format!("No verdict for {}.", undecided.join(" · ")));
         }
@@ -186,22 +190,31 @@ impl Change {
         let knob = &entry.knobs[index];
         let mistake = mistakes(entry, &knobs).into_iter().find(|it| it.knob().0 == knob.key);
         let mistake = mistake.map(|mistake| mistake.text);
-        Some(Change { knob, from: proof.knobs[index], to, knobs, mistake, order, outcome: None })
+        let from = proof.knobs[index];
+        let (proved, changed) = (entry.setting(knob, from), entry.setting(knob, to));
+        let value = entry.in_words(knob, to);
+        Some(Change {
+            knob,
+            from,
+            to,
+            knobs,
+            mistake,
+            proved,
+            changed,
+            value,
+            order,
+            outcome: None,
+        })
     }
 
     /// The proof's setting in words: "phishing: off".
     pub fn proved(&self) -> String {
-        setting(self.knob, &[self.from])
-    }
-
-    /// This search's setting in words: "phishing: on".
-    fn changed(&self) -> String {
-        setting(self.knob, &[self.to])
+        self.proved.clone()
     }
 
     /// The change and its effect, as a sentence.
     pub fn effect(&self, breach: &Breach) -> String {
-        let (value, steps) = (self.knob.write(self.to), words::steps(breach.trace.steps));
+        let (value, steps) = (&self.value, words::steps(breach.trace.steps));
         format!("With “{value}”, “{}” is broken in {steps}.", breach.law)
     }
 }

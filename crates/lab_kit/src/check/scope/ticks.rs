@@ -1,7 +1,7 @@
 //! The limits of a tick. A search has a small system and budgets, and a run with the same settings has neither.
 //! So a few such runs follow each search, and a law that one of them breaks names the difference.
 
-use super::{budgets, setting};
+use super::budgets;
 use crate::check::findings::{Answer, End, Findings, From, Order};
 use crate::check::small::Small;
 use crate::check::words::Words;
@@ -157,9 +157,9 @@ impl Runs<'_> {
         try_without("duplicated messages at random".to_owned(), &|it| it.nature.copy_ppm = 0);
         try_without("random faults".to_owned(), &|it| it.nature.mishap_every = Span::ZERO);
         for (index, knob) in entry.knobs.iter().enumerate() {
-            let (own, theirs) = (setting(knob, &[chosen.knobs[index]]), searched.knobs[index]);
+            let (own, theirs) = (entry.setting(knob, chosen.knobs[index]), searched.knobs[index]);
             if chosen.knobs[index] != theirs {
-                let name = format!("{own} (the search has {})", knob.write(theirs));
+                let name = format!("{own} (the search has {})", entry.in_words(knob, theirs));
                 try_without(name, &|it| it.knobs[index] = theirs);
             } else if entry.coverage.fault_knobs.iter().any(|it| it.0 == knob.key) {
                 let name = format!("{own} (the search has its budgets instead)");

@@ -231,9 +231,11 @@ fn gap(theirs: f64, ours: f64) -> String {
 fn setting(entry: &Entry, scene: &str) -> String {
     let words = scene.split('&').filter_map(|part| match part.split_once('=') {
         None => entry.presets.iter().find(|it| it.key == part).map(|it| format!("“{}”", it.label)),
-        Some((key, value)) => entry.knobs.iter().find(|knob| knob.key == key).map(|knob| {
-            format!("{}: {value} {}", capital(knob.label), knob.unit).trim_end().to_owned()
-        }),
+        Some((key, value)) => entry
+            .knobs
+            .iter()
+            .find(|knob| knob.key == key)
+            .map(|knob| capital(&entry.setting(knob, knob.read(value).expect(scene)))),
     });
     words.collect::<Vec<_>>().join(" · ")
 }

@@ -70,7 +70,7 @@ fn text(entry: &Entry, grid: &Grid, cells: &[Option<Judged>]) -> anyhow::Result<
             Some(Judged::Broken(..)) => "✕",
             Some(Judged::Open(_)) | None => "◷",
         };
-        writeln!(text, "  {sign} {}", grid.say(entry.knobs, cell, judged.as_ref()))?;
+        writeln!(text, "  {sign} {}", grid.describe(entry, cell, judged.as_ref()))?;
         if let Some(Judged::Broken(_, way)) = judged
             && let Some(link) = &way.link
         {

@@ -76,7 +76,7 @@ fn panel(_: &PanelContext) -> Html {
         ),
         (
             "faultline isolation --postgres postgres://ann@localhost/shop",
-            "Your PostgreSQL at three levels. It also counts the refusals of “swap”, “two-ids” and “receipts”.",
+            "Your PostgreSQL at three levels. It also counts the refusals of “swap”, “two ids” and “receipts”.",
         ),
         (
             "faultline isolation --mysql mysql://ann@localhost/shop",

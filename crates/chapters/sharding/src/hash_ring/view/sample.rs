@@ -1,17 +1,12 @@
-//! The few keys that the picture shows by name.
+//! The keys that the picture shows by name, with their shards.
 
 use super::Still;
 use super::news::News;
 use super::shown::Shown;
-use crate::hash_ring::keys::Keys;
+use crate::hash_ring::examples::examples;
 use crate::hash_ring::members::NodeId;
 use crate::hash_ring::model::Key;
 use crate::hash_ring::placement::Placement;
-
-/// Examples for the generated keys. They are placed like any key that is typed. Their hashes lie apart on the
-/// ring, and are as typical as twelve can be: from three shards to four, modulo hashing moves nine.
-const NAMES: [&str; 12] =
-    ["amy", "bea", "earl", "fred", "gus", "jane", "luke", "ned", "rosa", "ruth", "seth", "zara"];
 
 /// A key that is shown by name.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,13 +32,7 @@ impl Named {
 /// The examples, or a dozen of the loaded keys; and the key that is looked up.
 pub fn sample(Still { shown, news, .. }: &Still) -> Vec<Named> {
     let Shown { model, state, .. } = shown;
-    let mut keys: Vec<Key> = match model.places().keys() {
-        Keys::Generated { .. } => NAMES.iter().map(|name| Key::Typed((*name).into())).collect(),
-        loaded @ Keys::Loaded(_) => {
-            let count = loaded.count().min(NAMES.len() as u32);
-            (0..count).map(|nth| Key::Nth(nth * (loaded.count() / count))).collect()
-        }
-    };
+    let mut keys = examples(model);
     let mut asked = None;
     if let News::Asked(key) = news {
         let name = model.key_name(key);

@@ -7,6 +7,7 @@ use crate::snowflake::clock::{Pace, Reading};
 use crate::snowflake::fact::{Fact, Touch};
 use crate::snowflake::layout::{Layout, Parts};
 use crate::snowflake::rule::Policy;
+use crate::snowflake::telling::letter;
 use crate::snowflake::worker::{Stall, Worker};
 use kernel::{Frame, Span};
 use lab_kit::Lab;
@@ -163,7 +164,7 @@ fn lane(frame: &Frame<'_, Snowflake>, place: u8, one: &Worker) -> Lane {
     let ledger = state.ledgers.get(usize::from(one.number));
     let bars = ledger.into_iter().flat_map(|ledger| ledger.kept().rev().take(BARS));
     Lane {
-        name: format!("Worker {}", place + 1),
+        name: format!("Worker {}", letter(place)),
         number: one.number,
         is_alike: state.workers.iter().filter(|other| other.number == one.number).count() > 1,
         is_up: one.is_up,

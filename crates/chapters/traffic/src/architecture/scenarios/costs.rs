@@ -177,7 +177,7 @@ fn the_free_settings_say_what_they_give_away() {
     let scene = "users=1000000&replicas=1&fault=backend&fault-at=1&outage=1";
     let free = played(scene, 5);
     assert!(warning(&free, KEPT).starts_with("Replication is set to free"));
-    assert!(warning(&free, CACHE).starts_with("Warm-up is set to clock"));
+    assert!(warning(&free, CACHE).starts_with("Warm-up is set to “by the clock”"));
     assert!(
         warning(&free, DATABASE).contains("after 1.5 s. Amazon RDS typically needs 60 to 120 s")
     );

@@ -7,6 +7,7 @@ use crate::architecture::parts::{Id, Part};
 use crate::architecture::state::{State, Status};
 use kernel::{Knob, Range};
 use lab_kit::measure::numbers::{large, rounded};
+use lab_kit::{Lab, in_words};
 use web_sys::HtmlSelectElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -206,17 +207,17 @@ fn row(dial: &Dial<'_>, name: &'static str, act: &Callback<String>) -> Tag {
             row(input.on_change(move |_| turn.iter().for_each(|turn| act.emit(turn.clone()))))
         }
         Range::Choice(names) => {
-            let option = |(value, name): (i64, &&'static str)| {
+            let option = |value: i64| {
                 let (turn, is_chosen) = (dial.turn(value), value == dial.value);
                 // Once a hand has chosen, a browser heeds `selected` on new options alone.
                 tag!(option, disabled: turn.is_none(), value: turn, selected: is_chosen)
                     .key(value * 2 + i64::from(is_chosen))
-                    .text(*name)
+                    .text(in_words(Architecture::CHOICES, dial.knob, value))
             };
             let chosen = act.reform(|event: yew::Event| {
                 event.target_unchecked_into::<HtmlSelectElement>().value()
             });
-            row(tag!(select).children((0..).zip(names).map(option)).changed(chosen))
+            row(tag!(select).children((0..names.len() as i64).map(option)).changed(chosen))
         }
         Range::Linear(..) | Range::Log(..) => {
             let [down, up] = dial.steps();

@@ -20,7 +20,7 @@ pub const LOCKING: &[Sign] = &[
     TIMER,
     WAITS,
     IN_VAIN,
-    Sign::rare(CLUSTER, 56, || message("work 1"), "asks a service for its part"),
+    Sign::rare(CLUSTER, 121, || message("work on order 1"), "asks a service for its part"),
     DONE,
     CANNOT,
     FORCED,
@@ -41,10 +41,10 @@ pub const UNWRITTEN: Sign =
     Sign::rare(CLUSTER, 32, || unwritten(false), "not on disk yet: a crash loses it");
 /// A service has done what it was asked.
 pub const DONE: Sign =
-    Sign::rare(CLUSTER, 56, || message("done 1"), "the service has done its part");
+    Sign::rare(CLUSTER, 134, || message("done with order 1"), "the service has done its part");
 /// A service cannot do it.
 pub const CANNOT: Sign =
-    Sign::rare(CLUSTER, 68, || message("cannot 1"), "the service cannot do its part");
+    Sign::rare(CLUSTER, 134, || message("cannot do order 1"), "the service cannot do its part");
 /// What a service has several of.
 pub const UNITS: Sign = Sign::rare(CLUSTER, 22, || ware(Service::Inventory), "a dish");
 /// What there is only one of.

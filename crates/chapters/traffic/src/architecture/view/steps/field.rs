@@ -3,7 +3,8 @@
 use super::content::knob;
 use super::quantity::{Quantity, Reading};
 use crate::architecture::knobs::{Architecture, Design};
-use kernel::Range;
+use kernel::{Knob, Range};
+use lab_kit::{Lab, in_words};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use widgets::tag;
@@ -115,7 +116,7 @@ impl Component for Field {
         let (props, link) = (ctx.props(), ctx.link());
         let (_, knob) = knob(props.name);
         if let Range::Choice(names) = knob.range {
-            return choices(props, knob.label, names);
+            return choices(props, knob, names);
         }
         let text =
             self.draft.clone().unwrap_or_else(|| Quantity::of(knob.key).write(props.value()));
@@ -148,16 +149,16 @@ impl Component for Field {
     }
 }
 
-fn choices(props: &Props, label: &'static str, names: &'static [&'static str]) -> Html {
+fn choices(props: &Props, knob: &Knob, names: &'static [&'static str]) -> Html {
     let button = |(value, name): (i64, &&'static str)| {
         let (act, turn) = (props.act.clone(), format!("{}={name}", props.name));
         let is_chosen = value == props.value();
         tag!(button, "aria-pressed": is_chosen.to_string())
             .on_click(move |_| act.emit(turn.clone()))
-            .text(name.replace('-', " "))
+            .text(in_words(Architecture::CHOICES, knob, value))
     };
     tag!(fieldset, class: "design-choices")
-        .child(tag!(legend).text(label))
+        .child(tag!(legend).text(knob.label))
         .child(tag!(div, class: "row").children((0..).zip(names).map(button)))
         .into()
 }

@@ -7,7 +7,7 @@ use super::structure::{description, present};
 use crate::architecture::knobs::{Architecture, Design};
 use crate::architecture::parts::Part;
 use kernel::Range;
-use lab_kit::Lab;
+use lab_kit::{Lab, in_words};
 
 /// The file. Its links begin with the address of the site.
 pub fn document(subject: Subject<'_>, site: &str) -> String {
@@ -37,7 +37,7 @@ fn block(design: &Architecture, site: &str, block: Block) -> String {
     let setting = |key: &&str| {
         let (nth, knob) = knob(key);
         let value = match knob.range {
-            Range::Choice(_) => knob.write(design.values()[nth]),
+            Range::Choice(_) => in_words(Architecture::CHOICES, knob, design.values()[nth]),
             _ => {
                 let quantity = Quantity::of(key);
                 quantity.write(quantity.get(design.values()))

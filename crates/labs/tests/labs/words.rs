@@ -1,0 +1,88 @@
+//! A reader sees a knob's value in words, and a lesson has pictures of the story.
+
+use kernel::Range;
+use lab_kit::Entry;
+use lab_kit::check::Budgets;
+use lab_kit::check::scope::Scope;
+use std::collections::BTreeSet;
+
+tests! {
+    each_lab: each_value_of_a_choice_has_its_own_words;
+    each_lab: words_for_zero_belong_to_numbers_that_can_be_zero;
+    each_lab: the_lesson_has_two_to_four_pictures_and_one_near_its_top;
+    "two-phase-commit": a_verdict_names_its_settings_in_words;
+}
+
+/// Terms of the field that are spelled as a key is.
+const TERMS: [&str; 16] = [
+    "auto-increment",
+    "back-off",
+    "cache-aside",
+    "compare-and-swap",
+    "multi-probe",
+    "no-wait",
+    "port-restricted",
+    "read-through",
+    "refresh-ahead",
+    "time-out",
+    "time-outs",
+    "wait-die",
+    "wound-wait",
+    "write-around",
+    "write-back",
+    "write-through",
+];
+
+/// So many letters fit into the control of a knob.
+const LETTERS: usize = 30;
+
+fn each_value_of_a_choice_has_its_own_words(entry: &'static Entry) {
+    for (key, words) in entry.choices {
+        let range = entry.knobs.iter().find(|knob| knob.key == *key).map(|knob| knob.range);
+        let Some(Range::Choice(values)) = range else { panic!("{key} is no choice") };
+        assert_eq!(words.len(), values.len(), "{key}");
+    }
+    for knob in entry.knobs {
+        let Range::Choice(values) = knob.range else { continue };
+        let shown: BTreeSet<_> =
+            (0..values.len() as i64).map(|it| entry.in_words(knob, it)).collect();
+        assert_eq!(shown.len(), values.len(), "{}: {shown:?}", knob.key);
+        for words in shown {
+            let is_code = words.contains('-')
+                && words.chars().all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'))
+                && !TERMS.contains(&words.as_str());
+            assert!(!is_code, "{}: “{words}” needs words in `Lab::CHOICES`", knob.key);
+            assert!((1..=LETTERS).contains(&words.chars().count()), "{}: “{words}”", knob.key);
+        }
+    }
+}
+
+fn words_for_zero_belong_to_numbers_that_can_be_zero(entry: &'static Entry) {
+    for (key, words) in entry.zeros {
+        let knob = entry.knobs.iter().find(|knob| knob.key == *key).expect(key);
+        assert!(matches!(knob.range, Range::Linear(0, _)), "{key}");
+        assert_eq!(entry.setting(knob, 0), *words);
+        assert!(entry.setting(knob, 1).starts_with(knob.label), "{key}");
+    }
+}
+
+fn the_lesson_has_two_to_four_pictures_and_one_near_its_top(entry: &'static Entry) {
+    let pictures = entry.illustrations;
+    let stops: BTreeSet<_> = pictures.iter().map(|it| it.stop).collect();
+    assert!((2..=4).contains(&stops.len()) && stops.len() == pictures.len(), "{stops:?}");
+    assert!(pictures.iter().any(|it| ["What it is", "Why"].contains(&it.section)));
+    for picture in pictures {
+        assert!(picture.caption.ends_with('.'), "{}", picture.caption);
+    }
+}
+
+fn a_verdict_names_its_settings_in_words() {
+    let entry = labs::find("two-phase-commit").unwrap();
+    let knobs = entry.begin("mistake=hopeful&conflict=wait&order-every=0").unwrap().knobs;
+    let scope = Scope::of_search(entry, &knobs, None, &Budgets::default(), 0);
+    let mistake = scope.mistakes[0].describe(entry);
+    assert!(mistake.ends_with("(mistake: missing vote counts as yes)"), "{mistake}");
+    for words in ["locked rows: wait for the lock", "orders only by hand"] {
+        assert!(scope.settings.iter().any(|it| it == words), "{scope:?}");
+    }
+}
