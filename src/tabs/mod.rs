@@ -4,5 +4,6 @@ pub mod check;
 mod illustration;
 pub mod lesson;
 pub mod many;
+pub mod question;
 pub mod real;
 pub mod scope;

@@ -207,7 +207,7 @@ impl Lab for Isolation {
                 "serializable",
             ],
         ),
-        ("engine", &["versions", "locks", "InnoDB"]),
+        ("engine", &["versions (PostgreSQL)", "locks (SQL Server)", "InnoDB"]),
         ("reads", &["plain", "FOR UPDATE", "cursor"]),
         ("mistake", &["none", "short write locks", "no deadlock detection"]),
         ("a1", STATEMENTS),
