@@ -93,7 +93,7 @@ pub(crate) fn labelled(label: &str, value: &str, unit: &str) -> String {
 
 impl Entry {
     /// A knob's value as a reader sees it. Links and commands have [`kernel::Knob::write`] instead.
-    pub fn in_words(&self, knob: &kernel::Knob, value: i64) -> String {
+    pub fn in_words(&self, knob: &Knob, value: i64) -> String {
         in_words(self.choices, knob, value)
     }
 

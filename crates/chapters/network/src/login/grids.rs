@@ -61,8 +61,7 @@ pub const GRIDS: &[Grid] = &[
         rows: PKCES,
         columns: Axis { knob: "leak", values: &[Leak::Nothing as i64, Leak::Response as i64] },
         claim: Claim {
-            text: "state stops the attack while it stays secret. PKCE with the downgrade check (“S256, no \
-                   downgrade”) also \
+            text: "state stops the attack while it stays secret. PKCE with the downgrade check also \
                    stops an attacker who reads the response",
             source: CSRF,
             holds: |knobs| {

@@ -41,8 +41,7 @@ pub fn warning(design: &Design, state: &State, law: &str) -> Option<String> {
         )),
         CACHE if has_warmed_by_the_clock(design, state) => Some(
             "Warm-up is set to “by the clock”, so the cache is full again after 10 s. A real cache needs a \
-             database read for \
-             each record."
+             database read for each record."
                 .into(),
         ),
         _ => None,
