@@ -28,17 +28,6 @@ const CHECK: &[CheckQuestion] = &[
     .with_cures(&[Cure::new("Both lock the rows in the same order", "workload=same-order")])
     .with_caveat("The database ends the deadlock: it aborts one transaction, which starts over."),
     CheckQuestion::new(
-        "stuck",
-        "Can a deadlock leave transactions waiting for ever?",
-        "Every transaction can finish",
-    )
-    .of(ANY_TWO, "any-two")
-    .with_budgets("aborts=1")
-    .with_cures(&[Cure::new(
-        "The database finds the cycle, and aborts one",
-        "mistake=ignore-deadlocks",
-    )]),
-    CheckQuestion::new(
         "optimistic",
         "Can optimistic control give a result that no serial order gives?",
         SERIAL,

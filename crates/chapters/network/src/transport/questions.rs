@@ -9,15 +9,6 @@ const THREE: &str = "three packets of data and a window of two";
 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
-        "loss",
-        "Can lost packets leave the data that TCP delivers incomplete?",
-        "In the end, TCP has delivered all data",
-    )
-    .of(THREE, "protocol=tcp")
-    .with_budgets("lost packets=2")
-    .with_cures(&[Cure::new("The client resends what is not acknowledged", "mistake=no-resend")])
-    .with_caveat("The connection stays open. Real TCP gives up after too many resends."),
-    CheckQuestion::new(
         "blocking",
         "In TCP, can one lost packet hold up data that has already arrived?",
         "A packet waits behind a hole",
@@ -26,8 +17,17 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("lost packets=1")
     .with_caveat(
         "This is head-of-line blocking, the price of order. \
-         UDP delivers what arrives at once.",
+         The data is read once a resend fills the hole.",
     ),
+    CheckQuestion::new(
+        "loss",
+        "Can lost packets keep TCP from delivering all data?",
+        "In the end, TCP has delivered all data",
+    )
+    .of(THREE, "protocol=tcp")
+    .with_budgets("lost packets=2")
+    .with_cures(&[Cure::new("The client resends what is not acknowledged", "mistake=no-resend")])
+    .with_caveat("The connection stays open. Real TCP gives up after too many resends."),
     CheckQuestion::new(
         "order",
         "If packets overtake each other, can TCP deliver them in the wrong order?",
