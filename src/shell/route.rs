@@ -23,7 +23,8 @@ pub enum Route {
         many: String,
         /// What the lab's panel of the tab *For real* shows; empty where nothing is said of it.
         real: String,
-        /// What the guide shows, with its key: `story=3`, `task=blocked`, `question=crash`; empty where nothing is said of it.
+        /// What the guide shows, with its key: `story=3`, `task=blocked`, `question=crash`; empty where nothing is
+        /// said of it.
         guide: String,
         /// The key of the tab; empty where the rest of the address says which it is.
         tab: String,

@@ -69,7 +69,7 @@ pub const TRIES: &[Stop] = &[
         &[From("lost-update&level=repeatable-read&engine=innodb"), END],
         Stage,
         "The level is repeatable read, and the engine is InnoDB. Watch the update get lost. Then set Engine to \
-         PostgreSQL: Ann is refused.",
+         “versions (PostgreSQL)”: Ann is refused.",
     ),
     Stop::new(
         &[From("lost-update&program=increments"), END],

@@ -53,7 +53,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "offset",
         "How many posts does a reader see twice when others keep writing?",
-        "With one new post a second, a page repeats {a at 10} posts if it is fetched by offset, and {b at 10} by cursor.",
+        "With one new post a second, a page repeats {a at 10} posts if it is fetched by offset, and {b at 10} \
+         by cursor.",
     )
     .of("seven users who read three pages in a row, with four posts on each", "reads=8&pages=3&rows=4&follows=6&kept=24")
     .across("new posts in 10 seconds", "writes=0,2,5,10,15,20")
@@ -81,7 +82,8 @@ const MANY: &[ManyQuestion] = &[
     .with_seeds(50)
     .with_length(Length::steps(300))
     .with_failures(Failures::Impossible)
-    .with_caveat("A page waits for its slowest shard. Here a shard needs no time to find its posts, however many it holds."),
+    .with_caveat("A page waits for its slowest shard. Here a shard needs no time to find its posts, however \
+                  many it holds."),
     ManyQuestion::new(
         "fan-out",
         "How many shards does one timeline have to ask?",

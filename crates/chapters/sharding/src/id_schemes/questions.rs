@@ -68,7 +68,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "outage",
         "How large must a leased range be to outlast a crash of the central server?",
-        "About {where b below 2} numbers. On average {there} requests then fail, compared with {a there} at a central counter.",
+        "About {where b below 2} numbers. On average {there} requests then fail, compared with {a there} at a \
+         central counter.",
     )
     .of(
         "three writers that fetch ahead, 3 requests a second, and an outage of 15 seconds",
