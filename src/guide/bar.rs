@@ -242,14 +242,17 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let guide = &lab.0.guide;
     let terms = Explainer::of_lab();
     let remember = guide.remember.iter().map(|text| prose(tag!(li), text, &terms));
+    let questions = &lab.0.questions;
+    let proof = questions.check.get(questions.proof()).filter(|_| !is_embed);
     let ways = [
-        lab.card.check.filter(|_| !is_embed).map(|_| ask("Prove it", Ask::Tab("check"))),
+        proof.map(|_| ask("Prove it", Ask::Tab("check"))),
         guide.challenges.first().map(|it| ask("Try a challenge", Ask::Task(it.key.to_owned()))),
         (!is_embed).then(|| ask("Read the interview card", Ask::Tab("lesson=interview"))),
     ];
     let ways = buttons("ways-on", ways.into_iter().flatten().collect(), false, on);
-    let mut text =
-        vec![said(lab, guide.ending), ways, tag!(h3).text("Remember"), tag!(ol).children(remember)];
+    let mut text = vec![said(lab, guide.ending)];
+    text.extend(proof.map(|question| small("One run proves nothing. ", question.text)));
+    text.extend([ways, tag!(h3).text("Remember"), tag!(ol).children(remember)]);
     text.extend(next_lab(lab, is_embed));
     let exits =
         vec![ask("Back", Ask::Stop(guide.story.len() - 1)), ask("Play on from here", Ask::Leave)];

@@ -198,14 +198,15 @@ impl LabPage {
     fn lead_to(&mut self, tab: &'static str) {
         let (key, part) = tab.split_once('=').unwrap_or((tab, ""));
         match (Tab::of(key), &self.session) {
-            (Some(tab), _) => {
+            (Some(tab), session) => {
+                let proof = session.as_ref().map_or(0, |it| it.entry().questions.proof());
                 if tab == Tab::Many {
                     self.address.measure(part.to_owned());
                 }
                 match (tab, self.guide.mode()) {
                     // A line of *Try this* is about the run that it has set.
                     (Tab::Check, Mode::Try(_)) => self.runs.inquiry = Inquiry::Form,
-                    (Tab::Check, _) => self.ask(0),
+                    (Tab::Check, _) => self.ask(proof),
                     _ => self.stage_for(tab),
                 }
                 self.open(tab);

@@ -65,6 +65,15 @@ test("the end of a story leads to the proof and to the interview card, and the l
   await close();
 });
 
+test("Prove it asks the question that proves the right system, also where that is not the first", async () => {
+  const { page, close } = await open(browser, STILL);
+  await openLab(page, site, "story=end", "one-seat");
+  await says(page, "With fencing tokens on reads and writes, can a seat be sold twice?");
+  await press(page, "Prove it");
+  await page.waitForURL(/question=tokens/);
+  await close();
+});
+
 test("Break it says what protected the system, and offers to remove that", async () => {
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "story=3", LAB);

@@ -29,12 +29,24 @@ pub struct Questions {
     pub check: &'static [CheckQuestion],
     /// Those that many runs answer.
     pub many: &'static [ManyQuestion],
+    /// The key of the question that *Prove it* asks, unless that is the first.
+    proof: &'static str,
 }
 
 impl Questions {
     /// The questions for *Check*, and those for *Many runs*.
     pub const fn new(check: &'static [CheckQuestion], many: &'static [ManyQuestion]) -> Questions {
-        Questions { check, many }
+        Questions { check, many, proof: "" }
+    }
+
+    /// The same where the first search finds a counterexample: this one, by its key, proves the right system.
+    pub const fn with_proof(self, key: &'static str) -> Questions {
+        Questions { proof: key, ..self }
+    }
+
+    /// The index of the search that *Prove it* starts at the end of the story. Its answer is no.
+    pub fn proof(&self) -> usize {
+        self.check.iter().position(|question| question.key == self.proof).unwrap_or(0)
     }
 }
 

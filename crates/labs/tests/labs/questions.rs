@@ -52,6 +52,8 @@ fn each_search_says_yes_or_no(entry: &'static Entry) -> Vec<Result<(), String>> 
 fn check(entry: &'static Entry, question: &CheckQuestion) -> Result<(), String> {
     let reply = search(entry, question, None)?;
     let is_yes = matches!(reply, Reply::Yes(..));
+    let is_proof = question.key == entry.questions.check[entry.questions.proof()].key;
+    require(!(is_proof && is_yes), "“Prove it” leads here: name a proof by `with_proof`")?;
     require(is_yes || !question.cures.is_empty(), "a proof needs a cure, whose absence it plays")?;
     for cure in question.cures {
         let is_same = matches!(search(entry, question, Some(cure))?, Reply::Yes(..)) == is_yes;

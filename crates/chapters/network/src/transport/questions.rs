@@ -3,7 +3,7 @@
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Cure, Curve, Failures, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("loss");
 
 const THREE: &str = "three packets of data and a window of two";
 

@@ -5,7 +5,7 @@ use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Cure, Curve, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("sliding-log");
 
 const ONE_CLIENT: &str =
     "a limit of 2 in 2 seconds, and any number of requests at each half second";

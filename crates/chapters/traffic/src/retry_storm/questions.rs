@@ -5,7 +5,7 @@ use kernel::sweep::Length;
 use lab_kit::question::Measure::Metric;
 use lab_kit::question::{CheckQuestion, Cure, Curve, ManyQuestion, Quantity, Questions};
 
-pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
+pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY).with_proof("breaker");
 
 const THREE_REQUESTS: &str = "one server, and three requests with one retry each";
 
