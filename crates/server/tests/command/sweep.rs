@@ -181,12 +181,12 @@ fn metric<'a>(point: &'a Value, key: &str) -> &'a Value {
 fn rings_from_the_seed_spread_as_the_formula_says() {
     let plan = ["sweep", "hash-ring", "--preset", "luck", "--seeds", "60", "--steps", "1"];
     let json = sweep(&plan, &["--knob", "virtual-nodes=1,10,100", "--json"]).json();
-    for point in 0..3 {
-        let spread = metric(&json["points"][point], "spread");
+    for (point, key) in (0..3).flat_map(|point| [(point, "spread"), (point, "peak_to_mean")]) {
+        let measured = metric(&json["points"][point], key);
         let [formula, mean, high] =
-            [&spread["formulas"][0]["value"], &spread["mean"], &spread["mean_interval"][1]]
+            [&measured["formulas"][0]["value"], &measured["mean"], &measured["mean_interval"][1]]
                 .map(|number| number.as_f64().expect("it is a number"));
-        assert!((formula - mean).abs() < 2.0 * (high - mean) && high < 1.1 * mean, "{spread}");
+        assert!((formula - mean).abs() < 2.0 * (high - mean) && high < 1.1 * mean, "{measured}");
     }
 }
 
