@@ -8,11 +8,12 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("lost", "Can a lost message make the server charge twice?", ONCE)
-        .of("a careful server", "careful")
+        .of("four payments", "careful")
         .with_budgets("drops=1")
         .with_cures(&[Cure::new("The server recognises a resend", "deduplicate=off")]),
     CheckQuestion::new("careless", "Can a careless server charge twice without any loss?", ONCE)
-        .of("a server that charges every request", "careless"),
+        .of("four payments", "careless")
+        .with_cures(&[Cure::new("The server recognises a resend", "deduplicate=on")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
@@ -21,8 +22,8 @@ const MANY: &[ManyQuestion] = &[
         "How often does a careless server charge twice?",
         "In {a at 0.1} of all runs, when one message in ten is lost.",
     )
-    .of("a client that resends after 500 ms", "timeout=500")
-    .across("messages lost", "loss=0,0.05,0.1,0.2")
+    .of("four payments", "careful")
+    .across("messages lost", "loss=0,0.05,0.1,0.2,0.3")
     .showing(
         Quantity::new("Runs with a double charge", "%"),
         &[
@@ -32,10 +33,10 @@ const MANY: &[ManyQuestion] = &[
     ),
     ManyQuestion::new(
         "resends",
-        "How many more messages does loss cost?",
+        "How many more requests does loss cost?",
         "{a at 0.2 / a at 0} times as many, when one message in five is lost.",
     )
-    .of("a client that resends after 500 ms", "timeout=500")
-    .across("messages lost", "loss=0,0.05,0.1,0.2")
-    .showing(Quantity::new("Messages sent", ""), &[Curve::new("sent", "", Metric("sent"))]),
+    .of("four payments", "careful")
+    .across("messages lost", "loss=0,0.05,0.1,0.2,0.3")
+    .showing(Quantity::new("Requests sent", ""), &[Curve::new("sent", "", Metric("sent"))]),
 ];
