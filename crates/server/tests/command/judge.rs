@@ -199,7 +199,7 @@ fn a_lucky_repair_gets_the_link_of_the_run_that_missed() {
     let (missed, how) = (lucky["missed"].as_str().unwrap(), &lucky["goals"][0]["outcome"]);
     assert!(how.as_str().unwrap().contains("between 37.8 and 73.7 ms"), "{how}");
     let replayed = faultline(&["replay", missed], b"").out;
-    assert!(replayed.contains("time in a buffer: 73.7"), "{replayed}");
+    assert!(replayed.contains("time in a buffer, of items not lost: 73.7"), "{replayed}");
     assert!(faultline(&["judge", &link(2)], b"").out.contains(missed));
     let sure = faultline(&["judge", &link(1)], b"");
     assert!(sure.code == Some(0) && sure.out.contains("Judged under 10 seeds."), "{}", sure.out);

@@ -32,7 +32,7 @@ pub(super) const METRICS: &[Metric<BlockingQueue>] = &[
     level("present", "items in the system", |fact| Some(i64::from(fact.levels.present))),
     Metric {
         key: "waiting",
-        label: "time in a buffer",
+        label: "time in a buffer, of items not lost",
         unit: "s",
         fold: Fold::Spans(|fact: &Fact| match fact.what {
             What::Took(_, Some(_), _, wait) => Some(wait),
@@ -41,7 +41,7 @@ pub(super) const METRICS: &[Metric<BlockingQueue>] = &[
     },
     Metric {
         key: "sojourn",
-        label: "time in the system",
+        label: "time in the system, of items not lost",
         unit: "s",
         fold: Fold::Spans(|fact: &Fact| match fact.what {
             What::Finished(_, _, stay) => Some(stay),
@@ -92,10 +92,20 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         whole("accepted", "items accepted", record.accepted),
         whole("lost", "items lost", record.lost),
         whole("finished", "items finished", record.finished),
-        number("waiting", "time in a buffer", (record.taken > 0).then_some(mean_wait), "ms"),
+        number(
+            "waiting",
+            "time in a buffer, of items not lost",
+            (record.taken > 0).then_some(mean_wait),
+            "ms",
+        ),
         number("present", "L: mean items in the system", little.map(|law| law.present), ""),
         number("rate", "λ: items accepted", little.map(|law| law.per_second), "per second"),
-        number("sojourn", "W: mean time in the system", little.map(|law| law.stay * 1e3), "ms"),
+        number(
+            "sojourn",
+            "W: mean time in the system, of items not lost",
+            little.map(|law| law.stay * 1e3),
+            "ms",
+        ),
         number("little", "λ·W: L by Little's law", little.map(|law| law.product()), ""),
         number(
             "gap",

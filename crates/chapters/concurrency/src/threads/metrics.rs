@@ -10,7 +10,7 @@ pub(super) const MAKESPAN: &str = "makespan";
 pub(super) const METRICS: &[Metric<Threads>] = &[
     Metric {
         key: MAKESPAN,
-        label: "time a round takes",
+        label: "time of a finished round",
         unit: "s",
         fold: Fold::Lasted(|fact: &Fact| match fact.what {
             What::Began => Some(Edge::Begins),

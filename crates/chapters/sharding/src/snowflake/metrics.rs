@@ -38,7 +38,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "waited",
-        label: "mean wait, requests",
+        label: "mean wait, answered requests",
         unit: "s",
         fold: Fold::Spans(|fact| match fact {
             Fact::Made(made) => Some(made.waited),

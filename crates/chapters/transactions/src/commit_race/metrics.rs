@@ -46,8 +46,15 @@ const QUANTITIES: [[Metric<CommitRace>; 3]; 7] = [
     of_each!("committed", "orders committed", "", Count, committed, 0),
     of_each!("messages", "messages", "", Count, messages, 0),
     of_each!("forced_writes", "forced writes", "", Count, forced_writes, 0),
-    of_each!("lock_time", "time a lock is held", "s", Spans, lock_time, None),
-    of_each!("unsettled", "time in doubt or half done", "s", Spans, unsettled, None),
+    of_each!("lock_time", "time a released lock was held", "s", Spans, lock_time, None),
+    of_each!(
+        "unsettled",
+        "time in doubt or half done of ended orders",
+        "s",
+        Spans,
+        unsettled,
+        None
+    ),
     of_each!("anomalies", "items gone, then back", "", Count, anomalies, 0),
 ];
 

@@ -10,7 +10,8 @@ use kernel::{Fold, Metric, Span};
 
 pub(super) const METRICS: &[Metric<Cluster<Sagas>>] = &{
     let [rate, committed, aborted, messages, of_protocol, forced, written, locked] = common();
-    let half_done = metric("half_done", "time half done", "s", Fold::Spans(half_done));
+    let half_done =
+        metric("half_done", "time half done of ended orders", "s", Fold::Spans(half_done));
     let anomalies = metric(
         "anomalies",
         "dishes and riders gone, then back",

@@ -15,13 +15,13 @@ pub const fn common<P: Trade>() -> [Metric<Cluster<P>>; 8] {
         metric("commit_messages", "protocol messages", "", Fold::Count(of_protocol)),
         metric("forced_writes", "forced writes", "", Fold::Count(forced_writes)),
         metric("written", "records written", "", Fold::Count(written)),
-        metric("lock_time", "time a lock is held", "s", Fold::Spans(lock_time)),
+        metric("lock_time", "time a released lock was held", "s", Fold::Spans(lock_time)),
     ]
 }
 
 /// How long a service is in doubt.
 pub const fn in_doubt<P: Trade>() -> Metric<Cluster<P>> {
-    metric("in_doubt", "time in doubt", "s", Fold::Spans(doubt))
+    metric("in_doubt", "time in doubt of decided orders", "s", Fold::Spans(doubt))
 }
 
 /// A metric.
