@@ -83,7 +83,7 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
   await press(page, "Try 1");
   await says(page, /Try this · 1 of \d ✓/);
   await tab(page, "Practice");
-  await page.locator(".practice li", { hasText: "Start the search" }).first().click();
+  await page.locator(".practice li", { hasText: "before its record is on disk" }).first().click();
   await page.locator(".tried:visible").waitFor();
   const ticks = () => page.evaluate(() => Object.values(localStorage).join().match(/try-/g).length);
   assert.equal(await ticks(), 1);
@@ -170,7 +170,7 @@ test("a teacher makes a task of a run, and marks what a learner solves in a fram
   assert.equal(judge(task).status, 1);
   await page.goto(task.replace("?", "?embed&"));
   await says(page, "Change knobs so that this law holds");
-  await page.getByLabel("Protocol").selectOption({ label: "two-phase" });
+  await page.getByLabel("Protocol").selectOption({ label: "two-phase commit" });
   await press(page, "Judge");
   await says(page, "Solved.");
   await page.waitForURL((url) => url.hash.includes("seed=") && !url.hash.includes("protocol=none"));

@@ -49,7 +49,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "room",
         "How large must the queue be so that the producer seldom waits?",
-        "With {where a below 0.01} slots, it waits {there} of the time. With a consumer that is too slow, it waits {b there}.",
+        "With {where a below 0.01} slots, it waits {there} of the time. With a consumer that is too slow, it \
+         waits {b there}.",
     )
     .of(SYSTEM, SCENE)
     .across("slots in the queue", SLOTS)

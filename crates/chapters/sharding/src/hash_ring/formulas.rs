@@ -45,8 +45,7 @@ pub(super) const FORMULAS: &[Formula] = &[
 fn random_ring(knobs: &[i64]) -> Result<[u32; 3], Cow<'static, str>> {
     let setup = Setup::of(knobs)?;
     if !is_seeded(knobs) {
-        return Err("It is a mean over many rings: set “Strategy” to ring and “Ring points from” \
-                    to seed."
+        return Err("It is a mean over many rings: set “Strategy” to ring and “Ring points from” to “the seed”."
             .into());
     }
     if setup.weights != Weights::Equal || setup.shards < 8 {

@@ -71,7 +71,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "replicas",
         "How many look-ups fail when a whole zone goes down?",
-        "With 2 copies, {a at 2} of look-ups fail if replicas ignore zones, and {b at 2} if they are in different zones.",
+        "With 2 copies, {a at 2} of look-ups fail if replicas ignore zones, and {b at 2} if they are in \
+         different zones.",
     )
     .of(
         "9 shards, of which the 3 in one zone crash",

@@ -34,19 +34,19 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("made 117"), Skip, Said("behind an earlier id")],
         Look::Stage,
-        "The clock of worker 2 runs fast. Worker 2 makes the id 148, and afterwards worker 1 makes \
+        "The clock of worker B runs fast. Worker B makes the id 148, and afterwards worker A makes \
          the smaller 128. The order is only as good as the clocks.",
     ),
     Stop::new(
         &[Said("made 260"), Skip, Said("refused")],
         Look::Stage,
-        "The fast clock is corrected, so it jumps back to ticks that worker 2 has used. The \
+        "The fast clock is corrected, so it jumps back to ticks that worker B has used. The \
          worker remembers its last id, 292, and refuses the request.",
     ),
     Stop::new(
-        &[Said("made 265"), Skip, Said("worker 2 made")],
+        &[Said("made 265"), Skip, Said("worker B made")],
         Look::Law(UNIQUE),
-        "The clock catches up, and worker 2 continues after 292. Four requests failed, but no id \
+        "The clock catches up, and worker B continues after 292. Four requests failed, but no id \
          was made twice.",
     ),
     Stop::new(
@@ -63,30 +63,29 @@ pub(super) const TRIES: &[Stop] = &[
             From("wait"),
             Said("made 292"),
             Skip,
-            Said("waits at worker 2"),
-            Said("waits at worker 2"),
-            Said("waits at worker 2"),
+            Said("waits at worker B"),
+            Said("waits at worker B"),
+            Said("waits at worker B"),
         ],
         Look::Stage,
-        "Let requests wait while the clock is behind. None fails, but worker 2 stalls for a \
-         second.",
+        "Requests wait while the clock is behind, so none fails. Watch worker B stall for a second.",
     ),
     Stop::new(
         &[From("reset"), Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Let a worker reset its sequence when its clock goes back. The clock reaches the old tick \
-         again, and an id is repeated.",
+        "This worker resets its sequence when its clock goes back. Watch the clock reach the old tick again: an id \
+         is repeated.",
     ),
     Stop::new(
         &[From("waited-a-tick"), Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Let a worker wait one tick after a crash, and set its clock back meanwhile. Waiting was \
-         not enough.",
+        "A worker waits one tick after a crash, and its clock is set back meanwhile. Watch it repeat an id all the \
+         same.",
     ),
     Stop::new(
         &[From("runs-out"), Said("tick 30"), Skip, Said("has run out")],
         Look::Stage,
-        "Give the time only five bits. After seven seconds no worker can make another id.",
+        "The time has only five bits. Watch the workers: after seven seconds none can make another id.",
     ),
     Stop::new(
         &[From("field"), Tab("check")],
@@ -104,7 +103,7 @@ pub(super) const TRIES: &[Stop] = &[
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "refuse-nobody",
-        ask: "The clock of worker 2 will be set back. Change one knob so that no request is \
+        ask: "The clock of worker B will be set back. Change one knob so that no request is \
               refused and no id is made twice. The workers must still make 80 ids.",
         task: Task {
             from: "stepped-back",
