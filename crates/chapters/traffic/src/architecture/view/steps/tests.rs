@@ -65,8 +65,9 @@ fn each_knob_that_the_page_does_not_list_has_a_field() {
 #[test]
 fn the_sheet_computes_what_cannot_be_simulated_and_says_why() {
     let sheet = |texts: &[(&'static str, &str)]| {
-        let read =
-            |(key, text): &(_, &str)| (*key, Quantity::of(key).read_on_paper(text).unwrap().value);
+        let read = |(key, text): &(&'static str, &str)| {
+            (*key, Quantity::of(key).read_on_paper(text).unwrap().value)
+        };
         let paper: Vec<Typed> = texts.iter().map(read).collect();
         document(Subject { design: &design("seed=1"), measured: None, paper: &paper }, SITE)
     };
