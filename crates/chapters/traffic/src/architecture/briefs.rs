@@ -41,8 +41,8 @@ const TICKETS: &str = "users=1000000&reads=9&writes=4&work=4000&hot=100&spike=10
 pub const BRIEFS: &[Challenge] = &[
     Challenge {
         key: "url-shortener",
-        ask: "The shortener gets 1,270 requests a second. A server, a cache machine and the primary die in turn. A \
-              failover is shortened to 3.5 s. The cost leaves out disks.",
+        ask: "Design a URL shortener for 1,270 requests a second. A server, a cache machine and the primary die in \
+              turn. A failover is shortened to 3.5 s. The cost leaves out disks.",
         task: task!(
             SHORTENER,
             ["code-length=", "redirect="],
@@ -70,9 +70,9 @@ pub const BRIEFS: &[Challenge] = &[
     },
     Challenge {
         key: "social-feed",
-        ask: "The feed gets 1,040 requests a second. A user has 200 followers, and a celebrity posts to five million. \
-              A server, a cache machine, the primary and a queue machine die in turn. A failover is shortened to \
-              3.5 s. The cost leaves out disks.",
+        ask: "Design a feed for 1,040 requests a second. A user has 200 followers, and a celebrity posts to five \
+              million. A server, a cache machine, the primary and a queue machine die in turn. A failover is \
+              shortened to 3.5 s. The cost leaves out disks.",
         task: task!(
             FEED,
             ["fan-out="],
@@ -94,8 +94,8 @@ pub const BRIEFS: &[Challenge] = &[
     },
     Challenge {
         key: "ticket-sale",
-        ask: "For 5 s, the sale’s 150 requests a second become 1,500, and a server dies. Every order updates one row. \
-              You may refuse requests, but few may fail. The cost leaves out disks.",
+        ask: "Design a ticket sale. For 5 s, 150 requests a second become 1,500, and a server dies. Every order \
+              updates one row. You may refuse requests, but few may fail. The cost leaves out disks.",
         task: task!(
             TICKETS,
             ["queued-writes="],

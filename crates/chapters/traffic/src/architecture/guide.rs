@@ -175,7 +175,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     ],
     &[
         (
-            "Design a URL shortener",
+            "A URL shortener",
             &[
                 "At least 97 % are answered",
                 "p95 is at most 100 ms",
@@ -186,7 +186,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
             ],
         ),
         (
-            "Design a social feed",
+            "A social feed",
             &[
                 "At least 96 % are answered",
                 "p95 is at most 60 ms",
@@ -195,7 +195,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
             ],
         ),
         (
-            "Design a ticket sale",
+            "A ticket sale",
             &[
                 "At most 1 % fail",
                 "At least 65 % are answered",
