@@ -257,8 +257,9 @@ async fn a_search_whose_worker_is_not_there_is_told_and_can_be_asked_again() {
     for entry in unlike_labs() {
         open(entry.card.slug, "").await;
         click("#tab-check");
-        for _ in 0..2 {
-            click(".check-start button.go");
+        until("a message", || find(".check-outcome [role=alert]").is_some()).await;
+        for again in [".check-outcome button", ".check-start button.go", ".check-start button.go"] {
+            click(again);
             // The message of the search before goes away first.
             yew::scheduler::flush().await;
             until("a message", || find(".check-outcome [role=alert]").is_some()).await;

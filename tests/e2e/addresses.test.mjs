@@ -64,11 +64,11 @@ test("the address keeps the tab, with the stop of the story or with the run", as
   const addresses = [
     ["Lesson", /\?tab=lesson&story=3$/],
     ["For real", /\?tab=real&story=3$/],
-    ["Many runs", /\?tab=many&story=3$/],
     ["Story", /\?story=3$/],
-    ["Check", /\?tab=check&.*at=/],
-    ["Practice", /\?tab=practice&.*at=/],
-    ["Play", /\?(?!tab).*at=/],
+    ["Many runs", /\?(tab=many|many=question:[a-z-]+)$/],
+    ["Check", /\?question=[a-z-]+$/],
+    ["Practice", /\?tab=practice&.*seed=/],
+    ["Play", /\?(?!tab).*seed=/],
   ];
   for (const [name, address] of addresses) {
     await tab(page, name);

@@ -101,8 +101,7 @@ test("a search that is too large says so before it stops at its limit", async ()
 
 test("a large system stops at the limit of memory, and its small system is proved after that", async () => {
   const { page, complaints, close } = await open(browser);
-  await page.goto(new URL("#/lab/cdn?story=off", site).href);
-  await page.getByRole("tab", { name: "Check" }).click();
+  await openCheck(page, site, "story=off", "cdn");
   const small = page.getByRole("radio", { name: /^A small system/ });
   assert.ok(await small.isChecked());
   await page.getByRole("radio", { name: /^The system in the picture/ }).check();

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 
 import { ROUTED, hold, launch, open, started } from "./support/chromium.mjs";
 import { SLUG, openLab } from "./support/lab.mjs";
+import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -80,8 +81,7 @@ test("under a sub-path, a lab's page loads that lab alone, and its search what i
   const lab = [SLUG, "page-lab", "page-controls", `page-below-${SLUG}`];
   assert.deepEqual([...asked].sort(), all(...lab));
   await page.getByRole("tab", { name: "Check" }).click();
-  await page.getByRole("button", { name: "Check from the start" }).click();
-  await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
+  assert.match(await answer(page), /^No, /);
   const searched = all(...lab, "page-check", "worker-serve", "worker-search", `worker-search-${SLUG}`);
   assert.deepEqual([...asked].sort(), searched);
   assert.deepEqual(complaints, []);
@@ -212,7 +212,6 @@ test("a search whose lab does not come says why", async () => {
   await session.send("Network.setCacheDisabled", { cacheDisabled: true });
   await page.route(`**/${OWN}`, (route) => route.abort());
   await page.getByRole("tab", { name: "Check" }).click();
-  await page.getByRole("button", { name: "Check from the start" }).click();
   await page.getByText("” could not be loaded").waitFor();
   await close();
 });

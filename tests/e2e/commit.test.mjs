@@ -208,8 +208,7 @@ test("seven nodes and their messages play in a picture that is not drawn anew", 
 test("two crashes and two losses are proved in the tab", async () => {
   const { page, complaints, close } = await open(browser);
   const small = "dishes=1&stock=1&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=100";
-  await openServers(page, site, `${small}&seed=1`);
-  await tab(page, "Check");
+  await openServers(page, site, `tab=check&${small}&seed=1`);
   for (const [budget, limit] of [["Crashes", 2], ["Messages lost", 2], ["Orders", 1]]) {
     const field = page.locator(".check-form").getByLabel(budget, { exact: true });
     await field.fill(String(limit));

@@ -55,7 +55,7 @@ test("the end of a story leads to the proof and to the interview card, and the l
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Prove it");
-  await page.getByRole("button", { name: "Check from the start" }).waitFor();
+  await page.locator(".check .answer", { hasText: /^No, / }).waitFor();
   await tab(page, "Story");
   await press(page, "Read the interview card");
   const { y } = await page.getByRole("heading", { name: "In an interview" }).boundingBox();
@@ -68,7 +68,7 @@ test("the end of a story leads to the proof and to the interview card, and the l
 test("Break it says what protected the system, and offers to remove that", async () => {
   const { page, close } = await open(browser, STILL);
   await openLab(page, site, "story=3", LAB);
-  await tab(page, "Play");
+  await press(page, "Play on from here");
   await press(page, "Break it");
   await says(page, "No law breaks.");
   await page.locator(".guide button.plain").click();

@@ -8,6 +8,7 @@ import { after, before, test } from "node:test";
 
 import { launch, open, started } from "./support/chromium.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
+import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 import { until } from "./support/waits.mjs";
 
@@ -91,8 +92,7 @@ test("one button keeps all labs and their search, or says why it cannot", async 
   }
   await page.goto(`${host.url}#/lab/${SLUG}?shards=3&keys=100&seed=1`);
   await page.getByRole("tab", { name: "Check" }).click();
-  await page.getByRole("button", { name: "Check from the start" }).click();
-  await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
+  assert.match(await answer(page), /^No, /);
   await close();
 });
 

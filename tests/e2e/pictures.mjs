@@ -25,7 +25,7 @@ function story(slug, stop) {
 }
 
 async function counterexample(page) {
-  await page.goto(`${process.env.FAULTLINE_URL}#/lab/failover?tab=check&mistake=early-ack`);
+  await page.goto(`${process.env.FAULTLINE_URL}#/lab/failover?tab=check`);
   await page.getByRole("button", { name: "Check from the start" }).click();
   await page.waitForURL(/cues=/);
 }

@@ -13,15 +13,14 @@ before(async () => {
 
 after(() => browser?.close());
 
-async function openTab(address, name) {
+async function openTab(address, tab) {
   const visit = await open(browser);
-  await visit.page.goto(new URL(`#/lab/${address}`, process.env.FAULTLINE_URL).href);
-  await visit.page.getByRole("tab", { name }).click();
+  await visit.page.goto(new URL(`#/lab/${address}&tab=${tab}`, process.env.FAULTLINE_URL).href);
   return { ...visit, report: visit.page.locator(".check-report") };
 }
 
 test("Check says that the story has switched the protocol off, and checks the right one", async () => {
-  const { page, report, complaints, close } = await openTab("two-phase-commit", "Check");
+  const { page, report, complaints, close } = await openTab("two-phase-commit?story=1", "check");
   await begin(page).click();
   await report.getByText(/Two-phase commit is switched off/).waitFor();
   await report.getByRole("button", { name: "Check without the mistake" }).click();
@@ -39,7 +38,7 @@ test("Check says that the story has switched the protocol off, and checks the ri
 });
 
 test("Many runs names the mistake, and runs again without it", async () => {
-  const { page, complaints, close } = await openTab("two-phase-commit?protocol=none&many=runs:100", "Many runs");
+  const { page, complaints, close } = await openTab("two-phase-commit?protocol=none&many=runs:100", "many");
   await page.locator(".many button.go").click();
   const scope = page.locator(".many .scope");
   await scope.getByText(/Two-phase commit is switched off/).waitFor();
@@ -51,7 +50,7 @@ test("Many runs names the mistake, and runs again without it", async () => {
 });
 
 test("one partition breaks the proved store, and Watch shows how", async () => {
-  const { page, report, complaints, close } = await openTab("replicated-store?story=off", "Check");
+  const { page, report, complaints, close } = await openTab("replicated-store?story=off", "check");
   await allow(page, 1, "Writes", "Reads");
   await begin(page).click();
   await report.getByText(/But a law breaks with .*1 partition/).waitFor();
@@ -64,7 +63,7 @@ test("one partition breaks the proved store, and Watch shows how", async () => {
 });
 
 test("a proof rests on a switch, and one press plays the attack without it", async () => {
-  const { page, report, complaints, close } = await openTab("login?seed=1", "Check");
+  const { page, report, complaints, close } = await openTab("login?seed=1", "check");
   await begin(page).click();
   const list = report.getByRole("region", { name: "What this proof rests on" });
   const button = list.locator("dt:text-matches('^phishing: off', 'i') + dd button");
@@ -79,7 +78,7 @@ test("a proof rests on a switch, and one press plays the attack without it", asy
 
 test("a tick says that a run under load breaks its law, and shows that run", async () => {
   const design = "balancers=2&replicas=1&servers=2&cores=6&fault=server&seed=1";
-  const { page, report, complaints, close } = await openTab(`architecture?${design}`, "Check");
+  const { page, report, complaints, close } = await openTab(`architecture?${design}`, "check");
   await begin(page).click();
   await report.getByText(/A run with your settings goes beyond this search/).waitFor();
   const row = report.getByRole("row", { name: /proved for the small system.*the search has manual/ });
@@ -90,7 +89,7 @@ test("a tick says that a run under load breaks its law, and shows that run", asy
 });
 
 test("a mistake brings the budget that exposes it", async () => {
-  const { page, close } = await openTab("three-phase-commit?mistake=hasty", "Check");
+  const { page, close } = await openTab("three-phase-commit?mistake=hasty", "check");
   assert.equal(await page.locator(".check-form").getByLabel("Crashes").inputValue(), "2");
   await close();
 });

@@ -4,6 +4,7 @@ import { after, before, test } from "node:test";
 
 import { hold, launch, open, started } from "./support/chromium.mjs";
 import { SLUG, slugs } from "./support/lab.mjs";
+import { answer } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -79,8 +80,7 @@ test("under a sub-path of a host without headers it is isolated, and its workers
   await page.waitForFunction(() => crossOriginIsolated);
   await playable(page);
   await page.getByRole("tab", { name: "Check" }).click();
-  await page.getByRole("button", { name: "Check from the start" }).click();
-  await page.getByRole("button", { name: /^Watch how/ }).first().waitFor();
+  assert.match(await answer(page), /^No, /);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { launch, open } from "../e2e/support/chromium.mjs";
 import { openLab } from "../e2e/support/lab.mjs";
-import { begin } from "../e2e/support/searches.mjs";
+import { answer } from "../e2e/support/searches.mjs";
 
 const site = process.env.FAULTLINE_URL;
 
@@ -37,7 +37,6 @@ test("trunk serve builds a page that shows a lab and checks it in a worker", { t
   await openLab(page, site, "", "textbook-two-phase-commit");
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
   await page.getByRole("tab", { name: "Check" }).click();
-  await begin(page).click();
-  assert.match(await page.locator(".check-report").innerText(), /288/);
+  assert.match(await answer(page), /^No, /);
   assert.deepEqual(complaints, []);
 });

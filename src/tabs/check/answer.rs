@@ -74,7 +74,7 @@ impl Answering {
     pub fn trace(&self, nth: usize) -> Option<Wish> {
         let Reply::Yes(why, trace) = self.replies.get(nth)? else { return None };
         let title = match nth.checked_sub(1) {
-            Some(cure) => ["Without “", self.question.cures[cure].name, "”"].concat(),
+            Some(cure) => ["What breaks without “", self.question.cures[cure].name, "”"].concat(),
             None => SHORTEST.to_owned(),
         };
         let first = if browser::is_motion_reduced() { u64::MAX } else { trace.first };

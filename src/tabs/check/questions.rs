@@ -66,7 +66,8 @@ impl CheckTab {
         let Some((change, breach)) = first.filter(|_| props.inquiry == Inquiry::OwnRun) else {
             return;
         };
-        let (trace, title) = (&breach.trace, ["Without “", &change.proved(), "”"].concat());
+        let (trace, title) =
+            (&breach.trace, ["What breaks without “", &change.proved(), "”"].concat());
         let first = if browser::is_motion_reduced() { u64::MAX } else { trace.first };
         if let Some(link) = trace.link.clone() {
             let ending = Some((trace.first + trace.steps, change.effect(breach)));

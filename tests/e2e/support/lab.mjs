@@ -7,12 +7,14 @@ import { started } from "./chromium.mjs";
 
 export const SLUG = "hash-ring";
 
-// The slugs of all labs.
-export function slugs() {
-  const labs = JSON.parse(execFileSync(process.env.FAULTLINE_PROGRAM, ["labs", "--json"]));
-  assert.ok(labs.length > 0, "the program lists no lab");
-  return labs.map((lab) => lab.slug);
+// All labs, as the program lists them.
+export function labs() {
+  const all = JSON.parse(execFileSync(process.env.FAULTLINE_PROGRAM, ["labs", "--json"], { maxBuffer: 2 ** 24 }));
+  assert.ok(all.length > 0, "the program lists no lab");
+  return all;
 }
+
+export const slugs = () => labs().map((lab) => lab.slug);
 
 // Opens a run of a lab, or else its opening preset, and waits for its picture.
 export async function openLab(page, site, link = "", slug = SLUG) {

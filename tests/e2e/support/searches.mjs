@@ -3,10 +3,11 @@ import { openLab, pause } from "./lab.mjs";
 
 export const begin = (page) => page.getByRole("button", { name: "Check from the start" });
 
-export async function openCheck(page, where, run) {
-  await openLab(page, where, run);
-  await page.getByRole("tab", { name: "Check" }).click();
-}
+// The answer to a question, once all its searches are done.
+export const answer = (page) => page.locator(".check .answer[data-done]").innerText();
+
+// Opens the form for a run. A press on the tab would open the lab's first question.
+export const openCheck = (page, where, run, slug) => openLab(page, where, `tab=check&${run}`, slug);
 
 export async function allow(page, limit, ...budgets) {
   for (const budget of budgets) {

@@ -14,7 +14,7 @@ use super::output::{print, print_json};
 /// List the labs: the name for commands and links, the title, and the question.
 #[derive(Debug, Args)]
 pub struct Labs {
-    /// Print JSON, with each lab's knobs and presets.
+    /// Print JSON, with each lab's knobs, presets and questions.
     #[arg(long)]
     json: bool,
 }
@@ -46,6 +46,10 @@ fn lab(entry: &Entry) -> Value {
         "version": entry.version,
         "knobs": entry.knobs.iter().map(knob).collect::<Vec<_>>(),
         "presets": entry.presets.iter().map(preset).collect::<Vec<_>>(),
+        "questions": {
+            "check": Value::from_iter(entry.questions.check.iter().map(|it| question(it.key, it.text))),
+            "many": Value::from_iter(entry.questions.many.iter().map(|it| question(it.key, it.text))),
+        },
     })
 }
 
@@ -69,4 +73,8 @@ fn knob(knob: &Knob) -> Value {
 
 fn preset(preset: &Preset) -> Value {
     json!({ "key": preset.key, "label": preset.label, "note": preset.note })
+}
+
+fn question(key: &str, text: &str) -> Value {
+    json!({ "key": key, "text": text })
 }

@@ -323,3 +323,35 @@ fn what_cannot_be_searched_is_refused() {
         refused(&[&["check"], *args].concat(), b"", why);
     }
 }
+
+#[test]
+fn a_question_is_answered_with_no_and_what_that_rests_on() {
+    let question = labs::find("hash-ring").unwrap().questions.check[0];
+    let args = ["check", "hash-ring", "--question", question.key];
+    let done = faultline(&args, b"");
+    assert_eq!(done.code, Some(0), "{}", done.err);
+    let begins = format!("{}\nNo, in no order of events.\nFor {}", question.text, question.system);
+    assert!(done.out.starts_with(&begins) && done.out.contains("rests on:"), "{}", done.out);
+    let json = faultline(&[&args[..], &["--json"]].concat(), b"").json();
+    assert_eq!((&json["answer"], &json["cures"][0]["answer"]), (&"no".into(), &"yes".into()));
+    let replay = faultline(&["replay", json["cures"][0]["way"]["link"].as_str().unwrap()], b"");
+    assert!(replay.out.contains(&format!("BROKEN    {}", question.law)), "{}", replay.out);
+}
+
+#[test]
+fn the_exit_code_of_a_question_is_its_answer() {
+    let questions = labs::find("two-phase-commit").unwrap().questions.check;
+    let mut codes = Vec::new();
+    for question in questions {
+        let done = faultline(&["check", "two-phase-commit", "--question", question.key], b"");
+        let is_yes = done.out.lines().nth(1).is_some_and(|line| line.starts_with("Yes"));
+        assert_eq!(done.code, Some(i32::from(is_yes)), "{}{}", done.out, done.err);
+        codes.extend(done.code);
+    }
+    assert!(codes.contains(&0) && codes.contains(&1), "{codes:?}");
+    let key = questions[0].key;
+    let cut = faultline(&["check", "two-phase-commit", "--question", key, "--limit", "2"], b"");
+    assert!(cut.code == Some(2) && cut.out.contains("Undecided: the limit"), "{}", cut.out);
+    refused(&["check", "two-phase-commit", "--question", "why"], b"", &format!("one of {key}"));
+    refused(&["check", "two-phase-commit", "--question", key, "--full"], b"", "--full");
+}

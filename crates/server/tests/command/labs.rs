@@ -21,5 +21,10 @@ fn every_lab_has_its_object() {
         assert_eq!(lab["slug"], entry.card.slug);
         assert_eq!(lab["knobs"].as_array().unwrap().len(), entry.knobs.len());
         assert_eq!(lab["presets"][0]["key"], entry.presets[0].key);
+        assert_eq!(lab["questions"]["many"][1]["key"], entry.questions.many[1].key);
+        assert_eq!(
+            lab["questions"]["check"].as_array().unwrap().len(),
+            entry.questions.check.len()
+        );
     }
 }

@@ -4,6 +4,7 @@ mod beyond;
 mod counts;
 mod grid;
 mod means;
+mod question;
 mod report;
 mod rests_on;
 
@@ -49,12 +50,21 @@ const BEYOND_STATES: u64 = 300_000;
 ///
 /// Exit codes: 0 when every state was searched and no law is broken, 1 when a law is broken, 2 when
 /// the search was not finished, 64 when the input cannot be used. With --grid and --counts: 0 when
-/// every result is as published, 1 when one differs, 2 when one was not finished.
+/// every result is as published, 1 when one differs, 2 when one was not finished. With
+/// --question: 0 for no, 1 for yes, 2 when the search was not finished.
 #[derive(Debug, Args)]
 pub struct Check {
     /// The lab. `faultline labs` lists them.
     #[arg(value_name = "LAB")]
     lab: String,
+
+    /// Answer one of the lab's questions with yes or no, as the tab Check does. `faultline labs --json`
+    /// lists their keys.
+    #[arg(long, value_name = "KEY", conflicts_with_all = [
+        "preset", "knobs", "from", "budgets", "small", "full", "beyond", "no_beyond", "depth", "all",
+        "symmetry", "grid", "counts",
+    ])]
+    question: Option<String>,
 
     /// Use the knobs of this preset instead of the defaults.
     #[arg(long, value_name = "KEY")]
@@ -135,6 +145,9 @@ impl Check {
     /// Searches and prints the report.
     pub fn run(self) -> anyhow::Result<ExitCode> {
         let entry = find_lab(&self.lab)?;
+        if let Some(key) = &self.question {
+            return question::run(entry, key, &self.means, self.json);
+        }
         if self.grid {
             return grid::run(entry, &self.means, self.json);
         }

@@ -55,12 +55,12 @@ struct Law<'a> {
 }
 
 /// A way, written out.
-struct Shown<'a> {
+pub struct Shown<'a> {
     way: &'a Counterexample,
     /// Each step with its instant, and what it told.
-    steps: Vec<String>,
+    pub steps: Vec<String>,
     /// The address that shows it, from its `#` on.
-    link: String,
+    pub link: String,
 }
 
 impl<'a> Report<'a> {
@@ -260,7 +260,7 @@ impl<'a> Report<'a> {
 
 impl<'a> Shown<'a> {
     /// Replays a way; `None` where the search could not.
-    fn new(
+    pub fn new(
         entry: &'static Entry,
         way: &'a Counterexample,
         data: Option<&Data>,

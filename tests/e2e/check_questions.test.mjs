@@ -1,0 +1,105 @@
+// The questions of the tab Check, and whose run each tab shows.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { violations } from "./support/axe.mjs";
+import { launch, open } from "./support/chromium.mjs";
+import { SLUG, labs, link, openLab, step, tab } from "./support/lab.mjs";
+import { answer, begin } from "./support/searches.mjs";
+
+const site = process.env.FAULTLINE_URL;
+const STILL = { reducedMotion: "reduce" };
+const [FIRST, SECOND] = labs().find((lab) => lab.slug === SLUG).questions.check;
+const OWN = "Check the run that I changed in Play";
+let browser;
+
+before(async () => {
+  browser = await launch();
+});
+
+after(() => browser?.close());
+
+const press = (page, name) => page.getByRole("button", { name }).click();
+const asks = (page, text) => page.locator(".check .question", { hasText: text }).waitFor();
+
+test("a proof plays what breaks without its cure, and that run can be played on", async () => {
+  const { page, complaints, close } = await open(browser);
+  await openLab(page, site, "story=1");
+  await tab(page, "Check");
+  assert.equal(await answer(page), "No, in no order of events.");
+  await page.locator(".cures [aria-pressed=true]").waitFor();
+  await page.locator(".stage-heading", { hasText: "What breaks without" }).locator(".tone-lost").waitFor();
+  await page.waitForURL(`**/${SLUG}?question=${FIRST.key}`);
+  await page.getByText("All laws, and the figures").click();
+  assert.deepEqual(await violations(page), []);
+  await press(page, "Play on from here");
+  await page.locator(".side .laws li .tone-lost").first().waitFor();
+  await page.waitForURL(/strategy=modulo.*cues=/);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("another question is one press away, takes the focus, and has an address", async () => {
+  const { page, complaints, close } = await open(browser, STILL);
+  await openLab(page, site, "tab=check");
+  await press(page, SECOND.text);
+  await asks(page, SECOND.text);
+  assert.equal(await page.locator(":focus").innerText(), SECOND.text);
+  const said = await answer(page);
+  await page.waitForURL(`**?question=${SECOND.key}`);
+  await page.reload();
+  await asks(page, SECOND.text);
+  assert.equal(await answer(page), said);
+  await openLab(page, site, "question=nothing");
+  await page.getByRole("alert").filter({ hasText: "no question “nothing”" }).waitFor();
+  await asks(page, FIRST.text);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a changed run is offered as a question, and waits in Play while other tabs have the stage", async () => {
+  const { page, complaints, close } = await open(browser, STILL);
+  await openLab(page, site, "story=1");
+  await tab(page, "Play");
+  await page.locator("select#knob-strategy").selectOption("jump");
+  await page.getByRole("button", { name: "Step", exact: true }).click();
+  await page.waitForURL(/strategy=jump.*at=1\./);
+  await tab(page, "Check");
+  await answer(page);
+  await press(page, OWN);
+  await page.locator(".check-report .answer", { hasText: /^(Yes|No)/ }).waitFor();
+  assert.match(await page.locator(".check-report .scope").innerText(), /strategy: jump/i);
+  for (const name of ["Story", "Lesson", "Play"]) {
+    await tab(page, name);
+  }
+  await page.waitForURL(/strategy=jump/);
+  assert.equal(await step(page), 1);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the story's run comes along only by Play on from here", async () => {
+  const { page, close } = await open(browser, STILL);
+  await openLab(page, site, "story=1");
+  await tab(page, "Play");
+  await page.waitForURL(/seed=/);
+  assert.equal(link(page).get("strategy"), null);
+  await tab(page, "Story");
+  await press(page, "Play on from here");
+  await page.waitForURL(/strategy=modulo/);
+  await close();
+});
+
+test("a knob below a question turns the tab into a search of one's own", async () => {
+  const { page, complaints, close } = await open(browser, STILL);
+  await openLab(page, site, "tab=check");
+  await answer(page);
+  await page.getByText("Search with your own settings").click();
+  await page.locator("select#knob-strategy").selectOption("jump");
+  await asks(page, "Can the system in the picture break a law?");
+  await begin(page).click();
+  await page.locator(".check-report").waitFor();
+  await page.waitForURL(/tab=check&strategy=jump/);
+  assert.deepEqual(complaints, []);
+  await close();
+});
