@@ -158,6 +158,10 @@ impl LabPage {
         let borrowed = is_borrowed.then(|| session.run().recipe().clone());
         if matches!(msg, Msg::Watch(_)) {
             self.runs.heading = None;
+            // A cell of a grid has nothing to do with the question that is shown.
+            if is_borrowed && self.runs.inquiry != Inquiry::OwnRun {
+                (self.runs.is_borrowed, self.runs.inquiry) = (false, Inquiry::Form);
+            }
         }
         let (is_preset, here) = (matches!(msg, Msg::Preset(_)), self.show.tab);
         let restarts = is_preset || matches!(msg, Msg::Turn(..));

@@ -51,7 +51,7 @@ impl LabPage {
             (Some((last, why)), _) if is_there && reading.playhead.step == last => {
                 tag!(p, class: "tone-lost").text(why)
             }
-            (Some(_), Some(line)) if is_there => tag!(p).text(sentence(&line.text)),
+            (_, Some(line)) if is_there && line.step > 0 => tag!(p).text(sentence(&line.text)),
             _ => tag!(p),
         };
         let play_on = tag!(button, class: "plain")

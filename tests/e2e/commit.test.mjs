@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
 import { launch, open } from "./support/chromium.mjs";
-import { openServers, tab } from "./support/lab.mjs";
+import { openServers } from "./support/lab.mjs";
 import { begin } from "./support/searches.mjs";
 
 const site = process.env.FAULTLINE_URL;

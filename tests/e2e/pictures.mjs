@@ -26,8 +26,7 @@ function story(slug, stop) {
 
 async function counterexample(page) {
   await page.goto(`${process.env.FAULTLINE_URL}#/lab/failover?tab=check`);
-  await page.getByRole("button", { name: "Check from the start" }).click();
-  await page.waitForURL(/cues=/);
+  await page.locator(".stage-heading .tone-lost").waitFor();
 }
 
 async function chat(page) {

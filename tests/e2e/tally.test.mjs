@@ -49,7 +49,7 @@ test("the counts are the published ones, in all and up to renaming", async () =>
 
 test("managers are taken for alike where that is asked for, and both counts are told", async () => {
   const { page, close } = await openTextbook();
-  await page.goto(`${site}#/lab/textbook-two-phase-commit?tab=check&story=off`);
+  await page.goto(`${site}${LAB}&tab=check`);
   await page.getByLabel("Treat the 3 resource managers as identical").check();
   await page.getByRole("button", { name: "Check from the start" }).click();
   const report = page.locator(".check-report");

@@ -106,6 +106,8 @@ pub struct CheckTab {
 pub enum CheckMsg {
     /// The trace of one of the question's searches is to be played.
     Play(usize),
+    /// The trace of another law of the question's search is to be played.
+    Watch(Watch),
     /// Something of the plan is another.
     Turn(Turn),
     /// The small system is chosen, or the one on the stage.
@@ -177,6 +179,7 @@ impl Component for CheckTab {
     fn update(&mut self, ctx: &Context<Self>, msg: CheckMsg) -> bool {
         match msg {
             CheckMsg::Play(nth) => self.play(ctx.props(), nth),
+            CheckMsg::Watch(watch) => self.play_other(ctx.props(), watch),
             CheckMsg::Turn(turn) => self.plan.turn(turn),
             CheckMsg::Resize(is_small) => self.resize(ctx.props(), is_small),
             CheckMsg::Allow(budget, limit) => {

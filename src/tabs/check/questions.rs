@@ -4,6 +4,7 @@ use super::answer::Answering;
 use super::{CheckProps, CheckTab, Heading, Inquiry, Task, Wish};
 use crate::session::Watch;
 use crate::shell::browser;
+use crate::ui::words::capital;
 use lab_kit::check::findings::Findings;
 use yew::prelude::*;
 
@@ -58,6 +59,13 @@ impl CheckTab {
             answering.played = Some(search);
             props.on_wish.emit(wish);
         }
+    }
+
+    /// Plays the trace of another law of the question that is shown.
+    pub(super) fn play_other(&mut self, props: &CheckProps, mut watch: Watch) {
+        self.answers.iter_mut().flatten().for_each(|answering| answering.played = None);
+        let title = capital(&std::mem::take(&mut watch.note));
+        props.on_wish.emit(Wish::Show(watch, Heading { title, ending: None }));
     }
 
     /// Plays the first change that breaks the proof of the run of *Play*, as soon as one is known.

@@ -4,6 +4,7 @@ use super::form::{Form, form, start};
 use super::progress::progress;
 use super::report::{Report, report};
 use super::{CheckMsg, CheckTab, Inquiry, Phase, Task, Wish, beyond, rests_on};
+use crate::session::Msg;
 use crate::tabs::question::{folded, other_questions, question};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
@@ -49,8 +50,14 @@ impl CheckTab {
             .child(form(&shown));
         let tables =
             tag!(a, href: "#check-tables", hidden: is_bare).text("Many settings in one table ↓");
+        let link = ctx.link().clone();
+        let on_watch = Callback::from(move |msg| {
+            if let Msg::Watch(watch) = msg {
+                link.send_message(CheckMsg::Watch(watch));
+            }
+        });
         let folds = tag!(div, class: "folds")
-            .maybe(answering.and_then(|it| it.details(props.lab.0, &props.laws, &props.on)))
+            .maybe(answering.and_then(|it| it.details(props.lab.0, &props.laws, &on_watch)))
             .child(settings)
             .child(tables);
         tag!(section, class: "side check", "aria-label": "Check")
