@@ -87,8 +87,7 @@ impl Route {
             _ if path == NUMBERS => Route::Numbers,
             Some(slug) if !slug.contains('/') => {
                 let parts = query.split('&').filter(|part| !part.is_empty());
-                let (of_page, link): (Vec<_>, Vec<_>) =
-                    parts.partition(|part| is_of_page(part) || part.starts_with(QUESTION));
+                let (of_page, link): (Vec<_>, Vec<_>) = parts.partition(|part| is_of_page(part));
                 let embed = of_page.iter().find_map(|part| part.strip_prefix(EMBED));
                 let embed = embed.map(|options| options.trim_start_matches('=').to_owned());
                 let value = |key: &str| {

@@ -104,11 +104,12 @@ impl Answering {
             Reply::Yes(why, _) => Some(terms.text(tag!(p, class: "answer-why"), &sentence(why))),
             _ => None,
         };
+        let mut scope = self.question.scope(entry, search, reply);
+        if matches!(reply, Reply::Yes(_, trace) if !trace.is_possible) {
+            scope += " This run needs other delays than the usual ones.";
+        }
         let caveat = self.question.caveat;
-        answer
-            .maybe(why)
-            .child(line(&self.question.scope(entry, search, reply)))
-            .maybe((!caveat.is_empty()).then(|| line(caveat)))
+        answer.maybe(why).child(line(&scope)).maybe((!caveat.is_empty()).then(|| line(caveat)))
     }
 
     /// What a proof rests on and what it has not tried, or what prevents a counterexample.

@@ -65,6 +65,10 @@ pub trait Lab: Model {
     const SMALL: Option<Small> = None;
     /// Size, faults and mistakes, which every verdict names.
     const COVERAGE: Coverage = Coverage::NONE;
+    /// The choices that a search ignores, and that its verdict therefore leaves out: each knob's key, and the
+    /// values of other knobs under which that is so, as in `load=0`.
+    #[doc(hidden)]
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[];
     /// How much of a run is measured under each seed, unless a person says otherwise.
     const MEASURE: Length = Length::steps(1_000);
     /// Metrics of one quantity, by their keys, whose curves are drawn together: at most four.

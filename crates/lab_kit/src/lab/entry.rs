@@ -73,6 +73,8 @@ pub struct Entry {
     #[doc(hidden)]
     pub coverage: Coverage,
     #[doc(hidden)]
+    pub unsearched: &'static [(&'static str, &'static str)],
+    #[doc(hidden)]
     pub allowances: &'static [Allowance],
     #[doc(hidden)]
     pub preset_groups: &'static [(&'static str, &'static [&'static str])],
@@ -195,6 +197,7 @@ impl Entry {
             formulas: L::FORMULAS,
             version: L::VERSION,
             coverage: L::COVERAGE,
+            unsearched: L::UNSEARCHED,
             allowances: L::BUDGETS,
             preset_groups: L::PRESET_GROUPS,
             answers: L::ANSWERS,

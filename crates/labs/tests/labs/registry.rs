@@ -87,7 +87,7 @@ fn knobs_are_well_made(entry: &'static Entry) {
     let majors = entry.knobs.iter().filter(|knob| knob.major).count();
     assert!(majors <= 5, "{slug} has {majors} knobs beside its stage: 5 at most");
     let mut keys = BTreeSet::from(kernel::link::KEYS);
-    keys.extend(kernel::link::PAGE_KEYS.into_iter().chain(["tab"]));
+    keys.extend(kernel::link::PAGE_KEYS.into_iter().chain(["tab", "question"]));
     for knob in entry.knobs {
         assert!(is_kebab(knob.key), "{slug}: {}", knob.key);
         assert!(keys.insert(knob.key), "{slug}: {} is taken", knob.key);

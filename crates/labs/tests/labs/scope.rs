@@ -3,10 +3,12 @@
 use kernel::sweep::{Axis, Dial, Plan};
 use lab_kit::Entry;
 use lab_kit::check::Budgets;
-use lab_kit::check::scope::{Scope, budgets, read_limits};
+use lab_kit::check::findings::Order;
+use lab_kit::check::scope::{Scope, budgets, default_limits, read_limits};
 
 tests! {
     each_lab: every_lab_declares_its_size_and_each_of_its_budgets;
+    searched_lab: an_ignored_choice_changes_no_search_and_is_not_listed;
     "websocket": budgets_with_the_same_first_word_have_different_names;
     "two-phase-commit": many_runs_name_swept_mistakes_and_faults_from_knobs_and_rates;
 }
@@ -29,6 +31,24 @@ fn every_lab_declares_its_size_and_each_of_its_budgets(entry: &'static Entry) {
     for (key, text) in coverage.preset_budgets {
         assert!(entry.presets.iter().any(|preset| preset.key == *key), "{slug}: {key}");
         assert_eq!(read_limits(entry, Budgets::default(), text).err(), None, "{slug}");
+    }
+}
+
+fn an_ignored_choice_changes_no_search_and_is_not_listed(entry: &'static Entry) {
+    for (key, setting) in entry.unsearched {
+        let knob = entry.knobs.iter().find(|knob| knob.key == *key).expect("the lab has it");
+        let searches = (0..=knob.range.bounds().1).map(|value| {
+            let scene = format!("{key}={}&{setting}", knob.write(value));
+            let run = entry.run(scene.trim_end_matches('&')).unwrap();
+            let (knobs, link) = (&run.recipe().knobs, kernel::link::write(entry.knobs, &run));
+            let limits = default_limits(entry, knobs, entry.small, None);
+            let settings = Scope::of_search(entry, knobs, entry.small, &limits, 0).settings;
+            let order = Order { limits, go_on: true, ..Order::new(entry.card.slug, link) };
+            let count = crate::searches::finished(entry, &order, true).unwrap().count;
+            (count.distinct, count.generated, settings)
+        });
+        let searches: Vec<_> = searches.collect();
+        assert!(searches.iter().all(|search| *search == searches[0]), "{key}: {searches:?}");
     }
 }
 

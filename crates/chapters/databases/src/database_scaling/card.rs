@@ -141,6 +141,7 @@ impl Lab for DatabaseScaling {
     ];
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("workload", "load=0")];
     const GUIDE: Guide = guide::GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;

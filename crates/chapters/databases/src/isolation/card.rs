@@ -163,6 +163,7 @@ impl Lab for Isolation {
     ];
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("order", "")];
     const GUIDE: Guide = guide::GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;

@@ -47,6 +47,7 @@ impl Lab for TextbookTwoPhaseCommit {
     )];
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("steps", "")];
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;

@@ -59,7 +59,8 @@ impl Scope {
         let is_fault = |knob: &Knob| {
             knob.range == Range::Switch && entry.coverage.fault_knobs.contains(&(knob.key, ""))
         };
-        let mut scope = Scope::of_knobs(&Values { entry, knobs, axes: &[] }, &is_fixed);
+        let values = Values { entry, knobs, axes: &[] };
+        let mut scope = Scope::of_knobs(&values, &|key| is_fixed(key) || values.is_unsearched(key));
         scope.small = small;
         for (knob, value) in entry.knobs.iter().zip(knobs).filter(|(knob, _)| is_fault(knob)) {
             let list = if *value == 0 { &mut scope.not_tried } else { &mut scope.faults };
@@ -73,7 +74,8 @@ impl Scope {
     pub fn of_grid(entry: &Entry, grid: &Grid) -> Scope {
         let knobs = &grid.knobs(entry.knobs, 0);
         let is_axis = |key: &str| grid.settings(0).any(|(axis, _)| axis == key);
-        let mut scope = Scope::of_knobs(&Values { entry, knobs, axes: &[] }, &is_axis);
+        let values = Values { entry, knobs, axes: &[] };
+        let mut scope = Scope::of_knobs(&values, &|key| is_axis(key) || values.is_unsearched(key));
         scope.mistakes.retain(|mistake| !pairs(mistake.setting).any(|(key, _)| is_axis(key)));
         scope.with_limits(entry, &grid.limits)
     }
@@ -229,13 +231,20 @@ impl Values<'_> {
         self.all().find(|(knob, _)| knob.key == key)
     }
 
-    fn mistakes(&self) -> Vec<&'static Mistake> {
-        let is_set = |(key, text): (&str, &str)| {
+    /// Whether they have all values of a text such as `lock=key|redlock&load=0`.
+    fn have(&self, setting: &str) -> bool {
+        pairs(setting).all(|(key, text)| {
             let Some((knob, values)) = self.of(key) else { return false };
             text.split('|').any(|text| values.iter().any(|value| knob.write(*value) == text))
-        };
-        let all = self.entry.coverage.mistakes.iter();
-        all.filter(|mistake| pairs(mistake.setting).all(is_set)).collect()
+        })
+    }
+
+    fn is_unsearched(&self, key: &str) -> bool {
+        self.entry.unsearched.iter().any(|(knob, setting)| *knob == key && self.have(setting))
+    }
+
+    fn mistakes(&self) -> Vec<&'static Mistake> {
+        self.entry.coverage.mistakes.iter().filter(|mistake| self.have(mistake.setting)).collect()
     }
 }
 
