@@ -12,9 +12,11 @@ pub fn capital(text: &str) -> String {
     text
 }
 
-/// A text as a sentence: a capital at its start, a full stop at its end.
+/// A text as a sentence: a capital at its start, a full stop at its end. A name such as “s2” stays as it is.
 pub fn sentence(text: &str) -> String {
-    let text = capital(text);
+    let first = text.split(' ').next().unwrap_or_default();
+    let is_name = first.bytes().any(|letter| letter.is_ascii_digit());
+    let text = if is_name { text.to_owned() } else { capital(text) };
     if text.ends_with(['.', '?', '!']) { text } else { text + "." }
 }
 
@@ -31,6 +33,7 @@ mod tests {
     fn sentences_end_once() {
         assert_eq!(sentence("it is gone"), "It is gone.");
         assert_eq!(sentence("Is it gone?"), "Is it gone?");
+        assert_eq!(sentence("s2 is gone"), "s2 is gone.");
         assert_eq!(sentence(""), ".");
     }
 }

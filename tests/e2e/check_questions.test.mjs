@@ -28,7 +28,7 @@ test("a proof plays what breaks without its cure, and that run can be played on"
   await tab(page, "Check");
   assert.equal(await answer(page), "No, in no order of events.");
   await page.locator(".cures [aria-pressed=true]").waitFor();
-  await page.locator(".stage-heading", { hasText: "What breaks without" }).locator(".tone-lost").waitFor();
+  await page.locator(".stage-heading", { hasText: "What breaks if" }).locator(".tone-lost").waitFor();
   await page.waitForURL(`**/${SLUG}?question=${FIRST.key}`);
   await page.getByText("All laws, and the figures").click();
   assert.deepEqual(await violations(page), []);

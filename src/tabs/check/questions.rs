@@ -1,6 +1,6 @@
 //! How the tab answers a question: one search after the other, and the first trace in the picture.
 
-use super::answer::Answering;
+use super::answer::{Answering, without};
 use super::{CheckProps, CheckTab, Heading, Inquiry, Task, Wish};
 use crate::session::Watch;
 use crate::shell::browser;
@@ -74,8 +74,7 @@ impl CheckTab {
         let Some((change, breach)) = first.filter(|_| props.inquiry == Inquiry::OwnRun) else {
             return;
         };
-        let (trace, title) =
-            (&breach.trace, ["What breaks without “", &change.proved(), "”"].concat());
+        let (trace, title) = (&breach.trace, without(&change.proved()));
         let first = if browser::is_motion_reduced() { u64::MAX } else { trace.first };
         if let Some(link) = trace.link.clone() {
             let ending = Some((trace.first + trace.steps, change.effect(breach)));

@@ -142,7 +142,7 @@ impl CheckQuestion {
         }
     }
 
-    /// The scope of a reply, as a sentence: the system, the faults, and for a proof its states.
+    /// The scope of a reply, as a sentence: the system, the faults, and the states of a proof.
     pub fn scope(&self, entry: &Entry, search: &Search, reply: &Reply) -> String {
         let faults: Vec<_> = (budgets(entry).iter())
             .filter(|budget| budget.is_fault && budget.limit(&search.order.limits) > 0)
@@ -152,10 +152,23 @@ impl CheckQuestion {
         if !faults.is_empty() {
             text.extend([", with up to ", &list(&faults)]);
         }
-        if let Reply::No(states) = reply {
-            text.extend([": all ", &words::whole(*states), " states"]);
+        match reply {
+            Reply::No(states) => text + ": all " + &words::whole(*states) + " states.",
+            Reply::Yes(_, trace) if !trace.is_possible => text + ". It needs unusual delays.",
+            Reply::Yes(..) | Reply::Open(_) => text + ".",
         }
-        text + "."
+    }
+}
+
+impl Search {
+    /// The kinds of faults that it leaves out, as a sentence; `None` where it allows all of them.
+    pub fn not_tried(&self, entry: &Entry) -> Option<String> {
+        let left_out: Vec<_> = (budgets(entry).iter())
+            .filter(|budget| budget.is_fault && budget.limit(&self.order.limits) == 0)
+            .map(|budget| budget.label)
+            .collect();
+        // Some labels contain commas.
+        (!left_out.is_empty()).then(|| ["Not tried: ", &left_out.join(" · "), "."].concat())
     }
 }
 

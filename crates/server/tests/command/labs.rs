@@ -27,4 +27,10 @@ fn every_lab_has_its_object() {
             entry.questions.check.len()
         );
     }
+    let chat = list.iter().find(|lab| lab["slug"] == "chat").unwrap();
+    let knob =
+        |key: &str| chat["knobs"].as_array().unwrap().iter().find(|it| it["key"] == key).unwrap();
+    let resend = knob("after-a-cut");
+    assert!(resend["values"][2] == "never-again" && resend["words"][2] == "never", "{resend}");
+    assert!(knob("people")["words"].is_null());
 }

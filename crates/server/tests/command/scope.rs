@@ -80,13 +80,15 @@ fn a_proof_names_the_switch_that_it_rests_on_and_the_link_shows_why() {
     let text = run("check login", 0);
     assert!(text.contains("Not tried:      phishing"), "{text}");
     let (_, list) = text.split_once("This proof rests on:").unwrap();
+    let login = labs::find("login").unwrap();
     for row in rows {
-        let [label, value, link, law] =
-            ["label", "value", "link", "law"].map(|key| row[key].as_str().unwrap());
-        assert!(
-            list.contains(&format!("{label}: {value}")) && list.contains(link),
-            "{row} in {list}"
-        );
+        let [key, value, other, link, law] =
+            ["knob", "value", "changed_to", "link", "law"].map(|key| row[key].as_str().unwrap());
+        let knob = login.knobs.iter().find(|knob| knob.key == key).unwrap();
+        let proved = login.setting(knob, knob.read(value).unwrap());
+        for part in [proved.as_str(), &format!("--knob {key}={other}"), link] {
+            assert!(list.contains(part), "{part} in {list}");
+        }
         let replay = run(&format!("replay {link}"), 0);
         assert!(replay.contains(&format!("BROKEN    {law}")), "{replay}");
     }

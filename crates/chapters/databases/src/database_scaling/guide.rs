@@ -87,7 +87,7 @@ pub const TRIES: &[Stop] = &[
         &[From("rising-keys"), SETTLED, Skip, A_WHILE],
         Stage,
         "The keys rise, and the shards hold ranges. Watch every insert go to the last shard. Then set “Layout at \
-         the start” to hash.",
+         the start” to “shards by hash”.",
     ),
     Stop::new(
         &[From("hashed-keys"), Tab("many=runs:20,turn:machines:1:6:6,show:last_shard")],

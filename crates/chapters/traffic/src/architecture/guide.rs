@@ -131,7 +131,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("retry-storm"), Until(secs::<15>)],
         Look::Stage,
-        "Watch retries keep the servers overloaded after a spike. Then set Cure to budget: the servers recover.",
+        "Watch retries keep the servers overloaded after a spike. Then set Cure to “retry budget”: the servers \
+         recover.",
     ),
     Stop::new(
         &[From("test-system"), Tab("many=runs:20,show:mean_latency")],

@@ -10,7 +10,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "crash",
         "How long does an order hang when the coordinator crashes?",
-        "If it is down for about 8 s: {a at 8000} in two-phase commit, {b at 8000} in three-phase commit, {c at 8000} in a saga.",
+        "If it is down for about 8 s: {a at 8000} in two-phase commit, {b at 8000} in three-phase commit, {c at \
+         8000} in a saga.",
     )
     // By step 40 the services have voted, and the saga has done a step.
     .of(
@@ -27,7 +28,8 @@ const MANY: &[ManyQuestion] = &[
         ],
     )
     .with_failures(Failures::Impossible)
-    .with_caveat("The saga holds no locks meanwhile. Three-phase commit has a failure detector that is never wrong here."),
+    .with_caveat("The saga holds no locks meanwhile. Three-phase commit has a failure detector that is never \
+                  wrong here."),
     ManyQuestion::new(
         "messages",
         "How many messages does an order cost?",
@@ -50,7 +52,8 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "half-done",
         "How often does a slow network make an order end half done?",
-        "With a time-out of 500 ms: {a at 500} in two-phase commit, {b at 500} in three-phase commit, {c at 500} in a saga.",
+        "With a time-out of 500 ms: {a at 500} in two-phase commit, {b at 500} in three-phase commit, {c at \
+         500} in a saga.",
     )
     .of(
         "one order, no crash, and messages that take 30 to 330 ms",

@@ -5,7 +5,6 @@ use std::process::ExitCode;
 
 use lab_kit::Entry;
 use lab_kit::check::scope::Scope;
-use lab_kit::measure::numbers::list;
 use lab_kit::question::{CheckQuestion, Cure, Reply, Search};
 use labs::search::Job;
 use serde_json::{Value, json};
@@ -75,10 +74,6 @@ fn answer(
     Ok(Answered { search, reply, trace })
 }
 
-fn scope_of(entry: &Entry, Search { order, knobs, .. }: &Search) -> Scope {
-    Scope::of_search(entry, knobs, None, &order.limits, 0)
-}
-
 fn as_text(
     entry: &Entry,
     question: &CheckQuestion,
@@ -91,9 +86,8 @@ fn as_text(
     if !question.caveat.is_empty() {
         writeln!(text, "{}", question.caveat)?;
     }
-    let untried = scope_of(entry, search).not_tried;
-    if matches!(reply, Reply::No(_)) && !untried.is_empty() {
-        writeln!(text, "Not tried: {}.", list(&untried))?;
+    if let (Reply::No(_), Some(untried)) = (reply, search.not_tried(entry)) {
+        writeln!(text, "{untried}")?;
     }
     if let (Reply::Yes(why, _), Some((steps, link))) = (reply, trace) {
         writeln!(text, "\n  {}\n  {why}\n  {link}", steps.join("\n  "))?;
@@ -127,7 +121,7 @@ fn as_json(entry: &Entry, question: &CheckQuestion, first: &Answered, cures: &[A
             "distinct": states,
             "way": trace.as_ref().map(|(steps, link)| json!({ "steps": steps, "link": link })),
             "budgets": scope::budgets_json(entry, &search.order.limits),
-            "scope": scope::json(&scope_of(entry, search)),
+            "scope": scope::json(&Scope::of_search(entry, &search.knobs, None, &search.order.limits, 0)),
         })
     };
     let cures = question.cures.iter().zip(cures).map(|(cure, answered)| {
