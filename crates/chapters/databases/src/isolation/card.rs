@@ -249,6 +249,7 @@ impl Lab for Isolation {
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("order", "")];
     const GUIDE: Guide = guide::GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
     const COVERAGE: Coverage = COVERAGE;
