@@ -4,6 +4,7 @@ use super::LabPage;
 use crate::session::Session;
 use crate::shell::browser;
 use crate::shell::route::{QUESTION, Route};
+use crate::tabs::check::Inquiry;
 use crate::ui::tab_row::Tab;
 use gloo::timers::callback::Timeout;
 use kernel::link;
@@ -157,6 +158,11 @@ impl LabPage {
     pub(super) fn seen(&self, session: &Session) -> (String, String) {
         let is_measuring_a_question = self.show.tab == Tab::Many
             && (self.address.many.is_empty() || self.address.many.starts_with("question:"));
+        let is_searched = self.runs.is_borrowed && self.runs.inquiry == Inquiry::OwnRun;
+        // The picture beside that search may show the system without its cure.
+        if let Some(asked) = self.runs.asked.as_ref().filter(|_| is_searched) {
+            return (String::new(), asked.link.clone());
+        }
         match self.question() {
             Some(key) => ([QUESTION, key].concat(), String::new()),
             None if is_measuring_a_question && !self.has_own_run() => Default::default(),

@@ -114,7 +114,7 @@ impl LabPage {
                 self.runs.unknown_key = nth.is_none().then(|| key.chars().take(40).collect());
             }
             _ if link.is_empty() && guide.is_empty() => self.ask(0),
-            _ => self.runs.inquiry = Inquiry::Form,
+            _ => self.open_form(),
         }
     }
 
@@ -153,6 +153,9 @@ impl LabPage {
         let is_borrowed = self.runs.is_borrowed;
         if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
             self.keep_address();
+        }
+        if is_borrowed && matches!(msg, Msg::Follow(_)) {
+            self.open_form();
         }
         let Ok(session) = &mut self.session else { return };
         let borrowed = is_borrowed.then(|| session.run().recipe().clone());
@@ -209,7 +212,7 @@ impl LabPage {
                 }
                 match (tab, self.guide.mode()) {
                     // A line of *Try this* is about the run that it has set.
-                    (Tab::Check, Mode::Try(_)) => self.runs.inquiry = Inquiry::Form,
+                    (Tab::Check, Mode::Try(_)) => self.open_form(),
                     (Tab::Check, _) => self.ask(proof),
                     _ => self.stage_for(tab),
                 }

@@ -56,16 +56,20 @@ impl LabPage {
     /// Puts the run on the stage that a pressed tab opens on.
     pub(super) fn stage_for(&mut self, tab: Tab) {
         let is_fresh = matches!(self.guide.mode(), Mode::Story(_));
+        let is_arriving = self.session.as_ref().is_ok_and(|it| it.journey().is_some());
         match (tab, self.runs.inquiry) {
             _ if tab == self.show.tab => {}
             (Tab::Story, _) => {
                 self.set_play_aside();
                 self.runs.is_borrowed = false;
             }
+            // A link that is still on its way keeps the stage.
+            (Tab::Check, _) if is_arriving && self.is_play_on_stage() => self.open_form(),
             (Tab::Check, Inquiry::Question(nth)) => self.ask(nth),
             (Tab::Check, Inquiry::Form) if !is_fresh => self.bring_play_back(),
             (Tab::Check, _) => self.ask(0),
             (Tab::Play | Tab::Practice | Tab::Many, _) => self.bring_play_back(),
+            (Tab::Real | Tab::Lesson, _) if self.runs.is_borrowed => self.bring_play_back(),
             (Tab::Real | Tab::Lesson, _) => {}
         }
     }
@@ -77,6 +81,12 @@ impl LabPage {
             return self.bring_play_back();
         }
         self.borrow_stage(Inquiry::Question(nth));
+    }
+
+    /// Shows the form for the run on the stage, without the verdict of an earlier search.
+    pub(super) fn open_form(&mut self) {
+        self.take_over_stage();
+        (self.runs.inquiry, self.runs.visit) = (Inquiry::Form, self.runs.visit + 1);
     }
 
     /// Does what the tab *Check* asks.

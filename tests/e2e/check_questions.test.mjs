@@ -100,6 +100,8 @@ test("a knob below a question turns the tab into a search of one's own", async (
   await begin(page).click();
   await page.locator(".check-report").waitFor();
   await page.waitForURL(/tab=check&strategy=jump/);
+  await page.locator("select#knob-strategy").selectOption("maglev");
+  await asks(page, "Can the system of the last search break a law?");
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -147,7 +147,9 @@ impl Component for CheckTab {
             clerk: Clerk::default(),
         };
         tab.resize(props, props.proposes_small());
-        tab.open_question(ctx);
+        if props.visit > 0 {
+            tab.open_question(ctx);
+        }
         tab
     }
 
@@ -155,6 +157,10 @@ impl Component for CheckTab {
         let props = ctx.props();
         if props.visit != old.visit {
             self.open_question(ctx);
+            if props.inquiry == Inquiry::Form && self.task != Some(Task::Search) {
+                self.make_way();
+                (self.phase, self.searched) = (Phase::Idle, None);
+            }
         }
         match &props.asked {
             Some(asked) if props.asked != old.asked && props.inquiry == Inquiry::OwnRun => {
@@ -204,6 +210,7 @@ impl Component for CheckTab {
             CheckMsg::Heard(Heard::Broke(why)) => self.fail(&why),
             CheckMsg::Heard(Heard::Said(reply)) => self.hear(ctx, reply),
         }
+        self.resume_question(ctx);
         true
     }
 

@@ -38,6 +38,14 @@ impl CheckTab {
         }
     }
 
+    /// Goes on with the question that is shown, once a grid or tally has given the worker back.
+    pub(super) fn resume_question(&mut self, ctx: &Context<Self>) {
+        let is_open = self.shown_answer(ctx.props()).is_some_and(|it| it.failure.is_none());
+        if let (Inquiry::Question(nth), None, true) = (ctx.props().inquiry, self.task, is_open) {
+            self.search_on(ctx, nth);
+        }
+    }
+
     /// Records a search of a question, and begins its next one.
     pub(super) fn record(&mut self, ctx: &Context<Self>, nth: usize, findings: Findings) {
         let props = ctx.props();

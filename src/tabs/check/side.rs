@@ -19,9 +19,13 @@ impl CheckTab {
     pub(super) fn side(&self, ctx: &Context<Self>, is_bare: bool) -> Tag {
         let (props, shown) = (ctx.props(), self.form(ctx));
         let is_form = props.inquiry == Inquiry::Form;
+        let is_stale = self.searched.as_ref().is_some_and(|searched| {
+            searched.knobs != props.searched_knobs(searched.small.is_some())
+        });
         let text = match props.inquiry {
             Inquiry::Question(nth) => props.lab.questions.check[nth].text,
             Inquiry::OwnRun => "Can the system that you set up in Play break a law?",
+            Inquiry::Form if is_stale => "Can the system of the last search break a law?",
             Inquiry::Form => "Can the system in the picture break a law?",
         };
         let unknown = props.unknown_key.as_ref().map(|key| {
@@ -63,6 +67,10 @@ impl CheckTab {
         tag!(section, class: "side check", "aria-label": "Check")
             .maybe(unknown)
             .child(question(text))
+            .child(
+                tag!(p, class: "soft", hidden: !(is_form && is_stale))
+                    .text("The picture shows other settings."),
+            )
             .maybe((!is_start_folded).then(|| start(&shown)))
             .child(outcome)
             .child(self.other_questions(ctx))
