@@ -13,6 +13,9 @@ pub mod file;
 pub mod indexed_db;
 #[cfg(feature = "view")]
 pub mod real;
+#[cfg(feature = "view")]
+#[doc(hidden)]
+pub mod recorded;
 pub mod table;
 #[cfg(feature = "view")]
 pub mod web_lock;

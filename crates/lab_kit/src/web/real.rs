@@ -8,7 +8,7 @@
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 use widgets::tag;
-use widgets::tag::Tag;
+use widgets::tag::{Tag, Value};
 use yew::{AttrValue, Callback, Html};
 
 /// What a lab does for real.
@@ -106,11 +106,30 @@ pub enum Heard {
     Broke(String),
 }
 
+/// The first screen of a panel: a question, its answer and the controls, beside a picture. On a phone the picture
+/// stands between the answer and the controls.
+#[doc(hidden)]
+pub fn screen(question: &'static str, answer: Tag, picture: Tag, controls: Tag) -> Tag {
+    let said = tag!(div, class: "real-said")
+        .child(tag!(p, class: "real-question").text(question))
+        .child(tag!(div, class: "real-answer").child(answer));
+    tag!(div, class: "real-screen")
+        .child(said)
+        .child(tag!(div, class: "real-picture").child(picture))
+        .child(tag!(div, class: "real-controls").child(controls))
+}
+
+/// A picture of the lab's canvas, with a note on what in it is real.
+#[doc(hidden)]
+pub fn noted(picture: Html, note: impl Value) -> Tag {
+    tag!(figure, class: "real-figure").child(picture).child(tag!(figcaption).text(note))
+}
+
 impl Real {
-    /// That of a lab which runs for real in the terminal only. Its panel is made by [`commands`].
+    /// That of a lab which runs for real in the terminal only. Its panel shows a recorded result.
     #[doc(hidden)]
     pub const fn in_terminal(panel: fn(&PanelContext) -> Html) -> Real {
-        Real { panel, style: ".real-commands { max-width: 76ch; }", work: |_, _| {} }
+        Real { panel, style: include_str!("recorded.css"), work: |_, _| {} }
     }
 }
 

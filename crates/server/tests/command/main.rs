@@ -101,3 +101,9 @@ fn what_clap_refuses_is_bad_input() {
         assert_eq!(faultline(&[asked], b"").code, Some(0));
     }
 }
+
+/// Asserts that the recording of a lab's tab *For real* has a row with these cells.
+fn is_recorded(recording: &str, cells: &[String]) {
+    let row = cells.join(" | ");
+    assert!(recording.lines().any(|line| line == row), "the lab’s recorded.txt lacks: {row}");
+}

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 use sysinfo::{Pid, ProcessStatus, ProcessesToUpdate, System};
 
-use super::{faultline, refused};
+use super::{faultline, is_recorded, refused};
 
 /// CI must have Redis; elsewhere a test says that it is skipped.
 fn lacks_redis() -> bool {
@@ -27,14 +27,21 @@ fn real_sales_come_out_as_the_model_says() {
     if lacks_redis() {
         return;
     }
-    let sale = |flags: &str, code, owners: Value| {
+    let recording = include_str!("../../../chapters/replication/src/one_seat/recorded.txt");
+    let sale = |option: &str, code, owners: Value| {
         let flags =
-            format!("--seats=4 --faults=long-pause,short-pause,kill-buyer,kill-redis {flags}");
+            format!("--seats=4 --faults=long-pause,short-pause,kill-buyer,kill-redis {option}");
         let done = faultline(&words(&flags), b"");
         let sold: Value = (0..4).map(|at| done.json()["seats"][at]["owners"].take()).collect();
-        assert_eq!((done.code, sold), (Some(code), owners), "{flags}");
+        assert_eq!((done.code, &sold), (Some(code), &owners), "{flags}");
+        let seats: Vec<Vec<String>> = serde_json::from_value(sold).unwrap();
+        let cells = [option.to_owned()].into_iter().chain(seats.iter().map(|it| it.join("+")));
+        is_recorded(recording, &Vec::from_iter(cells));
     };
     std::thread::scope(|all| {
+        all.spawn(|| {
+            sale("--guard=nothing", 1, json!([["B", "A"], ["A", "B"], ["B"], ["A", "B"]]))
+        });
         all.spawn(|| sale("--lock=redlock", 1, json!([["B", "A"], ["A", "B"], ["B"], ["A", "B"]])));
         all.spawn(|| {
             sale("--guard=token-on-write", 1, json!([["B"], ["A", "B"], ["B"], ["A", "B"]]))

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::{faultline, refused};
+use super::{faultline, is_recorded, refused};
 
 fn power_cut(flags: &str) -> super::Done {
     faultline(&["power-cut"].into_iter().chain(flags.split(' ')).collect::<Vec<_>>(), b"")
@@ -38,6 +38,18 @@ fn each_setting_fails_exactly_where_sqlite_promises_nothing() {
         assert_eq!(row["example"].is_object(), damaged != (false, false), "{row}");
         assert_eq!(row["fsyncs"] == 0, synchronous == "off", "{row}");
         assert!(row["disks"].as_u64() > row["operations"].as_u64(), "{row}");
+    }
+}
+
+#[test]
+fn the_page_shows_what_the_command_prints() {
+    let recording = include_str!("../../../chapters/databases/src/write_ahead_log/recorded.txt");
+    let json = power_cut("--json").json();
+    let rows = json["rows"].as_array().unwrap();
+    assert_eq!(rows.len(), recording.lines().skip(3).count());
+    for row in rows {
+        let keys = ["journal", "synchronous", "promise", "disks", "corrupt", "half_done", "lost"];
+        is_recorded(recording, &keys.map(|key| row[key].to_string().replace('"', "")));
     }
 }
 

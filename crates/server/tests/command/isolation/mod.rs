@@ -16,7 +16,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::Done;
+use super::{Done, is_recorded};
 
 /// Two withdrawals that each test the balance first.
 const OWN: &str = "#/lab/isolation?program=own&a1=read-x&a2=if-at-least&a2n=40&a3=add-x&a3n=-40\
@@ -51,6 +51,24 @@ fn cell<'a>(cells: &'a [Value], program: &str, level: &str) -> &'a Value {
     found.unwrap_or_else(|| panic!("no cell for {program} at {level}"))
 }
 
+/// Asserts that the lab's tab *For real* shows what a database does at each level. The words lead to the database.
+fn does_as_recorded(database: &str, words: &str) {
+    let recording = include_str!("../../../../chapters/databases/src/isolation/recorded.txt");
+    let programs: Vec<&str> = recording.lines().nth(2).unwrap().split(" | ").skip(2).collect();
+    let cells = cells(&format!("{words} --programs {}", programs.join(",")));
+    for first in cells.iter().filter(|cell| cell["program"] == programs[0]) {
+        let level = first["level"].as_str().unwrap();
+        let written = |program: &&str| {
+            let cell = cell(&cells, program, level);
+            let means = cell["means"].as_array().unwrap().iter();
+            let counts = format!("{}/{}", cell["real"]["wrong"], cell["orders"]);
+            means.fold(counts, |text, it| text + " " + it.as_str().unwrap())
+        };
+        let names = [database, level].map(str::to_owned).into_iter();
+        is_recorded(recording, &Vec::from_iter(names.chain(programs.iter().map(written))));
+    }
+}
+
 /// Asserts that the command has failed for this reason, and has not printed the password.
 fn failed(done: &Done, code: i32, why: &str) {
     assert_eq!((done.code, done.out.as_str()), (Some(code), ""), "{}", done.err);
@@ -70,6 +88,11 @@ fn sqlite_is_serializable_unless_it_reads_uncommitted_rows() {
     // A reader is in a writer's way only with a rollback journal.
     assert_eq!(cell(&cells, "phantom", "rollback journal")["means"], json!(["refuses"]));
     assert_eq!(cell(&cells, "phantom", "write-ahead log")["means"], json!([]));
+}
+
+#[test]
+fn the_page_shows_what_sqlite_does() {
+    does_as_recorded("SQLite", "");
 }
 
 #[test]

@@ -10,7 +10,7 @@ use super::login::{
     logs_in_or_says_why, takes_the_automatic_certificate, takes_the_certificates_of_the_manual,
 };
 use super::servers::{Product, Server};
-use super::{OWN, cell, cells, failed, isolation};
+use super::{OWN, cell, cells, does_as_recorded, failed, isolation};
 
 /// The programs of Hermitage's table.
 const HERMITAGE: &str = "dirty-write,dirty-read,intermediate-read,circular-flow,vanishing,phantom,\
@@ -26,6 +26,7 @@ fn anomalies(cells: &[Value], level: &str) -> String {
 fn postgresql_ends_every_order_as_the_model_does() {
     let Some(server) = Server::start(Product::Postgres) else { return };
     let admin = server.as_user("admin");
+    does_as_recorded("PostgreSQL", &admin);
     let table = cells(&format!("{admin} --programs {HERMITAGE}"));
     assert_eq!(anomalies(&table, "repeatable read"), "write-skew double-booking");
     assert_eq!(anomalies(&table, "serializable"), "");
@@ -69,6 +70,7 @@ fn postgresql_ends_every_order_as_the_model_does() {
 fn mariadb_has_the_anomalies_of_the_model() {
     let Some(server) = Server::start(Product::Mariadb) else { return };
     innodb_has_the_anomalies_of_the_model(&server);
+    does_as_recorded("MariaDB", &server.as_user("admin"));
     leaves_a_replica_alone(&server);
 }
 

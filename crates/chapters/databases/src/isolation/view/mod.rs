@@ -4,6 +4,7 @@ mod columns;
 mod editor;
 mod layout;
 mod levels;
+mod recorded;
 mod table;
 mod tools;
 mod verdict;
@@ -14,7 +15,7 @@ use super::program::NAMES;
 use columns::Entry;
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
-use lab_kit::web::real::{PanelContext, Real, commands};
+use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab, chunk};
 use layout::Layout;
 use table::Table;
@@ -60,34 +61,10 @@ impl View for Isolation {
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
-        static REAL: Chunk<Real> = chunk!(real_isolation: Real = Real::in_terminal(panel));
+        static REAL: Chunk<Real> =
+            chunk!(real_isolation: Real = Real::in_terminal(recorded::panel));
         Some(&REAL)
     }
-}
-
-/// The tab *For real*.
-fn panel(_: &PanelContext) -> Html {
-    let intro = "The program faultline plays every order of this lab’s statements on real databases. It prints \
-        their table beside the model’s. It touches only tables that it made, and removes them.";
-    let runs = [
-        (
-            "faultline isolation",
-            "The bundled SQLite. It refuses a second writer, and goes wrong only with read_uncommitted.",
-        ),
-        (
-            "faultline isolation --postgres postgres://ann@localhost/shop",
-            "Your PostgreSQL at three levels. It also counts the refusals of “swap”, “two-ids” and “receipts”.",
-        ),
-        (
-            "faultline isolation --mysql mysql://ann@localhost/shop",
-            "Your MySQL or MariaDB. Look for lost updates at repeatable read.",
-        ),
-        (
-            "faultline isolation 'LINK'",
-            "Only the program of a link to this lab, such as your own transactions.",
-        ),
-    ];
-    commands(intro, &runs)
 }
 
 /// An arrow from each version to the statement that read it, and from each write to its version.

@@ -2,6 +2,7 @@
 
 mod layout;
 mod pages;
+mod recorded;
 mod records;
 mod surroundings;
 
@@ -15,7 +16,7 @@ use kernel::{Frame, Model};
 use lab_kit::view::news::{self, Lasts};
 use lab_kit::view::pick::{Hear, press};
 use lab_kit::view::{Scene, View};
-use lab_kit::web::real::{PanelContext, Real, commands};
+use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab, chunk};
 use layout::{Layer, Layout};
 use widgets::diagram::{Canvas, Colour, Rect};
@@ -102,28 +103,8 @@ impl View for WriteAheadLog {
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
-        static REAL: Chunk<Real> = chunk!(real_write_ahead_log: Real = Real::in_terminal(panel));
+        static REAL: Chunk<Real> =
+            chunk!(real_write_ahead_log: Real = Real::in_terminal(recorded::panel));
         Some(&REAL)
     }
-}
-
-/// The tab *For real*.
-fn panel(_: &PanelContext) -> Html {
-    let intro = "The program faultline records every write and fsync of a real SQLite. It rebuilds the disks that \
-        a power cut could leave, and opens each one. It counts corrupt disks, half-done transfers and lost commits.";
-    let runs = [
-        (
-            "faultline power-cut",
-            "Two kinds of journal and four settings of fsync, beside what SQLite promises.",
-        ),
-        (
-            "faultline power-cut --journal wal --synchronous normal",
-            "The database stays whole, but confirmed commits can be lost.",
-        ),
-        (
-            "faultline power-cut --journal wal --synchronous full --ignore-fsync",
-            "A disk that only pretends to sync breaks SQLite’s promise.",
-        ),
-    ];
-    commands(intro, &runs)
 }

@@ -2,6 +2,7 @@
 
 mod history;
 mod lanes;
+mod recorded;
 mod seats;
 
 use super::model::{Buyer, State};
@@ -12,7 +13,7 @@ use kernel::{Frame, Standing};
 use lab_kit::view::stage::layout::Places;
 use lab_kit::view::stage::{Chip, Shown, draw, signs};
 use lab_kit::view::{Scene, View};
-use lab_kit::web::real::{PanelContext, Real, commands};
+use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab, chunk};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Fill, Icon, Rect, Size, Tile, icon, label};
@@ -53,7 +54,7 @@ impl View for OneSeat {
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
-        static REAL: Chunk<Real> = chunk!(real_one_seat: Real = Real::in_terminal(panel));
+        static REAL: Chunk<Real> = chunk!(real_one_seat: Real = Real::in_terminal(recorded::panel));
         Some(&REAL)
     }
 }
@@ -208,24 +209,4 @@ fn redis(model: &OneSeat, state: &State, layout: &Layout, at: Server) -> Tag {
         .children((0..locks.len()).map(lock))
         .maybe(locks.is_empty().then(|| free.draw(shelf)))
         .maybe(reach.map(|text| label(shelf.at(0.5, 1.0).moved(0.0, 8.0), text).note()))
-}
-
-/// The tab *For real*.
-fn panel(_: &PanelContext) -> Html {
-    let intro = "The program faultline runs this lab with buyers as processes and real Redis servers. It pauses buyers, \
-        kills buyers and servers, and judges the sales by the laws above. It needs redis-server on Linux or macOS.";
-    let runs = [
-        ("faultline one-seat --real", "The lock alone: seats are sold twice."),
-        ("faultline one-seat --real --lock redlock", "Five lock servers do no better."),
-        (
-            "faultline one-seat --real --lock redlock --seats 2 --faults kill-redis,delayed-restart",
-            "A server that restarts at once lets a second buyer in. One that stays down for a lifetime does not.",
-        ),
-        (
-            "faultline one-seat --real --guard token-on-write",
-            "Tokens save the seat after a long pause, but not after a short one.",
-        ),
-        ("faultline one-seat --real --guard only-if-free", "Every seat is sold once."),
-    ];
-    commands(intro, &runs)
 }

@@ -125,6 +125,17 @@ fn seat(model: &OneSeat, state: &State, number: u8, rect: Rect) -> Tag {
         let text = fitting(&[&text, short], Size::Small, rect.width - 4.0);
         return group.child(paint(Tile::new(text).note(number.to_string())).draw(rect));
     }
+    let note = match word {
+        _ if it.token > 0 => format!("token {}", it.token),
+        "locked" if rect.width > 92.0 => "but locked".to_owned(),
+        _ => word.to_owned(),
+    };
+    let text = if it.owners.is_empty() { "free".to_owned() } else { text };
+    group.child(chair(rect, number, Tile::new(text).note(note), colour, fill))
+}
+
+/// A chair, with a tile as its back.
+pub fn chair(rect: Rect, number: u8, words: Tile, colour: Colour, fill: Fill) -> Tag {
     let chair = Rect::around(rect.centre(), rect.width.min(100.0), rect.height);
     let back = Rect { height: chair.height * 0.56, ..chair.inset(chair.width * 0.12, 0.0) };
     let cushion = Rect { y: back.bottom() + 2.0, height: chair.height * 0.26, ..chair };
@@ -133,14 +144,9 @@ fn seat(model: &OneSeat, state: &State, number: u8, rect: Rect) -> Tag {
         Rect::new(top.x - 2.5, top.y, 5.0, chair.bottom() - top.y)
             .draw(Fill::Solid.class(colour), 1.0)
     };
-    let note = match word {
-        _ if it.token > 0 => format!("token {}", it.token),
-        "locked" if back.width > 70.0 => "but locked".to_owned(),
-        _ => word.to_owned(),
-    };
-    let text = if it.owners.is_empty() { "free".to_owned() } else { text };
-    group
+    let paint = |tile: Tile| tile.colour(colour).fill(fill);
+    tag!(g)
         .children([0.16, 0.84].map(leg))
-        .child(paint(Tile::new(text).size(Size::Large).note(note)).draw(back))
+        .child(paint(words.size(Size::Large)).draw(back))
         .child(paint(Tile::new(format!("seat {number}"))).draw(cushion))
 }

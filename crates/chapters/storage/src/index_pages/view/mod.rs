@@ -5,6 +5,7 @@ mod figures;
 mod pages;
 mod panels;
 mod reality;
+mod recorded;
 mod shown;
 
 use self::pages::{IN_MEMORY, PATH};
@@ -13,10 +14,11 @@ use super::keys::KeyKind;
 use super::model::IndexPages;
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
-use lab_kit::{Lab, apart};
+use lab_kit::web::real::Real;
+use lab_kit::{Chunk, Lab, chunk};
 use widgets::diagram::{Canvas, Colour};
 use widgets::tag;
-use yew::{Html, html};
+use yew::Html;
 
 /// A place of at least so many pixels has two plots beside each other.
 const WIDE: u32 = 640;
@@ -57,9 +59,12 @@ impl View for IndexPages {
         let costs = tag!(div, class: if is_wide { "index-pages wide" } else { "index-pages" })
             .child(figures::table(frame.state))
             .child(tag!(div, class: "plots").children(plots.iter().map(|plot| plot.draw())));
-        let real = apart!(page_tools_index_pages, is_wide, |is_wide: bool| html!(
-            <reality::Sheet {is_wide} />
-        ));
-        Some(tag!(div).child(costs).child(real).into())
+        Some(costs.into())
+    }
+
+    fn real() -> Option<&'static Chunk<Real>> {
+        static REAL: Chunk<Real> =
+            chunk!(real_index_pages: Real = Real::in_terminal(recorded::panel));
+        Some(&REAL)
     }
 }

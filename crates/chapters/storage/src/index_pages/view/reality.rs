@@ -7,23 +7,6 @@ use kernel::decimal::fixed;
 use lab_kit::check::words::whole;
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::{Html, Properties, component};
-
-/// The table of what was measured. It is a component so that it is drawn once: it shows nothing of
-/// the run above it.
-#[derive(Clone, Copy, Debug, PartialEq, Properties)]
-pub(super) struct SheetProps {
-    /// Whether there is room for a table of seven columns.
-    pub is_wide: bool,
-}
-
-#[component]
-pub(super) fn Sheet(props: &SheetProps) -> Html {
-    match Reality::committed() {
-        Ok(reality) => sheet(&reality, props.is_wide).into(),
-        Err(why) => tag!(p, class: "reality").text(why.to_string()).into(),
-    }
-}
 
 /// What is compared: its name, the figure, and how it is written.
 struct Quantity {
@@ -109,7 +92,8 @@ fn scale(pair: &Pair) -> Tag {
     tag!(span, class: "scale").child(line).text(["×", &*fixed(ratio, 2)].concat())
 }
 
-fn sheet(reality: &Reality, is_wide: bool) -> Tag {
+/// All that was measured. Only a wide place has room for a table of seven columns.
+pub(super) fn sheet(reality: &Reality, is_wide: bool) -> Tag {
     let about = |name| reality.about(name).unwrap_or_default();
     let rows = about("rows").parse::<u64>().unwrap_or_default();
     let lede = [
@@ -119,7 +103,7 @@ fn sheet(reality: &Reality, is_wide: bool) -> Tag {
         about("row bytes"),
         " bytes with each kind of key into two real databases on disk. Each may keep ",
         about("cache"),
-        " in memory. “Model” is what the tree above predicts for the same keys. The mark lies in \
+        " in memory. “Model” is what the lab’s tree predicts for the same keys. The mark lies in \
          the middle where both agree, and further to the right the more was measured. A disc says \
          that they differ by at most 10 per cent, a diamond that they differ by more.",
     ];
