@@ -67,12 +67,12 @@ const meanwhile = (event) => (more) => event.waitUntil(more);
 async function tell(request, later) {
   const began = performance.now();
   const response = await serve(request, later);
-  const waited = performance.now() - began;
   const contents = text(await response.arrayBuffer());
   const ms = performance.now() - began;
   const { status, headers } = response;
   const isPicture = headers.get("content-type")?.startsWith("image/svg");
-  return { status, fields: [...headers], waited, ms, picture: isPicture ? contents : undefined };
+  const said = request.url.startsWith(`${folder}demo/`) ? contents : undefined;
+  return { status, fields: [...headers], ms, said, picture: isPicture ? contents : undefined };
 }
 
 // Publishes a new version at the demo origin. The store is not told.
@@ -80,10 +80,10 @@ async function tell(request, later) {
 async function publish(path) {
   const ask = await program();
   const now = Date.now();
-  ask(`origin ${now}`, `POST ${path}`);
+  const said = text(ask(`origin ${now}`, `POST ${path}`));
   const published = await caches.open(PUBLISHED);
   await published.put(new URL(`${path}?${now}`, site), new Response());
-  return {};
+  return { said };
 }
 
 // Answers from the store, from the origin, or from the store because the origin does not answer.

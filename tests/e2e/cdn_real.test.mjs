@@ -51,10 +51,11 @@ test("a page asks the edge, changes what stands behind it, and sees what that do
   // No cache can know of a new version, until what is stored is gone.
   await button(page, "Publish a new version").click();
   await panel(page).getByText("A new version is published").waitFor();
-  await ask(page, PANEL);
+  assert.match(await ask(page, PANEL), /^✕ old version/);
   assert.equal(await picture.getAttribute("src"), first);
+  await panel(page).locator(".real-figure").getByText("Raj gets the old copy").waitFor();
   await purge(page);
-  await ask(page, PANEL);
+  assert.match(await ask(page, PANEL), /^○ miss/);
   assert.notEqual(await picture.getAttribute("src"), first);
 
   await keep(page, "for one reader alone");

@@ -85,6 +85,10 @@ test("each reader gets their language, and new versions come when the cache asks
   assert.match(await ask(page, spoken), /✓ hit/);
   await panel(page).getByLabel("The reader’s language").selectOption("fr");
   assert.match(await ask(page, spoken), /○ miss/);
+  await button(page, "Publish a new version").click();
+  await panel(page).getByText("A new version is published").waitFor();
+  assert.match(await ask(page, spoken), /^✕ old version/);
+  await panel(page).getByText("served version 1, but the origin has version 2").waitFor();
 
   const asked = "a picture that the origin is asked about each time";
   const picture = panel(page).getByRole("img", { name: "The picture as it came" });

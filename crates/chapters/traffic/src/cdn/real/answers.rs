@@ -1,32 +1,28 @@
-//! What a cache answered, line by line: the same for every cache that the panels ask.
+//! What a cache answered, on the map and line by line: the same for every cache that the panels ask.
 
 use lab_kit::measure::numbers::measured_duration;
+use lab_kit::web::browser::now_ms;
+use lab_kit::web::real::{noted, screen};
 use widgets::tag;
 use widgets::tag::Tag;
 
+use super::knowledge::Knowledge;
 use super::told::Told;
+use crate::cdn::message::Version;
+use crate::cdn::view::observed;
 
 /// So many answers are shown.
 const SHOWN_MAX: usize = 6;
-/// What stands there before the first one.
-const EMPTY: &str =
-    "Press “Fetch” twice: the first time the origin is asked, the second time the cache answers.";
-/// The longest bar, in pixels.
-const BAR: f64 = 96.0;
+const QUESTION: &str = "How much faster is a real cache, and can its answer be old?";
+const NOTE: &str = "Raj is this page. Versions and times are real, and the places on the map are not. The demo origin \
+    can answer late on purpose, in place of a long way.";
+
+/// What was done last, or why not.
+pub type Done = Option<Result<&'static str, String>>;
 
 /// A text as a part of an address.
 pub fn quoted(text: &str) -> String {
     form_urlencoded::byte_serialize(text.as_bytes()).collect()
-}
-
-/// Draws what was done last, or why not.
-pub fn done(done: &Option<Result<&'static str, String>>) -> Tag {
-    let (sign, text, tone) = match done {
-        Some(Ok(done)) => ("✓ ", *done, "tone-ok"),
-        Some(Err(why)) => ("✕ ", why.as_str(), "tone-lost"),
-        None => ("", "", ""),
-    };
-    tag!(p, class: tone, role: "status").text([sign, text].concat())
 }
 
 /// One answer.
@@ -42,66 +38,72 @@ pub struct Answer {
     pub age: Option<String>,
     /// The field `Cache-Status` (RFC 9211).
     pub cache_status: String,
-    /// Until its first byte came, in milliseconds.
-    pub waited_ms: f64,
     /// Until its last byte came, in milliseconds.
     pub took_ms: f64,
     /// What was said of it beforehand, where something was.
     pub remark: &'static str,
     /// The contents, where they are a picture as SVG.
     pub picture: Option<String>,
+    /// The version that its contents name, where they are of the demo origin.
+    pub version: Option<Version>,
 }
 
-/// The latest answers, the latest last.
+/// The latest answers, and what is known from them.
 #[derive(Default)]
-pub struct Answers(Vec<Answer>);
+pub struct Answers {
+    /// The latest last, each with whether it was an old version.
+    latest: Vec<(Answer, bool)>,
+    pub known: Knowledge,
+}
 
 impl Answers {
     /// Adds one; the oldest goes.
     pub fn push(&mut self, answer: Answer) {
-        if self.0.len() == SHOWN_MAX {
-            self.0.remove(0);
+        if self.latest.len() == SHOWN_MAX {
+            self.latest.remove(0);
         }
-        self.0.push(answer);
+        let is_old = self.known.learn(&answer, now_ms());
+        self.latest.push((answer, is_old));
     }
 
-    /// Forgets them.
-    pub fn clear(&mut self) {
-        self.0.clear();
+    /// The first screen: the latest event in a sentence and on the map. The places are those of origin and edge.
+    pub fn screen(&self, done: &Done, places: [&'static str; 2], width: u32, controls: Tag) -> Tag {
+        let (text, tone) = match done {
+            Some(Ok(done)) => ((*done).to_owned(), ""),
+            Some(Err(why)) => (["✕ ", why].concat(), "tone-lost"),
+            None => (self.known.sentence(), ""),
+        };
+        let map = observed::draw(&self.known.observed(places, now_ms()), width);
+        screen(
+            QUESTION,
+            tag!(p, class: tone, role: "status").text(text),
+            noted(map.into(), NOTE),
+            controls,
+        )
     }
 
-    /// Draws them, the latest first, each with a bar for the time that it took.
+    /// Draws them with their headers, the latest first.
     pub fn draw(&self) -> Tag {
-        let most_ms = self.0.iter().map(|answer| answer.took_ms).fold(1.0, f64::max);
-        let empty = self.0.is_empty().then(|| tag!(p, class: "soft").text(EMPTY));
-        let lines = self.0.iter().rev().map(|answer| line(answer, most_ms));
-        tag!(div)
-            .child(tag!(ol, class: "cdn-answers", "aria-label": "Answers").children(lines))
-            .maybe(empty)
+        let lines = self.latest.iter().rev().map(|(answer, is_old)| line(answer, *is_old));
+        tag!(ol, class: "cdn-answers", "aria-label": "Answers").children(lines)
     }
 
     /// Draws the last answer, where it was a picture.
     pub fn picture(&self) -> Tag {
-        let picture = self.0.last().and_then(|answer| answer.picture.as_ref()).map(|svg| {
-            let svg = quoted(svg).replace('+', "%20");
-            let source = ["data:image/svg+xml,", &svg].concat();
-            tag!(img, src: source, alt: "The picture as it came")
-        });
-        let none = picture.is_none().then(|| tag!(span).text("Pictures are shown here."));
-        tag!(div, class: "cdn-picture").maybe(picture).maybe(none)
+        let picture =
+            self.latest.last().and_then(|(answer, _)| answer.picture.as_ref()).map(|svg| {
+                let svg = quoted(svg).replace('+', "%20");
+                let source = ["data:image/svg+xml,", &svg].concat();
+                tag!(img, src: source, alt: "The picture as it came")
+            });
+        tag!(div, class: "cdn-picture").maybe(picture)
     }
 }
 
-fn line(answer: &Answer, most_ms: f64) -> Tag {
+fn line(answer: &Answer, is_old: bool) -> Tag {
     let told = Told::of(&answer.cache_status);
-    let (outcome, tone) = told.outcome().sign();
-    let long = (BAR * answer.took_ms / most_ms).max(2.0);
-    // Waiting is pale, receiving is full.
-    let pale = long * (answer.waited_ms / answer.took_ms.max(f64::MIN_POSITIVE)).min(1.0);
-    let bar = tag!(svg, class: tone, width: BAR, height: 8u32, "aria-hidden": "true")
-        .child(tag!(rect, width: long, height: 8u32, fill: "currentColor", opacity: 0.4))
-        .child(tag!(rect, x: pale, width: long - pale, height: 8u32, fill: "currentColor"));
-    let waited = [&measured_duration(answer.waited_ms), " to the first byte"].concat();
+    let (outcome, tone) =
+        if is_old { ("✕ old version", "tone-lost") } else { told.outcome().sign() };
     let age = answer.age.as_ref().map(|age| [" · Age: ", age].concat()).unwrap_or_default();
     let status = answer.status.to_string();
     let said = [&status, &age, " · Cache-Status: ", &answer.cache_status].concat();
@@ -112,12 +114,7 @@ fn line(answer: &Answer, most_ms: f64) -> Tag {
                 .child(tag!(b, class: tone).text(outcome))
                 .child(tag!(small).text(answer.remark)),
         )
-        .child(
-            tag!(div)
-                .child(bar)
-                .text(measured_duration(answer.took_ms))
-                .child(tag!(div).child(tag!(small).text(waited))),
-        )
+        .child(tag!(div).text(measured_duration(answer.took_ms)))
         .child(
             tag!(div)
                 .child(tag!(p).text(told.explained()))

@@ -3,6 +3,7 @@
 mod answers;
 mod choice;
 mod companion;
+mod knowledge;
 mod log;
 mod told;
 mod worker;
@@ -25,7 +26,7 @@ const LANGUAGES: [&str; 2] = ["en", "fr"];
 fn panel(ground: &PanelContext) -> Html {
     let mut parts = [
         html!(<companion::Panel key="companion" ground={ground.clone()} />),
-        html!(<worker::Panel key="worker" />),
+        html!(<worker::Panel key="worker" width={ground.width} is_shown={ground.is_shown} />),
         html!(<log::Panel key="log" ground={ground.clone()} />),
     ];
     if !ground.has_companion {

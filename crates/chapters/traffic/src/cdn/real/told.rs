@@ -51,8 +51,13 @@ impl<'a> Told<'a> {
         self.says("hit")
     }
 
+    /// Whether it has a copy after this answer.
+    pub fn has_copy(self) -> bool {
+        self.says("stored") || !matches!(self.outcome(), Outcome::Miss | Outcome::Failed)
+    }
+
     /// For how many more seconds the answer is fresh; at zero and below it is stale.
-    fn left_s(self) -> Option<i64> {
+    pub fn left_s(self) -> Option<i64> {
         self.parameter("ttl")?.parse().ok()
     }
 

@@ -87,17 +87,17 @@ pub fn held(shown: &Shown, site: SiteNo, layout: &Layout, pick: &Pick) -> Tag {
         let button = button(rect, "press".to_owned(), (site, copy, nth), pick);
         tag!(g)
             .child(tile(copy.content, rect, Fill::Solid, copy.flaw.is_some()))
-            .child(lifetime(copy, rect))
+            .child(lifetime(copy.lifetime, rect))
             .child(button)
     };
     rove(tag!(g)).children(copies.iter().zip(tiles).enumerate().map(copy))
 }
 
 /// The bar below a tile that runs out with its lifetime.
-fn lifetime(copy: &Held, tile: Rect) -> Tag {
+pub fn lifetime(lifetime: (i64, i64), tile: Rect) -> Tag {
     let track = Rect::new(tile.x, tile.bottom() + 7.0, tile.width, 5.0);
-    let left = Rect { width: track.width * part(copy), ..track };
-    let (words, colour) = match (copy.lifetime.0 + 999) / 1_000 {
+    let left = Rect { width: track.width * part(lifetime), ..track };
+    let (words, colour) = match (lifetime.0 + 999) / 1_000 {
         0 => ("stale".to_owned(), Colour::Wait),
         seconds => (format!("{seconds} s left"), Colour::Soft),
     };
@@ -108,8 +108,8 @@ fn lifetime(copy: &Held, tile: Rect) -> Tag {
 }
 
 /// The part of its lifetime that a copy has left.
-fn part(copy: &Held) -> f64 {
-    copy.lifetime.0 as f64 / copy.lifetime.1.max(1) as f64
+fn part((left, all): (i64, i64)) -> f64 {
+    left as f64 / all.max(1) as f64
 }
 
 /// The classes of a small copy.
@@ -169,7 +169,7 @@ fn small(cell: Rect, of: (SiteNo, &Held, usize), pick: &Pick) -> Tag {
     let number = copy.content.object + 1;
     let mut line = String::new();
     command(&mut line, 'M', &[1.0, own.height - 1.0]);
-    command(&mut line, 'h', &[(own.width - 2.0) * part(copy)]);
+    command(&mut line, 'h', &[(own.width - 2.0) * part(copy.lifetime)]);
     let french = if written_in(copy.content) == Some("French") { "f" } else { "" };
     let text = label(own.centre().moved(0.0, -0.5), format!("{number}{french}")).size(Size::Small);
     let ink = if copy.flaw.is_some() { "press copy wrong " } else { "press copy " };

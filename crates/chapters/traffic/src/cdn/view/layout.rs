@@ -64,6 +64,11 @@ impl Layout {
         }
     }
 
+    /// For a close-up without a shield.
+    pub fn close_up(width: u32) -> Layout {
+        Layout { canvas: Canvas::of(width), is_close_up: true, edges: 2, has_shield: false }
+    }
+
     /// The corner of the map, and the distance between two of its dots.
     pub fn map(&self) -> (Pair, Pair) {
         match (self.canvas.is_wide, self.is_close_up) {

@@ -8,9 +8,10 @@ mod land;
 mod layout;
 mod map;
 mod menu;
+pub(super) mod observed;
 mod parties;
 mod read;
-mod shown;
+pub(super) mod shown;
 mod signs;
 mod stage;
 #[cfg(test)]

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::menu::{Pick, What, picks};
 use super::shown::{Answer, Cache, Flaw, Shown, Visitor};
 use super::{copies, signs};
-use crate::cdn::message::{End, SiteNo};
+use crate::cdn::message::{End, SiteNo, Who};
 use crate::cdn::state::Health;
 use crate::cdn::telling;
 use kernel::Standing;
@@ -43,7 +43,7 @@ fn button(end: End, name: &str, layout: &Layout, pick: &Pick) -> Tag {
 }
 
 /// The role of a machine in a close-up, with a note, above its icon or below.
-fn title(at: Place, (role, note): (&str, String), is_below: bool, layout: &Layout) -> Tag {
+pub fn title(at: Place, (role, note): (&str, String), is_below: bool, layout: &Layout) -> Tag {
     let (size, half) = (layout.canvas.pick(Size::Large, Size::Normal), layout.side() / 2.0);
     let top = if is_below { half + 11.0 } else { -half - 9.0 - size.units() };
     tag!(g)
@@ -124,11 +124,8 @@ fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> 
     let (who, side) = (visitor.who, layout.side());
     let (at, group) = (layout.end(End::Person(who)), tag!(g, class: "people"));
     let group = if layout.is_close_up {
-        let (colour, size) = (signs::person(who), layout.canvas.pick(Size::Large, Size::Normal));
-        let name = label(at.moved(0.0, side * 0.4 + 11.0), telling::person(who)).size(size);
         group
-            .child(icon(Icon::Client, at, side * 0.8).colour(colour).fill(Fill::Solid))
-            .child(name.bold().halo().colour(colour))
+            .child(person(who, layout))
             .maybe(layout.screen(who).map(|rect| screen(visitor, is_served, rect, layout)))
     } else {
         let one = |right: f64| icon(Icon::Client, at.moved(right * side, 0.0), side * 0.62);
@@ -140,6 +137,16 @@ fn visitor(visitor: &Visitor, is_served: bool, layout: &Layout, pick: &Pick) -> 
         group.child(one(0.2)).child(one(-0.2)).maybe(words.map(Label::halo))
     };
     group.child(button(End::Person(who), &visitor.name, layout, pick))
+}
+
+/// A person of a close-up, above their name.
+pub fn person(who: Who, layout: &Layout) -> Tag {
+    let (at, side) = (layout.end(End::Person(who)), layout.side());
+    let (colour, size) = (signs::person(who), layout.canvas.pick(Size::Large, Size::Normal));
+    let name = label(at.moved(0.0, side * 0.4 + 11.0), telling::person(who)).size(size);
+    tag!(g)
+        .child(icon(Icon::Client, at, side * 0.8).colour(colour).fill(Fill::Solid))
+        .child(name.bold().halo().colour(colour))
 }
 
 /// What a person sees. It is pale unless it has just arrived.
@@ -169,7 +176,7 @@ fn screen(visitor: &Visitor, is_served: bool, rect: Rect, layout: &Layout) -> Ta
 }
 
 /// What is wrong with an answer, or else how it was served.
-fn remark(answer: Answer, at: Place) -> Label {
+pub fn remark(answer: Answer, at: Place) -> Label {
     let (words, colour) = signs::verdict(answer);
     label(at, words).bold().colour(colour)
 }

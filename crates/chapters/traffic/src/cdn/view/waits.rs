@@ -5,6 +5,7 @@ use super::read::ANSWERS;
 use super::shown::{Answer, Shown, Visitor};
 use super::signs;
 use crate::cdn::globe::REGIONS;
+use crate::cdn::message::Who;
 use crate::cdn::telling;
 use kernel::decimal::fixed;
 use lab_kit::measure::numbers::percentage;
@@ -19,7 +20,7 @@ const SCALE: f64 = 300.0;
 /// Draws them.
 pub fn waits(shown: &Shown, layout: &Layout) -> Tag {
     match (layout.is_close_up, layout.canvas.is_wide) {
-        (true, _) => answers(shown, layout),
+        (true, _) => answers(&shown.answers, &|who| shown.is_served(who), layout),
         (false, true) => regions(shown),
         (false, false) => rows(shown, layout),
     }
@@ -34,8 +35,7 @@ fn heading(area: Rect, words: &'static str) -> Tag {
 }
 
 /// The latest answers of a close-up, one bar for each.
-fn answers(shown: &Shown, layout: &Layout) -> Tag {
-    let answers = &shown.answers;
+pub fn answers(answers: &[Answer], is_served: &dyn Fn(Who) -> bool, layout: &Layout) -> Tag {
     let wide = Rect::new(14.0, 412.0, 672.0, 100.0);
     let area = layout.canvas.pick(wide, Rect::new(10.0, 344.0, 320.0, 72.0));
     let (names, values) = layout.canvas.pick((48.0, 190.0), (36.0, 150.0));
@@ -48,7 +48,7 @@ fn answers(shown: &Shown, layout: &Layout) -> Tag {
         let time = answer.got.map(|_| telling::ms(answer.took) + " ms, ");
         let words = time.unwrap_or_default() + words;
         let is_new = nth + 1 == answers.len()
-            || answer.took == answers[answers.len() - 1].took && shown.is_served(answer.who);
+            || answer.took == answers[answers.len() - 1].took && is_served(answer.who);
         let name = label(row.at(0.0, 0.5), telling::person(answer.who));
         tag!(g)
             .child(name.start().bold().colour(signs::person(answer.who)))

@@ -8,18 +8,17 @@ use yew::prelude::*;
 use super::panel::{LIFETIMES, Panel, SWITCHES, Wish};
 use super::words::foretold;
 use crate::cdn::real::LANGUAGES;
-use crate::cdn::real::answers::done;
 use crate::cdn::real::choice::choice;
 use http_cache::protocol::{About, Happened};
 
 /// Draws the panel.
-pub fn panel(panel: &Panel, on: &Callback<Wish>) -> Html {
+pub fn panel(panel: &Panel, width: u32, on: &Callback<Wish>) -> Html {
     let inside = match &panel.about {
         None if panel.is_asked => {
             tag!(p, class: "soft", role: "status").text("◷ Asking for an edge.")
         }
         None | Some(Err(_)) => how_to_start(),
-        Some(Ok(about)) => edge(panel, about, on),
+        Some(Ok(about)) => edge(panel, about, width, on),
     };
     tag!(section, class: "cdn-edge", "aria-labelledby": "cdn-edge-title")
         .child(tag!(h2, id: "cdn-edge-title").text("A real cache beside this page"))
@@ -39,7 +38,7 @@ fn how_to_start() -> Tag {
         .text(".")
 }
 
-fn edge(panel: &Panel, about: &About, on: &Callback<Wish>) -> Tag {
+fn edge(panel: &Panel, about: &About, width: u32, on: &Callback<Wish>) -> Tag {
     let behind = match panel.own_origin() {
         None => "a small origin to try it with".to_owned(),
         Some(origin) => origin.to_owned(),
@@ -50,24 +49,18 @@ fn edge(panel: &Panel, about: &About, on: &Callback<Wish>) -> Tag {
         ". Before each request the rules of this lab predict the answer.",
     ];
     let next = ["The rules say: ", &foretold(panel.foresee()), "."].concat();
-    let asking = tag!(div)
-        .child(
-            tag!(div, class: "row")
-                .child(button("go", "Fetch", Wish::Fetch, on))
-                .child(tag!(p, class: "cdn-next").text(next)),
-        )
-        .child(done(&panel.done))
-        .child(panel.answers.draw());
-    let behind = tag!(div)
-        .child(panel.answers.picture())
-        .child(if panel.own_origin().is_none() { switches(panel, on) } else { path(panel, on) })
-        .child(changes(panel, about, on));
-    tag!(div).child(tag!(p, class: "soft").text(introduction.concat())).child(
-        tag!(div, class: "cdn-desk")
-            .child(asking)
-            .child(behind)
-            .child(events(&panel.events, &about.address)),
-    )
+    let controls = tag!(div)
+        .child(changes(panel, about, on))
+        .child(tag!(p, class: "cdn-next soft").text(next))
+        .child(if panel.own_origin().is_none() { switches(panel, on) } else { path(panel, on) });
+    let origin = if panel.own_origin().is_none() { "demo" } else { "your own" };
+    let below = tag!(div, class: "cdn-desk")
+        .child(tag!(div).child(panel.answers.draw()).child(events(&panel.events, &about.address)))
+        .child(panel.answers.picture());
+    tag!(div)
+        .child(panel.answers.screen(&panel.done, [origin, "companion"], width, controls))
+        .child(tag!(p, class: "soft").text(introduction.concat()))
+        .child(below)
 }
 
 fn button(class: &'static str, label: &'static str, wish: Wish, on: &Callback<Wish>) -> Tag {
@@ -112,7 +105,7 @@ fn language(panel: &Panel, on: &Callback<Wish>) -> Tag {
     choice("The reader’s language", LANGUAGES, panel.language, on.reform(Wish::Language))
 }
 
-/// What may need the token.
+/// The buttons. Those that change something may need the token.
 fn changes(panel: &Panel, about: &About, on: &Callback<Wish>) -> Tag {
     let publish = panel
         .own_origin()
@@ -124,6 +117,7 @@ fn changes(panel: &Panel, about: &About, on: &Callback<Wish>) -> Tag {
         entry("Token, from the companion’s log or --edge-token", input, on, Wish::Token)
     });
     tag!(div, class: "row")
+        .child(button("go", "Fetch", Wish::Fetch, on))
         .maybe(publish)
         .child(button("", "Purge the edge", Wish::Purge, on))
         .maybe(token)

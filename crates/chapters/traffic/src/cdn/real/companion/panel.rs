@@ -8,7 +8,8 @@ use super::draw;
 use super::foresight::{Asked, Foreseen, Foresight};
 use super::words::judged;
 use crate::cdn::real::LANGUAGES;
-use crate::cdn::real::answers::{Answer, Answers, quoted};
+use crate::cdn::real::answers::{Answer, Answers, Done, quoted};
+use crate::cdn::real::knowledge::version;
 use crate::cdn::real::told::Told;
 use http_cache::protocol::{About, Fetched, Happened, Purged};
 use lab_kit::web::browser::now_ms;
@@ -107,7 +108,7 @@ pub struct Panel {
     /// What happened at the edge, the latest last, each with its number.
     pub events: Vec<(u32, Happened)>,
     /// What was done last, or why not.
-    pub done: Option<Result<&'static str, String>>,
+    pub done: Done,
     foresight: Foresight,
     count: u32,
     listening: Option<Events>,
@@ -163,13 +164,19 @@ impl Component for Panel {
             PanelMsg::Fetched(number, asked, foreseen, Ok(fetched)) => {
                 self.came(number, asked, foreseen, fetched);
             }
-            PanelMsg::Fetched(_, _, _, Err(why)) => self.done = Some(Err(why)),
+            PanelMsg::Fetched(_, _, _, Err(why)) => {
+                (self.done, self.answers.known.is_waiting) = (Some(Err(why)), false)
+            }
             PanelMsg::Published(done) => {
+                if let Ok(fetched) = &done {
+                    self.answers.known.published(PATH, fetched.text.as_deref().and_then(version));
+                }
                 self.done =
                     Some(done.map(|_| "A new version is published, and no cache knows of it."));
             }
             PanelMsg::Purged(done) => {
                 if done.is_ok() {
+                    self.answers.known.purged();
                     self.foresight.forget(now_ms() as i64);
                 }
                 self.done = Some(done.map(|_| "The edge is empty."));
@@ -187,7 +194,7 @@ impl Component for Panel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        draw::panel(self, &ctx.link().callback(PanelMsg::Wish))
+        draw::panel(self, ctx.props().ground.width, &ctx.link().callback(PanelMsg::Wish))
     }
 }
 
@@ -238,6 +245,7 @@ impl Panel {
             Wish::Path(path) => self.path = path,
             Wish::Token(token) => self.token = token,
             Wish::Fetch => {
+                self.answers.known.is_waiting = true;
                 self.count += 1;
                 let (number, asked) = (self.count, self.request());
                 let foreseen = self.foresight.foresee(&asked);
@@ -271,6 +279,8 @@ impl Panel {
         // Of what is long the companion tells the beginning alone.
         let is_picture =
             |text: &String| text.starts_with("<svg") && text.len() as u64 == fetched.bytes;
+        let of_demo = fetched.text.as_deref().filter(|_| self.own_origin().is_none());
+        let version = of_demo.and_then(version);
         self.done = None;
         self.answers.push(Answer {
             number,
@@ -279,8 +289,8 @@ impl Panel {
             age,
             remark: judged(foreseen, Told::of(&cache_status).outcome()),
             cache_status,
-            waited_ms: fetched.first_byte_us as f64 / 1e3,
             took_ms: fetched.whole_us as f64 / 1e3,
+            version,
             picture: fetched.text.filter(is_picture),
         });
     }

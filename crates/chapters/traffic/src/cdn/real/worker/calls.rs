@@ -11,7 +11,9 @@ use web_sys::{
 };
 use yew::Callback;
 
+use crate::cdn::message::Version;
 use crate::cdn::real::answers::Answer;
+use crate::cdn::real::knowledge;
 
 const SCRIPT: &str = "edge.js";
 /// The folder in which it answers, beside the page.
@@ -131,16 +133,18 @@ pub fn ask(
     say(worker, &[("address", address.into()), ("fields", fields.into())], hear)
 }
 
-/// Publishes a new version of what is at a path of the worker's own origin.
+/// Publishes a new version of what is at a path of the worker's own origin, and hands on its number.
 ///
 /// # Errors
 /// What the browser says, where there is no worker to tell.
 pub fn publish(
     worker: &ServiceWorkerRegistration,
     path: &str,
-    on: Callback<Result<(), String>>,
+    on: Callback<Result<Option<Version>, String>>,
 ) -> Result<(), String> {
-    say(worker, &[("published", path.into())], move |told| on.emit(failure(&told)))
+    say(worker, &[("published", path.into())], move |told| {
+        on.emit(failure(&told).map(|()| version(&told)))
+    })
 }
 
 /// Sends the worker a message, and takes its one answer.
@@ -167,6 +171,11 @@ fn failure(told: &JsValue) -> Result<(), String> {
     why.as_string().map_or(Ok(()), Err)
 }
 
+/// The version that the worker's own origin has named.
+fn version(told: &JsValue) -> Option<Version> {
+    knowledge::version(&Reflect::get(told, &"said".into()).ok()?.as_string()?)
+}
+
 fn read(number: u32, address: &str, told: &JsValue) -> Result<Answer, String> {
     failure(told)?;
     let get = |name: &str| Reflect::get(told, &name.into()).unwrap_or_default();
@@ -182,7 +191,7 @@ fn read(number: u32, address: &str, told: &JsValue) -> Result<Answer, String> {
         status: get("status").as_f64().unwrap_or_default() as u16,
         age: field("age"),
         cache_status: field("cache-status").unwrap_or_default(),
-        waited_ms: get("waited").as_f64().unwrap_or_default(),
+        version: version(told),
         took_ms: get("ms").as_f64().unwrap_or_default(),
         remark: "",
         picture: get("picture").as_string(),

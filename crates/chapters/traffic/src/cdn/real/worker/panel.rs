@@ -1,5 +1,6 @@
 //! The panel: it starts and removes the worker, asks it, and shows what it answers.
 
+use gloo::timers::callback::Interval;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{HtmlInputElement, ServiceWorkerRegistration};
 use widgets::tag;
@@ -7,8 +8,9 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 use super::calls;
+use crate::cdn::message::Version;
 use crate::cdn::real::LANGUAGES;
-use crate::cdn::real::answers::{Answer, Answers, done};
+use crate::cdn::real::answers::{Answer, Answers, Done};
 use crate::cdn::real::choice::choice;
 
 const INTRODUCTION: &str = "No server is needed: a service worker can be the edge, a script of \
@@ -37,6 +39,19 @@ const TRIALS: [(&str, &str); 7] = [
     ("site/favicon.svg", "a file of this site"),
     ("site/", "this site’s page"),
 ];
+
+/// Where the origin and the edge are.
+const PLACES: [&str; 2] = ["this site", "worker"];
+const ABSENT: &str = "No edge runs yet. Start one in this browser, and fetch a picture through it.";
+
+/// Properties of [`Panel`].
+#[derive(Properties, PartialEq)]
+pub struct PanelProps {
+    /// The width of the panel.
+    pub width: u32,
+    /// Whether its tab is shown.
+    pub is_shown: bool,
+}
 
 /// How it stands with the worker.
 enum Standing {
@@ -70,8 +85,10 @@ pub enum PanelMsg {
     Answered(Result<Answer, String>),
     /// A new version is to be published.
     Publish,
-    /// It is, or not and why.
-    Published(Result<(), String>),
+    /// A version of this thing is published, or not and why.
+    Published(&'static str, Result<Option<Version>, String>),
+    /// A second of each lifetime has passed.
+    Tick,
 }
 
 /// The panel.
@@ -82,12 +99,13 @@ pub struct Panel {
     is_offline: bool,
     asked: u32,
     answers: Answers,
-    done: Option<Result<&'static str, String>>,
+    done: Done,
+    _tick: Interval,
 }
 
 impl Component for Panel {
     type Message = PanelMsg;
-    type Properties = ();
+    type Properties = PanelProps;
 
     fn create(ctx: &Context<Self>) -> Panel {
         let link = ctx.link().clone();
@@ -99,6 +117,7 @@ impl Component for Panel {
             };
             link.send_message(PanelMsg::Found(found, is_offline));
         });
+        let tick = ctx.link().callback(|()| PanelMsg::Tick);
         Panel {
             standing: Standing::Waiting,
             chosen: 0,
@@ -107,6 +126,7 @@ impl Component for Panel {
             asked: 0,
             answers: Answers::default(),
             done: None,
+            _tick: Interval::new(1_000, move || tick.emit(())),
         }
     }
 
@@ -138,7 +158,7 @@ impl Component for Panel {
                         gone.emit(());
                     });
                 }
-                self.answers.clear();
+                self.answers = Answers::default();
                 self.done = None;
             }
             PanelMsg::Choose(chosen) => self.chosen = chosen % TRIALS.len(),
@@ -154,20 +174,32 @@ impl Component for Panel {
                 let what = (self.asked, TRIALS[self.chosen].0);
                 let on = link.callback(PanelMsg::Answered);
                 self.done = calls::ask(worker, what, LANGUAGES[self.language], on).err().map(Err);
+                self.answers.known.is_waiting = self.done.is_none();
             }
-            PanelMsg::Answered(Ok(answer)) => self.answers.push(answer),
-            PanelMsg::Answered(Err(why)) => self.done = Some(Err(why)),
+            PanelMsg::Answered(Ok(answer)) => {
+                self.done = None;
+                self.answers.push(answer);
+            }
+            PanelMsg::Answered(Err(why)) => {
+                (self.done, self.answers.known.is_waiting) = (Some(Err(why)), false)
+            }
             PanelMsg::Publish => {
                 let (Standing::Here(worker), Some(path)) = (&self.standing, self.published())
                 else {
                     return false;
                 };
-                let on = link.callback(PanelMsg::Published);
+                let on = link.callback(move |done| PanelMsg::Published(path, done));
                 self.done = calls::publish(worker, path, on).err().map(Err);
             }
-            PanelMsg::Published(done) => {
+            PanelMsg::Published(path, done) => {
+                if let Ok(version) = done {
+                    self.answers.known.published(&["demo", path].concat(), version);
+                }
                 self.done =
-                    Some(done.map(|()| "A new version is published, and no cache knows of it."));
+                    Some(done.map(|_| "A new version is published, and no cache knows of it."));
+            }
+            PanelMsg::Tick => {
+                return ctx.props().is_shown && matches!(self.standing, Standing::Here(_));
             }
         }
         true
@@ -176,23 +208,29 @@ impl Component for Panel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let missing = "This browser gives the page no service worker: it needs HTTPS or localhost, and \
              some private windows have none.";
-        let inside = match self.standing {
-            Standing::Here(_) => self.desk(ctx),
+        let (controls, done) = match self.standing {
+            Standing::Here(_) => (self.desk(ctx), self.done.clone()),
             _ => {
                 let is_waiting = matches!(self.standing, Standing::Waiting);
                 let start =
                     tag!(button, class: "go", disabled: is_waiting || !calls::is_possible())
                         .clicked(ctx.link().callback(|_| PanelMsg::Start))
                         .text("Start the edge");
-                tag!(div, class: "row").child(start)
+                let controls = tag!(div)
+                    .child(tag!(div, class: "row").child(start))
+                    .child(tag!(p, class: "soft", hidden: calls::is_possible()).text(missing))
+                    .child(tag!(p, class: "soft").text(INTRODUCTION));
+                (controls, self.done.clone().or(Some(Ok(ABSENT))))
             }
         };
         tag!(section, class: "cdn-worker", "aria-labelledby": "cdn-worker-title")
             .child(tag!(h2, id: "cdn-worker-title").text("A real cache in this browser"))
-            .child(tag!(p, class: "soft").text(INTRODUCTION))
-            .child(tag!(p, class: "soft", hidden: calls::is_possible()).text(missing))
-            .child(done(&self.done))
-            .child(inside)
+            .child(self.answers.screen(&done, PLACES, ctx.props().width, controls))
+            .child(
+                tag!(div, class: "cdn-desk")
+                    .child(self.answers.draw())
+                    .child(self.answers.picture()),
+            )
             .into()
     }
 }
@@ -209,14 +247,6 @@ impl Panel {
         let ask = tag!(button, class: "go").clicked(link.callback(|_| PanelMsg::Ask)).text("Fetch");
         let open = tag!(a, href: [calls::FOLDER, TRIALS[self.chosen].0].concat(), target: "_blank")
             .text("Open it in a tab of its own");
-        let asking = tag!(div)
-            .child(
-                tag!(div, class: "row")
-                    .child(choice("Ask for", names, self.chosen, link.callback(PanelMsg::Choose)))
-                    .child(ask)
-                    .child(open),
-            )
-            .child(self.answers.draw());
         let cut = link.callback(|event: Event| {
             PanelMsg::Offline(event.target_unchecked_into::<HtmlInputElement>().checked())
         });
@@ -229,15 +259,15 @@ impl Panel {
             .text("Publish a new version");
         let remove =
             tag!(button).clicked(link.callback(|_| PanelMsg::Remove)).text("Remove the edge");
-        let behind = tag!(div)
-            .child(self.answers.picture())
+        tag!(div)
+            .child(tag!(div, class: "row").child(ask).child(publish))
+            .child(choice("Ask for", names, self.chosen, link.callback(PanelMsg::Choose)))
             .child(
                 tag!(fieldset)
                     .child(tag!(legend).text("Reader and origin"))
                     .child(choice("The reader’s language", LANGUAGES, self.language, speak))
                     .child(offline),
             )
-            .child(tag!(div, class: "row").child(publish).child(remove));
-        tag!(div, class: "cdn-desk").child(asking).child(behind)
+            .child(tag!(div, class: "row").child(remove).child(open))
     }
 }

@@ -1,0 +1,215 @@
+//! What the page has learnt from a cache's answers about the thing that it last asked for, or published.
+
+use kernel::Span;
+use lab_kit::measure::numbers::measured_duration;
+
+use super::answers::Answer;
+use super::told::{Outcome, Told};
+use crate::cdn::message::{How, Version};
+use crate::cdn::view::observed::{Observed, READER, Shelf, UNKNOWN};
+use crate::cdn::view::shown::{self, Content, Flaw};
+
+/// So many answers are remembered for the picture.
+const REMEMBERED: usize = 8;
+const FIRST: &str = "Press “Fetch” twice. Then publish a new version, and fetch again.";
+
+/// The version that a text of the demo origin names. The lab counts them from 0.
+pub fn version(text: &str) -> Option<Version> {
+    let number =
+        |rest: &str| rest.split(|it: char| !it.is_ascii_digit()).next()?.parse::<Version>().ok();
+    text.split("version ").skip(1).find_map(number)?.checked_sub(1)
+}
+
+#[derive(Default)]
+pub struct Knowledge {
+    /// The newest version that was seen of each path. The origin has that one, or a newer one.
+    newest: Vec<(String, Version)>,
+    /// The path that the picture is about.
+    path: String,
+    /// What the edge held of it, and when, in milliseconds.
+    shelf: Option<(Shelf, f64)>,
+    answers: Vec<shown::Answer>,
+    /// The latest answer in a sentence, unless something has happened since.
+    sentence: Option<String>,
+    /// Whether a request is open.
+    pub is_waiting: bool,
+}
+
+impl Knowledge {
+    /// Learns from an answer. Returns whether it is older than the origin's version.
+    pub fn learn(&mut self, answer: &Answer, now_ms: f64) -> bool {
+        self.turn_to(answer.address.split('?').next().unwrap_or_default());
+        self.note(answer.version);
+        let (told, newest) = (Told::of(&answer.cache_status), self.newest());
+        let how = match told.outcome() {
+            Outcome::Hit => Some(How::Hit),
+            Outcome::Stale => Some(How::Stale),
+            Outcome::Revalidated => Some(How::Revalidated),
+            Outcome::Miss if answer.status < 500 => Some(How::Miss),
+            Outcome::Miss | Outcome::Failed => None,
+        };
+        let old = answer.version.zip(newest).filter(|(got, newest)| got < newest);
+        let content = self.content(answer.version.unwrap_or(UNKNOWN));
+        let left_ms = told.left_s().unwrap_or(0).max(0) * 1_000;
+        let age_ms = answer
+            .age
+            .as_ref()
+            .and_then(|age| age.parse::<i64>().ok())
+            .unwrap_or(0)
+            .saturating_mul(1_000);
+        let shelf = match how {
+            None => Shelf::Bare("unknown"),
+            Some(How::Stale) if told.is_hit() => Shelf::Bare("renews"),
+            _ if told.has_copy() => Shelf::Copy(content, (left_ms, left_ms.saturating_add(age_ms))),
+            _ => Shelf::Bare("no copy"),
+        };
+        let flaw = if how.is_none() { Some(Flaw::Failed) } else { old.map(|_| Flaw::Outdated) };
+        let took = Span::micros((answer.took_ms * 1e3) as u64);
+        self.sentence = Some(match old {
+            Some((got, newest)) => format!(
+                "An old answer: the edge served version {}, but the origin has version {}. The edge does not \
+                 know of a new version until it asks the origin.",
+                got + 1,
+                newest + 1
+            ),
+            None => self.timed(how, answer.took_ms, told),
+        });
+        self.answers.push(shown::Answer {
+            who: READER,
+            got: how.map(|how| (content, how)),
+            took,
+            flaw,
+        });
+        self.answers.drain(..self.answers.len().saturating_sub(REMEMBERED));
+        (self.shelf, self.is_waiting) = (Some((shelf, now_ms)), false);
+        old.is_some()
+    }
+
+    /// The origin has a new version of a path.
+    pub fn published(&mut self, path: &str, version: Option<Version>) {
+        self.turn_to(path);
+        self.note(version);
+        self.sentence = None;
+    }
+
+    /// The edge was emptied.
+    pub fn purged(&mut self) {
+        (self.shelf, self.sentence) = (Some((Shelf::Bare("removed"), 0.0)), None);
+    }
+
+    /// The latest answer in a sentence, or what to do first.
+    pub fn sentence(&self) -> String {
+        self.sentence.clone().unwrap_or_else(|| FIRST.to_owned())
+    }
+
+    /// What the picture shows at an instant. The places are those of the origin and the edge.
+    pub fn observed(&self, places: [&'static str; 2], now_ms: f64) -> Observed {
+        let shelf = match self.shelf {
+            Some((Shelf::Copy(content, (left, all)), then_ms)) => {
+                Shelf::Copy(content, ((left - (now_ms - then_ms) as i64).max(0), all))
+            }
+            Some((bare, _)) => bare,
+            None => Shelf::Bare("not seen yet"),
+        };
+        let has_answered = self.answers.iter().any(|answer| answer.got.is_some());
+        Observed {
+            summary: "The origin, the edge and this page, each with its version".to_owned(),
+            places,
+            original: self
+                .newest()
+                .or(has_answered.then_some(UNKNOWN))
+                .map(|version| self.content(version)),
+            shelf,
+            answers: self.answers.clone(),
+            is_fresh: self.sentence.is_some() && !self.is_waiting,
+            is_waiting: self.is_waiting,
+        }
+    }
+
+    /// How an answer was served and how long it took; of a hit, beside the miss before it.
+    fn timed(&self, how: Option<How>, took_ms: f64, told: Told<'_>) -> String {
+        let miss = self.answers.iter().rfind(|answer| matches!(answer.got, Some((_, How::Miss))));
+        let took = measured_duration(took_ms);
+        match (how, miss) {
+            (Some(How::Hit), Some(miss)) => {
+                let miss = measured_duration(miss.took.as_secs_f64() * 1e3);
+                format!(
+                    "The hit took {took}, because the edge had a copy. The miss before it took {miss}."
+                )
+            }
+            _ => format!("The answer took {took}. {}", told.explained()),
+        }
+    }
+
+    /// Forgets what is only true of another path.
+    fn turn_to(&mut self, path: &str) {
+        if self.path != path {
+            (self.path, self.shelf, self.answers) = (path.to_owned(), None, Vec::new());
+        }
+    }
+
+    fn newest(&self) -> Option<Version> {
+        self.newest.iter().find(|(path, _)| *path == self.path).map(|(_, version)| *version)
+    }
+
+    fn note(&mut self, version: Option<Version>) {
+        if let Some(newest) = version.max(self.newest()) {
+            self.newest.retain(|(path, _)| *path != self.path);
+            self.newest.push((self.path.clone(), newest));
+        }
+    }
+
+    /// The thing as one of the lab's objects: its first picture, or its first page.
+    fn content(&self, version: Version) -> Content {
+        Content { object: u16::from(self.path.contains("/pages/")), version, made_for: None }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const HIT: &str = "edge; hit; ttl=8";
+
+    fn answer(path: &str, cache_status: &str, version: Option<Version>) -> Answer {
+        Answer {
+            number: 0,
+            address: [path, "?etag=1"].concat(),
+            status: 200,
+            age: Some("2".to_owned()),
+            cache_status: cache_status.to_owned(),
+            took_ms: 3.0,
+            remark: "",
+            picture: None,
+            version,
+        }
+    }
+
+    #[test]
+    fn a_hit_after_a_publication_is_old_until_the_edge_asks() {
+        let mut known = Knowledge::default();
+        assert!(!known.learn(&answer("/a", HIT, Some(0)), 0.0));
+        known.published("/a", version("version 2 of /a is published"));
+        assert!(!known.learn(&answer("/b", HIT, Some(0)), 0.0));
+        assert!(known.learn(&answer("/a", HIT, Some(0)), 0.0));
+        assert!(known.sentence().contains("served version 1, but the origin has version 2"));
+        let observed = known.observed(["", ""], 3_000.0);
+        assert_eq!(observed.answers[0].flaw, Some(Flaw::Outdated));
+        assert_eq!(observed.shelf, Shelf::Copy(known.content(0), (5_000, 10_000)));
+        assert!(!known.learn(&answer("/a", "edge; fwd=stale; ttl=10; stored", Some(1)), 0.0));
+    }
+
+    #[test]
+    fn only_what_an_answer_says_is_known() {
+        let mut known = Knowledge::default();
+        assert_eq!(known.observed(["", ""], 0.0).original, None);
+        assert!(!known.learn(&answer("/a", "edge; fwd=uri-miss; detail=private", None), 0.0));
+        let observed = known.observed(["", ""], 0.0);
+        assert_eq!(observed.shelf, Shelf::Bare("no copy"));
+        assert_eq!(observed.original, Some(known.content(UNKNOWN)));
+        assert_eq!(
+            (version("a version of it, version 12."), version("version 0")),
+            (Some(11), None)
+        );
+    }
+}
