@@ -41,8 +41,10 @@ const said = (page, pattern) =>
     [pattern.source],
   );
 
-// Waits until the sheet of a thread is so.
-const shows = (page, name, pattern) => sheet(page, name).filter({ hasText: pattern }).waitFor();
+// Waits until the picture says this of a thread.
+const shows = (page, name, words) => panel(page).getByRole("img", { name: `${name}: ${words}` }).waitFor();
+
+const timesOut = (page, name) => sheet(page, name).filter({ hasText: "time-out" }).waitFor();
 
 const total = async (page) => {
   const figure = panel(page).locator(".queue-figures div", { hasText: "Items in all" }).locator("dd");
@@ -101,12 +103,12 @@ test("the fast side waits for the slow one, and close lets everybody go", async 
   const { page, complaints, close } = await open(browser);
   await start(page);
   // Consumers rest longer than producers: the queue fills, and producers wait.
-  await shows(page, "P1", "waits for room");
-  await panel(page).getByText("16 of 16").waitFor();
+  await shows(page, "P1", "sleeps");
+  await panel(page).getByText("Queue is full").waitFor();
   await hasWorkers(page, 4);
   await button(page, "Close the queue").click();
   for (const name of ["P1", "P2", "C1", "C2"]) {
-    await shows(page, name, "ended");
+    await shows(page, name, "has ended");
   }
   await said(page, /^✓ All threads have ended\. \d+ items were put and arrived: each once, in order and undamaged/);
   assert.deepEqual(complaints, []);
@@ -136,12 +138,11 @@ for (const [victim, fellow, lock] of [
     await start(page);
     await moves(page);
     await button(page, `Kill with the lock in hand: ${victim}`).click();
-    await shows(page, victim, "killed");
+    await shows(page, victim, "killed with the lock");
     await said(page, new RegExp(`${victim} died while it held the lock of the ${lock}`));
-    await panel(page).getByText(`${lock}: held by ${victim}, dead`).waitFor();
     // The time-out of a fellow tells, and nothing moves any more.
     await shows(page, fellow, "waits for the lock");
-    await shows(page, fellow, "time-out");
+    await timesOut(page, fellow);
     await allTimeOut(page);
     const stuck = await total(page);
     await allTimeOut(page);
@@ -180,7 +181,7 @@ test("the panel is accessible, whatever has happened on it", async () => {
   assert.deepEqual(await violations(page), [], "running");
   await button(page, "Kill with the lock in hand: P1").click();
   await shows(page, "P1", "killed");
-  await shows(page, "P2", "time-out");
+  await timesOut(page, "P2");
   assert.deepEqual(await violations(page), [], "stuck");
   await page.emulateMedia({ colorScheme: "dark" });
   await page.setViewportSize({ width: 390, height: 844 });

@@ -28,25 +28,19 @@ pub struct Setup {
 
 impl Default for Setup {
     fn default() -> Setup {
-        Setup { producers: 2, consumers: 2, capacity: 16, put_rest: 5, get_rest: 50 }
+        Setup { producers: 2, consumers: 2, capacity: 16, put_rest: 50, get_rest: 500 }
     }
 }
 
-/// Draws settings and buttons.
-pub fn controls(
-    setup: Setup,
-    is_supervised: bool,
-    run: Option<&Run>,
-    busy: Option<Aim>,
-    on: &Callback<Wish>,
-) -> Tag {
+/// Draws the settings.
+pub fn settings(setup: Setup, busy: Option<Aim>, on: &Callback<Wish>) -> Tag {
     let is_locked = busy.is_some();
     let count = |count: u32| count.to_string();
     let rest = |rest: u32| match rest {
         0 => "none".to_owned(),
         rest => [&rest.to_string(), " ms"].concat(),
     };
-    let settings = tag!(div, class: "row")
+    tag!(div, class: "row queue-settings")
         .child(select("Producers", &THREADS, setup.producers, is_locked, count, on, move |n| {
             Setup { producers: n, ..setup }
         }))
@@ -61,7 +55,16 @@ pub fn controls(
         }))
         .child(select("Pause after a get", &RESTS_MS, setup.get_rest, false, rest, on, move |n| {
             Setup { get_rest: n, ..setup }
-        }));
+        }))
+}
+
+/// Draws the buttons.
+pub fn buttons(
+    is_supervised: bool,
+    run: Option<&Run>,
+    busy: Option<Aim>,
+    on: &Callback<Wish>,
+) -> Tag {
     let may_close = busy == Some(Aim::Watch) && run.is_some_and(|run| !run.is_closed());
     let close = tag!(button, disabled: !may_close)
         .clicked(on.reform(|_| Wish::Close))
@@ -74,8 +77,7 @@ pub fn controls(
             tag!(input, type: "checkbox", role: "switch").checked(is_supervised).changed(supervise),
         )
         .child(tag!(span).text("Supervise: free locks of killed threads"));
-    let buttons = tag!(div, class: "row").child(start(busy, on)).child(close).child(switch);
-    tag!(div, class: "queue-controls").child(settings).child(buttons)
+    tag!(div, class: "row").child(start(busy, on)).child(close).child(switch)
 }
 
 fn start(busy: Option<Aim>, on: &Callback<Wish>) -> Tag {

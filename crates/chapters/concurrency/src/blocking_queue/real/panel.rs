@@ -10,7 +10,7 @@ use super::stage::Stage;
 use super::words::{GET_REST, PUT_REST, Words};
 use gloo::timers::callback::Interval;
 use lab_kit::web::browser::now_ms;
-use lab_kit::web::real::{Heard, PanelContext, isolation_notice};
+use lab_kit::web::real::{Heard, PanelContext, isolation_notice, screen};
 use widgets::tag;
 use yew::prelude::*;
 
@@ -115,8 +115,7 @@ impl Component for Panel {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let on = ctx.link().callback(PanelMsg::Wish);
-        let panel = tag!(div, class: "queue-real")
-            .child(tag!(p, class: "soft").text(results::INTRODUCTION));
+        let panel = tag!(div, class: "queue-real");
         if !ctx.props().ground.is_isolated {
             return panel
                 .child(isolation_notice("workers that block on a queue they share"))
@@ -130,10 +129,20 @@ impl Component for Panel {
             on: on.clone(),
         };
         let busy = self.busy();
+        let story = results::story(self.run.as_ref(), self.aim, self.failed.as_deref());
+        let controls = tag!(div)
+            .child(controls::buttons(self.is_supervised, self.run.as_ref(), busy, &on))
+            .child(stage.threads())
+            .child(stage.figures());
         panel
-            .child(controls::controls(self.setup, self.is_supervised, self.run.as_ref(), busy, &on))
-            .child(results::story(self.run.as_ref(), self.aim, self.failed.as_deref()))
-            .child(stage.draw())
+            .child(screen(
+                results::QUESTION,
+                story,
+                stage.picture(ctx.props().ground.width),
+                controls,
+            ))
+            .child(controls::settings(self.setup, busy, &on))
+            .child(tag!(p, class: "soft").text(results::INTRODUCTION))
             .child(results::results(busy, self.run.as_ref(), self.checked, &self.race, &on))
             .into()
     }

@@ -10,7 +10,10 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
 
-/// What the panel is about.
+/// What the panel answers.
+pub const QUESTION: &str = "What happens to a real queue when one of its threads dies?";
+
+/// What is real here.
 pub const INTRODUCTION: &str = "Here real threads use the queue: each producer and each consumer \
                                 is a web worker. A worker that has to wait sleeps in Atomics.wait \
                                 on shared memory, and Atomics.notify wakes it. If a worker dies \
@@ -22,10 +25,14 @@ const CHECKS: [(u32, &str); 2] = [(1_000_000, "1 million"), (10_000_000, "10 mil
 pub fn story(run: Option<&Run>, aim: Aim, failed: Option<&str>) -> Tag {
     let (tone, words) = match (failed, run) {
         (Some(why), _) => ("tone-lost", ["✕ This did not work: ", why, "."].concat()),
-        (None, None) => ("soft", "No threads are running yet.".to_owned()),
+        (None, None) => (
+            "",
+            "No threads are running yet. Start them, and then kill one while it holds a lock."
+                .to_owned(),
+        ),
         (None, Some(run)) => tell(run, aim),
     };
-    tag!(p, class: ["queue-story ", tone].concat(), role: "status").text(words)
+    tag!(p, class: tone, role: "status").text(words)
 }
 
 fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
@@ -58,9 +65,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
             [
                 "✓ The supervisor found that ",
                 &name(dead),
-                " was dead and freed its lock. The next thread that took the lock was told, and \
-                 continued from the last complete state. What the dead thread had half done never \
-                 became visible, so it is rolled back.",
+                " was dead and freed its lock. The half-done work is rolled back, and the other threads continue.",
             ]
             .concat(),
         ),
@@ -74,7 +79,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
             ]
             .concat(),
         ),
-        None => ("soft", running(run, aim)),
+        None => ("", running(run, aim)),
     }
 }
 
@@ -85,10 +90,9 @@ fn stuck(holder: &str, what: &str) -> String {
         holder,
         " died while it held the lock of the ",
         what,
-        ", and no other thread can release it. ",
+        ". ",
         side,
-        " any more. Sooner or later all threads wait for ever, and only their time-outs show it. \
-         Turn on “Supervise” to free the lock.",
+        " any more, so all threads wait for ever. Turn on “Supervise” to free the lock.",
     ]
     .concat()
 }

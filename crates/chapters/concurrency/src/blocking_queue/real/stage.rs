@@ -1,4 +1,4 @@
-//! The threads left and right of the ring, as they are now.
+//! The queue and its threads as they are at present: the picture, a row for each thread, and the figures.
 
 use super::controls::Setup;
 use super::figures::rate;
@@ -6,12 +6,15 @@ use super::panel::Wish;
 use super::run::{Run, Seen, Way};
 use super::speed::Speed;
 use super::words::State;
+use crate::blocking_queue::view::observed::{self, Observed, Thread};
 use lab_kit::measure::numbers::count;
-use widgets::circle::Place;
-use widgets::lock::{self, Lock};
+use lab_kit::web::real::noted;
+use widgets::diagram::Canvas;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
+
+const NOTE: &str = "Unlike the story’s queue, this one has a lock at each end. Each is held too briefly to be seen often.";
 
 /// What is drawn.
 pub struct Stage<'a> {
@@ -28,48 +31,62 @@ pub struct Stage<'a> {
 }
 
 impl Stage<'_> {
-    /// Draws it.
-    pub fn draw(&self) -> Tag {
-        let Setup { producers, consumers, .. } = self.setup;
-        let side = |label: &'static str, threads: std::ops::Range<u32>| {
-            tag!(ul, class: "queue-threads", "aria-label": label)
-                .children(threads.map(|thread| self.thread(thread)))
+    /// The lab's picture, for a place of so many pixels.
+    pub fn picture(&self, width: u32) -> Tag {
+        let Setup { producers, consumers, capacity, .. } = self.setup;
+        let (head, tail) = self.run.map_or((0, 0), Run::positions);
+        let capacity = match self.run.map(Run::plan) {
+            Some(plan) => (plan.way == Way::Ring).then_some(plan.capacity),
+            None => Some(capacity),
         };
-        tag!(div, class: "queue-stage")
-            .child(side("Producers", 0..producers))
-            .child(self.middle())
-            .child(side("Consumers", producers..producers + consumers))
+        // The two were not read at one instant.
+        let depth =
+            ((tail.wrapping_sub(head) as i32).max(0) as u32).min(capacity.unwrap_or(u32::MAX));
+        let holders = self.run.map_or([None; 2], Run::holders);
+        let thread = |thread| Thread {
+            name: self.name(thread),
+            state: self.run.map(|run| run.seen(thread).state),
+            holds_lock: holders.contains(&Some(thread)),
+        };
+        let sides =
+            [0..producers, producers..producers + consumers].map(|side| side.map(thread).collect());
+        let is_closed = self.run.is_some_and(Run::is_closed);
+        let observed = Observed { capacity, head, depth, is_closed, sides };
+        noted(observed::draw(&observed, Canvas::of(width)).into(), NOTE)
     }
 
-    /// The name of a thread, as on its card.
+    /// A row for each thread, with its count and the buttons that kill it.
+    pub fn threads(&self) -> Tag {
+        let all = 0..self.setup.producers + self.setup.consumers;
+        tag!(ul, class: "queue-threads", "aria-label": "Threads")
+            .children(all.map(|thread| self.thread(thread)))
+    }
+
+    /// The name of a thread.
     fn name(&self, thread: u32) -> String {
         name(thread, self.setup.producers)
     }
 
     fn thread(&self, thread: u32) -> Tag {
         let seen = self.run.map(|run| run.seen(thread));
-        let (tone, sign, words) =
-            seen.map_or(("soft", "·", "not started"), |seen| told(seen.state));
         let class = match seen.map(|seen| seen.state) {
             Some(State::Killed) => "queue-thread dead",
             _ => "queue-thread",
         };
-        let state = tag!(span, class: ["queue-state tone-", tone].concat())
-            .child(tag!(span, class: "sign", "aria-hidden": "true").text(sign))
-            .text([" ", words].concat());
         let moved = if thread < self.setup.producers { " put" } else { " got" };
         let moved = seen.map_or_else(String::new, |seen| [&count(seen.count), moved].concat());
         let late = seen.filter(|seen| seen.timeouts > 0).map(|seen| {
-            let times = if seen.timeouts == 1 { " time-out of 1 s" } else { " time-outs of 1 s" };
-            tag!(span, class: "queue-late tone-lost")
-                .text(["! ", &count(seen.timeouts), times].concat())
+            let times = if seen.timeouts == 1 { " time-out" } else { " time-outs" };
+            tag!(span, class: "queue-late tone-lost").text([&count(seen.timeouts), times].concat())
         });
         tag!(li, class: class)
             .key(thread)
             .child(tag!(strong).text(self.name(thread)))
-            .child(tag!(span, class: "queue-moved").text(moved))
-            .child(state)
-            .child(tag!(span, class: "queue-note").maybe(late))
+            .child(
+                tag!(span, class: "queue-moved")
+                    .text(moved)
+                    .child(tag!(span, class: "queue-note").maybe(late)),
+            )
             .child(self.kill(thread, seen))
     }
 
@@ -91,65 +108,17 @@ impl Stage<'_> {
             .child(button(true, "Kill with the lock", "Kill with the lock in hand: "))
     }
 
-    fn middle(&self) -> Tag {
-        let (head, tail) = self.run.map_or((0, 0), Run::positions);
-        let plan = self.run.map(Run::plan);
-        let capacity = plan.map_or(self.setup.capacity, |plan| plan.capacity);
-        let has_bound = plan.is_none_or(|plan| plan.way == Way::Ring);
-        // The two were not read at one instant.
-        let depth = (tail.wrapping_sub(head) as i32).max(0) as u32;
-        let depth = if has_bound { depth.min(capacity) } else { depth };
-        let bound = if has_bound { [" of ", &count(capacity)].concat() } else { String::new() };
-        let of = count(depth) + &bound;
+    /// How many items went through, and how fast.
+    pub fn figures(&self) -> Tag {
         let speed = |speed: Option<f64>| speed.map_or_else(|| "–".to_owned(), rate);
         let figure = |label: &'static str, value: String| {
             tag!(div).child(tag!(dt).text(label)).child(tag!(dd).text(value))
         };
-        let figures = tag!(dl, class: "queue-figures")
-            .child(figure("In the queue", of))
+        tag!(dl, class: "queue-figures")
             .child(figure("Items in all", count(self.speed.total)))
             .child(figure("Items per second, now", speed(self.speed.now())))
-            .child(figure("Since the start", speed(self.speed.overall())));
-        let [entry, exit] = self.run.map_or([None; 2], Run::holders);
-        let locks = tag!(div, class: "queue-locks")
-            .child(self.lock("entry", entry))
-            .child(self.lock("exit", exit));
-        tag!(div, class: "queue-middle")
-            .child(locks)
-            .child(slots(head, depth.min(capacity), capacity))
-            .child(figures)
+            .child(figure("Since the start", speed(self.speed.overall())))
     }
-
-    fn lock(&self, side: &'static str, holder: Option<u32>) -> Tag {
-        let is_dead = holder.is_some_and(|holder| self.run.is_some_and(|run| run.is_dead(holder)));
-        let words = match holder {
-            None => [side, ": free"].concat(),
-            Some(holder) if is_dead => [side, ": held by ", &self.name(holder), ", dead"].concat(),
-            Some(holder) => [side, ": held by ", &self.name(holder)].concat(),
-        };
-        let at = Place { x: lock::WIDTH / 2.0 + 1.0, y: lock::HEIGHT / 2.0 + 1.0 };
-        let drawn = tag!(svg, class: "picture", "aria-hidden": "true",
-            width: lock::WIDTH + 2.0, height: lock::HEIGHT + 2.0)
-        .child(Lock { at, is_held: holder.is_some() }.draw());
-        tag!(span, class: if is_dead { "queue-lock tone-lost" } else { "queue-lock" })
-            .child(drawn)
-            .child(tag!(span).text(words))
-    }
-}
-
-/// A cell for each slot; those that hold an item are full.
-fn slots(head: u32, depth: u32, capacity: u32) -> Tag {
-    const CELLS: u32 = 64;
-    let cells = capacity.min(CELLS);
-    let slots = capacity / cells;
-    let first = (head % capacity) / slots;
-    let filled = depth.div_ceil(slots);
-    let cell = |cell: u32| {
-        let is_full = (cell + cells - first) % cells < filled;
-        tag!(span, class: if is_full { "full" } else { "" }).key(cell)
-    };
-    let label = [&count(depth), " of ", &count(capacity), " slots are full"].concat();
-    tag!(div, class: "queue-slots", role: "img", "aria-label": label).children((0..cells).map(cell))
 }
 
 /// A thread's name: producers are P, consumers C, each counted from one.
@@ -157,20 +126,4 @@ pub fn name(thread: u32, producers: u32) -> String {
     let (letter, number) =
         if thread < producers { ("P", thread + 1) } else { ("C", thread - producers + 1) };
     [letter, &number.to_string()].concat()
-}
-
-/// The tone, sign and words of a state.
-fn told(state: State) -> (&'static str, &'static str, &'static str) {
-    match state {
-        State::Starting => ("soft", "·", "starting"),
-        State::Running => ("ok", "▸", "running"),
-        State::WaitsForLock => ("lock", "◷", "waits for the lock"),
-        State::WaitsForRoom => ("wait", "◷", "waits for room"),
-        State::WaitsForItem => ("wait", "◷", "waits for an item"),
-        State::Rests => ("soft", "◦", "pauses"),
-        State::Stopped => ("lost", "‖", "stopped, holds nothing"),
-        State::StoppedInside => ("lost", "‖", "stopped, holds the lock"),
-        State::Done => ("ok", "✓", "ended"),
-        State::Killed => ("lost", "✕", "killed"),
-    }
 }

@@ -23,58 +23,78 @@ pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Ta
         Some(_) => Fill::Tint.class(Colour::Lock),
         None => Fill::Outline.class(Colour::Soft),
     };
-    let slot = |behind| match row.slot(behind) {
-        slot if slot.height < 20.0 => slot.draw("hairline", 2.0),
-        slot => slot.draw(Fill::Dashed.class(Colour::Soft), 5.0),
-    };
     let taken = (buffer.ring.count.max(0) as usize).min(row.slots);
     let is_vacant = layout.is_roomy && buffer.holder.is_none();
     let rule = label(row.holder.at, "one thread at a time").colour(Colour::Soft);
     tag!(g, class: "buffer")
         .child(row.monitor.draw(paint, 12.0))
         .maybe(is_vacant.then_some(rule))
-        .child(lock(layout, row, buffer.holder.is_some()))
-        .child(tag!(g).children((taken..row.slots).map(slot)))
+        .child(lock(layout, row.lock, buffer.holder.is_some(), ["unlocked", "locked"]))
+        .child(free_slots(row, taken))
         .maybe(layout.is_roomy.then(|| level(model, layout, buffer)))
-        .children([0, 1].map(|side| column(model, layout, stage, side)))
+        .children([0, 1].map(|side| column(model.stages, layout, stage, side)))
         .maybe(layout.rows.get(nth + 1).map(|next| onward(row, next)))
-        .child(rooms(model, layout, row))
+        .child(rooms(model.conditions, layout, row))
 }
 
-fn lock(layout: &Layout, row: &Row, is_held: bool) -> Tag {
+/// The slots behind those that are taken.
+pub fn free_slots(row: &Row, taken: usize) -> Tag {
+    let slot = |behind| match row.slot(behind) {
+        slot if slot.height < 20.0 => slot.draw("hairline", 2.0),
+        slot => slot.draw(Fill::Dashed.class(Colour::Soft), 5.0),
+    };
+    tag!(g).children((taken..row.slots).map(slot))
+}
+
+/// A lock, with the words for its being free or held.
+pub fn lock(layout: &Layout, at: Place, is_held: bool, [free, held]: [&str; 2]) -> Tag {
     let scale = if layout.is_roomy { layout.canvas.pick(1.9, 1.4) } else { 1.0 };
-    let [x, y, times] = [row.lock.x, row.lock.y, scale].map(length);
+    let [x, y, times] = [at.x, at.y, scale].map(length);
     let glyph = tag!(g, transform: ["translate(", &x, " ", &y, ")scale(", &times, ")"].concat())
         .child(Lock { at: Place::new(0.0, -2.0), is_held }.draw());
-    let (words, colour) =
-        if is_held { ("locked", Colour::Lock) } else { ("unlocked", Colour::Soft) };
-    let words = label(row.lock.moved(11.0 * scale, -11.0), words).start().bold().colour(colour);
+    let (words, colour) = if is_held { (held, Colour::Lock) } else { (free, Colour::Soft) };
+    let words = label(at.moved(11.0 * scale, -11.0), words).start().bold().colour(colour);
     tag!(g).child(glyph).maybe(layout.is_roomy.then_some(words))
 }
 
 /// How full the queue is, under its slots.
 fn level(model: &BlockingQueue, layout: &Layout, buffer: &Buffer) -> Tag {
     let count = buffer.ring.count;
-    let words = match model.when_full {
-        WhenFull::Unbounded => format!("{count} queued, no bound"),
-        _ if buffer.is_closed => format!("Queue closed: {count} left"),
+    let capacity = (model.when_full != WhenFull::Unbounded).then_some(i32::from(model.capacity));
+    let is_wrong = count < 0 || !model.has_room(count - 1);
+    filled(
+        layout,
+        (count, capacity),
+        buffer.is_closed,
+        if is_wrong { Colour::Lost } else { Colour::Ink },
+    )
+}
+
+/// The words for so many items in a queue of a capacity.
+pub fn filled(
+    layout: &Layout,
+    (count, capacity): (i32, Option<i32>),
+    is_closed: bool,
+    colour: Colour,
+) -> Tag {
+    let words = match capacity {
+        None => format!("{count} queued, no bound"),
+        _ if is_closed => format!("Queue closed: {count} left"),
         _ if count < 0 => "Queue was empty".to_owned(),
         _ if count == 0 => "Queue is empty".to_owned(),
-        _ if count == i32::from(model.capacity) => "Queue is full".to_owned(),
-        _ => format!("Queue: {count} of {}", model.capacity),
+        Some(capacity) if count == capacity => "Queue is full".to_owned(),
+        Some(capacity) => format!("Queue: {count} of {capacity}"),
     };
-    let is_wrong = count < 0 || !model.has_room(count - 1);
     let words = label(layout.rows[0].queue.at(0.5, 1.0).moved(0.0, 19.0), words).bold();
-    let colour = if is_wrong { Colour::Lost } else { Colour::Ink };
     words.size(layout.canvas.pick(Size::Large, Size::Normal)).colour(colour).draw()
 }
 
 /// The heading of the threads that put (0) or get (1), and the arrow of their items.
-fn column(model: &BlockingQueue, layout: &Layout, stage: u8, side: usize) -> Tag {
+pub fn column(stages: u8, layout: &Layout, stage: u8, side: usize) -> Tag {
     let (row, canvas) = (&layout.rows[usize::from(stage)], layout.canvas);
     let (name, colour) = match stage + side as u8 {
         0 => ("Producers".to_owned(), PRODUCER),
-        nth if nth == model.stages => ("Consumers".to_owned(), CONSUMER),
+        nth if nth == stages => ("Consumers".to_owned(), CONSUMER),
         nth => (format!("Workers {nth}"), CONSUMER),
     };
     let size = canvas.pick(if layout.is_roomy { Size::Large } else { Size::Normal }, Size::Small);
@@ -105,9 +125,10 @@ fn onward(row: &Row, next: &Row) -> Tag {
     arrow(way).colour(CONSUMER).dashed().draw()
 }
 
-fn rooms(model: &BlockingQueue, layout: &Layout, row: &Row) -> Tag {
+/// The waiting rooms, one for each condition variable.
+pub fn rooms(conditions: Conditions, layout: &Layout, row: &Row) -> Tag {
     let canvas = layout.canvas;
-    let rooms: &[(&str, &str)] = match model.conditions {
+    let rooms: &[(&str, &str)] = match conditions {
         Conditions::One => &[("One waiting room for all", "all wait here")],
         Conditions::Two => &canvas.pick(
             [

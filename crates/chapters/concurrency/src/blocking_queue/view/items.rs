@@ -57,7 +57,7 @@ pub fn items(frame: &Frame<'_, BlockingQueue>, layout: &Layout) -> Tag {
 }
 
 /// An item, with its name where that has room.
-fn tile(name: String, rect: Rect, colour: Colour) -> Tag {
+pub fn tile(name: String, rect: Rect, colour: Colour) -> Tag {
     let origin = Place::new(0.0, 0.0);
     let needs = label(origin, name.clone()).note().bold().width() + 4.0;
     let name = if needs <= rect.width && rect.height >= 14.0 { name } else { String::new() };

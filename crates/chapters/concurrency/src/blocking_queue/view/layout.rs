@@ -52,11 +52,15 @@ pub struct Seat {
     pub caption: Option<f64>,
 }
 
+/// The canvas without its margins.
+fn area(canvas: Canvas) -> Rect {
+    canvas.rect().inset(canvas.pick(12.0, 6.0), 12.0)
+}
+
 impl Layout {
     pub fn of(frame: &Frame<'_, BlockingQueue>, canvas: Canvas, wakings: &[Waking]) -> Layout {
         let Frame { model, state, .. } = *frame;
-        let (all, stages) =
-            (canvas.rect().inset(canvas.pick(12.0, 6.0), 12.0), state.buffers.len());
+        let (all, stages) = (area(canvas), state.buffers.len());
         let row = |stage: usize| {
             let mut row = match stages {
                 1 => Row::roomy(all, canvas),
@@ -80,6 +84,12 @@ impl Layout {
             layout.seat(frame, thread, is_woken);
         }
         layout
+    }
+
+    /// The places of one stage, with no thread seated.
+    pub fn single(canvas: Canvas, slots: usize) -> Layout {
+        let row = Row { slots: slots.min(SLOTS_MAX), ..Row::roomy(area(canvas), canvas) };
+        Layout { canvas, is_roomy: true, rows: vec![row], homes: Vec::new(), seats: Vec::new() }
     }
 
     /// Seats the next thread. One that was woken stays in its room until it has the lock again.
@@ -192,7 +202,7 @@ impl Row {
 
 impl Seat {
     /// One of so many seats in an area, in the grid that makes them largest.
-    fn among(area: Rect, nth: u8, count: u8, most: f64) -> Seat {
+    pub fn among(area: Rect, nth: u8, count: u8, most: f64) -> Seat {
         let (nth, count) = (usize::from(nth), usize::from(count));
         let cell = |nth: usize, columns: usize| {
             area.row(nth / columns, count.div_ceil(columns), 0.0).column(

@@ -6,6 +6,7 @@ mod code;
 mod events;
 mod items;
 mod layout;
+pub(super) mod observed;
 mod plots;
 mod threads;
 mod words;

@@ -3,7 +3,7 @@
 
 use kernel::{Booked, Deed, Frame};
 use widgets::circle::{Circle, Place};
-use widgets::diagram::{Colour, Fill, Size, cross, glide, label};
+use widgets::diagram::{Colour, Fill, Label, Size, cross, glide, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -32,10 +32,8 @@ pub fn threads(
     let count = model.hand() + u8::from(state.thread(model.hand()).doing != Doing::Gone);
     let offers = frame.agenda.offers();
     let home = |thread: Thread| {
-        let Seat { at, radius, .. } = layout.homes[usize::from(thread)];
-        let is_away = layout.seats[usize::from(thread)].at != at && radius >= 16.0;
-        let name = is_away.then(|| label(at, thread_sign(model, thread)).note());
-        tag!(g).child(circle(at, radius, "hairline".to_owned())).maybe(name)
+        let nth = usize::from(thread);
+        outline(thread_sign(model, thread), layout.homes[nth], layout.seats[nth])
     };
     let one = |thread: Thread| {
         let seat = layout.seats[usize::from(thread)];
@@ -51,13 +49,7 @@ pub fn threads(
                 "aria-label": name.concat(), r: seat.radius + 2.0);
             press(button, Hear::new(move |_| deed.emit(Deed::Fire(nth as u32))))
         });
-        let words = seat.caption.map(|width| {
-            let size =
-                if layout.canvas.is_wide && width >= 110.0 { Size::Normal } else { Size::Small };
-            let words =
-                label(ORIGIN.moved(0.0, seat.radius + 15.0), words).size(size).colour(colour);
-            if colour == Colour::Soft { words } else { words.bold() }.within(width, 2)
-        });
+        let words = below(seat, words, colour, layout);
         let can = if offer.is_some() { " can" } else { "" };
         let all = tag!(g, class: ["thread ", class(state, thread), can].concat())
             .child(disc(frame, thread, seat))
@@ -71,14 +63,27 @@ pub fn threads(
         .child(tag!(g).children((0..count).map(one)))
 }
 
+/// The home of a thread, with its name while the thread is seated elsewhere.
+pub fn outline(name: String, home: Seat, seat: Seat) -> Tag {
+    let is_away = seat.at != home.at && home.radius >= 16.0;
+    let name = is_away.then(|| label(home.at, name).note());
+    tag!(g).child(circle(home.at, home.radius, "hairline".to_owned())).maybe(name)
+}
+
+/// The words under a thread, where its seat has room for them.
+pub fn below(seat: Seat, words: String, colour: Colour, layout: &Layout) -> Option<Label> {
+    let width = seat.caption?;
+    let size = if layout.canvas.is_wide && width >= 110.0 { Size::Normal } else { Size::Small };
+    let words = label(ORIGIN.moved(0.0, seat.radius + 15.0), words).size(size).colour(colour);
+    Some(if colour == Colour::Soft { words } else { words.bold() }.within(width, 2))
+}
+
 /// A circle of a class.
 fn circle(at: Place, radius: f64, class: String) -> Tag {
     tag!(circle, class: class, cx: at.x, cy: at.y, r: radius)
 }
 
-/// A thread is solid while it is awake.
 fn disc(frame: &Frame<'_, BlockingQueue>, thread: Thread, seat: Seat) -> Tag {
-    let radius = seat.radius;
     let own = match frame.model.role(thread) {
         Role::Producer => PRODUCER,
         Role::Consumer(_) => CONSUMER,
@@ -86,6 +91,12 @@ fn disc(frame: &Frame<'_, BlockingQueue>, thread: Thread, seat: Seat) -> Tag {
     };
     let doing = frame.state.thread(thread).doing;
     let is_killed = doing == Doing::Killed || frame.state.is_dead;
+    body(thread_sign(frame.model, thread), own, (doing, is_killed), seat)
+}
+
+/// A thread is solid while it is awake.
+pub fn body(name: String, own: Colour, (doing, is_killed): (Doing, bool), seat: Seat) -> Tag {
+    let radius = seat.radius;
     let (fill, colour) = match doing {
         _ if is_killed => (Fill::Dashed, Colour::Lost),
         Doing::Gone => (Fill::Dashed, own),
@@ -99,7 +110,7 @@ fn disc(frame: &Frame<'_, BlockingQueue>, thread: Thread, seat: Seat) -> Tag {
     } else {
         Size::Small
     };
-    let name = label(ORIGIN, thread_sign(frame.model, thread)).size(size).bold().colour(colour);
+    let name = label(ORIGIN, name).size(size).bold().colour(colour);
     let snore = label(ORIGIN.moved(-radius * 0.8, -radius * 0.8), "z z").size(size).end().bold();
     tag!(g, class: if fill == Fill::Solid { "on-solid" } else { "" })
         .child(circle(ORIGIN, radius, fill.class(colour)))
