@@ -146,7 +146,8 @@ test("orders are committed by workers whose logs are files, and the model agrees
     button(page, "Save the journal").click(),
   ]);
   assert.equal(download.suggestedFilename(), "two-phase-commit-journal.txt");
-  assert.match(await panel(page).locator(".commit-file", { hasText: "InventoryService" }).innerText(), /prepared|settled|back/);
+  assert.match(await panel(page).locator(".commit-file", { hasText: "InventoryService" }).innerText(), /order \d+: committed, \w+ taken/);
+  assert.doesNotMatch(await panel(page).locator(".cluster").textContent(), /empty|100 left/);
   t.diagnostic(JSON.stringify(await figures(page)));
   // It goes on, and ends with its workers and files.
   const before = await count(page, "Committed");
@@ -157,6 +158,21 @@ test("orders are committed by workers whose logs are files, and the model agrees
   await folderCount(page, 0);
   await hasWorkers(page, 0);
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("the picture is there before the start, and picture and verdict fit the first screen", async () => {
+  const { page, close } = await open(browser, { viewport: { width: 1280, height: 800 } });
+  await openPanel(page);
+  await isSo(page, "Coordinator", /not started/);
+  await start(page, { "A message takes": "no time" });
+  await committed(page, 1);
+  await judge(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  for (const part of [".real-figure", "[role=status]", ".commit-figures"]) {
+    const { y, height } = await panel(page).locator(part).boundingBox();
+    assert.ok(y + height <= 800, part);
+  }
   await close();
 });
 

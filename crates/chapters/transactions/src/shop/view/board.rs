@@ -48,6 +48,8 @@ pub(crate) struct Part {
     pub leads: bool,
     /// Its records, oldest first.
     pub records: Vec<Record>,
+    /// Whether its log is known to hold records of any order.
+    pub has_log: bool,
     /// How it ended here.
     pub outcome: Option<Outcome>,
     /// The row that it has taken.
@@ -130,7 +132,12 @@ impl<P: Trade> Source<'_, P> {
 impl Board {
     /// As far as the present instant tells it.
     pub fn of(shown: &Shown) -> Board {
-        let board = Board::following(shown, shown.followed(None), &|_| Vec::new());
+        Board::written(shown, &|_| Vec::new())
+    }
+
+    /// With the names of the records that each server has written of late.
+    pub fn written(shown: &Shown, names: &dyn Fn(Node) -> Vec<String>) -> Board {
+        let board = Board::following(shown, shown.followed(None), names);
         let is_answered = shown.open().all(|open| open != board.order);
         Board { answer: board.decision().filter(|_| is_answered), ..board }
     }

@@ -160,7 +160,7 @@ fn coordinator(board: &Board, server: &Server, layout: &Layout) -> Tag {
         .child(name(server, above, canvas.pick(170.0, 130.0)))
         .child(rack(server, place.centre(), place.width, status.0))
         .child(tag!(g, class: "status").child(said))
-        .child(log(&part.records, server, board.phases.len().max(2) - 1, layout.log))
+        .child(log(part, server, board.phases.len().max(2) - 1, layout.log))
         .maybe(suspicion(part).filter(|_| canvas.is_wide).map(|words| {
             label(layout.log.at(1.0, 1.0).moved(0.0, 14.0), words).end().bold().colour(Colour::Lost)
         }))
@@ -191,12 +191,7 @@ fn service(board: &Board, shown: &Shown, layout: &Layout, node: Node, column: Re
         .maybe(bubble(board, shown, layout, node).map(speech))
         .maybe(thought(part, place, column).filter(|_| canvas.is_wide && column.width >= 200.0))
         .child(things::shelf(things::service(node), &server.shelves, marks, things))
-        .child(log(
-            &part.records,
-            server,
-            slots,
-            records.inset(spare.max(canvas.pick(5.0, 1.0)), 0.0),
-        ))
+        .child(log(part, server, slots, records.inset(spare.max(canvas.pick(5.0, 1.0)), 0.0)))
 }
 
 /// Whether all links between a service and other servers are cut.
@@ -274,7 +269,8 @@ fn speech((rect, colour, word): (Rect, Colour, &str)) -> Tag {
 }
 
 /// The records of the order, in at least so many slots: in a row where there is room, or else one below the other.
-fn log(records: &[Record], server: &Server, slots: usize, rect: Rect) -> Tag {
+fn log(part: &Part, server: &Server, slots: usize, rect: Rect) -> Tag {
+    let records = &part.records;
     let is_row = rect.width >= DISK + RECORD * slots as f64 - 10.0 && rect.height <= 40.0;
     let (head, room, most) = if is_row {
         let middle = rect.at(0.0, 0.5).moved(15.0, 0.0);
@@ -296,9 +292,16 @@ fn log(records: &[Record], server: &Server, slots: usize, rect: Rect) -> Tag {
         let rect = Rect { height: rect.height.min(if is_row { 40.0 } else { 22.0 }), ..rect };
         match latest.get(nth) {
             Some(one) => record(one, server.written, rect),
-            None => tag!(g)
-                .child(rect.draw("vacant", 5.0))
-                .maybe((nth == 0).then(|| label(rect.centre(), "empty").note())),
+            None => {
+                let words = match part.has_log {
+                    true if rect.width >= 84.0 => "older orders",
+                    true => "older",
+                    false => "empty",
+                };
+                tag!(g)
+                    .child(rect.draw("vacant", 5.0))
+                    .maybe((nth == 0).then(|| label(rect.centre(), words).note()))
+            }
         }
     };
     tag!(g, class: "log").child(head).children((0..count).map(slot))

@@ -19,11 +19,18 @@ const ORDERS_MS: [u32; 4] = [0, 2_000, 1_000, 300];
 const LOSSES: [u32; 4] = [0, 20, 100, 300];
 const STORMS_MS: [u32; 4] = [0, 4_000, 2_000, 1_000];
 
-/// Draws settings and buttons.
-pub fn controls(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<Wish>) -> Tag {
+/// Draws the buttons.
+pub fn buttons(run: Option<&Run>, is_busy: bool, on: &Callback<Wish>) -> Tag {
+    tag!(div)
+        .child(main_buttons(run, is_busy, on))
+        .child(tag!(div).maybe(run.map(|run| deeds(run, on))))
+}
+
+/// Draws the settings.
+pub fn settings(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<Wish>) -> Tag {
     let is_fixed = run.is_some() || is_busy;
     let pick = Pick { plan, on };
-    let settings = tag!(div, class: "row")
+    tag!(div, class: "row")
         .child(pick.select(
             "Services",
             &SERVICES,
@@ -65,11 +72,7 @@ pub fn controls(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<Wish
             |plan, n| {
                 plan.storm_ms = n;
             },
-        ));
-    tag!(div, class: "commit-controls")
-        .child(settings)
-        .child(main_buttons(run, is_busy, on))
-        .child(tag!(div).maybe(run.map(|run| deeds(run, on))))
+        ))
 }
 
 /// Starting, stopping, going on.

@@ -14,6 +14,7 @@ mod opfs;
 mod panel;
 mod picture;
 mod plan;
+mod records;
 mod results;
 mod run;
 mod tally;

@@ -7,15 +7,14 @@ use super::plan::Plan;
 use super::results;
 use super::run::{self, Phase, Run};
 use super::verdict::{self, Sentence};
-use crate::shop::view::board::Board;
 use crate::shop::view::picture::draw;
-use crate::two_phase_commit::view::with_phases;
+use crate::two_phase_commit::rules::TwoPhase;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use kernel::{Deed, Time};
 use lab_kit::view::{Callbacks, Scene};
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::download;
-use lab_kit::web::real::PanelContext;
+use lab_kit::web::real::{PanelContext, noted, screen};
 use wasm_bindgen_futures::spawn_local;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -130,19 +129,22 @@ impl Component for Panel {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let on = ctx.link().callback(PanelMsg::Wish);
-        let panel = tag!(div, class: "commit-real")
-            .child(tag!(p, class: "soft").text(results::INTRODUCTION));
+        let panel = tag!(div, class: "commit-real");
         if let Some(why) = &self.missing {
             return panel.child(missing(why)).into();
         }
         let run = self.run.as_ref();
         let now = now_ms();
         let (sentence, failed) = (self.sentence.as_ref(), self.failed.as_deref());
+        let story = results::story(run, self.is_making, sentence, failed, now);
+        let stage = stage(self.plan, run, &ctx.props().ground, &on, now);
+        let controls = controls::buttons(run, self.is_making, &on).child(match run {
+            Some(run) => results::figures(run, now),
+            None => tag!(p, class: "soft").text(results::INTRODUCTION),
+        });
         panel
-            .child(controls::controls(self.plan, run, self.is_making, &on))
-            .child(results::story(run, self.is_making, sentence, failed, now))
-            .child(tag!(div).maybe(run.map(|run| results::figures(run, now))))
-            .child(tag!(div).maybe(run.map(|run| stage(run, &ctx.props().ground, &on, now))))
+            .child(screen(results::QUESTION, story, stage, controls))
+            .child(controls::settings(self.plan, run, self.is_making, &on))
             .child(tag!(div).maybe(run.zip(sentence).map(|(run, of)| laws(run, of, &on))))
             .child(tag!(div).maybe(run.map(|run| self.below(run))))
             .into()
@@ -273,18 +275,28 @@ impl Panel {
 }
 
 /// The servers, their links and what is on its way.
-fn stage(run: &Run, ground: &PanelContext, on: &Callback<Wish>, now_ms: f64) -> Tag {
+fn stage(
+    plan: Plan,
+    run: Option<&Run>,
+    ground: &PanelContext,
+    on: &Callback<Wish>,
+    now_ms: f64,
+) -> Tag {
     let scene = Scene {
         now: Time::ZERO,
-        // Within the border.
-        width: ground.width.saturating_sub(2),
+        width: ground.width,
         is_thumb: false,
         is_still: ground.is_still,
         hand: Callbacks { act: on.reform(Wish::Act), deed: on.reform(Wish::Deed) },
     };
-    let shown = picture::shown(run, now_ms);
-    let board = with_phases(Board::of(&shown), &run.cluster.protocol);
-    tag!(div, class: "commit-stage").child(draw(&board, shown, &scene))
+    let (board, shown) = match run {
+        Some(run) => {
+            let shown = picture::shown(run, now_ms);
+            (picture::board(run, &shown), shown)
+        }
+        None => picture::idle(&TwoPhase::of(&plan.knobs())),
+    };
+    noted(draw(&board, shown, &scene), results::NOTE)
 }
 
 /// The verdict on each law, and the journal that it is of.

@@ -2,17 +2,81 @@
 //! as the picture that the model has, too.
 
 use super::mail::{Flight, LOSS_SHOWN_MS, Loss as Lost};
+use super::records;
 use super::run::{Phase, Run, Server as Real};
 use super::told::Portrait;
 use crate::cluster::{Action, Line, Node, Power, Protocol, Shelf, Ways};
+use crate::shop::view::board::Board;
 use crate::shop::view::shown::{
     Carries, Choice, Doubt, Link, Lock, Loss, Message, Server, Shown, Slip, Status, Wait,
 };
 use crate::shop::view::since;
 use crate::two_phase_commit::TwoPhaseCommit;
+use crate::two_phase_commit::view::with_phases;
 use kernel::{Model, Span, Time};
+use widgets::diagram::Colour;
 
 type Act = Action<crate::two_phase_commit::rules::TwoPhase>;
+
+/// So many of a file's latest records are searched for those of one order.
+const RECALLED: usize = 64;
+
+/// The servers of a run that has not begun.
+pub fn idle(cluster: &TwoPhaseCommit) -> (Board, Shown) {
+    let (protocol, (state, _)) = (&cluster.protocol, cluster.begin());
+    let server = |(node, of): (Node, _)| Server {
+        name: protocol.name(node),
+        is_client: protocol.is_client(node),
+        power: Power::Up,
+        status: Status { class: "ok", text: "not started".to_owned() },
+        memory: None,
+        log: Vec::new(),
+        unwritten: Vec::new(),
+        written: None,
+        shelves: protocol.shelf(node, of).into_iter().map(uncounted).collect(),
+        menu: Vec::new(),
+    };
+    let shown = Shown {
+        servers: (0..).zip(&state.servers).map(server).collect(),
+        links: links(cluster, None),
+        messages: Vec::new(),
+        losses: Vec::new(),
+        timers: Vec::new(),
+        waits: Vec::new(),
+        locks: Vec::new(),
+        doubts: Vec::new(),
+        sent: 0,
+        forced: 0,
+        summary: "The servers are not started.".to_owned(),
+    };
+    let mut board = with_phases(Board::of(&shown), protocol);
+    for part in &mut board.parts {
+        part.status = (Colour::Soft, "not started".to_owned());
+    }
+    (board, shown)
+}
+
+/// The order that the picture follows, with its records as the files have them.
+pub fn board(run: &Run, shown: &Shown) -> Board {
+    let protocol = &run.cluster.protocol;
+    let files: Vec<_> =
+        run.tally.files.iter().map(|file| records::latest(file, RECALLED)).collect();
+    let names = |node: Node| {
+        let records = files.get(usize::from(node)).into_iter().flatten();
+        records.map(|record| protocol.name_record(record)).collect()
+    };
+    let mut board = with_phases(Board::written(shown, &names), protocol);
+    for (part, records) in board.parts.iter_mut().zip(&files) {
+        part.has_log = !records.is_empty();
+        part.taken = records::taken(records, board.order);
+    }
+    board
+}
+
+/// A stock is refilled after each sale, so its count would seem to say that nothing was sold.
+fn uncounted(shelf: Shelf) -> Shelf {
+    Shelf { left: shelf.left.filter(|left| shelf.is_single || *left <= 0), ..shelf }
+}
 
 /// Everything that the picture shows of a run.
 pub fn shown(run: &Run, now_ms: f64) -> Shown {
@@ -21,7 +85,7 @@ pub fn shown(run: &Run, now_ms: f64) -> Shown {
     let (locks, doubts) = lasting(run, &servers, now_ms);
     let mail = &run.mail;
     Shown {
-        links: links(run),
+        links: links(&run.cluster, Some(run)),
         messages: mail.flights.iter().map(|flight| message(run, flight, now_ms)).collect(),
         losses: mail.losses.iter().filter_map(|lost| loss(lost, now_ms)).collect(),
         timers: Vec::new(),
@@ -66,7 +130,7 @@ fn server(run: &Run, node: Node, of: &Real, now_ms: f64) -> Server {
         log: log.iter().map(Line::from).collect(),
         unwritten: if is_up { unwritten.iter().map(slip).collect() } else { Vec::new() },
         written: None,
-        shelves: shelves.iter().map(Shelf::from).collect(),
+        shelves: shelves.iter().map(Shelf::from).map(uncounted).collect(),
         menu: server_menu(run, node, of),
     }
 }
@@ -132,23 +196,23 @@ fn choice(cluster: &TwoPhaseCommit, action: &Act, label: &str) -> Choice {
     Choice { text: cluster.write_action(action), group: None, label: label.to_owned() }
 }
 
-fn links(run: &Run) -> Vec<Link> {
-    let protocol = &run.cluster.protocol;
+fn links(cluster: &TwoPhaseCommit, run: Option<&Run>) -> Vec<Link> {
+    let protocol = &cluster.protocol;
     let nodes = protocol.nodes();
     let pairs = (0..nodes).flat_map(|a| (a + 1..nodes).map(move |b| (a, b)));
     let link = |(a, b)| {
-        let (carries, action, label) = match run.mail.carries(a, b) {
+        let (carries, action, label) = match run.is_none_or(|run| run.mail.carries(a, b)) {
             true => (Carries::Yes, Action::Cut(a, b, Ways::Both), "Cut"),
             false => (Carries::Cut, Action::Heal(a, b, Ways::Both), "Heal"),
         };
-        let is_fixed = protocol.is_client(b) || run.phase != Phase::Going;
+        let is_fixed = protocol.is_client(b) || run.is_none_or(|run| run.phase != Phase::Going);
         Link {
             a,
             b,
             there: carries,
             back: carries,
             name: [protocol.name(a), " – ", protocol.name(b)].concat(),
-            menu: if is_fixed { Vec::new() } else { vec![choice(&run.cluster, &action, label)] },
+            menu: if is_fixed { Vec::new() } else { vec![choice(cluster, &action, label)] },
         }
     };
     pairs.filter(|(a, b)| protocol.talk(*a, *b)).map(link).collect()

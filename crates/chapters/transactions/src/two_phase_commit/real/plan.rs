@@ -29,7 +29,7 @@ impl Default for Plan {
             presume: 1,
             mistake: 0,
             wire_ms: 100,
-            order_ms: 1_000,
+            order_ms: 2_000,
             loss: 0,
             storm_ms: 0,
         }

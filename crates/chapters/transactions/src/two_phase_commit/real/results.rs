@@ -1,6 +1,7 @@
 //! What is going on, in words and counts, and what the files hold.
 
 use super::picture::span;
+use super::records;
 use super::run::{Phase, Run};
 use super::verdict::Sentence;
 use crate::cluster::{Node, Power, Protocol};
@@ -9,7 +10,14 @@ use lab_kit::measure::numbers::{count, counted};
 use widgets::tag;
 use widgets::tag::Tag;
 
-/// What the panel is about.
+/// What the panel answers.
+pub const QUESTION: &str = "Do real servers still agree on every order when some of them crash?";
+
+/// How to read the picture.
+pub const NOTE: &str =
+    "Each log shows the records of one order. Sold dishes are cooked again, and riders come back.";
+
+/// What is real here.
 pub const INTRODUCTION: &str = "Each server here is a thread of its own (a web worker). It \
      runs the same code as the model and keeps its log in a real file. A crash ends the thread at \
      once, whatever it is doing. A restart reads the file. All messages go through this page: you \
@@ -29,14 +37,14 @@ pub fn story(
     let (tone, words) = match (failed, run, sentence) {
         (Some(why), ..) => ("tone-lost", ["✕ The run failed: ", why, "."].concat()),
         (None, None, _) if is_making => ("soft", "Creating a folder for the logs.".to_owned()),
-        (None, None, _) => ("soft", "Nothing runs yet.".to_owned()),
+        (None, None, _) => ("", "Nothing runs yet. Start the servers and crash one. Then let the model check every step.".to_owned()),
         (None, Some(run), Some(sentence)) => {
             let tone = if sentence.holds() { "tone-ok" } else { "tone-lost" };
             (tone, [&restless(run), sentence.words().as_str()].concat())
         }
         (None, Some(run), None) => tell(run, now_ms),
     };
-    tag!(p, class: ["commit-story ", tone].concat(), role: "status").text(words)
+    tag!(p, class: tone, role: "status").text(words)
 }
 
 /// That it did not come to rest, where it did not.
@@ -71,14 +79,12 @@ fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
         ),
         (None, false) => ("tone-wait", ["✕ Down: ", &down.join(", "), "."].concat()),
         _ if run.is_opening() => ("soft", "The servers are starting.".to_owned()),
-        _ if run.has_trap => (
-            "soft",
-            "Running. The coordinator will crash when all services are in doubt.".to_owned(),
-        ),
-        _ => (
-            "soft",
-            "Running. Crash a server, or let the page crash one every few seconds.".to_owned(),
-        ),
+        _ if run.has_trap => {
+            ("", "Running. The coordinator will crash when all services are in doubt.".to_owned())
+        }
+        _ => {
+            ("", "Running. Crash a server, or let the page crash one every few seconds.".to_owned())
+        }
     }
 }
 
@@ -101,13 +107,12 @@ pub fn figures(run: &Run, now_ms: f64) -> Tag {
     tag!(dl, class: "commit-figures").children(rows.map(row))
 }
 
-/// The ends of the files, as they stand there.
+/// The ends of the files, in words.
 pub fn files(run: &Run) -> Tag {
     let file = |(node, text): (Node, &String)| {
         let lines = text.lines().count();
-        let skipped = lines.saturating_sub(TAIL);
-        let tail = text.lines().enumerate().skip(skipped);
-        let tail = tail.map(|(nth, line)| tag!(li).key(nth).text(line.to_owned()));
+        let say = |record| records::say(&run.cluster.protocol.shop, node, record);
+        let tail = records::latest(text, TAIL).into_iter().map(|record| tag!(li).text(say(record)));
         let head = match lines {
             0 => " · empty".to_owned(),
             n => [" · ", &counted(n as u64, "record")].concat(),
@@ -119,7 +124,7 @@ pub fn files(run: &Run) -> Tag {
                     .text(run.cluster.protocol.name(node))
                     .child(tag!(span, class: "soft").text(head)),
             )
-            .child(tag!(ol, class: "mono").children(tail))
+            .child(tag!(ol).children(tail))
     };
     let files = (0..).zip(&run.tally.files).map(file);
     tag!(section, class: "commit-files", "aria-labelledby": "commit-files-title")
