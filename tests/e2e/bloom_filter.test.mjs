@@ -57,7 +57,6 @@ test("a list has as many false positives as the formula says, and a wrong file n
     return cells.map((cell) => Number(cell.replaceAll(",", "")));
   };
 
-  await panel.getByRole("button", { name: "Try a sample" }).click();
   await says(/for 100,000 names gave .* The formula says 0\.819.* It holds for both filters/);
   assert.deepEqual(await row("Your names called free"), [0, 0]);
   const [counted, expected] = [await row("False positives in a million"), await row("By the formula")];

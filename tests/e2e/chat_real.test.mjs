@@ -122,6 +122,8 @@ test("who is cut off hears what was said meanwhile, and says once what waited", 
     await say(two.page, text);
   }
   await sees(two.page, ["before", "one", "two", "three"]);
+  await panel(two.page).getByRole("group", { name: "The room’s log, up to position 4" }).waitFor();
+  await panel(one.page).getByText("Ada is disconnected at position 1").waitFor();
   wire.plugIn();
   const all = ["before", "one", "two", "three", "from nowhere"];
   await sees(one.page, all);

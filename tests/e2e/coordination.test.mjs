@@ -25,7 +25,7 @@ test("the leader's tab closes, the next one leads, and the third does not wake",
 
   await first.close();
   await says(second, "has n-2 and leads. Wake-ups: 1.");
-  await third.getByText("★ n-2").waitFor();
+  await third.getByRole("img", { name: "n-2: another tab, ★ leads" }).waitFor();
   await says(third, "watches n-2. Wake-ups: 0.");
 
   await second.getByRole("button", { name: "Leave the line" }).click();

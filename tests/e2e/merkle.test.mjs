@@ -15,6 +15,7 @@ test("two CSV files are compared, whatever their order and encoding", async (t) 
   const panel = page.locator(".two-files");
   const load = (side, text, encoding) =>
     panel.getByLabel(`Choose file ${side}`).setInputFiles({ name: `${side}.csv`, mimeType: "", buffer: Buffer.from(text, encoding) });
+  await panel.getByText("Rows: 1 changed, 1 only in A, 1 only in B").waitFor();
   await load("A", "id,item\n1,écrou\n2,bolt\n3,nut\n");
   await load("B", "\ufeffItem;ID\r\n<b>screw;2\r\nécrou;1\r\n", "utf16le");
   await panel.getByText("1 changed, 1 only in A, 0 only in B").waitFor();

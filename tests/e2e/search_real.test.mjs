@@ -40,7 +40,6 @@ async function openPanel() {
 
 test("the sample is ranked, each score is taken apart, and a wrong query says where", async () => {
   const { page, panel, says, first, ask, complaints, close } = await openPanel();
-  await panel.getByRole("button", { name: "Try a sample" }).click();
   await says("Long files were cut into passages");
   await first(/menu\.txt.*ramen 1 time: idf [\d.]+ × tf [\d.]+ = [\d.]+/);
   assert.deepEqual(await violations(page, ".own-texts"), []);

@@ -55,6 +55,8 @@ test("text and bytes cross both ways with their sizes, and echoes are timed", as
   // 17 bytes of UTF-8; a frame of a client also has a mask of four (RFC 6455, section 5.2).
   assert.match(rows[0], /← in[^]*text, 17 B in a frame of 19/);
   assert.match(rows[1], /→ out[^]*text, 17 B in a frame of 23/);
+  const lane = panel(page).getByRole("group", { name: /^The latest messages/ });
+  assert.match(await lane.textContent(), /connection open.*Привет.*\+6 B.*Привет.*\+2 B/);
   await field(page, "Message").fill("48 69 00 FF");
   await button(page, "Send as bytes").click();
   await line(page, "48 69 00 ff").nth(1).waitFor();

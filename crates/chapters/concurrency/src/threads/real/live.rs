@@ -51,14 +51,13 @@ pub struct Live<'a> {
 }
 
 impl Live<'_> {
-    /// Draws it.
-    pub fn draw(self) -> Tag {
+    /// Draws what is going on: in a sentence, and as a picture.
+    pub fn draw(self) -> (Tag, Tag) {
         let (said, tone) = self.said.words();
         let parts = self.job.parts();
         let (done, total) = self.done.unwrap_or_default();
         let progress = tag!(progress, max: parts, value: done, "aria-label": "Parts done");
         let beside = tag!(div, class: "threads-beside")
-            .child(tag!(p, class: tone, role: "status").text(said))
             .child(progress)
             .child(
                 tag!(p, class: "soft")
@@ -66,7 +65,8 @@ impl Live<'_> {
             )
             .child(self.meter())
             .child(strips(self.rows, self.width));
-        tag!(div, class: "threads-live").child(self.product(total)).child(beside)
+        let picture = tag!(div, class: "threads-live").child(self.product(total)).child(beside);
+        (tag!(p, class: tone, role: "status").text(said), picture)
     }
 
     /// What the job makes: a picture, or a number.
@@ -121,7 +121,11 @@ impl Said {
     /// In words, and the class of their role.
     fn words(&self) -> (String, &'static str) {
         match self {
-            Said::Idle => ("Ready.".to_owned(), ""),
+            Said::Idle => (
+                "Ready. Press “Measure”: the page computes the job alone, and then on workers."
+                    .to_owned(),
+                "",
+            ),
             Said::IdleWaits(true) => {
                 ("Ready. Each part waits for the companion’s slow answer.".to_owned(), "")
             }

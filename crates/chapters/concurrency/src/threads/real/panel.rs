@@ -18,9 +18,11 @@ use super::rows::{COUNTS, Row, Step, Way, plan};
 use super::waits;
 use crate::threads::job::{Job, Kind, Size};
 use lab_kit::web::browser::now_ms;
-use lab_kit::web::real::{Heard, PanelContext, isolation_notice};
+use lab_kit::web::real::{Heard, PanelContext, isolation_notice, screen};
 use widgets::tag;
 
+const QUESTION: &str =
+    "How much faster is one job on real threads, and does the page stay responsive?";
 const INTRODUCTION: &str = "One job is cut into parts. First the page’s own thread does all of \
                             them. Then web workers, which are real threads, divide them: each \
                             takes the next part when it has finished the last. Watch the hand of \
@@ -166,11 +168,13 @@ impl Component for Panel {
             rows: &self.rows,
             width: ground.width,
         };
-        tag!(div, class: "threads-real")
-            .child(tag!(p, class: "soft threads-intro").text(INTRODUCTION))
+        let (answer, picture) = live.draw();
+        let controls = tag!(div)
             .child(form.draw())
             .child(tag!(div).maybe(notice))
-            .child(live.draw())
+            .child(tag!(p, class: "soft").text(INTRODUCTION));
+        tag!(div, class: "threads-real")
+            .child(screen(QUESTION, answer, picture, controls))
             .child(report(&self.rows, self.job, self.started, ground))
             .into()
     }

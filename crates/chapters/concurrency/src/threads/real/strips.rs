@@ -11,15 +11,11 @@ const LINE: f64 = 20.0;
 /// Where the bars begin, and the space behind them for the time.
 const LABEL: f64 = 76.0;
 const TIME: f64 = 68.0;
-/// From this width of the panel on the bars stand beside the picture, which takes so much of it.
-const WIDE: u32 = 760;
-const PICTURE: u32 = 520;
 /// The bars grow no longer.
 const WIDTH_MAX: u32 = 560;
 
 /// Draws them. The table has the same numbers, so a reader of the screen needs none of this.
 pub fn strips(rows: &[Row], width: u32) -> Tag {
-    let width = if width >= WIDE { width - PICTURE } else { width };
     let width = f64::from(width.clamp(240, WIDTH_MAX));
     let longest = rows.iter().map(|row| row.wall_ms).fold(1.0, f64::max);
     let scale = (width - LABEL - TIME) / longest;

@@ -28,7 +28,7 @@ pub fn seat(seat: &Seat, props: &SeatProps, on: &Callback<Wish>, now_ms: f64) ->
     // Two people may have one name.
     let label = format!("{}, place {}", seat.client.name, props.slot + 1);
     let log = talk.map(|talk| log(talk, on));
-    tag!(section, class: "chat-seat", "aria-label": label)
+    tag!(section, class: "chat-seat", "aria-label": label, "data-place": props.slot)
         .child(head(seat, props, on))
         .child(state(seat, &props.place, on, now_ms))
         .child(rooms(seat, on))

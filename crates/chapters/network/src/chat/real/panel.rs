@@ -11,16 +11,19 @@ use super::tabs::Keeper;
 use super::verdict::verdict;
 use super::wanted::Wanted;
 use crate::chat::bounds::RoomName;
+use crate::chat::view::observed::{self, Observed};
 use crate::socket::address::{self, Home, ON_THIS_MACHINE};
 use crate::socket::passage::CopyButton;
 use gloo::timers::callback::{Interval, Timeout};
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::download;
-use lab_kit::web::real::PanelContext;
+use lab_kit::web::real::{PanelContext, noted, screen};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+const QUESTION: &str = "Does a real chat lose or repeat a message when a connection breaks?";
+const NOTE: &str = "The log is drawn as far as a member of this page has received it.";
 const INTRODUCTION: &str = "A real chat that runs the rules which the model checks. A companion, \
                             the server of this project, keeps the rooms, or the tabs of your \
                             browser do. A message is pending until it is stored. After a \
@@ -71,6 +74,8 @@ pub enum PanelMsg {
     Room(RoomName),
     /// Whether the user's room has another member.
     Company(bool),
+    /// A member knows this of a room.
+    Observed((RoomName, Observed)),
     /// A person is added.
     Add,
     /// A person is removed.
@@ -94,6 +99,8 @@ pub struct Panel {
     seats: Vec<u32>,
     /// Whether the user's room has another member, on this page or elsewhere.
     has_company: bool,
+    /// What each member knows of the room that it looks at, by its place.
+    observed: [Option<(RoomName, Observed)>; SEATS_MOST as usize],
     first_name: u32,
     record: Record,
     /// When something was last recorded that is not judged yet.
@@ -121,6 +128,7 @@ impl Component for Panel {
             room: lobby(),
             seats: vec![0],
             has_company: false,
+            observed: Default::default(),
             first_name: names::first(),
             record: Record::default(),
             noted_ms: None,
@@ -177,6 +185,10 @@ impl Component for Panel {
                 ctx.props().ground.on_want.emit(self.wanted().write().into());
             }
             PanelMsg::Company(has_company) => self.has_company = has_company,
+            PanelMsg::Observed(observed) => {
+                let slot = observed.1.slot as usize;
+                self.observed[slot] = Some(observed);
+            }
             PanelMsg::Add => self.add(),
             PanelMsg::Remove(slot) => self.seats.retain(|other| *other != slot),
             PanelMsg::Save => {
@@ -210,18 +222,31 @@ impl Component for Panel {
                 .text("◷ Looking for a companion at this page’s address.")
         });
         let class = if ground.width >= 700 { "chat-seats" } else { "chat-seats narrow" };
-        tag!(div, class: "chat-real")
-            .child(tag!(p, class: "soft").text(INTRODUCTION))
+        let members = self.members();
+        let server = if self.place == Some(Place::Tabs) { "One of the tabs" } else { "Companion" };
+        let picture = tag!(div, class: "chat-tiers")
+            .child(tag!(div, class: class).children(seats).maybe(invitation))
+            .child(noted(observed::draw(&members, server, ground.width).into(), NOTE));
+        let controls = tag!(div)
+            .child(tag!(div, class: "row").maybe(more).child(self.copy_link()))
             .child(tag!(div).maybe(waits))
             .child(tag!(div, class: "chat-place").maybe(self.choice.map(|_| self.places(ctx))))
-            .child(tag!(div, class: class).children(seats).maybe(invitation))
-            .child(tag!(div, class: "row").maybe(more).child(self.copy_link()))
+            .child(tag!(p, class: "soft chat-about").text(INTRODUCTION));
+        tag!(div, class: "chat-real")
+            .child(screen(QUESTION, tag!(p).text(answer(&members)), picture, controls))
             .child(verdict(self.judged.as_ref(), &self.record, on_save))
             .into()
     }
 }
 
 impl Panel {
+    /// The members of this page that look at the user's room.
+    fn members(&self) -> Vec<&Observed> {
+        let seated = self.seats.iter().filter(|_| self.place.is_some());
+        let known = seated.filter_map(|slot| self.observed[*slot as usize].as_ref());
+        known.filter(|(room, _)| *room == self.room).map(|(_, member)| member).collect()
+    }
+
     /// The choices of who keeps the rooms.
     fn choices(&self, ground: &PanelContext) -> Vec<(Choice, String)> {
         let beside = ["the companion at ", address::server(&self.home.beside)].concat();
@@ -298,6 +323,7 @@ impl Panel {
         let on_room = if slot == 0 { link.callback(PanelMsg::Room) } else { Callback::noop() };
         let on_company =
             if slot == 0 { link.callback(PanelMsg::Company) } else { Callback::noop() };
+        let on_observed = link.callback(PanelMsg::Observed);
         let on_remove = (slot > 0).then(|| link.callback(move |()| PanelMsg::Remove(slot)));
         let key = match &place {
             Place::Server(address) => [&slot.to_string(), " ", address].concat(),
@@ -306,7 +332,7 @@ impl Panel {
         let (name, room) = (names::name(self.first_name + slot), self.room.clone());
         let is_shown = ctx.props().ground.is_shown;
         html! {
-            <Seat {key} {slot} {place} {name} {room} {is_shown} {on_note} {on_room} {on_company} {on_remove} />
+            <Seat {key} {slot} {place} {name} {room} {is_shown} {on_note} {on_room} {on_company} {on_observed} {on_remove} />
         }
     }
 
@@ -335,6 +361,25 @@ impl Panel {
     fn copy_link(&self) -> Html {
         let text = [&self.home.page, "#/lab/chat?real=", &self.wanted().write()].concat();
         html! { <CopyButton {text} label="Copy the link to this room" /> }
+    }
+}
+
+/// How far the members have received the log, in a sentence.
+fn answer(members: &[&Observed]) -> String {
+    let tail = members.iter().map(|member| member.position()).max().unwrap_or(0);
+    match members.iter().find(|member| !member.is_connected) {
+        _ if tail == 0 => {
+            "Send a message. The server gives it a position in the room’s log.".to_owned()
+        }
+        Some(member) => format!(
+            "{} is disconnected at position {}, and will ask for all that comes after it.",
+            member.name,
+            member.position()
+        ),
+        None if members.iter().all(|member| member.position() == tail) => format!(
+            "Each member on this page has reached position {tail} of the log. Disconnect one, send more, and reconnect."
+        ),
+        None => format!("The log has reached position {tail}, and a member is catching up."),
     }
 }
 

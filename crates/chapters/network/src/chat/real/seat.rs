@@ -10,6 +10,7 @@ use super::record::{Noted, What};
 use super::wish::{Wish, Wrong};
 use crate::chat::bounds::{Name, RoomName, Text};
 use crate::chat::protocol::{Ask, Tell, close};
+use crate::chat::view::observed::{Observed, SLOTS};
 use crate::socket::address::Home;
 use crate::socket::{Backoff, Farewell, Redial, Standing};
 use gloo::timers::callback::Interval;
@@ -47,6 +48,8 @@ pub struct SeatProps {
     pub on_room: Callback<RoomName>,
     /// Called when the member gets company in the room, or is alone again.
     pub on_company: Callback<bool>,
+    /// Called when the member knows something else of the room that it looks at.
+    pub on_observed: Callback<(RoomName, Observed)>,
     /// Removes the seat, where it is not the user's own.
     pub on_remove: Option<Callback<()>>,
 }
@@ -89,6 +92,8 @@ pub struct Seat {
     is_seen: bool,
     /// Whether another member was in the room when the seat was last drawn.
     has_company: bool,
+    /// What `on_observed` was last called with.
+    observed: Option<(RoomName, Observed)>,
     /// Whether its member is to be forgotten.
     is_removed: bool,
     _lock: Option<Held>,
@@ -121,6 +126,7 @@ impl Component for Seat {
             draft: NodeRef::default(),
             is_seen: true,
             has_company: false,
+            observed: None,
             is_removed: false,
             _lock: None,
             is_dirty: true,
@@ -173,6 +179,23 @@ impl Component for Seat {
         let has_company = talk.map_or(self.has_company, |talk| talk.here.len() > 1);
         if std::mem::replace(&mut self.has_company, has_company) != has_company || is_first {
             ctx.props().on_company.emit(has_company);
+        }
+        let is_connected = talk.is_some();
+        let talk = self.client.talk(&self.room);
+        let latest = talk
+            .iter()
+            .flat_map(|talk| talk.said.iter().skip(talk.said.len().saturating_sub(SLOTS)));
+        let observed = Observed {
+            slot: ctx.props().slot,
+            name: self.client.name.to_string(),
+            who: talk.and_then(|talk| talk.who),
+            is_connected,
+            latest: latest.cloned().collect(),
+        };
+        let observed = (self.room.clone(), observed);
+        if self.observed.as_ref() != Some(&observed) {
+            self.observed = Some(observed.clone());
+            ctx.props().on_observed.emit(observed);
         }
     }
 

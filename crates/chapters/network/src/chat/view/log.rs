@@ -65,32 +65,46 @@ fn missed(frame: &Frame<'_, Chat>, layout: &Layout, log: &state::Log) -> Option<
 
 /// The end of a log in so many slots. A tall row has the texts, and the positions below it.
 fn row(log: &state::Log, rect: Rect, slots: usize, is_tall: bool) -> Tag {
-    let first = first_shown(log, slots);
-    let slot = |seq: u64| rect.column((seq - first) as usize, slots, GAP);
-    let cell = Rect { x: 0.0, y: 0.0, ..slot(first) };
-    let below = |cell: Rect, words: String| label(cell.at(0.5, 1.0).moved(0.0, 12.0), words).note();
-    let position = |seq: u64| format!("{}{seq}", if seq < 1_000 { "position " } else { "" });
     let entry = |seq: u64| {
         let mut back = log.entries.iter().rev().skip_while(|entry| entry.at.seq > seq).map(name);
-        let placed = glide(slot(seq).at(0.0, 0.0)).key(seq);
-        let Some(name) = back.next().filter(|_| seq <= log.tail().seq) else {
-            return placed
-                .child(cell.draw("vacant", 6.0))
-                .maybe(is_tall.then(|| below(cell, position(seq))));
-        };
+        let name = back.next().filter(|_| seq <= log.tail().seq)?;
         let is_duplicate = back.take(VIEW).any(|other| other == name);
         let tile = match is_tall {
             true => Tile::new(word(name)).note(text(name)),
             false => Tile::new(format!("{seq}: {}", word(name))),
+        };
+        Some((tile.colour(colour(name.0)), is_duplicate))
+    };
+    entries(first_shown(log, slots), rect, slots, is_tall, &entry)
+}
+
+/// So many slots from a position on. `entry` gives what a position holds, and whether that is a duplicate.
+pub fn entries(
+    first: u64,
+    rect: Rect,
+    slots: usize,
+    is_tall: bool,
+    entry: &dyn Fn(u64) -> Option<(Tile, bool)>,
+) -> Tag {
+    let slot = |seq: u64| rect.column((seq - first) as usize, slots, GAP);
+    let cell = Rect { x: 0.0, y: 0.0, ..slot(first) };
+    let below = |cell: Rect, words: String| label(cell.at(0.5, 1.0).moved(0.0, 12.0), words).note();
+    let position = |seq: u64| format!("{}{seq}", if seq < 1_000 { "position " } else { "" });
+    let one = |seq: u64| {
+        let placed = glide(slot(seq).at(0.0, 0.0)).key(seq);
+        let Some((tile, is_duplicate)) = entry(seq) else {
+            return placed
+                .child(cell.draw("vacant", 6.0))
+                .maybe(is_tall.then(|| below(cell, position(seq))));
         };
         let words = match is_duplicate {
             true => below(cell, "stored twice".to_owned()).colour(Colour::Lost).bold(),
             false => below(cell, position(seq)),
         };
         placed
-            .child(tile.colour(colour(name.0)).draw(cell))
+            .child(tile.draw(cell))
             .maybe(is_tall.then_some(words))
             .maybe(is_duplicate.then(|| spotlight(cell.inset(2.0, 2.0), Colour::Lost)))
     };
-    tag!(g).child(tag!(g).children((first..first + slots as u64).map(entry)))
+    tag!(g).child(tag!(g).children((first..first + slots as u64).map(one)))
 }

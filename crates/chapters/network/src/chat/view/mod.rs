@@ -6,6 +6,7 @@
 mod conversation;
 mod layout;
 mod log;
+pub(super) mod observed;
 mod servers;
 #[cfg(test)]
 mod tests;

@@ -9,7 +9,7 @@ const NAMES: [&str; 2] = ["Reliable and ordered, like TCP", "Unreliable and unor
 
 pub fn draw(trial: &Trial, width: u32) -> Tag {
     let mut canvas = Canvas::of(width);
-    canvas.height = 330.0;
+    canvas.height = canvas.pick(480.0, 330.0);
     let summary = format!("{}: {} {}: {}", NAMES[0], trial.outcome(0), NAMES[1], trial.outcome(1));
     let channel = |nth| channel(trial, nth, canvas, canvas.rect().row(nth, 2, 10.0));
     canvas.svg(summary).children([0, 1].map(channel))

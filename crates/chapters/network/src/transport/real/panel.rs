@@ -5,6 +5,7 @@ use super::peers::{LIFETIME_MS, Peers};
 use super::trial::{BURST, BURST_BYTES, MESSAGES, Trial};
 use gloo::timers::callback::Interval;
 use lab_kit::web::browser::{now_ms, words};
+use lab_kit::web::real::{noted, screen};
 use wasm_bindgen::JsValue;
 use widgets::tag;
 use yew::{Component, Context, Html, Properties};
@@ -16,6 +17,10 @@ const PATIENCE_MS: f64 = 15_000.0;
 /// How long unreliable messages are awaited after the last arrival.
 const GRACE_MS: f64 = 600.0;
 
+const QUESTION: &str = "What does a burst do to a reliable channel, and to an unreliable one?";
+const NOTE: &str = "No packet crosses a real network, and the page cannot see whether the browser resent one. The \
+    holes are mostly messages that expired in the sender’s queue. Both channels share one connection, which runs SCTP \
+    over UDP, not TCP. Delays include the time that this page needs.";
 const NO_CONNECTION: &str = "The two peers could not connect. A firewall, a VPN or a privacy setting may keep \
     this browser from reaching its own address.";
 
@@ -51,7 +56,8 @@ impl Component for Panel {
     type Properties = Props;
 
     fn create(_: &Context<Self>) -> Panel {
-        Panel::default()
+        let status = "Send the same messages on two real channels, and compare what arrives.";
+        Panel { status: status.to_owned(), ..Panel::default() }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -84,28 +90,20 @@ impl Component for Panel {
             BURST.len(),
             BURST_BYTES / 1_000
         );
-        tag!(section, class: "channels")
-            .child(tag!(h2).text("Two WebRTC data channels"))
-            .child(tag!(p).text(format!(
-                "Two real peer connections in this tab send the same {MESSAGES} messages on two channels. No \
-                 server takes part."
-            )))
+        let controls = tag!(div)
             .child(
                 tag!(div, class: "row")
                     .child(button(true, "go", "Send with a burst"))
-                    .child(button(false, "", "Send slowly"))
-                    .child(tag!(p, role: "status").text(self.status.clone())),
+                    .child(button(false, "", "Send slowly")),
             )
-            .child(chart::draw(&self.trial, ctx.props().width))
-            .child(tag!(h3).text("Where the loss comes from"))
-            .child(tag!(p).text(loss))
-            .child(tag!(h3).text("What this does not show"))
-            .child(tag!(p).text(
-                "No packet crosses a real network, and the page cannot see whether the browser resent one. The \
-                 holes are mostly messages that expired in the sender’s queue. Both channels share one connection, \
-                 which runs SCTP over UDP, not TCP. Delays include the time that this page needs.",
-            ))
-            .into()
+            .child(tag!(p, class: "soft").text(format!(
+                "Two real WebRTC peer connections in this tab send the same {MESSAGES} messages on two data channels. \
+                 No server takes part."
+            )))
+            .child(tag!(p, class: "soft").text(loss));
+        let picture = noted(chart::draw(&self.trial, ctx.props().width).into(), NOTE);
+        let answer = tag!(p, role: "status").text(self.status.clone());
+        tag!(div, class: "channels").child(screen(QUESTION, answer, picture, controls)).into()
     }
 }
 
@@ -130,7 +128,12 @@ impl Panel {
         let silence_ms = now_ms - running.heard_ms;
         if is_complete && silence_ms > GRACE_MS {
             self.trial.is_over = true;
-            return Ok(self.end("Done. Both connections are closed."));
+            let (slowest_ms, arrived) =
+                (self.trial.longest_ms(0) as u32, self.trial.readers[1].count);
+            return Ok(self.end(&format!(
+                "Done. The reliable channel delivered all {MESSAGES} messages, the slowest after {slowest_ms} ms. The \
+                 unreliable one delivered {arrived}."
+            )));
         }
         if silence_ms > PATIENCE_MS {
             let has_sent = !self.trial.sent_ms.is_empty();

@@ -5,14 +5,18 @@ use super::talk::{Line, Sum, Way, header};
 use super::trips::{PATIENCE_MS, SERIES, Summary, Trips};
 use crate::socket::address::server;
 use crate::socket::{Connection, Standing, passage};
+use crate::websocket::view::observed::{self, Observed};
+use crate::websocket::way::Party;
 use lab_kit::measure::numbers::{count, counted, duration, measured_duration, stopwatch};
-use lab_kit::web::real::PanelContext;
+use lab_kit::web::real::{PanelContext, noted, screen};
 use web_sys::HtmlInputElement;
 use widgets::bars::{Bar, Histogram};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+const QUESTION: &str = "What does a message cost on a real WebSocket, and who may send first?";
+const NOTE: &str = "The latest messages in their order, each with the bytes that its frame adds.";
 const INTRODUCTION: &str = "A WebSocket from this browser to a server of your choice. Once it is \
                             open, both sides send whenever they like. The echo server sends back \
                             what it receives. The clock server sends first, and every second.";
@@ -25,15 +29,33 @@ pub fn panel(panel: &Panel, ground: &PanelContext, on: &Callback<Wish>, now_ms: 
     // What the user has to do first is shown before the call, and as long as no call succeeds.
     let passage = (!is_up).then(|| passage::notice(&panel.typed.address, &panel.home)).flatten();
     let is_alone = !ground.has_companion && is_off;
-    tag!(div, class: "socket-real")
-        .child(tag!(p, class: "soft").text(INTRODUCTION))
+    let controls = tag!(div)
         .child(tag!(div).maybe(is_alone.then(how_to_start)))
         .child(address(panel, ground, on))
         .child(tag!(div).maybe(passage))
-        .child(story(panel, on, now_ms))
         .child(speak(panel, is_up, on))
-        .child(below(panel, ground, now_ms))
-        .into()
+        .child(tag!(p, class: "soft socket-about").text(INTRODUCTION));
+    let latest = panel.talk.lines.iter().map(|line| Observed {
+        sender: if line.way == Way::Out { Party::Page } else { Party::Server },
+        text: &line.shown,
+        overhead: header(line.bytes, line.way),
+    });
+    let lane = noted(observed::draw(latest, is_up, ground.width).into(), NOTE);
+    let picture = tag!(div).child(lane).child(below(panel, ground, now_ms));
+    let answer = story(panel, on, now_ms).child(tag!(p).text(cost(panel)));
+    tag!(div, class: "socket-real").child(screen(QUESTION, answer, picture, controls)).into()
+}
+
+/// What the frame of the latest message added, or how to get one.
+fn cost(panel: &Panel) -> String {
+    match (panel.talk.lines.front(), panel.redial.standing()) {
+        (Some(line), _) => {
+            let (bytes, added) = (counted(line.bytes as u64, "byte"), header(line.bytes, line.way));
+            format!("The latest message had {bytes}, and its frame added {added}.")
+        }
+        (None, Standing::Off) => "Press “Connect”, and send a message.".to_owned(),
+        (None, _) => String::new(),
+    }
 }
 
 fn how_to_start() -> Tag {
@@ -188,7 +210,7 @@ fn speak(panel: &Panel, is_up: bool, on: &Callback<Wish>) -> Tag {
 
 /// The messages, and how long echoes took.
 fn below(panel: &Panel, ground: &PanelContext, now_ms: f64) -> Tag {
-    let width = ground.width;
+    let width = ground.width.min(860);
     let is_wide = width >= 760;
     let plot = if is_wide { width.saturating_sub(32) * 2 / 5 } else { width };
     let lines = &panel.talk.lines;

@@ -105,16 +105,13 @@ impl<'a> Lane<'a> {
 
     /// A party's icon, name and line.
     fn party(&self, party: Party) -> Tag {
-        let (shape, name) =
-            if party == Party::Page { (Icon::Browser, "page") } else { (Icon::Server, "server") };
         let at = Place::new(self.rect.x + self.canvas.pick(22.0, 17.0), self.y(party));
-        let side = if self.is_large { 36.0 } else { 20.0 };
-        let line = path(&[('M', &[self.axis.x(self.start), at.y]), ('H', &[self.rect.right()])]);
-        let name = label(at.moved(0.0, if self.is_tall { side / 2.0 + 7.0 } else { 0.0 }), name);
-        tag!(g)
-            .child(tag!(path, class: "lifeline", d: line))
-            .maybe(self.is_tall.then(|| icon(shape, at, side)))
-            .child(if self.is_large { name } else { name.note() })
+        lifeline(
+            party,
+            at,
+            (self.axis.x(self.start), self.rect.right()),
+            (self.is_large, self.is_tall),
+        )
     }
 
     /// The times in which the server may send at once: a band between the two lines.
@@ -313,6 +310,24 @@ impl<'a> Lane<'a> {
             tag!(circle, class: ["heard ", &Fill::Solid.class(colour(party))].concat(), cx: on.x, cy: on.y, r: "3"),
         )
     }
+}
+
+/// A party's icon and name at a place, and its line from left to right.
+pub fn lifeline(
+    party: Party,
+    at: Place,
+    (left, right): (f64, f64),
+    (is_large, is_tall): (bool, bool),
+) -> Tag {
+    let (shape, name) =
+        if party == Party::Page { (Icon::Browser, "page") } else { (Icon::Server, "server") };
+    let side = if is_large { 36.0 } else { 20.0 };
+    let line = path(&[('M', &[left, at.y]), ('H', &[right])]);
+    let name = label(at.moved(0.0, if is_tall { side / 2.0 + 7.0 } else { 0.0 }), name);
+    tag!(g)
+        .child(tag!(path, class: "lifeline", d: line))
+        .maybe(is_tall.then(|| icon(shape, at, side)))
+        .child(if is_large { name } else { name.note() })
 }
 
 fn other(party: Party) -> Party {

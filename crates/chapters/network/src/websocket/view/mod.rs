@@ -6,6 +6,7 @@ mod costs;
 mod frames;
 mod handshake;
 mod lane;
+pub(super) mod observed;
 mod table;
 #[cfg(test)]
 mod tests;

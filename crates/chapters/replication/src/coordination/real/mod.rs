@@ -3,10 +3,12 @@
 //! A tab holds a lock with its number as long as it lives: an ephemeral node. It watches the tab ahead by
 //! asking for that tab's lock, which the browser grants when the tab is gone.
 
+use super::view::observed;
 use gloo::timers::callback::Interval;
-use lab_kit::web::real::{PanelContext, Real};
+use lab_kit::web::real::{PanelContext, Real, noted, screen};
 use lab_kit::web::web_lock::{self, Held};
 use lab_kit::{Chunk, chunk};
+use widgets::diagram::Canvas;
 use widgets::tag;
 use yew::{Component, Context, Html, Properties, html};
 
@@ -16,6 +18,10 @@ pub static REAL: Chunk<Real> = chunk!(real_coordination: Real = Real {
     style: include_str!("style.css"),
     work: |_, _| {},
 });
+
+const QUESTION: &str = "Who leads when the leader’s tab closes, and how many tabs wake up?";
+const NOTE: &str = "The browser knows for certain when a tab is gone, so it needs no time-out. The price: a leader that \
+    hangs keeps its lock.";
 
 /// The lock under which a number is taken, and the key of the last number in the browser's storage.
 const SEQUENCE: &str = "faultline-election";
@@ -130,7 +136,7 @@ impl Component for Panel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (own, wakeups) = (self.number().unwrap_or(0), self.wakeups);
         let status = match self.role {
-            Role::Outside => "This tab is not in the line.".to_owned(),
+            Role::Outside => "This tab is not in the line. Join, open two more tabs, and then close the leader.".to_owned(),
             Role::Joining => "This tab takes a number.".to_owned(),
             Role::Watches(ahead) => {
                 format!("This tab has n-{own} and watches n-{ahead}. Wake-ups: {wakeups}.")
@@ -140,25 +146,26 @@ impl Component for Panel {
                 "The browser gives this page no Web Locks. They need HTTPS or localhost, and site data must be allowed.".to_owned()
             }
         };
-        let place = |(nth, number): (usize, &u64)| {
-            let (star, role) = if nth == 0 { ("★ ", "leads") } else { ("", "waits") };
-            let whose = if *number == own { "this tab " } else { "another tab " };
-            tag!(li)
-                .child(tag!(strong).text(format!("{star}n-{number} ")))
-                .text([whose, role].concat())
-        };
         let toggle = tag!(button, class: "go")
             .clicked(ctx.link().callback(|_| Msg::Toggle))
             .text(if self.node.is_some() { "Leave the line" } else { "Join the line" });
         let another = tag!(a, class: "button", href: ["#/lab/coordination?real=", JOIN].concat(), target: "_blank");
-        tag!(div, class: "tab-line")
-            .child(tag!(p).text("Your browser's tabs elect a leader, without a server. Each tab holds a Web Lock with its \
-                number, and the browser releases that lock when the tab closes. Join, open two more tabs, then close the leader."))
+        let controls = tag!(div)
             .child(tag!(div, class: "row").child(toggle).child(another.text("Open another tab")))
-            .child(tag!(p, role: "status").text(status))
-            .child(tag!(ol, "aria-label": "The line").children(self.line.iter().enumerate().map(place)))
-            .child(tag!(p).text("The browser knows for certain when a tab is gone, so it needs no time-out. \
-                The price: a leader that hangs keeps its lock."))
+            .child(tag!(p, class: "soft").text(
+                "Your browser’s tabs elect a leader, without a server. Each tab holds a Web Lock with its number, \
+                 and the browser releases that lock when the tab closes.",
+            ));
+        let watched = if let Role::Watches(ahead) = self.role { Some(ahead) } else { None };
+        let picture = observed::draw(
+            &self.line,
+            self.number(),
+            watched,
+            Canvas::of(ctx.props().ground.width),
+        );
+        let answer = tag!(p, role: "status").text(status);
+        tag!(div, class: "tab-line")
+            .child(screen(QUESTION, answer, noted(picture.into(), NOTE), controls))
             .into()
     }
 }

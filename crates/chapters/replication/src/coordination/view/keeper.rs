@@ -129,7 +129,7 @@ fn node(layout: &Layout, entry: &Entry, is_first: bool, rect: Rect) -> Tag {
 }
 
 /// A bow with a word, from one node to another that is so many places away.
-fn bow(layout: &Layout, from: Rect, to: Rect, far: usize, word: &str, colour: Colour) -> Tag {
+pub fn bow(layout: &Layout, from: Rect, to: Rect, far: usize, word: &str, colour: Colour) -> Tag {
     let side = if to.x < from.x { 1.0 } else { -1.0 };
     let (start, end) = (0.5 - 0.2 * side, 0.5 + (0.3 - 0.1 * far as f64) * side);
     let up = (0.0, -layout.canvas.pick(30.0, 20.0) - 4.0 * far as f64);

@@ -2,6 +2,7 @@
 
 mod brokers;
 mod keeper;
+pub(super) mod observed;
 
 use super::model::Coordination;
 use super::words::KEEPER;

@@ -4,7 +4,7 @@ use super::list::BYTES_MAX;
 use super::study::Outcome;
 use super::{draw, work};
 use js_sys::Array;
-use lab_kit::web::real::{Heard, Hired, PanelContext};
+use lab_kit::web::real::{Heard, Hired, PanelContext, screen};
 use lab_kit::web::table::{Change, Chosen, Shown};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -14,7 +14,8 @@ use widgets::tag::Tag;
 use yew::html::{Scope, ondragover, ondrop};
 use yew::prelude::*;
 
-const INTRODUCTION: &str = "Does the formula hold for your names? Choose a text file with one name on each line, or a \
+const QUESTION: &str = "Does a real filter give as many false positives as the formula says?";
+const INTRODUCTION: &str = "Choose a text file with one name on each line, or a \
                             CSV file. It may have a million names and 64 MiB. It is read in this tab, and sent \
                             nowhere.";
 
@@ -57,7 +58,8 @@ impl Component for Panel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Panel {
+    fn create(ctx: &Context<Self>) -> Panel {
+        ctx.link().send_message(Msg::Open(Source::Sample));
         Panel { numbers: NUMBERS.map(|(_, first, _)| Some(first)), ..Panel::default() }
     }
 
@@ -80,13 +82,14 @@ impl Component for Panel {
             .map(|outcome| draw::outcome(outcome, &source, ctx.props().context.width));
         let shown = self.shown.as_ref().filter(|_| !matches!(self.source, Some(Source::Sample)));
         let preview = shown.map(|it| it.draw("the list", &ctx.link().callback(Msg::Change)));
-        tag!(section, class: "bloom-list", "aria-labelledby": "bloom-list-title")
-            .child(tag!(h2, id: "bloom-list-title").text("Your own list of names"))
+        let controls = tag!(div)
+            .child(tag!(h2).text("Your own list of names"))
             .child(tag!(p, class: "soft").text(INTRODUCTION))
             .child(self.form(ctx.link()))
-            .child(tag!(div).maybe(preview))
-            .child(tag!(p, class: "answer", role: "status").text(self.status.clone()))
-            .child(tag!(div).maybe(result))
+            .child(tag!(div).maybe(preview));
+        let answer = tag!(p, role: "status").text(self.status.clone());
+        tag!(div, class: "bloom-list")
+            .child(screen(QUESTION, answer, tag!(div).maybe(result), controls))
             .into()
     }
 }

@@ -7,7 +7,7 @@ use super::tree::Shape;
 use super::view::nodes::Nodes;
 use js_sys::Array;
 use lab_kit::measure::numbers::count as number;
-use lab_kit::web::real::{Heard, Hire, Hired, PanelContext, Real};
+use lab_kit::web::real::{Heard, Hire, Hired, PanelContext, Real, screen};
 use lab_kit::web::table::{Change, Chosen, Shown};
 use lab_kit::{Chunk, chunk};
 use web_sys::{File, HtmlInputElement};
@@ -18,6 +18,8 @@ use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 
 pub static REAL: Chunk<Real> =
     chunk!(real_merkle: Real = Real { panel, style: include_str!("style.css"), work });
+
+const QUESTION: &str = "How many hashes does it take to find the rows in which two files differ?";
 
 fn panel(ground: &PanelContext) -> Html {
     html!(<Panel hire={ground.hire} />)
@@ -31,6 +33,7 @@ struct Props {
 #[derive(Default)]
 struct Panel {
     files: [Option<File>; 2],
+    is_sample: bool,
     chosen: [Chosen; 2],
     shown: [Option<Shown>; 2],
     options: Options,
@@ -52,7 +55,8 @@ impl Component for Panel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Panel {
+    fn create(ctx: &Context<Self>) -> Panel {
+        ctx.link().send_message(Msg::Sample);
         Panel::default()
     }
 
@@ -70,11 +74,16 @@ impl Component for Panel {
                 return true;
             }
             Msg::Open(side, file) => {
+                if self.is_sample {
+                    *self = Panel::default();
+                }
                 (self.files[side], self.chosen[side]) = (Some(file), Chosen::default());
                 self.shown = Default::default();
                 self.reset_columns();
             }
-            Msg::Sample => *self = Panel { files: [0, 1].map(sample), ..Panel::default() },
+            Msg::Sample => {
+                *self = Panel { files: [0, 1].map(sample), is_sample: true, ..Panel::default() }
+            }
             Msg::Change(side, change) => {
                 let Some(shown) = &self.shown[side] else { return false };
                 self.chosen[side].change(change, shown);
@@ -117,7 +126,7 @@ impl Component for Panel {
             _ if self.worker.is_some() => ("", "Comparing…".to_owned()),
             Some(Ok(report)) => ("", headline(report)),
             Some(Err(why)) => ("error", why.clone()),
-            None => ("", String::new()),
+            None => ("", "Choose both files.".to_owned()),
         };
         let report = self.outcome.iter().flatten().next();
         let preview = |(side, file): (usize, &str)| {
@@ -132,14 +141,15 @@ impl Component for Panel {
             )
         };
         let previews = ["file A", "file B"].into_iter().enumerate().filter_map(preview);
-        tag!(div, class: "two-files")
-            .child(tag!(p).text(
+        let controls = tag!(div)
+            .child(tag!(p, class: "found").text(
                 "Compare two CSV files with Merkle trees. The order of rows and columns does not matter. \
                  Cells are compared as text, without their padding. You can then compare numbers by value, or ignore columns."))
             .child(form)
-            .maybe(report.map(|report| self.settings(report, ctx)))
-            .child(tag!(p, role: "status", class: class).text(status))
-            .maybe(report.map(details))
+            .maybe(report.map(|report| self.settings(report, ctx)));
+        let answer = tag!(p, role: "status", class: class).text(status);
+        tag!(div, class: "two-files")
+            .child(screen(QUESTION, answer, tag!(div).maybe(report.map(details)), controls))
             .child(tag!(div, class: "previews").children(previews))
             .into()
     }

@@ -2,7 +2,7 @@
 
 use js_sys::Array;
 use lab_kit::measure::numbers;
-use lab_kit::web::real::{Heard, Hired, PanelContext};
+use lab_kit::web::real::{Heard, Hired, PanelContext, screen};
 use wasm_bindgen::JsValue;
 use web_sys::File;
 use widgets::tag;
@@ -14,6 +14,7 @@ use super::form::{self, Input};
 use super::messages::{Answer, Question, Reply, Summary, decode, encode};
 use super::{results, sample, summary};
 
+const QUESTION: &str = "Which passages does a real index find for a query, and in which order?";
 const INTRODUCTION: &str = "Search your own text files with the index of this lab. A worker builds the index in this \
                             tab, and nothing is sent anywhere.";
 
@@ -59,7 +60,8 @@ impl Component for Panel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Panel {
+    fn create(ctx: &Context<Self>) -> Panel {
+        ctx.link().send_message(Msg::Input(Input::Files(Vec::new())));
         let question = Question { query: String::new(), formula: 0, hits: PAGE };
         Panel {
             jobs: 0,
@@ -102,13 +104,15 @@ impl Component for Panel {
         let progress = self.pending.as_ref().map(|(_, percent)| form::progress(*percent, &input));
         let indexed = self.ready.as_ref().map(|(_, summary)| summary::indexed(summary));
         let search = self.ready.as_ref().map(|(job, summary)| self.search(ctx, job, summary));
-        tag!(section, class: "own-texts", "aria-labelledby": "own-texts-title")
-            .child(tag!(h2, id: "own-texts-title").text("Your own texts"))
+        let controls = tag!(div)
+            .child(tag!(h2).text("Your own texts"))
             .child(tag!(p, class: "soft").text(INTRODUCTION))
             .child(form::files(&input).child(tag!(div, class: "indexing").maybe(progress)))
             .child(summary::sentences(tag!(div, class: "error", role: "alert"), &self.problems))
-            .child(tag!(div, class: "indexed", role: "status").maybe(indexed))
-            .child(tag!(div).maybe(search))
+            .child(tag!(div, class: "indexed", role: "status").maybe(indexed));
+        let answer = tag!(div, class: "answer", role: "status").child(self.verdict());
+        tag!(div, class: "own-texts")
+            .child(screen(QUESTION, answer, tag!(div).maybe(search), controls))
             .into()
     }
 }
@@ -167,6 +171,10 @@ impl Panel {
             Some(Reply::Progress(percent)) => self.pending = Some((job, percent)),
             Some(Reply::Indexed(summary)) if summary.files == 0 => self.problems = summary.left_out,
             Some(Reply::Indexed(summary)) => {
+                let was_sample = self.ready.as_ref().is_some_and(|it| it.0.files.is_empty());
+                if was_sample && !job.files.is_empty() {
+                    self.question.query.clear();
+                }
                 if job.files.is_empty() && self.question.query.is_empty() {
                     self.question.query = sample::QUERIES[0].to_owned();
                 }
@@ -198,15 +206,18 @@ impl Panel {
         Ok(())
     }
 
-    fn search(&self, ctx: &Context<Self>, job: &Job, summary: &Summary) -> Tag {
-        let examples: &[&str] = if job.files.is_empty() { &sample::QUERIES } else { &[] };
-        let verdict = match &self.answer {
-            Some(Ok(answer)) => {
+    fn verdict(&self) -> Tag {
+        match (&self.answer, &self.ready) {
+            (Some(Ok(answer)), Some((_, summary))) => {
                 tag!(p).text(results::verdict(answer, summary, &self.question.query))
             }
-            Some(Err(why)) => tag!(p, class: "error").text(why.clone()),
-            None => tag!(p),
-        };
+            (Some(Err(why)), _) => tag!(p, class: "error").text(why.clone()),
+            _ => tag!(p),
+        }
+    }
+
+    fn search(&self, ctx: &Context<Self>, job: &Job, summary: &Summary) -> Tag {
+        let examples: &[&str] = if job.files.is_empty() { &sample::QUERIES } else { &[] };
         let answer = self.answer.as_ref().and_then(|answer| answer.as_ref().ok());
         let more =
             answer.filter(|it| it.hits.len() < HITS_MAX.min(it.matches.passages as usize)).map(
@@ -219,7 +230,6 @@ impl Panel {
                 examples,
                 &ctx.link().callback(Msg::Input),
             ))
-            .child(tag!(div, class: "answer", role: "status").child(verdict))
             .child(tag!(div).maybe(answer.map(results::results)))
             .child(tag!(div).maybe(more))
             .child(summary::method(summary))

@@ -7,7 +7,7 @@ use super::worker::{Report, opening};
 use crate::caching::Strategy;
 use gloo::timers::callback::Interval;
 use lab_kit::web::browser::{now_ms, random_id, words};
-use lab_kit::web::real::{Heard, Hired, PanelContext};
+use lab_kit::web::real::{Heard, Hired, PanelContext, noted, screen};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
@@ -19,6 +19,8 @@ const TICK_MS: u32 = 1_000 / RATE;
 const DRAW_MS: f64 = 80.0;
 /// The number of kills in a series.
 const SERIES: u32 = 5;
+
+const QUESTION: &str = "How many acknowledged writes does a real cache lose when it is killed?";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -64,7 +66,8 @@ impl Component for Panel {
     fn create(_: &Context<Self>) -> Panel {
         // A browser without IndexedDB says so at the first start.
         spawn_local(async { _ = database::sweep().await });
-        let (strategy, status) = (Strategy::WriteBack, String::new());
+        let (strategy, status) =
+            (Strategy::WriteBack, "Start a worker, and kill it while the page writes.".to_owned());
         Panel { strategy, round: None, life: None, series: 0, counted: Vec::new(), status }
     }
 
@@ -95,21 +98,20 @@ impl Component for Panel {
             .child(tag!(label).text("Strategy of the worker").child(select))
             .child(one)
             .child(series);
-        tag!(section, class: "caching-real")
-            .child(tag!(h2).text("Kill a real cache"))
-            .child(tag!(p).text(format!(
-                "A worker is the cache, and this browser’s IndexedDB is the database. The page sends {RATE} writes a \
-                 second. After the kill, it looks for each acknowledged write in the database."
-            )))
-            .child(controls)
-            .child(tag!(p, role: "status").text(self.status.clone()))
-            .child(draw::picture(self.round.as_ref(), &self.counted, ctx.props().context.width))
-            .child(tag!(p, class: "soft").text(format!(
-                "Worker, kill and database are real, and the writes are made up. The worker stores with the model’s \
-                 code, and has its own code for when to acknowledge. Write-back flushes every T = {FLUSH_MS} ms. The \
-                 formula assumes a kill at a random instant, a flush that takes no time, and a tab that stays in \
-                 front. Single kills differ widely from it. Each database is deleted afterwards."
-            )))
+        let controls = tag!(div).child(controls).child(tag!(p, class: "soft").text(format!(
+            "A worker is the cache, and this browser’s IndexedDB is the database. The page sends {RATE} writes a \
+             second. After the kill, it looks for each acknowledged write in the database."
+        )));
+        let note = format!(
+            "Worker, kill and database are real, and the writes are made up. The worker stores with the model’s \
+             code, and has its own code for when to acknowledge. Write-back flushes every T = {FLUSH_MS} ms. The \
+             formula assumes a kill at a random instant, a flush that takes no time, and a tab that stays in \
+             front. Single kills differ widely from it. Each database is deleted afterwards."
+        );
+        let picture = draw::picture(self.round.as_ref(), &self.counted, ctx.props().context.width);
+        let answer = tag!(p, role: "status").text(self.status.clone());
+        tag!(div, class: "caching-real")
+            .child(screen(QUESTION, answer, noted(picture.into(), note), controls))
             .into()
     }
 }

@@ -7,7 +7,7 @@ use super::message::KEYS;
 use super::picture::{self, Activity, Board, Database, Desk, Layout, Note, Timer};
 use gloo::timers::callback::Timeout;
 use kernel::Span;
-use lab_kit::web::real::{PanelContext, Real};
+use lab_kit::web::real::{PanelContext, Real, screen};
 use lab_kit::{Chunk, chunk};
 use shared::{News, Shared, TIMEOUT, Tab, WORK};
 use wasm_bindgen_futures::spawn_local;
@@ -37,6 +37,8 @@ const WHAT_IS_REAL: [&str; 4] = [
     "The picture sees a closed tab at once, but the queue only waits for the time-out.",
     "Keep one worker running: the queue starts over when its last worker has gone.",
 ];
+
+const QUESTION: &str = "Is a message lost when its worker dies in the middle of the work?";
 
 #[derive(PartialEq, Properties)]
 struct Props {
@@ -108,17 +110,13 @@ impl Component for Panel {
         } else {
             "Open another tab"
         });
-        tag!(div, class: "queue-tabs")
-            .child(
-                tag!(div, class: "steer")
-                    .child(
-                        tag!(div, class: "row").child(toggle).maybe(is_running.then_some(another)),
-                    )
-                    .child(tag!(p, role: "status").text(self.advice())),
-            )
-            .child(self.picture(Canvas::of(ctx.props().ground.width)))
-            .child(tag!(div, class: "remarks").children(WHAT_IS_REAL.map(|it| tag!(p).text(it))))
-            .into()
+        let controls = tag!(div)
+            .child(tag!(div, class: "row").child(toggle).maybe(is_running.then_some(another)))
+            .children(WHAT_IS_REAL.map(|it| tag!(p, class: "soft").text(it)));
+        let picture = tag!(div, class: "real-figure")
+            .child(self.picture(Canvas::of(ctx.props().ground.width)));
+        let answer = tag!(p, role: "status").text(self.advice());
+        tag!(div, class: "queue-tabs").child(screen(QUESTION, answer, picture, controls)).into()
     }
 
     fn destroy(&mut self, _: &Context<Self>) {

@@ -52,7 +52,7 @@ fn lack(outcome: &Outcome) -> String {
              seconds since 1970."
         }
         (false, true, _) => {
-            "This log names no clients. If one of its fields is the client, choose it below."
+            "This log names no clients. If one of its fields is the client, choose it as “Client field”."
         }
         (false, false, true) => "No line of this file looks like a request of an access log.",
         (false, false, false) => "This file has no requests.",

@@ -7,7 +7,7 @@ use crate::limits::Algorithm;
 use cache_sim::trace::Choice;
 use js_sys::Array;
 use lab_kit::measure::numbers::count;
-use lab_kit::web::real::{Heard, Hired, PanelContext};
+use lab_kit::web::real::{Heard, Hired, PanelContext, screen};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{File, HtmlInputElement};
@@ -16,7 +16,8 @@ use widgets::tag::Tag;
 use yew::html::{Scope, ondragover, ondrop};
 use yew::prelude::*;
 
-const INTRODUCTION: &str = "Which clients would a limit have refused? Choose the access log of a web server or proxy, \
+const QUESTION: &str = "Which clients of an access log would a limit have refused?";
+const INTRODUCTION: &str = "Choose the access log of a web server or proxy, \
                             as text or JSON lines, also as .gz. It is read in this tab, and nothing is sent anywhere.";
 
 /// The label, the first value and the greatest value of each number.
@@ -56,7 +57,8 @@ impl Component for Panel {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Panel {
+    fn create(ctx: &Context<Self>) -> Panel {
+        ctx.link().send_message(Msg::Open(None));
         let numbers = NUMBERS.map(|(_, first, _)| Some(first));
         Panel {
             log: None,
@@ -88,12 +90,13 @@ impl Component for Panel {
                 .child(reading::draw(outcome, title, &self.choice, &link.callback(Msg::Choose)))
                 .maybe(judged)
         });
-        tag!(section, class: "limited-log", "aria-labelledby": "limited-log-title")
-            .child(tag!(h2, id: "limited-log-title").text("Your own access log"))
+        let controls = tag!(div)
+            .child(tag!(h2).text("Your own access log"))
             .child(tag!(p, class: "soft").text(INTRODUCTION))
-            .child(self.form(link))
-            .child(tag!(p, class: "answer", role: "status").text(self.status.clone()))
-            .child(tag!(div).maybe(result))
+            .child(self.form(link));
+        let answer = tag!(p, role: "status").text(self.status.clone());
+        tag!(div, class: "limited-log")
+            .child(screen(QUESTION, answer, tag!(div).maybe(result), controls))
             .into()
     }
 }
