@@ -1,7 +1,9 @@
 //! The tabs below a lab's picture.
 
 pub mod check;
+mod illustration;
 pub mod lesson;
 pub mod many;
+pub mod question;
 pub mod real;
 pub mod scope;

@@ -6,8 +6,8 @@ use crate::check::small::Small;
 use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
 use crate::chunk::{Chunk, Missing};
-use crate::guide::{Guide, Scenario};
-use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
+use crate::guide::{Guide, Practice, Scenario};
+use crate::lab::declaration::{Card, Illustration, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
 use crate::question::Questions;
@@ -45,6 +45,8 @@ pub struct Entry {
     pub lesson: Lesson,
     /// Story, challenges, and what comes after them.
     pub guide: Guide,
+    /// Titles, and the words of goals.
+    pub practice: Practice,
     /// What the tabs *Check* and *Many runs* ask.
     pub questions: Questions,
     /// What the lab claims of itself; empty in a page.
@@ -83,7 +85,12 @@ pub struct Entry {
     pub listed_knobs: &'static [Knob],
     #[doc(hidden)]
     pub has_messages: bool,
-    pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
+    #[doc(hidden)]
+    pub illustrations: &'static [Illustration],
+    #[doc(hidden)]
+    pub choices: &'static [(&'static str, &'static [&'static str])],
+    #[doc(hidden)]
+    pub zeros: &'static [(&'static str, &'static str)],
     scenario: Scenario,
     build: Build,
     searcher: Searcher,
@@ -180,8 +187,11 @@ impl Entry {
             ways: L::WAYS,
             lesson: L::LESSON,
             guide: L::GUIDE,
+            practice: L::PRACTICE,
             questions: L::QUESTIONS,
+            illustrations: L::ILLUSTRATIONS,
             choices: L::CHOICES,
+            zeros: L::ZEROS,
             scenario: L::SCENARIO,
             trials: if cfg!(target_arch = "wasm32") { &[] } else { L::TRIALS },
             counts: L::COUNTS,

@@ -46,10 +46,12 @@ impl Lab for MyLab {
     const KNOBS: &'static [Knob] = MyLab::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &[(&str, &str)] = &[(
         "twice",
         "The client resends before the answer arrives, and the server charges each copy.",

@@ -26,8 +26,17 @@ const STORY: &[Stop] = &[
 pub const TRIES: &[Stop] = &[Stop::new(
     &[From("careful&timeout=500"), Rest],
     Figure("sent"),
-    "Make the time-out shorter than a round trip. Every payment is sent twice.",
+    "The time-out is shorter than a round trip. Watch the client send every payment twice.",
 )];
+
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &["A short time-out"],
+    &[
+        ("Charge twice", &[]),
+        ("Charge once", &[]),
+        ("No needless resend", &["At most 4 requests are sent"]),
+    ],
+);
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {

@@ -24,6 +24,12 @@ impl Lab for IdSchemes {
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("keeps", &["its numbers on disk", "its numbers in memory"]),
+        ("random-bits", &["as the standard says", "8", "4", "2"]),
+    ];
+    const ZEROS: &[(&str, &str)] =
+        &[("request-every", "requests only by hand"), ("repair", "no automatic repair")];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "one writer and one shard, during the first second",
         preset: Some("hurried-shard"),
@@ -46,10 +52,12 @@ impl Lab for IdSchemes {
          long before the central server is back.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;

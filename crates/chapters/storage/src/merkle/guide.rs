@@ -49,17 +49,18 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("anywhere"), Rest],
         Figure("hashes"),
-        "Miss ten scattered writes among 32,768 keys. One would cost 31 hashes, and ten cost about 240.",
+        "A replica misses ten scattered writes among 32,768 keys. Watch the hashes: one write would cost 31, and \
+         ten cost about 240.",
     ),
     Stop::new(
         &[From("neighbours"), Rest],
         Figure("hashes"),
-        "Miss ten neighbouring writes. They share a path, and cost only about 50 hashes.",
+        "A replica misses ten neighbouring writes. Watch them share a path: they cost only about 50 hashes.",
     ),
     Stop::new(
         &[From("xor"), Rest],
         Law(SOUND),
-        "Leave the keys out of the hashes. Look for two keys that still differ below an equal hash.",
+        "These hashes leave the keys out. Look for two keys that still differ below an equal hash.",
     ),
     Stop::new(
         &[From("million"), Tab("real")],
@@ -67,6 +68,20 @@ pub const TRIES: &[Stop] = &[
         "Compare two CSV files of your own. See which rows differ, and how few hashes found them.",
     ),
 ];
+
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Scattered differences",
+        "Neighbouring differences",
+        "Hashes without keys",
+        "Your own two files",
+    ],
+    &[
+        ("Few hashes", &["At most 35 hashes are compared", "At most 10 keys are sent"]),
+        ("Hide a write", &[]),
+        ("Far apart", &["The hashes need at most 8 round trips", "At most 60 hashes are compared"]),
+    ],
+);
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {

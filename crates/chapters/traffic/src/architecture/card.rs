@@ -27,7 +27,7 @@ macro_rules! real {
 
 lab_kit::presets! { Design::KNOBS;
     "small", "Ten million users", real!("database-cores=2&shards=2&seed=1"),
-        "Three servers, a cache and two shards serve 810 requests a second. Press a part to size it or to kill it.";
+        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a part to size it or to kill it.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
         "The example of the estimation sheet: 20,255 requests a second, and 625 GB of cache on nine machines.";
@@ -127,6 +127,42 @@ impl Lab for Architecture {
         ),
     };
     const KNOBS: &'static [Knob] = Design::KNOBS;
+    const CHOICES: &[(&str, &[&str])] = &[
+        (
+            "fault",
+            &[
+                "none",
+                "CDN",
+                "rate limiter",
+                "load balancer",
+                "server",
+                "cache",
+                "database",
+                "queue",
+                "worker",
+                "each in turn",
+                "each but the balancer",
+            ],
+        ),
+        (
+            "policy",
+            &[
+                "round robin",
+                "weighted round robin",
+                "IP hash",
+                "least connections",
+                "weighted least connections",
+                "random",
+                "best of two",
+                "best of three",
+            ],
+        ),
+        ("fan-out", &["on write", "on read", "hybrid"]),
+        ("cure", &["none", "back-off with jitter", "retry budget", "circuit breaker"]),
+        ("mistake", &["none", "write-back cache", "queue only in memory", "no idempotency keys"]),
+        ("warm-up", &["by the clock", "by its misses"]),
+    ];
+    const ZEROS: &[(&str, &str)] = &[("limit", "no rate limiter"), ("autoscale", "no autoscaler")];
     const EDITED_KNOBS: usize = SHEET_KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
@@ -136,10 +172,12 @@ impl Lab for Architecture {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
+    const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
+    const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[

@@ -66,27 +66,32 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("office"), Reaches("longest", 10.0)],
         FIRST,
-        "Hash the address when half of the users share one proxy. Server 1 gets most of the requests.",
+        "The balancer hashes the address, and half of the users share one proxy. Watch server 1 get most of the \
+         requests.",
     ),
     Stop::new(
         &[From("sleeping"), Reaches("longest", 6.0)],
         Look::Law(BUSIEST),
-        "Add a new server beside three with sleeping connections. Requests queue there while the others are idle.",
+        "A new server stands beside three with sleeping connections. Watch requests queue there while the others \
+         are idle.",
     ),
     Stop::new(
         &[From("by-hand&cues=Sget"), Said("sends GET 1"), Do("crash 1"), Judged(SAVED)],
         Look::Named("server 2"),
-        "Crash a server while a GET is on its way. The balancer tries another server, and the client gets its answer.",
+        "A server crashes while a GET is on its way. Watch the balancer try another server, so that the client \
+         gets its answer.",
     ),
     Stop::new(
         &[From("by-hand"), Said("carries out"), Do("crash 1"), Judged(UNSURE)],
         Look::Law(ONCE),
-        "Crash a server that works on a POST. The balancer must not resend it, so the client gets an error.",
+        "A server crashes while it works on a POST. The balancer must not resend it. Watch the client get an \
+         error.",
     ),
     Stop::new(
         &[From("crash&policy=ip-hash&mistake=hash-modulo"), Said("2 out"), Skip, Judged(STICKY)],
         Look::Law(STICKY),
-        "Take the hash modulo the number of healthy servers. After a crash, clients of other servers move too.",
+        "The hash is taken modulo the number of healthy servers, and one crashes. Watch clients of other servers \
+         move too.",
     ),
     Stop::new(
         &[
@@ -97,6 +102,22 @@ pub const TRIES: &[Stop] = &[
         "Measure one, two and three choices at 90 % load. Mitzenmacher’s formula gives 10, 2.614 and 2.028 seconds.",
     ),
 ];
+
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Many users behind one proxy",
+        "Sleeping connections",
+        "A crash during a GET",
+        "A crash during a POST",
+        "Hashing by modulo",
+        "The power of two choices",
+    ],
+    &[
+        ("Pay twice", &[]),
+        ("Stop the errors", &["At most 15 requests fail"]),
+        ("Old counts, slow server", &["The mean response time is at most 5 s"]),
+    ],
+);
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {

@@ -52,8 +52,8 @@ const STORY: &[Stop] = &[
             From("one-order&riders=0&stock=1&mistake=one-try"),
             Said("refuses"),
             Skip,
-            Said("undo 1 sent"),
-            Lose("undo 1"),
+            Said("undo order 1 sent"),
+            Lose("undo order 1"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
         "A compensation can also be lost. This coordinator sends it only once. The order stays \
@@ -62,9 +62,9 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("one-order&riders=0&stock=1"),
-            Said("undo 1 sent"),
+            Said("undo order 1 sent"),
             Skip,
-            Lose("undo 1"),
+            Lose("undo order 1"),
             Said("Order 1 is refused"),
         ],
         Look::Stage,
@@ -84,25 +84,25 @@ pub(super) const TRIES: &[Stop] = &[
             Said("lost"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "Crash the DeliveryService during an order. No lock is held, but the order stays half done \
-         until you restart the service.",
+        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you \
+         restart the service.",
     ),
     Stop::new(
         &[From("one-order&style=choreographed&services=3&refusals=0"), Rest],
         Look::Stage,
-        "Use choreography. Each service tells the next one, and the coordinator leads only the \
-         first step.",
+        "This saga uses choreography. Watch each service tell the next one. The coordinator leads only the first \
+         step.",
     ),
     Stop::new(
         &[From("keyless"), Judged(STEPS_ONCE)],
         Look::Stage,
-        "Leave out the idempotency key. A request is resent, and the service takes a second dish.",
+        "A request is resent without an idempotency key. Watch the service take a second dish.",
     ),
     Stop::new(
         &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "Let a compensation overtake its step. The service keeps no tombstone, so it takes a dish \
-         for a cancelled order.",
+        "A compensation overtakes its step, and the service keeps no tombstone. Watch it take a dish for a \
+         cancelled order.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
@@ -117,6 +117,18 @@ pub(super) const TRIES: &[Stop] = &[
          grows.",
     ),
 ];
+
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "A service crashes",
+        "Choreography",
+        "No idempotency key",
+        "A compensation overtakes",
+        "Every order of events",
+        "A bad network",
+    ],
+    &[("A step done twice", &[]), ("An abandoned dish", &[]), ("More patience", &[])],
+);
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {

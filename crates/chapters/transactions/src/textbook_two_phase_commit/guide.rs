@@ -70,13 +70,13 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("abort-after-all-prepared"), Rest],
         Look::Stage,
-        "Abort though all managers are prepared. A commit is allowed then, but never required.",
+        "All managers are prepared. Watch the transaction manager abort: a commit is allowed then, but never \
+         required.",
     ),
     Stop::new(
         &[From("managers=3"), Tab("check")],
         Look::Stage,
-        "Prove it for three managers. Start the search, and compare its 288 states with the \
-         published count.",
+        "Prove it for three managers. Compare the search’s 288 states with the published count.",
     ),
     Stop::new(
         &[From("managers=5"), Tab("check")],
@@ -90,6 +90,17 @@ pub(super) const TRIES: &[Stop] = &[
          steps.",
     ),
 ];
+
+pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
+    &[
+        "Take the steps yourself",
+        "An abort after all are prepared",
+        "The published 288 states",
+        "Identical managers",
+        "A commit that does not wait",
+    ],
+    &[("All commit", &[]), ("Make them disagree", &[]), ("Abort anyway", &[])],
+);
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {

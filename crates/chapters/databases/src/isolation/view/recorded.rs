@@ -20,7 +20,7 @@ const COMMANDS: [(&str, &str); 3] = [
     ),
     (
         "faultline isolation --postgres postgres://ann@localhost/shop",
-        "All programs on your PostgreSQL. It also counts the refusals of “swap”, “two-ids” and “receipts”.",
+        "All programs on your PostgreSQL. It also counts the refusals of “swap”, “two ids” and “receipts”.",
     ),
     (
         "faultline isolation 'LINK'",
