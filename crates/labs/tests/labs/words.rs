@@ -78,11 +78,11 @@ fn the_lesson_has_two_to_four_pictures_and_one_near_its_top(entry: &'static Entr
 
 fn a_verdict_names_its_settings_in_words() {
     let entry = labs::find("two-phase-commit").unwrap();
-    let knobs = entry.begin("mistake=hopeful&conflict=wait&order-every=0").unwrap().knobs;
+    let knobs = entry.begin("mistake=hopeful&conflict=refuse&order-every=0").unwrap().knobs;
     let scope = Scope::of_search(entry, &knobs, None, &Budgets::default(), 0);
     let mistake = scope.mistakes[0].describe(entry);
     assert!(mistake.ends_with("(mistake: missing vote counts as yes)"), "{mistake}");
-    for words in ["locked rows: wait for the lock", "orders only by hand"] {
+    for words in ["locked rows: refuse the order", "orders only by hand"] {
         assert!(scope.settings.iter().any(|it| it == words), "{scope:?}");
     }
 }
