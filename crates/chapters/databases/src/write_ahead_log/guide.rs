@@ -103,7 +103,8 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:20,turn:checkpoint-every:4:256:7,show:commit_rate"),
         ],
         Stage,
-        "“Checkpoint every” varies here. Follow the curve: commits a second peak near 32. Young’s formula, in the \
+        "The knob “Checkpoint every” varies here. Follow the curve: commits a second peak near 32. Young’s \
+         formula, in the \
          lesson, gives 37.",
     ),
 ];

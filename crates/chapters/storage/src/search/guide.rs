@@ -95,7 +95,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("changing"), Tab("many=runs:20,turn:refresh:1000:10000:4,show:copies")],
         Stage,
-        "“Refresh every” rises here, so texts wait longer. Follow the curve: merges copy less.",
+        "The knob “Refresh every” rises here, so texts wait longer. Follow the curve: merges copy less.",
     ),
 ];
 

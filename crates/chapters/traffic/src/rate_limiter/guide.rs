@@ -65,7 +65,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("nginx&burst=0"), Reaches("sent", 25.0)],
         Figure("refused"),
-        "nginx gets 25 requests at once, with its default, burst=0. The rate is 10 a second. Watch only 1 pass.",
+        "Here nginx gets 25 requests at once, with its default, burst=0. The rate is 10 a second. Watch only 1 pass.",
     ),
     Stop::new(
         &[From("nginx"), Reaches("sent", 25.0)],
