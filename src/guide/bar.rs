@@ -130,6 +130,7 @@ fn layout(
         .child(tag!(span, "aria-hidden": "true").text(dots))
         .text(parts.title);
     tag!(div, class: "guide", role: "group", "aria-label": "Guide", "data-kind": kind, "data-look": look,
+        "data-by-events": shown.caption.is_by_events,
         "data-guess": shown.task.as_ref().is_some_and(Tasked::is_guess))
         .child(title)
         .child(tag!(div, class: "run-caption", "data-room": caption).child(text).children(rooms))

@@ -5,6 +5,7 @@ use super::steady::below_laws;
 use super::{LabPage, PageMsg};
 use crate::guide::Tasked;
 use crate::panels::offers::event_list;
+use crate::panels::own_input::OwnInput;
 use crate::player::seed::Seed;
 use crate::session::Session;
 use crate::share::{Embed, Wanted, closing, lab_tools};
@@ -121,7 +122,8 @@ impl LabPage {
         })
     }
 
-    /// The controls of a free run, in this order: which run it is, what to do, what must hold, what to turn.
+    /// The controls of a free run, in this order: which run it is, the main knob, what to do, what must hold, and
+    /// the other knobs.
     fn play_controls(&self, ctx: &Context<Self>) -> Vec<Html> {
         let (lab, reading) = (ctx.props().lab, &self.show.reading);
         let seed = html! { <Seed seed={reading.seed} on={&self.on} /> };
@@ -129,13 +131,20 @@ impl LabPage {
             .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Compare)))
             .text("Compare");
         let details = tag!(a, href: "#details").text("Log, charts and figures ↓");
+        let (main, fixed) = (lab.main_knob(), || reading.fixed.clone());
+        let others = (0..lab.listed_knobs.len()).filter(|nth| Some(*nth) != main).collect();
+        let main = main.map(|nth| self.still(Part::Knob(lab, nth, reading.knobs[nth], fixed())));
+        let first = tag!(div, class: "main-controls")
+            .maybe(main)
+            .child(html! { <OwnInput {lab} act={&self.hand.act} /> });
         let settings = tag!(div, class: "settings")
-            .child(self.knobs(ctx))
+            .child(self.still(Part::Knobs(lab, reading.knobs.clone(), fixed(), Some(others))))
             .child(seed)
             .child(tag!(div, class: "row onwards").child(compare).child(details));
         vec![
             self.still(Part::Presets(lab, reading.preset)),
             self.guide_bar(ctx),
+            first.into(),
             self.still(Part::Actions(self.show.buttons.clone())),
             self.laws().into(),
             below_laws(settings).into(),

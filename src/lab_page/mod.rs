@@ -449,6 +449,10 @@ impl Show {
             if run.playhead().step == 0 {
                 *buttons = Buttons::default();
             }
+            if self.tab == Tab::Play && self.reading.actions.is_empty() {
+                // Their buttons wait in their places, so nothing moves when they become possible.
+                buttons.arrange(&session.coming_actions());
+            }
             buttons.arrange(&self.reading.actions);
         }
         if *self.marks != *run.marks() {

@@ -40,6 +40,9 @@ impl Buttons {
                 false => self.unlisted += 1,
             }
         }
+        if self.first == 0 {
+            self.first = self.listed.len().min(BUTTONS);
+        }
     }
 
     /// Follows the user: a new action takes the place of one that is gone, as “Restart” that of “Crash”. One that
@@ -59,7 +62,7 @@ impl Buttons {
     }
 }
 
-/// The buttons that reach into a system.
+/// The buttons that reach into a system. Without any, there is no heading either.
 pub fn actions(buttons: &Buttons, on: &Callback<Msg>) -> Html {
     let (first, rest) = buttons.listed.split_at(buttons.first);
     let row = |actions: &[(ActionOffer, bool)]| {
@@ -78,7 +81,7 @@ pub fn actions(buttons: &Buttons, on: &Callback<Msg>) -> Html {
         .child(tag!(summary).text("More actions"))
         .child(row(rest))
         .children(note.map(|note| tag!(p, class: "empty").text(note)));
-    tag!(section, class: "panel actions", "aria-labelledby": "actions-title")
+    tag!(section, class: "panel actions", "aria-labelledby": "actions-title", hidden: first.is_empty())
         .child(tag!(h2, id: "actions-title").text("Actions"))
         .child(row(first))
         .child(more)
@@ -101,6 +104,14 @@ mod tests {
             false => action.label.clone(),
         };
         buttons.listed.iter().map(name).collect()
+    }
+
+    #[test]
+    fn the_first_actions_are_in_view_whenever_they_come() {
+        let mut buttons = Buttons::default();
+        buttons.arrange(&[]);
+        buttons.follow(&menu("ab"));
+        assert_eq!((shown(&buttons), buttons.first), ("AB".to_owned(), 2));
     }
 
     #[test]

@@ -32,7 +32,10 @@ fn row(law: &LawRow, on: &Callback<Msg>, terms: &Explainer) -> Tag {
     let (tone, sign, word) = face(law);
     let said = terms
         .text(tag!(span), law.name)
-        .child(tag!(span, class: "unseen").text([": ", word].concat()))
+        .child(match face(law) == UNTESTED {
+            true => tag!(span, class: "untested").text([" ", word].concat()),
+            false => tag!(span, class: "unseen").text([": ", word].concat()),
+        })
         .child(match &law.warning {
             Some(warning) => tag!(small).child(tag!(b, class: "tone-wait").text(warning.clone())),
             None => reason(&law.verdict, on, terms),
@@ -48,6 +51,7 @@ pub fn signed(tone: &str, sign: &'static str) -> Tag {
 /// Class, sign and word of a verdict.
 type Face = (&'static str, &'static str, &'static str);
 
+const UNTESTED: Face = ("tone-soft", "○", "not tested yet");
 const HOLDS: Face = ("tone-ok", "✓", "holds so far");
 const WAITING: Face = ("tone-wait", "◷", "cannot be judged now");
 const BROKEN: Face = ("tone-lost", "✕", "broken");
@@ -56,6 +60,7 @@ const BROKEN: Face = ("tone-lost", "✕", "broken");
 pub fn face(law: &LawRow) -> Face {
     match (&law.verdict, law.kind) {
         _ if law.warning.is_some() => ("tone-wait", "!", "warning"),
+        (Verdict::Holds, _) if !law.is_tested => UNTESTED,
         (Verdict::Holds, _) => HOLDS,
         (Verdict::Seen(_), _) => ("tone-ok", "✓", "seen"),
         (Verdict::NotYet, Kind::Sometimes) => ("tone-soft", "○", "not seen yet"),
@@ -65,7 +70,7 @@ pub fn face(law: &LawRow) -> Face {
     }
 }
 
-/// What the signs beside the laws mean. Those of the situations have their words beside them.
+/// What the signs beside the laws mean. Those of untested laws and of situations have their words beside them.
 fn legend() -> Tag {
     let entry = |(tone, sign, word): Face| tag!(li).key(word).child(signed(tone, sign)).text(word);
     tag!(ul, class: "legend").children([HOLDS, WAITING, BROKEN].map(entry))

@@ -8,4 +8,5 @@ pub mod laws;
 pub mod log;
 pub mod notices;
 pub mod offers;
+pub mod own_input;
 pub mod presets;

@@ -11,19 +11,14 @@ pub struct SetAside {
 }
 
 impl Session {
-    /// The preset that *Play* opens on.
-    fn opening(&self) -> usize {
-        0
-    }
-
     /// Starts the run that *Play* opens on.
     pub fn open_play(&mut self) {
-        self.preset(self.opening());
+        self.preset(self.entry.play_preset());
     }
 
     /// Whether the run is the one that *Play* opens on.
     pub fn is_opening(&self) -> bool {
-        self.is_home && self.home == self.opening() && self.run.recipe().data.is_none()
+        self.is_home && self.home == self.entry.play_preset() && self.run.recipe().data.is_none()
     }
 
     /// Takes the run off the stage, and leaves its start there.

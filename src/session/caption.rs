@@ -20,6 +20,8 @@ pub struct Caption {
     pub ending: Option<usize>,
     /// Whether the player has paused a run without an end.
     pub is_cut_off: bool,
+    /// Whether the run plays by its events, so that each is told.
+    pub is_by_events: bool,
 }
 
 impl Session {
@@ -33,6 +35,7 @@ impl Session {
             done: self.done.clone(),
             ending,
             is_cut_off: self.is_cut_off(),
+            is_by_events: self.is_by_events,
         }
     }
 
@@ -41,8 +44,11 @@ impl Session {
         let branch = self.branch;
         self.rewrite(|recipe| recipe.knobs[nth] = value);
         if self.branch != branch {
-            let label = self.entry.knobs[nth].label;
-            self.done = Some(format!("You changed “{label}”, so the run started again."));
+            let knob = &self.entry.knobs[nth];
+            let (label, value) = (knob.label, self.entry.in_words(knob, value));
+            let value = [&value, " ", knob.unit].concat();
+            let value = value.trim_end();
+            self.done = Some(format!("You set “{label}” to “{value}”, so the run started again."));
         }
     }
 

@@ -21,6 +21,7 @@ pub use pace::{BY_EVENTS, Pacing, SPEEDS, speed_label};
 pub use reading::{LawRow, Reading};
 pub use walk::Watch;
 
+use kernel::machine::ActionOffer;
 use kernel::{Deed, Drift, Halt, Recipe, Run, Span, Time};
 use lab_kit::{Data, Entry, Unbuildable};
 use notice::Notices;
@@ -29,6 +30,8 @@ use walk::{Beat, Walk};
 
 /// Steps between two looks at the clock while a run plays.
 const STEPS_PER_LOOK: u64 = 256;
+/// How many steps ahead the first action is looked for.
+const STEPS_TO_ACTION: u64 = 64;
 /// A frame is never taken for longer than this, in milliseconds: a hidden tab does not leap.
 const FRAME_MS_MAX: f64 = 100.0;
 /// How much later a delayed message comes, as a multiple of the time it still had.
@@ -353,6 +356,16 @@ impl Session {
     /// What there is to read beside the picture.
     pub fn reading(&self) -> Reading {
         Reading::of(self)
+    }
+
+    /// The next menu of actions that is not empty, where one comes soon.
+    pub fn coming_actions(&self) -> Vec<ActionOffer> {
+        let mut scout = self.run.machine().fork();
+        let mut menus = (0..STEPS_TO_ACTION).map(|_| {
+            scout.advance(Time::END, 1, None);
+            scout.offers().actions
+        });
+        menus.find(|menu| !menu.is_empty()).unwrap_or_default()
     }
 
     fn advance(&mut self, until: Time, has_time: &dyn Fn() -> bool) -> Halt {

@@ -56,6 +56,8 @@ pub struct LawRow {
     pub kind: Kind,
     /// Whether it is about anything that exists under these knobs.
     pub is_listed: bool,
+    /// Whether the run has put it to the test. Until then it has no tick.
+    pub is_tested: bool,
     /// What is wrong now, though the law is not broken.
     pub warning: Option<String>,
     /// How it stands.
@@ -85,6 +87,7 @@ impl Reading {
                     name: law.name,
                     kind: law.kind,
                     is_listed: session.entry.concerns(machine, law.name),
+                    is_tested: verdict != Verdict::Holds || session.entry.has_tested(run, law.name),
                     warning: session
                         .entry
                         .warning(machine, law.name)

@@ -5,7 +5,7 @@
 use crate::guide;
 use crate::panels::actions::{Buttons, actions};
 use crate::panels::figures::figures;
-use crate::panels::knobs::knobs;
+use crate::panels::knobs::{knob, knobs};
 use crate::panels::laws::laws;
 use crate::panels::log::log;
 use crate::panels::notices::notices;
@@ -44,6 +44,8 @@ pub enum Part {
     Laws(Rc<[LawRow]>),
     /// The value of every knob, in the lab's order; those that data replace; the only ones to show.
     Knobs(LabRef, Rc<[i64]>, Vec<lab_kit::intake::Fixed>, Option<Vec<usize>>),
+    /// One knob, by its index, with its value; and the knobs that data replace.
+    Knob(LabRef, usize, i64, Vec<lab_kit::intake::Fixed>),
     /// The latest facts, oldest first, and the step at the playhead.
     Log(Rc<[Line]>, u64),
     /// Numbers, in the lab's order.
@@ -110,6 +112,7 @@ pub fn draw(part: &Part, on: &Callback<Msg>) -> Html {
         Part::Actions(buttons) => actions(buttons, on),
         Part::Laws(rows) => laws(rows, on),
         Part::Knobs(lab, values, fixed, only) => knobs(*lab, values, fixed, only.as_deref(), on),
+        Part::Knob(lab, nth, value, fixed) => knob(*lab, *nth, *value, fixed, on),
         Part::Log(lines, step) => log(lines, *step, on),
         Part::Figures(numbers) => figures(numbers),
         Part::Lesson(lab) => lesson(*lab),

@@ -1,6 +1,7 @@
 //! A person's own data: chosen, dropped or pasted. They are read here and stay in this tab.
 
 use crate::session::Msg;
+use crate::shell::browser;
 use crate::ui::hear;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::capital;
@@ -93,7 +94,13 @@ impl Component for OwnData {
             DataMsg::Ready(read) => {
                 self.reading = None;
                 let read = read.map_err(|why| format!("The file could not be read: {why}."));
+                let is_new = |file: &Opened| file.name == PASTED && file.preview.is_none();
+                let is_pasted = self.file.as_ref().is_some_and(is_new);
                 self.error = read.and_then(|read| self.parse(ctx, read)).err();
+                if is_pasted && self.error.is_none() {
+                    // What came of the text is in the picture.
+                    browser::scroll_to("main");
+                }
             }
             DataMsg::Change(change) => {
                 if let Some(Opened { chosen, preview: Some(preview), .. }) = &mut self.file {

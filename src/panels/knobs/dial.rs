@@ -5,19 +5,21 @@ use crate::session::Msg;
 use crate::ui::hear;
 use crate::ui::words::{capital, thousands, truth};
 use kernel::{Knob, Range};
+use lab_kit::Entry;
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The control of one parameter, the `nth` of the lab.
-pub fn dial(nth: usize, knob: &Knob, value: i64, on: &Callback<Msg>) -> Html {
+pub fn dial(entry: &Entry, nth: usize, value: i64, on: &Callback<Msg>) -> Html {
+    let knob = &entry.knobs[nth];
     let line = tag!(div, class: "knob one-line").key(knob.key).child(label(knob));
     match knob.range {
         Range::Linear(..) | Range::Log(..) => {
             html! { <Number key={knob.key} {nth} knob={*knob} {value} {on} /> }
         }
-        Range::Choice(names) => line.child(choice(nth, knob, names, value, on)).into(),
+        Range::Choice(names) => line.child(choice(entry, nth, names, value, on)).into(),
         Range::Switch => line.child(switch(nth, knob, value, on)).into(),
     }
 }
@@ -103,13 +105,22 @@ fn Number(props: &NumberProps) -> Html {
         .into()
 }
 
-fn choice(nth: usize, knob: &Knob, names: &[&'static str], value: i64, on: &Callback<Msg>) -> Tag {
+fn choice(
+    entry: &Entry,
+    nth: usize,
+    names: &[&'static str],
+    value: i64,
+    on: &Callback<Msg>,
+) -> Tag {
+    let knob = &entry.knobs[nth];
     let hear = on.reform(move |event: Event| Msg::Turn(nth, hear::chosen(&event) as i64));
     let options = names.iter().enumerate().map(|(place, name)| {
         let is_chosen = place as i64 == value;
         // Once a hand has chosen, a browser heeds `selected` on new options alone.
         let key = if is_chosen { [*name, "!"].concat() } else { (*name).to_owned() };
-        tag!(option, selected: is_chosen).key(key).text(*name)
+        tag!(option, value: *name, selected: is_chosen)
+            .key(key)
+            .text(entry.in_words(knob, place as i64))
     });
     tag!(select, id: id(knob), "aria-description": knob.help).changed(hear).children(options)
 }

@@ -29,19 +29,25 @@ pub fn knobs(
     let majors: Vec<usize> = majors.take(MAJOR_MOST).collect();
     minors.retain(|nth| !majors.contains(nth));
     let list = |which: &[usize]| {
-        let dials =
-            which.iter().map(|&nth| match fixed.iter().find(|one| one.0 == knobs[nth].key) {
-                Some((_, number)) => replaced(&knobs[nth], *number),
-                None => dial(nth, &knobs[nth], values[nth], on),
-            });
+        let dials = which.iter().map(|&nth| knob(lab, nth, values[nth], fixed, on));
         tag!(div, class: "knobs").children(dials)
     };
     let more = tag!(details, class: "more", hidden: minors.is_empty(), open: majors.is_empty())
         .child(tag!(summary).text("More"))
         .child(list(&minors));
-    tag!(section, class: "panel", "aria-labelledby": "knobs-title")
+    let is_empty = majors.is_empty() && minors.is_empty();
+    tag!(section, class: "panel", "aria-labelledby": "knobs-title", hidden: is_empty)
         .child(Explainer::of_page().text(tag!(h2, id: "knobs-title"), "Knobs"))
         .child(list(&majors))
         .child(more)
         .into()
+}
+
+/// The `nth` knob of a lab, or what a person's data put in its place.
+pub fn knob(lab: LabRef, nth: usize, value: i64, fixed: &[Fixed], on: &Callback<Msg>) -> Html {
+    let knob = &lab.0.knobs[nth];
+    match fixed.iter().find(|one| one.0 == knob.key) {
+        Some((_, number)) => replaced(knob, *number),
+        None => dial(lab.0, nth, value, on),
+    }
 }

@@ -6,6 +6,7 @@
 mod assignment;
 mod goal;
 mod judging;
+mod play;
 mod repair;
 mod scenario;
 mod stop;
@@ -14,6 +15,8 @@ mod task;
 pub use assignment::Assignment;
 pub use goal::{Goal, Hazard, measure};
 pub use judging::{Judging, Ruling, SEEDS};
+#[doc(hidden)]
+pub use play::{Evidence, Play};
 pub use scenario::{Scenario, Work};
 pub use stop::{Go, Look, STEPS, Stop, told, verdict};
 pub use task::{Challenge, Guess, Outcome, Task, name_of};

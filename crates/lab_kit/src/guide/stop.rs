@@ -165,7 +165,7 @@ impl Go {
     }
 }
 
-fn has(text: &str, pattern: &str) -> bool {
+pub(super) fn has(text: &str, pattern: &str) -> bool {
     pattern.split('*').try_fold(text, |rest, part| Some(rest.split_once(part)?.1)).is_some()
 }
 

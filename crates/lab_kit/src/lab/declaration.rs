@@ -5,7 +5,7 @@ use crate::check::grid::Grid;
 use crate::check::small::Small;
 use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
-use crate::guide::{Guide, Scenario};
+use crate::guide::{Guide, Play, Scenario};
 use crate::lab::intake::{Data, Intake};
 use crate::lab::source::Source;
 use crate::measure::formula::Formula;
@@ -22,7 +22,7 @@ pub trait Lab: Model {
     /// How many of the last knobs belong to an editor in the lab's view. The page's lists of knobs leave them out.
     #[doc(hidden)]
     const EDITED_KNOBS: usize = 0;
-    /// Named recipes; the first is the opening one.
+    /// Named recipes; the first is that of an empty link.
     const PRESETS: &'static [Preset];
     /// User actions on messages and timers in some of them, mostly as a search found them.
     const COUNTEREXAMPLES: &'static [PinnedTrace] = &[];
@@ -40,6 +40,9 @@ pub trait Lab: Model {
     const CHOICES: &'static [(&'static str, &'static [&'static str])] = &[];
     /// The workload and the faults that the solution of a task must cope with.
     const SCENARIO: Scenario = Scenario::new("", &[]);
+    /// The preset and the main knob of the tab *Play*, and what puts each law to the test.
+    #[doc(hidden)]
+    const PLAY: Play = Play::NONE;
     /// What the lab claims of itself. One test tries the claims of all labs.
     const TRIALS: &'static [Trial] = &[];
     /// Numbers that are no metric of a run, for [`Trial::Published`].

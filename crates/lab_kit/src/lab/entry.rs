@@ -6,7 +6,7 @@ use crate::check::small::Small;
 use crate::check::tally::Tally;
 use crate::check::trial::{Counter, Trial};
 use crate::chunk::{Chunk, Missing};
-use crate::guide::{Guide, Scenario};
+use crate::guide::{Guide, Play, Scenario};
 use crate::lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
 use crate::lab::intake::{Data, Intake};
 use crate::measure::formula::Formula;
@@ -36,7 +36,7 @@ pub struct Entry {
     pub card: Card,
     /// Every scalar parameter.
     pub knobs: &'static [Knob],
-    /// Named recipes; the first is the opening one.
+    /// Named recipes; the first is that of an empty link.
     pub presets: &'static [Preset],
     /// User actions on messages and timers in some of them.
     #[doc(alias = "counterexamples")]
@@ -83,6 +83,8 @@ pub struct Entry {
     pub listed_knobs: &'static [Knob],
     #[doc(hidden)]
     pub has_messages: bool,
+    #[doc(hidden)]
+    pub play: Play,
     pub(crate) choices: &'static [(&'static str, &'static [&'static str])],
     scenario: Scenario,
     build: Build,
@@ -110,6 +112,9 @@ pub struct Entry {
     #[cfg(feature = "view")]
     #[doc(hidden)]
     pub poster: usize,
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub field: Option<crate::view::Field>,
     /// What stands below it on the tab *Play*.
     #[cfg(feature = "view")]
     pub below: fn(&dyn Machine, &crate::view::scene::Scene) -> Option<yew::Html>,
@@ -200,6 +205,7 @@ impl Entry {
             answers: L::ANSWERS,
             listed_knobs: L::KNOBS.split_at(L::KNOBS.len() - L::EDITED_KNOBS).0,
             has_messages: L::MESSAGES,
+            play: L::PLAY,
             build: build::<L>,
             searcher: World::<L>::SEARCHER,
             search: None,
@@ -219,6 +225,8 @@ impl Entry {
             colours: L::COLOURS,
             #[cfg(feature = "view")]
             poster: L::POSTER,
+            #[cfg(feature = "view")]
+            field: L::FIELD,
             #[cfg(feature = "view")]
             below: crate::view::lab_view::below::<L>,
             #[cfg(feature = "view")]

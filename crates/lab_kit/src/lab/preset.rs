@@ -26,7 +26,7 @@ macro_rules! presets {
     (@cues) => { &[] };
     (@cues $cues:expr) => { $cues };
     ($knobs:expr; $($key:expr, $label:expr, $link:expr, $note:expr $(, $cues:expr)?;)+) => {
-        /// Named recipes; the first is the opening one.
+        /// Named recipes; the first is that of an empty link.
         pub const PRESETS: &[$crate::Preset] = &[$($crate::Preset {
             key: $key,
             label: $label,

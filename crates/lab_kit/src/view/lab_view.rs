@@ -2,6 +2,7 @@
 
 use crate::Lab;
 use crate::chunk::Chunk;
+use crate::view::field::Field;
 use crate::view::scene::Scene;
 use crate::view::space_time::{SPACE_TIME, SpaceTime};
 use crate::view::stage::layout::Places;
@@ -27,6 +28,10 @@ pub trait View: Lab {
 
     /// The stop of the story whose picture stands for the lab, counted from 1: on its card, and in previews.
     const POSTER: usize = 1;
+
+    /// The field for a reader's own key, id or query, which the tab *Play* has beside the picture.
+    #[doc(hidden)]
+    const FIELD: Option<Field> = None;
 
     /// Whether [`View::stage`] places its [`legend`] itself.
     #[doc(hidden)]

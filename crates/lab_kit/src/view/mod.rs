@@ -1,5 +1,6 @@
 //! Pictures: a lab's [`View`], and the parts that all views share.
 
+mod field;
 pub(crate) mod lab_view;
 pub mod lazy;
 #[doc(hidden)]
@@ -9,5 +10,7 @@ pub(crate) mod scene;
 pub mod space_time;
 pub mod stage;
 
+#[doc(hidden)]
+pub use field::Field;
 pub use lab_view::{Below, Legend, LegendProps, View, legend};
 pub use scene::{Callbacks, Scene};

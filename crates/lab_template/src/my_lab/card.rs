@@ -55,6 +55,7 @@ impl Lab for MyLab {
         "The client resends before the answer arrives, and the server charges each copy.",
     )];
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {

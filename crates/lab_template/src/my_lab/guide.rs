@@ -5,7 +5,7 @@ use super::model::{DONE, ONCE};
 use lab_kit::guide::Go::{From, Judged, Lose, Rest, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Evidence, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(&[From("careless"), Said("sends")], Named("Client"), "The client sends a payment."),
@@ -79,6 +79,10 @@ const CHALLENGES: &[Challenge] = &[
 ];
 
 pub const SCENARIO: Scenario = Scenario::new("payments", &[Work::Seen(DONE)]);
+
+/// *Play* ticks a law only once the run has done what the law speaks of.
+pub const PLAY: Play =
+    Play { preset: "careful", knob: "deduplicate", tested_by: &[(ONCE, &[Evidence::Seen(DONE)])] };
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -8,6 +8,7 @@ mod grids;
 mod guides;
 mod intake;
 mod numbers;
+mod play;
 mod promises;
 mod questions;
 mod registry;
@@ -30,6 +31,7 @@ fn main() {
         guides::tests(),
         intake::tests(),
         numbers::tests(),
+        play::tests(),
         promises::tests(),
         questions::tests(),
         registry::tests(),

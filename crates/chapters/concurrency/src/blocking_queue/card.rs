@@ -28,7 +28,10 @@ impl Lab for BlockingQueue {
     const KNOBS: &'static [Knob] = KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("How it works", &["full-queue", "two-and-two", "pipeline", "offer-and-poll"]),
+        (
+            "How it works",
+            &["filling-up", "full-queue", "two-and-two", "pipeline", "offer-and-poll"],
+        ),
         ("Mistakes", &["one-condition", "if-instead-of-while", "no-bound"]),
         ("Under load", &["slow-consumer", "m-m-1", "m-m-1-k"]),
         ("Shutting down", &["close", "poison-pill"]),
@@ -43,6 +46,7 @@ impl Lab for BlockingQueue {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const GRIDS: &'static [Grid] = grids::GRIDS;
     const MEASURE: Length = Length::after(Span::secs(2), Span::secs(20), 20_000);

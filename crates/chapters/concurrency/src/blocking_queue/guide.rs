@@ -2,8 +2,11 @@
 
 use super::laws::{IS_FULL, MEMORY_LASTS, NO_DEADLOCK, NOTHING_TWICE, WITHIN_CAPACITY};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{From, Judged, Rest, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const ONE_AND_ONE: &str =
     "full-queue&grain=sections&producers=1&consumers=1&capacity=2&arrivals=constant";
@@ -189,6 +192,19 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     &[Work::Count("finished")],
 );
 
+pub(super) const PLAY: Play = Play {
+    preset: "filling-up",
+    knob: "capacity",
+    tested_by: &[
+        (WITHIN_CAPACITY, &[Seen(IS_FULL)]),
+        ("No item is lost", &[Seen("An item is taken from a buffer")]),
+        (NOTHING_TWICE, &[Seen("An item is taken from a buffer")]),
+        ("Each producer’s items stay in order", &[Counted("finished", 2)]),
+        ("The first item in is the first item out", &[Counted("finished", 2)]),
+        (MEMORY_LASTS, &[Seen("An item is put into a buffer")]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A full queue made the producer wait for the consumer, which protects the memory. The \
@@ -196,6 +212,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["one-condition", "if-instead-of-while"],
+    paced: &["filling-up", "full-queue", "two-and-two", "one-condition", "if-instead-of-while"],
     ..lesson::GUIDE
 };

@@ -54,4 +54,9 @@ lab_kit::presets! { super::knobs::KNOBS;
          &seed=7",
         "Puts and gets give up after a time-out, like Java's offer and poll. No thread waits for \
          ever, but the producers have to handle items that were not put.";
+    "filling-up", "The queue fills up",
+        "consumers=1&arrival=1000&arrivals=constant&service=5000&services=constant&grain=sections\
+         &seed=7",
+        "Two producers are faster than one consumer. When the queue is full, the producers sleep \
+         until the consumer makes room.";
 }

@@ -76,6 +76,7 @@ impl Lab for Threads {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const GRIDS: &'static [Grid] = grids::GRIDS;
     const FORMULAS: &'static [Formula] = closed_forms::FORMULAS;

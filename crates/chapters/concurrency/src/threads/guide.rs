@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{NO_DEADLOCK, NO_UPDATE_IS_LOST};
+use super::laws::{NO_DEADLOCK, NO_UPDATE_IS_LOST, NONE_ABANDONED};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -166,6 +169,22 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     &[Work::Count("rounds")],
 );
 
+pub(super) const PLAY: Play = Play {
+    preset: "counter-with-a-mutex",
+    knob: "sharing",
+    tested_by: &[
+        (NO_UPDATE_IS_LOST, &[Counted("added", 2)]),
+        (
+            "No two threads hold the same lock at once",
+            &[Seen("A thread waits for a lock that another holds")],
+        ),
+        ("A join waits until the thread has ended", &[Seen("A thread is joined")]),
+        (NONE_ABANDONED, &[Seen("The main thread ends")]),
+        ("No thread works after it has agreed to stop", &[Seen("A thread agrees to stop")]),
+        ("A crash ends no other process", &[Seen("A process crashes")]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Four threads made the job twice as fast. Shared memory lost an update, a lock \
@@ -174,6 +193,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "counter-with-a-mutex",
         "counter-without",
         "two-locks-crossed",
         "five-philosophers",

@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{MONOTONIC, NO_LOSS, OWN_WRITES};
+use super::laws::{MONOTONIC, NO_LOSS, OWN_WRITES, PASSED_ON};
 use super::lesson;
+use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 /// By then the bars have settled.
 const SETTLED: Go = Reaches("answered", 400.0);
@@ -191,6 +192,16 @@ const STALE_READ: Stop = Stop::new(
     Law(OWN_WRITES),
     "The replica answers without Ann’s like.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "replicas",
+    knob: "layout",
+    tested_by: &[
+        (OWN_WRITES, &[Seen(PASSED_ON), Marked("Ann’s read*is answered")]),
+        (MONOTONIC, &[Seen(PASSED_ON), Marked("Ann’s read*is answered")]),
+        (NO_LOSS, &[Marked("the router switches")]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -2,10 +2,11 @@
 
 use super::laws::{MISSES, SAME};
 use super::lesson;
+use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::Stage;
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -172,6 +173,9 @@ pub const SCENARIO: Scenario = Scenario::new(
      mix-similar mix-write",
     &[Work::Count("answers")],
 );
+
+pub(super) const PLAY: Play =
+    Play { preset: "nine-stores", knob: "indexes", tested_by: &[(SAME, &[Counted("answers", 1)])] };
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

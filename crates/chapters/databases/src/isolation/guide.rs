@@ -1,11 +1,15 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_COMMIT, NO_LOST_UPDATE, SERIAL};
+use super::laws::{
+    ALL_COMMIT, DEADLOCK, NO_DIRTY_READ, NO_LOST_UPDATE, NO_PHANTOM, OLD_VERSION, REFUSED,
+    REPEATABLE, SERIAL, WAITS,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{self, From, Sabotage, Said, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const END: Go = Said("the round ends");
 
@@ -187,6 +191,18 @@ const WRITE_SKEW: Stop = Stop::new(
     Law(SERIAL),
     "Under snapshot isolation both cooks commit, and no cook is on duty.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "serializable",
+    knob: "level",
+    tested_by: &[
+        (SERIAL, &[Seen(WAITS), Seen(DEADLOCK), Seen(REFUSED), Seen(OLD_VERSION)]),
+        (NO_DIRTY_READ, &[Seen(WAITS), Seen(OLD_VERSION)]),
+        (REPEATABLE, &[Seen(WAITS), Seen(OLD_VERSION)]),
+        (NO_PHANTOM, &[Seen(WAITS), Seen(OLD_VERSION)]),
+        (NO_LOST_UPDATE, &[Seen(WAITS), Seen(REFUSED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -1,13 +1,14 @@
 //! Story, things to try, and challenges.
 
 use super::knobs::LiveMigration;
-use super::laws::{ANSWERED, COMPLETE, MONOTONIC, MOVED, STALE};
+use super::laws::{ANSWERED, COMPLETE, HELD, KEPT, MONOTONIC, MOVED, STALE};
 use super::lesson;
 
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{Avoid, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Hazard, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Hazard, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
 const DIVERGED: Go =
@@ -215,6 +216,16 @@ const LATE_COPY: Stop = Stop::new(
     Law(COMPLETE),
     "The copier overwrites your write with the older row. After the switch, the write is missing.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "seven-steps",
+    knob: "capture",
+    tested_by: &[
+        (COMPLETE, &[Seen(MOVED), Seen(KEPT), Seen(HELD)]),
+        (MONOTONIC, &[Seen(MOVED), Seen(STALE)]),
+        (ANSWERED, &[Counted("served", 1)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_COMMIT, CLEAN};
+use super::laws::{ALL_COMMIT, ALONE, CLEAN, DEADLOCK, RESTARTS, SERIAL, VALID, WAITS};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Do, From, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, See};
 use lab_kit::guide::Look::{Figure, Stage, Topic};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const END: Go = Said("all transactions have committed");
 
@@ -195,6 +196,17 @@ const STUCK: Stop = Stop::new(
     Figure("commits"),
     "Without a cure for deadlocks, Ann and Bob wait for each other for ever.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "readers",
+    knob: "control",
+    tested_by: &[
+        (ALONE, &[Seen(WAITS)]),
+        (SERIAL, &[Counted("commits", 2)]),
+        (CLEAN, &[Counted("aborts", 1), Seen(DEADLOCK)]),
+        (VALID, &[Seen(ALL_COMMIT), Seen(RESTARTS)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

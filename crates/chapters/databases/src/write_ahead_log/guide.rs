@@ -1,11 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ATOMIC, CUT_OFF, DURABLE, ONCE};
+use super::laws::{
+    ATOMIC, CONSISTENT, COVERED, CUT_OFF, DURABLE, INTACT, ISOLATED, ONCE, REDOES, REFUSES, WAITS,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{self, Do, From, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const OPENS: Go = Said("the database opens");
 const CONFIRMED: Go = Said("confirmed");
@@ -182,6 +185,20 @@ const WITHOUT_LOG: Stop = Stop::new(
     Law(ATOMIC),
     "Without the log, Ann’s page is stored and Bob’s is not. No record says what is missing.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "with-log",
+    knob: "fsync",
+    tested_by: &[
+        (ATOMIC, &[Counted("cuts", 1)]),
+        (CONSISTENT, &[Seen(REFUSES)]),
+        (ISOLATED, &[Seen(WAITS)]),
+        (DURABLE, &[Counted("cuts", 1)]),
+        (ONCE, &[Seen(REDOES)]),
+        (COVERED, &[Counted("cuts", 1)]),
+        (INTACT, &[Counted("cuts", 1)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

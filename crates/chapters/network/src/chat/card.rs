@@ -55,6 +55,7 @@ impl Lab for Chat {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const GRIDS: &'static [Grid] = GRIDS;
     const MEASURE: Length = Length::steps(2_000);

@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{NO_DOUBLE, NO_GAP, NO_LOSS, SAME_ORDER};
+use super::laws::{NO_DOUBLE, NO_GAP, NO_LOSS, RECOGNISED, SAME_ORDER, WITHIN};
 use super::lesson;
 use super::model::{Chat, Policy};
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
-    Challenge, Goal, Guess, Guide, Hazard, Look, Scenario, Shield, Stop, Task, Work,
+    Challenge, Goal, Guess, Guide, Hazard, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
 
 /// A1 has reached the server when the connection breaks, and A2 has not.
@@ -210,6 +211,24 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("people rooms talk latency storing", &[Work::Count("stream")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "two-servers",
+    knob: "after-a-cut",
+    tested_by: &[
+        (SAME_ORDER, &[Seen("Everyone sees a message from another person")]),
+        (NO_DOUBLE, &[Seen("A client reconnects and receives missed messages"), Seen(RECOGNISED)]),
+        (
+            NO_LOSS,
+            &[
+                Seen("A client reconnects and receives missed messages"),
+                Seen("A server crashes after a message was delivered"),
+            ],
+        ),
+        (NO_GAP, &[Seen("A client reconnects and receives missed messages")]),
+        (WITHIN, &[Seen("Every room has a stored message")]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "After a disconnect, a client cannot know what arrived. The author’s number made \
@@ -218,6 +237,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "two-servers",
         "never-again",
         "new-number",
         "same-number",

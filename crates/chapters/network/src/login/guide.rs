@@ -1,13 +1,15 @@
 //! Story, things to try, and challenges.
 
 use super::laws::{
-    AT_ONCE, EXPIRES, LURE_REFUSED, NO_CSRF, NO_TAKEOVER, NO_TOKEN, REMOVED_REFUSED, UNCHANGED,
+    AT_ONCE, CODE_REFUSED, EXPIRES, FORUM_REFUSED, LURE_REFUSED, NO_CSRF, NO_TAKEOVER, NO_TOKEN,
+    OLD_REFUSED, ONE_SITE, REMOVED_REFUSED, THEFT_WORKS, UNCHANGED,
 };
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -201,6 +203,20 @@ const fn expiry_shield(under: &'static str) -> Shield {
         ),
     }
 }
+
+pub(super) const PLAY: Play = Play {
+    preset: "code-flow",
+    knob: "pkce",
+    tested_by: &[
+        (NO_TOKEN, &[Seen(CODE_REFUSED), Counted("attacks", 1)]),
+        (NO_TAKEOVER, &[Seen(CODE_REFUSED), Counted("attacks", 1)]),
+        (NO_CSRF, &[Seen(LURE_REFUSED)]),
+        (EXPIRES, &[Seen(THEFT_WORKS), Seen(OLD_REFUSED)]),
+        (UNCHANGED, &[Counted("attacks", 1)]),
+        (ONE_SITE, &[Seen(FORUM_REFUSED)]),
+        (AT_ONCE, &[Seen(REMOVED_REFUSED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -71,6 +71,7 @@ impl Lab for Transport {
     const GUIDE: Guide = GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = trials::COVERAGE;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const TALLIES: &'static [Tally] = trials::TALLIES;

@@ -1,10 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{AGREE, ARRIVES, CONNECT, DIRECT, ORDER, TIMED_OUT};
+use super::laws::{
+    AGREE, ARRIVES, BLOCKED, CONNECT, DIRECT, DUPLICATE, ONCE, ORDER, RESET, ROOM, TIMED_OUT,
+    UDP_ARRIVES, UDP_ORDER,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Marked, Seen};
 use lab_kit::guide::Go::{From, Judged, Reaches, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -164,6 +168,19 @@ pub const ANSWERS: &[(&str, &str)] = &[(
 pub const SCENARIO: Scenario =
     Scenario::new("example loss packets round-trip reading overtaking", &[Work::Count("read")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "hole",
+    knob: "loss",
+    tested_by: &[
+        (ORDER, &[Seen(BLOCKED), Seen(TIMED_OUT)]),
+        (UDP_ORDER, &[Marked("loses UDP packet")]),
+        (UDP_ARRIVES, &[Marked("loses UDP packet")]),
+        (ONCE, &[Seen(DUPLICATE), Marked("the network loses")]),
+        (ROOM, &[Counted("read", 1)]),
+        (AGREE, &[Seen(RESET)]),
+    ],
+};
+
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with waiting: for the \
@@ -180,6 +197,6 @@ pub const GUIDE: Guide = Guide {
             "The hole is never filled, and the words behind it wait for ever.",
         ),
     }],
-    paced: &["back-off", "old-syn", "two-way", "wrap", "slow-reader"],
+    paced: &["hole", "back-off", "old-syn", "two-way", "wrap", "slow-reader"],
     ..lesson::GUIDE
 };

@@ -1,11 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{LONG_POLLING, NOTHING, SERVER, SOCKET};
+use super::laws::{EVENTS, LONG_POLLING, NOTHING, POLLING, SERVER, SOCKET};
 use super::lesson;
 use super::model::Link;
 use super::way::Way;
+use lab_kit::guide::Evidence::{self, Marked};
 use lab_kit::guide::Go::{self, Do, Fire, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const LOST: Stop = Stop::new(
     &[From("back-without-a-word"), Said("sends 101"), Skip, Judged(SOCKET)],
@@ -205,6 +208,22 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
         frame.model.ways().map(|way| frame.state.of(way).down.heard).min()
     })],
 );
+
+/// Only a lost connection can lose a text.
+const DISCONNECTED: &[Evidence] = &[Marked("every connection broke")];
+
+pub(super) const PLAY: Play = Play {
+    preset: "side-by-side",
+    knob: "poll-every",
+    tested_by: &[
+        (POLLING, DISCONNECTED),
+        (LONG_POLLING, DISCONNECTED),
+        (EVENTS, DISCONNECTED),
+        (SOCKET, DISCONNECTED),
+        (SERVER, DISCONNECTED),
+        (NOTHING, DISCONNECTED),
+    ],
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

@@ -1,10 +1,11 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{FENCED, LED, LISTED, NEXT};
+use super::laws::{FENCED, LED, LISTED, NEXT, NO_HERD, REJECTED, TWO};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage, Topic};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -143,6 +144,12 @@ const fn shield(under: &'static str, say: &'static str) -> Shield {
 
 pub const SCENARIO: Scenario =
     Scenario::new("brokers partitions pause crash-after back-after", &[Work::Seen(NEXT)]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "line",
+    knob: "watch",
+    tested_by: &[(FENCED, &[Seen(NEXT), Seen(TWO), Seen(REJECTED)]), (NO_HERD, &[Seen(NEXT)])],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -2,9 +2,10 @@
 
 use super::laws::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -138,6 +139,12 @@ const CHALLENGES: &[Challenge] = &[
 
 pub const SCENARIO: Scenario =
     Scenario::new("lifetime latency every elections", &[Work::Count("acknowledged")]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "takeover",
+    knob: "timeout",
+    tested_by: &[(KEPT, &[Seen(SURVIVED)]), (ONE, &[Counted("elections", 1)])],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

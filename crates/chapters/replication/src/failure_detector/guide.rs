@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::model::{ACCURATE, CLEARED, KNOWN};
+use super::model::{ACCURATE, CLEARED, KNOWN, SPREAD};
 use super::{FailureDetector, lesson};
+use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
 const STORY: &[Stop] = &[
@@ -150,6 +151,15 @@ const CHALLENGES: &[Challenge] = &[
 
 pub const SCENARIO: Scenario =
     Scenario::new("servers fault loss jitter fault-after", &[Work::Seen(KNOWN)]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "heartbeats",
+    knob: "fault",
+    tested_by: &[
+        (ACCURATE, &[Seen(CLEARED), Marked("stands still"), Marked("is cut"), Marked("suspects")]),
+        (SPREAD, &[Seen(KNOWN)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -37,6 +37,8 @@ lab_kit::presets! { OneSeat::KNOBS;
         "Buyers lock the same two seats in opposite orders. Each waits for the other: a deadlock.";
     "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
         "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
+    "checked", "The database checks too", "guard=only-if-free&seats=18&seed=1",
+        "A lock in Redis lets one buyer pay at a time. The database sells a seat only if it is still free.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -119,7 +121,7 @@ impl Lab for OneSeat {
     const KNOBS: &'static [Knob] = OneSeat::KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("One Redis server", &["key", "paused", "tokens"]),
+        ("One Redis server", &["checked", "key", "paused", "tokens"]),
         ("Locks in the database", &["row", "cron", "crosswise", "stadium"]),
         ("Redlock", &["jump", "before", "after", "race"]),
     ];
@@ -133,6 +135,7 @@ impl Lab for OneSeat {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = super::measures::FORMULAS;
     const PICTURE: &'static str =

@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ENDS, ONCE, OWN, SOLD_OUT};
+use super::laws::{ENDS, ONCE, OWN, SOLD_OUT, TWO};
 use super::lesson;
 use super::rules::{OneSeat, Phase};
+use lab_kit::guide::Evidence::{Counted, Marked, Seen};
 use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 /// Plays on until no buyer is releasing a lock.
 const ANSWERED: Go =
@@ -163,6 +164,16 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
      wants=different-seats",
     &[Work::Count("sold")],
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "checked",
+    knob: "guard",
+    tested_by: &[
+        (ONCE, &[Counted("sold", 1)]),
+        (OWN, &[Seen(TWO), Marked("expires at")]),
+        (ENDS, &[Marked("crashes"), Marked("expires at")]),
+    ],
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

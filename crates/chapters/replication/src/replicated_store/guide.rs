@@ -2,9 +2,10 @@
 
 use super::laws::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Named, Stage, Topic};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -190,6 +191,21 @@ pub const SCENARIO: Scenario = Scenario::new(
     "coordinator rounds pause write-latency latency long-tail",
     &[Work::Count("answered")],
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "quorums",
+    knob: "r",
+    tested_by: &[
+        (FRESH, &[Seen("A read returns a write")]),
+        (MONOTONIC, &[Seen("A read returns a write")]),
+        (KEPT, &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")]),
+        (READABLE, &[Seen("A read returns a write")]),
+        (
+            WRITABLE,
+            &[Seen("A read returns a write"), Seen("A replica lacks an acknowledged write")],
+        ),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

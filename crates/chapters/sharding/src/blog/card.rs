@@ -54,6 +54,7 @@ impl Lab for Blog {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const READ_DATA: Option<ReadData> = Some(|name, bytes| data::INTAKE.read(name, bytes, None));
     const INTAKE: Option<&'static Intake> = Some(&data::INTAKE);

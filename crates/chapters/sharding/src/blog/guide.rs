@@ -1,9 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{COMPLETE, IDS_ARE_UNIQUE, IDS_GO_UP, NO_REPEAT, NO_SKIP};
+use super::laws::{
+    COMPLETE, IDS_ARE_UNIQUE, IDS_GO_UP, IN_TIME, NEWEST_FIRST, NO_REPEAT, NO_SKIP, PARTIAL,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const HOLE: Stop = Stop::new(
     &[From("hasty"), Judged(COMPLETE)],
@@ -185,6 +190,20 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     &[Work::Count("standing"), Work::Count("pages")],
 );
 
+pub(super) const PLAY: Play = Play {
+    preset: "at-work",
+    knob: "keys",
+    tested_by: &[
+        (IDS_ARE_UNIQUE, &[Seen("A second post is stored")]),
+        (IDS_GO_UP, &[Seen("A user writes a second post")]),
+        (COMPLETE, &[Seen("A page from several shards is complete"), Seen(PARTIAL)]),
+        (NEWEST_FIRST, &[Counted("pages", 1)]),
+        (IN_TIME, &[Seen("A second post is stored")]),
+        (NO_REPEAT, &[Seen("A reader opens the next page")]),
+        (NO_SKIP, &[Seen("A reader opens the next page")]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "No server numbered all posts. Ids that begin with the time were enough to merge a timeline, to page through it, and to move a user.",
@@ -192,6 +211,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "at-work",
         "by-hand",
         "offset-repeats",
         "offset-skips",

@@ -87,7 +87,10 @@ impl Lab for HashRing {
     const KNOBS: &'static [Knob] = KNOBS;
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Shards join and leave", &["eight-on-a-ring", "three-and-a-fourth", "the-report"]),
+        (
+            "Shards join and leave",
+            &["a-fourth-on-the-ring", "eight-on-a-ring", "three-and-a-fourth", "the-report"],
+        ),
         (
             "Even load",
             &[
@@ -117,6 +120,7 @@ impl Lab for HashRing {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FORMULAS: &'static [Formula] = formulas::FORMULAS;
     const PICTURE: &'static str = "A dozen keys are shown by name, each in the colour of its shard. The \

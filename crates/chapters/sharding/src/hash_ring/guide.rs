@@ -1,9 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ANSWERED, STANDS_IN, WHEN_JOINING};
+use super::laws::{
+    ANSWERED, APART, REPLICATED, STANDS_IN, WEIGHED, WHEN_JOINING, WHEN_LEAVING, WHEN_WEIGHED,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Sabotage, Said, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 /// The ring alone, without the shares of the shards.
 const RING: Look = Look::Topic("ring");
@@ -194,12 +199,32 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "a-fourth-on-the-ring",
+    knob: "strategy",
+    tested_by: &[
+        (
+            "Every key has exactly one owner",
+            &[
+                Seen("A key’s owner answers a look-up"),
+                Seen("A shard leaves, and its keys move"),
+                Seen("A shard joins, and keys move to it"),
+            ],
+        ),
+        (APART, &[Seen(REPLICATED)]),
+        (WHEN_LEAVING, &[Seen("A shard leaves, and its keys move")]),
+        (WHEN_JOINING, &[Seen("A shard joins, and keys move to it")]),
+        (WHEN_WEIGHED, &[Seen(WEIGHED)]),
+        (ANSWERED, &[Seen("A key’s owner answers a look-up"), Seen(STANDS_IN)]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A fourth shard moved three quarters of the keys under modulo hashing, and about one quarter on the ring. So a cluster can grow without copying nearly all its data.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &[],
+    paced: &["a-fourth-on-the-ring"],
     ..lesson::GUIDE
 };

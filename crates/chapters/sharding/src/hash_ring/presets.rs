@@ -35,4 +35,8 @@ lab_kit::presets! { super::card::KNOBS;
         "Every key has a replica in each of three zones. One zone dies, and every look-up is still \
          answered.",
         &[(17, 1_200_000, "kill-zone:2")];
+    "a-fourth-on-the-ring", "A fourth shard joins the ring",
+        "shards=3&virtual-nodes=1&points=seed&lookups=1&seed=4c49",
+        "Three shards share the keys. Then s4 joins, and takes keys from one neighbour only.",
+        &[(1, 0, "lookup:amy"), (7, 2_000_000, "add:1")];
 }

@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{COUNTER, LEASES, RANDOM, SNOWFLAKE, STRIDE};
+use super::laws::{COUNTER, DATED, LEASES, RANDOM, SNOWFLAKE, STRIDE};
 use super::lesson;
+use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const FORGETS: Stop = Stop::new(
     &[From("forgetful-counter"), Judged(COUNTER)],
@@ -192,6 +195,19 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     ],
 );
 
+pub(super) const PLAY: Play = Play {
+    preset: "fair-weather",
+    knob: "writers",
+    tested_by: &[
+        (COUNTER, &[Counted("counter", 2)]),
+        (LEASES, &[Counted("leases", 2)]),
+        (STRIDE, &[Counted("stride", 2)]),
+        (RANDOM, &[Counted("v4", 2)]),
+        (DATED, &[Counted("v7", 2)]),
+        (SNOWFLAKE, &[Counted("snowflake", 2)]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Every scheme paid something. The counter needs a round trip, ranges lose the exact \
@@ -199,6 +215,12 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["forgetful-counter", "hurried-shard", "forgetful-worker", "two-random-bits"],
+    paced: &[
+        "fair-weather",
+        "forgetful-counter",
+        "hurried-shard",
+        "forgetful-worker",
+        "two-random-bits",
+    ],
     ..lesson::GUIDE
 };

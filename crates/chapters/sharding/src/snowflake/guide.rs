@@ -2,8 +2,11 @@
 
 use super::laws::UNIQUE;
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -177,6 +180,29 @@ const SHIELDS: &[Shield] = &[Shield {
 pub(super) const SCENARIO: Scenario =
     Scenario::new("load skew drift moves clock-bound", &[Work::Count("made")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "stepped-back",
+    knob: "policy",
+    tested_by: &[
+        (UNIQUE, &[Counted("made", 2)]),
+        (
+            "Each new id of a worker is greater",
+            &[
+                Seen("A worker makes two ids in one tick"),
+                Seen("A clock is behind its worker’s last id"),
+            ],
+        ),
+        (
+            "No id is out of order by more than clocks allow",
+            &[Seen("An id has an earlier time than one made before it")],
+        ),
+        (
+            "No id is further in the future than allowed",
+            &[Seen("A clock is behind its worker’s last id"), Seen("A tick runs out of ids")],
+        ),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The workers made unique ids without a single message, nearly in the order of time. \
@@ -184,6 +210,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["reset", "forgotten", "waited-a-tick"],
+    paced: &["stepped-back", "reset", "forgotten", "waited-a-tick"],
     ..lesson::GUIDE
 };

@@ -3,10 +3,11 @@
 use super::laws::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN};
 use super::lesson;
 use super::rates::{EXPECTED, FREE, MEMORY, REPLIES};
+use lab_kit::guide::Evidence::{Remembered, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{AtMost, Break, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -163,6 +164,21 @@ pub const ANSWERS: &[(&str, &str)] = &[(
 
 pub const SCENARIO: Scenario =
     Scenario::new("names writers filled visitors", &[Work::Count(REPLIES)]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "eight-names",
+    knob: "bits",
+    tested_by: &[
+        (
+            NEVER_FREE,
+            &[Remembered(|machine| {
+                let frame = kernel::World::<super::BloomFilter>::frame(machine, machine.now());
+                frame.is_some_and(|frame| frame.state.tally.0.replies > frame.state.tally.0.free)
+            })],
+        ),
+        (NEVER_TAKEN, &[Seen(FALSE_POSITIVE)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

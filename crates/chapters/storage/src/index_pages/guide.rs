@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::READ;
+use super::laws::{EDGE, FOUND, READ};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const THOUSAND: &str = "four-keys&rows=1000&batch=20";
 
@@ -172,6 +175,19 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
         Some(kernel::World::<super::IndexPages>::frame(machine, machine.now())?.state.next)
     })],
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "four-keys",
+    knob: "pool",
+    tested_by: &[
+        (FOUND, &[Seen("A page is split")]),
+        (EDGE, &[Seen("A page is split")]),
+        (
+            "No pool holds more pages than it has room for",
+            &[Seen(READ), Seen("A changed page is written to make room")],
+        ),
+    ],
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

@@ -2,10 +2,11 @@
 
 use super::lesson;
 use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -118,6 +119,12 @@ const CHALLENGES: &[Challenge] = &[
 ];
 
 pub const SCENARIO: Scenario = Scenario::new("missed keys neighbours", &[Work::Seen(REPAIRED)]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "small",
+    knob: "missed",
+    tested_by: &[(SOUND, &[Seen("Equal hashes rule a range out")]), (THRIFTY, &[Seen(REPAIRED)])],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

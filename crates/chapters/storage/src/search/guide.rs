@@ -1,11 +1,15 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{FOUND, SAME_AS_READING, SATURATES, STAYS_DELETED, STUFFED_WINS};
+use super::laws::{
+    DISAGREE, DROPPED, FOUND, MATCH_HELPS, MERGE_IS_NEUTRAL, SAME_AS_READING, SATURATES,
+    STAYS_DELETED, STUFFED_WINS,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const ALL_WRITTEN: Go = Said("text 6 is written");
 
@@ -166,6 +170,18 @@ const COUNTED: Stop = Stop::new(
     Law(SATURATES),
     "A plain count gives the stuffed text 101 points, and each honest text 2.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "menu",
+    knob: "ranking",
+    tested_by: &[
+        (SAME_AS_READING, &[Seen(FOUND)]),
+        (STAYS_DELETED, &[Seen(DROPPED), Marked("gets a delete mark")]),
+        (MERGE_IS_NEUTRAL, &[Marked("a merge of")]),
+        (MATCH_HELPS, &[Seen(FOUND)]),
+        (SATURATES, &[Seen(DISAGREE), Seen(STUFFED_WINS)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

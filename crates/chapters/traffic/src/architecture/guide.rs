@@ -4,11 +4,14 @@
 mod tests;
 
 use super::briefs::BRIEFS;
-use super::laws::{CACHE, DATABASE, KEPT};
+use super::laws::{
+    BALANCER, CACHE, DATABASE, DESPITE, KEPT, ONCE, PATH, PROMOTED, QUEUE, SERVER, STANDBY, STORED,
+};
 use super::lesson;
 use kernel::Machine;
+use lab_kit::guide::Evidence::{Marked, Seen};
 use lab_kit::guide::Go::{From, Judged, Tab, Until};
-use lab_kit::guide::{Guide, Look, Shield, Stop};
+use lab_kit::guide::{Guide, Look, Play, Shield, Stop};
 
 /// Whether a run has lasted so many seconds.
 fn secs<const SECS: u64>(machine: &dyn Machine) -> bool {
@@ -176,6 +179,21 @@ const SHIELDS: &[Shield] = &[
         ),
     },
 ];
+
+pub(super) const PLAY: Play = Play {
+    preset: "small",
+    knob: "users",
+    tested_by: &[
+        (BALANCER, &[Marked("load balancer * dies")]),
+        (SERVER, &[Marked("server * dies")]),
+        (CACHE, &[Marked("cache machine * dies"), Marked("CDN dies")]),
+        (DATABASE, &[Marked("database machine * dies")]),
+        (QUEUE, &[Marked("queue machine * dies"), Marked("worker * dies")]),
+        (KEPT, &[Marked("database machine * dies"), Marked("queue machine * dies")]),
+        (ONCE, &[Seen(STORED)]),
+        (PATH, &[Seen(DESPITE), Seen(STANDBY), Seen(PROMOTED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -46,6 +46,8 @@ lab_kit::presets! { Settings::KNOBS;
         "Five writes a second wait up to 4 s for their flush. A crash loses ten on average.";
     "lamport", "Lamport’s cache", "workload=manual&fetch=4000&processors=2&seed=1",
         "Two processors keep their caches equal. Check counts the published 5,196 states.";
+    "aside-with-leases", "Cache-aside with leases", "protection=lease&seed=1",
+        "The application fills the cache on a miss, and deletes the key after a write. A lease keeps late values out.";
 }
 
 const SMALL: Small = Small {
@@ -174,6 +176,7 @@ impl Lab for CacheStrategies {
         (
             "Strategies",
             &[
+                "aside-with-leases",
                 "cache-aside",
                 "read-through",
                 "write-through",
@@ -191,6 +194,7 @@ impl Lab for CacheStrategies {
     const GUIDE: Guide = guide::GUIDE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;

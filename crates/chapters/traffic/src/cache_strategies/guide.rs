@@ -1,12 +1,13 @@
 //! Story, things to try, and challenges.
 
 use super::knobs::CacheStrategies;
-use super::laws::{AGREES, KEPT, ONE_FETCH};
+use super::laws::{AGREES, COHERENT, FRESH, HIT, KEPT, ONE_FETCH, SHARED, WAITS};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, Fire, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep};
 use lab_kit::guide::Look::{Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
 const STORY: &[Stop] = &[
@@ -174,6 +175,17 @@ const LOSS: Stop = Stop::new(
     Law(KEPT),
     "The write-back cache crashes before its flush. Three acknowledged writes are lost.",
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "aside-with-leases",
+    knob: "strategy",
+    tested_by: &[
+        (KEPT, &[Counted("crashes", 1)]),
+        (ONE_FETCH, &[Seen(WAITS)]),
+        (FRESH, &[Seen(HIT)]),
+        (COHERENT, &[Seen(SHARED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

@@ -47,7 +47,7 @@ impl Lab for Cdn {
     });
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Edges and the origin", &["six-edges", "no-edge", "shield", "by-hand"]),
+        ("Edges and the origin", &["two-edges", "six-edges", "no-edge", "shield", "by-hand"]),
         ("Crowds and failures", &["flash-crowd", "stampede", "scan", "modulo", "origin-down"]),
         (
             "Lifetimes and purges",
@@ -78,6 +78,7 @@ impl Lab for Cdn {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: Guide = guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const GRIDS: &'static [Grid] = GRIDS;
     const FORMULAS: &'static [Formula] = FORMULAS;

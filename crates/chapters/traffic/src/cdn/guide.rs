@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{LANGUAGE, PRIVATE, PURGED};
+use super::laws::{CACHED, COLLAPSED, LANGUAGE, NOT_TOO_OLD, ONE_FETCH, PRIVATE, PURGED};
 use super::lesson;
+use lab_kit::guide::Evidence::{Remembered, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const WRONG_COPY: Stop = Stop::new(
     &[From("purge-race"), Judged(PURGED)],
@@ -184,6 +187,30 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "two-edges",
+    knob: "edges",
+    tested_by: &[
+        (NOT_TOO_OLD, &[Seen(CACHED)]),
+        (
+            PRIVATE,
+            &[Remembered(|machine| {
+                let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
+                frame.is_some_and(|frame| frame.state.notes.0.has_account)
+            })],
+        ),
+        (
+            LANGUAGE,
+            &[Remembered(|machine| {
+                let frame = kernel::World::<super::Cdn>::frame(machine, machine.now());
+                frame.is_some_and(|frame| frame.state.notes.0.has_page)
+            })],
+        ),
+        (ONE_FETCH, &[Seen(COLLAPSED)]),
+        (PURGED, &[Seen("A purged object is requested again")]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The second visitor was eight times faster, because the first one left a copy nearby. The price is that a copy can be old, or meant for another person.",
@@ -191,6 +218,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "two-edges",
         "vary-ignored",
         "authorization-ignored",
         "purge-race",

@@ -9,7 +9,7 @@ use kernel::{
 };
 
 use super::action::Action;
-use super::catalogue::{Catalogue, Object, halve, kilobytes};
+use super::catalogue::{Catalogue, Kind, Object, halve, kilobytes};
 use super::fact::{Fact, Got};
 use super::globe::{self, REGIONS, Region};
 use super::message::{Copy, End, Event, Guest, How, Reply, Request, Since, SiteNo, Wave, Who};
@@ -264,6 +264,8 @@ impl Cdn {
             let notes = &mut state.notes.0;
             notes.answered(who / 2, took, how);
             notes.got += u64::from(copy.is_some());
+            notes.has_page |= copy.is_some() && Kind::of(object) == Kind::Page;
+            notes.has_account |= copy.is_some() && Kind::of(object) == Kind::Account;
             notes.outdated += u64::from(replaced.is_some());
             notes.behind = notes.behind + behind;
             notes.age = notes.age + age;

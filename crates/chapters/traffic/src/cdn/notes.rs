@@ -27,6 +27,10 @@ pub struct Notes {
     pub loaded_kb: u64,
     /// How many answers people got.
     pub got: u64,
+    /// Whether a page was among them.
+    pub(super) has_page: bool,
+    /// Whether an account was among them.
+    pub(super) has_account: bool,
     /// How many of them had been replaced at the origin.
     pub outdated: u64,
     /// For how long they had been, all taken together.

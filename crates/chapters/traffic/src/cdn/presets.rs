@@ -87,4 +87,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          try every order.",
         &[(1, 0, "ask 1 1"), (8, 400_000, "ask 4 1"), (13, 800_000, "ask 1 1"),
           (16, 1_200_000, "ask 4 2")];
+    "two-edges", "Two edges, one picture", "edges=2&requests=2&objects=1&seed=1",
+        "Each edge fetches the picture once, and then answers from its copy. People far from an \
+         edge still wait long.";
 }

@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ANSWERED, BUSIEST, ONCE, SAVED, STICKY, UNSURE};
+use super::laws::{ANSWERED, BUSIEST, MOVED, ONCE, OUT, SAVED, STICKY, TURNS, UNSURE};
 use super::{LoadBalancing, lesson};
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 use lab_kit::until;
 
 const FIRST: Look = Look::Named("server 1");
@@ -151,6 +154,18 @@ pub const SCENARIO: Scenario = Scenario::new(
     "load speed clients office sleeping posts wire requests arrivals",
     &[Work::Count("answered")],
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "slow",
+    knob: "policy",
+    tested_by: &[
+        (ANSWERED, &[Seen(SAVED), Seen(OUT)]),
+        (ONCE, &[Seen(UNSURE)]),
+        (TURNS, &[Counted("answered", 2)]),
+        (BUSIEST, &[Counted("answered", 2)]),
+        (STICKY, &[Seen(OUT), Seen(MOVED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

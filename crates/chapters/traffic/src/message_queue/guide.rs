@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ENDS, IGNORED, KEPT, ONCE, ORDERED};
+use super::laws::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -196,6 +199,18 @@ const fn deletes_last(under: &'static str) -> Shield {
     }
 }
 
+pub(super) const PLAY: Play = Play {
+    preset: "crash",
+    knob: "timeout",
+    tested_by: &[
+        (KEPT, &[Seen(AGAIN)]),
+        (ONCE, &[Seen(AGAIN), Seen(IGNORED)]),
+        (ORDERED, &[Counted("charged", 2)]),
+        (ENDS, &[Seen(REMOVED)]),
+        (PASS, &[Seen(REMOVED)]),
+    ],
+};
+
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A crashed worker’s message comes back after the visibility time-out. So does a slow worker’s message. \
@@ -208,6 +223,6 @@ pub const GUIDE: Guide = Guide {
         deletes_last("mistake=no-dead-letters"),
         deletes_last("mistake=no-drain"),
     ],
-    paced: &[],
+    paced: &["crash"],
     ..lesson::GUIDE
 };

@@ -1,11 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{FIXED, TWICE};
+use super::laws::{COUNTER, DELAYED, FIXED, LEAKY, LOG, REFUSED, TOKENS, TWICE};
 use super::{RateLimiter, lesson};
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{From, Reaches, Skip, Tab, Until};
 use lab_kit::guide::Goal::{AtLeast, AtMost, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
-use lab_kit::guide::{Challenge, Guess, Guide, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -214,6 +215,18 @@ const SHIELDS: &[Shield] = &[
         "A fixed window promises the limit only from one reset to the next. Across a reset, twice the limit can pass.",
     ),
 ];
+
+pub(super) const PLAY: Play = Play {
+    preset: "side-by-side",
+    knob: "traffic",
+    tested_by: &[
+        (TOKENS, &[Seen(REFUSED)]),
+        (LEAKY, &[Seen(DELAYED), Seen(REFUSED)]),
+        (FIXED, &[Seen(REFUSED)]),
+        (LOG, &[Seen(REFUSED)]),
+        (COUNTER, &[Seen(REFUSED)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

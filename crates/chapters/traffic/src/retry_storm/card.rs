@@ -142,6 +142,7 @@ impl Lab for RetryStorm {
     const COVERAGE: Coverage = COVERAGE;
     const GUIDE: Guide = GUIDE;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {
         parts: "one layer, one retry, a time-out of three times the work, and actions at multiples of the work",

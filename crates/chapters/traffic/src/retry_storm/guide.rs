@@ -1,10 +1,13 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{AWAITED, BUDGETED, IN_TIME};
+use super::laws::{AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, SAVED, STOPPED};
 use super::lesson;
 use kernel::Machine;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab, Until};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 /// The topics with pictures of their own.
 pub const LIMIT: &str = "limit";
@@ -236,6 +239,17 @@ const SHIELDS: &[Shield] = &[
         ),
     },
 ];
+
+pub(super) const PLAY: Play = Play {
+    preset: "budget",
+    knob: "cure",
+    tested_by: &[
+        (AWAITED, &[Seen(SAVED), Seen(STOPPED)]),
+        (BUDGETED, &[Seen(SAVED), Seen(STOPPED)]),
+        (IN_TIME, &[Counted("answered", 1)]),
+        (OPEN, &[Seen(STOPPED), Seen(CLOSES)]),
+    ],
+};
 
 pub const GUIDE: Guide = Guide {
     story: STORY,

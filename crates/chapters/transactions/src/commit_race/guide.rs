@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
+use super::laws::{SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
 use super::lesson;
+use lab_kit::guide::Evidence::{Counted, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 /// A scene with a single order, in which nothing fails or is repaired by itself.
 macro_rules! one_order {
@@ -189,6 +192,16 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
     crate::shop::SCENARIO_KNOBS,
     &[Work::Count("two_committed"), Work::Count("three_committed"), Work::Count("saga_committed")],
 );
+
+pub(super) const PLAY: Play = Play {
+    preset: "fair-weather",
+    knob: "detector",
+    tested_by: &[
+        (TWO_IS_WHOLE, &[Counted("two_committed", 1)]),
+        (THREE_IS_WHOLE, &[Counted("three_committed", 1)]),
+        (SAGA_IS_WHOLE, &[Counted("saga_committed", 1), Seen(SAGA_UNDOES)]),
+    ],
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

@@ -1,9 +1,14 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_DONE, ALL_UNDONE, STEPS_ONCE, WHAT_ENDED_IS_WHOLE};
+use super::laws::{
+    ALL_DONE, ALL_UNDONE, ANSWERS_ARE_TRUE, COMPENSATIONS_ONCE, HALF_DONE, STEPS_ONCE, WHAT_ENDED_IS_WHOLE,
+};
 use super::lesson;
+use lab_kit::guide::Evidence::Seen;
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -199,6 +204,19 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
+pub(super) const PLAY: Play = Play {
+    preset: "orchestrated",
+    knob: "style",
+    tested_by: &[
+        (WHAT_ENDED_IS_WHOLE, &[Seen(HALF_DONE), Seen(ALL_DONE), Seen(ALL_UNDONE)]),
+        (ANSWERS_ARE_TRUE, &[Seen(ALL_DONE), Seen(ALL_UNDONE)]),
+        (STEPS_ONCE, &[Seen("A service recognises a resent request")]),
+        (COMPENSATIONS_ONCE, &[Seen("A service recognises a resent request")]),
+        ("No dish or rider is lost or duplicated", &[Seen(ALL_DONE), Seen(ALL_UNDONE)]),
+        ("No rider has two orders at once", &[Seen(ALL_DONE)]),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Each step committed at once, and a compensation undid it when a later step failed. No \
@@ -207,6 +225,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "orchestrated",
         "one-order",
         "refused-for-nothing",
         "keyless",

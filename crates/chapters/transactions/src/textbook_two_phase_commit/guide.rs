@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{CAN_ABORT, CAN_COMMIT, CONSISTENT};
+use super::laws::{CAN_ABORT, CAN_COMMIT, CONSISTENT, IMPLEMENTS};
 use super::lesson;
+use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Rest, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const TWO: &str = "managers=2";
 
@@ -162,6 +165,15 @@ const SHIELDS: &[Shield] = &[
 ];
 
 pub(super) const SCENARIO: Scenario = Scenario::new("managers steps", &[Work::Seen(CAN_COMMIT)]);
+
+pub(super) const PLAY: Play = Play {
+    preset: "the-seed-draws",
+    knob: "managers",
+    tested_by: &[
+        (CONSISTENT, &[Counted("committed", 1), Counted("aborted", 1)]),
+        (IMPLEMENTS, &[Counted("prepared", 1), Counted("committed", 1), Counted("aborted", 1)]),
+    ],
+};
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,

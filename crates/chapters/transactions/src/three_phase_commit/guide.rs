@@ -2,8 +2,12 @@
 
 use super::laws::{ALL_AGREE, COMMIT_ALONE, COMMITTED};
 use super::lesson;
+use crate::shop::{ANSWERS_ARE_RIGHT, DECISIONS_STAY};
+use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -164,6 +168,26 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
+/// An order was committed or aborted.
+const DECIDED: &[Evidence] = &[
+    Seen(COMMITTED),
+    Seen("An order is aborted by a vote"),
+    Seen("An order is aborted because of a crash"),
+];
+
+pub(super) const PLAY: Play = Play {
+    preset: "three-phase",
+    knob: "detector",
+    tested_by: &[
+        (ALL_AGREE, DECIDED),
+        ("No order is committed unless all vote yes", DECIDED),
+        ("No dish or rider is lost or duplicated", DECIDED),
+        ("No rider has two orders at once", &[Seen(COMMITTED)]),
+        (DECISIONS_STAY, DECIDED),
+        (ANSWERS_ARE_RIGHT, DECIDED),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The pre-commit let the services finish without their coordinator. But when they \
@@ -172,6 +196,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "three-phase",
         "one-order",
         "all-uncertain",
         "one-is-ahead",

@@ -26,7 +26,10 @@ impl Lab for TwoPhaseCommit {
     const SMALL: Option<lab_kit::check::Small> = Some(crate::shop::SMALL);
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Many orders", &["no-protocol", "two-phase", "busy", "bad-network", "crashes"]),
+        (
+            "Many orders",
+            &["order-after-order", "no-protocol", "two-phase", "busy", "bad-network", "crashes"],
+        ),
         (
             "One order",
             &["one-order", "lost-prepare", "lost-vote", "lost-decision", "lost-ack", "blocked"],
@@ -46,6 +49,7 @@ impl Lab for TwoPhaseCommit {
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const COUNTS: &'static [lab_kit::check::Counter] = super::published::COUNTS;
     const MEASURE: Length = Length {

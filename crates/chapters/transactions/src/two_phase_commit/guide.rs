@@ -1,9 +1,13 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, NO_LOCK_STAYS};
+use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, EVERY_YES, NO_LOCK_STAYS};
 use super::lesson;
+use crate::shop::DECISIONS_STAY;
+use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const ONE_ORDER: &str = "one-order&refusals=0";
 
@@ -135,6 +139,7 @@ const CHALLENGES: &[Challenge] = &[
             ask: "The coordinator crashes after both votes. Does a time-out abort the order?",
             scene: "blocked",
             yes: Goal::See("An order is aborted by a time-out"),
+    Seen(BLOCKED),
         }),
         hint: "Until it votes, a service may give up alone. Go step by step until both have voted.",
         why: "A service that has voted yes must wait for the decision. Only the coordinator can \
@@ -213,6 +218,25 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
+/// An order was committed or aborted, or has lost its coordinator.
+const DECIDED: &[Evidence] = &[
+    Seen(COMMITTED),
+    Seen("An order is aborted by a vote"),
+    Seen("An order is aborted by a time-out"),
+];
+
+pub(super) const PLAY: Play = Play {
+    preset: "order-after-order",
+    knob: "protocol",
+    tested_by: &[
+        (ALL_AGREE, DECIDED),
+        (EVERY_YES, DECIDED),
+        ("No dish or rider is lost or duplicated", DECIDED),
+        ("No rider has two orders at once", &[Seen("A rider is on the way")]),
+        (DECISIONS_STAY, DECIDED),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Without a protocol, one crash left half an order. With two-phase commit the services \
@@ -221,6 +245,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "order-after-order",
         "no-protocol",
         "two-phase",
         "crashes",

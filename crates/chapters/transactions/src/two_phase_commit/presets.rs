@@ -75,4 +75,7 @@ lab_kit::presets! { super::rules::KNOBS;
                     _F1X_F_F_.n5cF1_F_F_.n5cF2_.5sc0F4_F1_.n5cF3_F3"),
         "The mistake “repeating”: a service receives “commit” twice and takes a second dish for \
          the same order.";
+    "order-after-order", "Order after order", "dishes=1&at-once=1&refusals=0&seed=4",
+        "Both services vote on each order, and then the coordinator decides. Crash a server at any \
+         moment: no order is half done.";
 }

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use lab_kit::view::Field;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{
-    Callback, Event, Html, NodeRef, Properties, SubmitEvent, TargetCast, UseStateHandle, component,
+    Callback, Event, Html, NodeRef, Properties, TargetCast, UseStateHandle, component,
     use_node_ref, use_state,
 };
 
@@ -23,38 +24,26 @@ pub struct ControlsProps {
     pub act: Callback<String>,
 }
 
-/// All controls.
+/// The controls below the picture.
 #[component]
 pub fn Controls(props: &ControlsProps) -> Html {
-    let (key, count, weight) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let (is_wrong, picked) = (use_state(|| false), use_state(|| None));
+    let (count, weight, picked) = (use_node_ref(), use_node_ref(), use_state(|| None));
     tag!(div, class: "controls")
-        .child(look_up_form(&props.act, key, is_wrong))
         .child(count_form(&props.act, count))
         .child(shard_form(props, &picked, weight))
         .into()
 }
 
-/// Looks a key up.
-fn look_up_form(act: &Callback<String>, field: NodeRef, is_wrong: UseStateHandle<bool>) -> Tag {
-    let key = tag!(input, type: "text", placeholder: "user:42", autocomplete: "off",
-        spellcheck: "false", "aria-invalid": if *is_wrong { "true" } else { "false" });
-    let refused = is_wrong.then(|| format!("type a key of 1 to {TYPED_KEY_BYTES_MAX} bytes"));
-    let label = tag!(label).child(tag!(span).text("Key")).child(key.node_ref(field.clone()));
-    let act = act.clone();
-    tag!(form, class: "group")
-        .on_submit(move |event: SubmitEvent| {
-            event.prevent_default();
-            let key = value(&field);
-            let fits = !key.is_empty() && key.len() <= TYPED_KEY_BYTES_MAX;
-            is_wrong.set(!fits);
-            if fits {
-                act.emit(Action::LookUp(key.as_str().into()).to_string());
-            }
-        })
-        .child(label)
-        .child(tag!(button, type: "submit").text("Look up"))
-        .child(tag!(span, class: "refused", role: "status").text(refused))
+/// The field in which a key is looked up.
+pub const FIELD: Field =
+    Field { label: "Your key", example: "user:42", button: "Look up", submit: look_up };
+
+fn look_up(key: &str, act: &Callback<String>) -> Result<(), String> {
+    if key.is_empty() || key.len() > TYPED_KEY_BYTES_MAX {
+        return Err(format!("Type a key of 1 to {TYPED_KEY_BYTES_MAX} bytes."));
+    }
+    act.emit(Action::LookUp(key.into()).to_string());
+    Ok(())
 }
 
 /// Adds or removes some shards.

@@ -28,7 +28,7 @@ use self::shown::Shown;
 use self::tools::{Tools, ToolsProps};
 use super::Snowflake;
 use lab_kit::apart;
-use lab_kit::view::{Scene, View};
+use lab_kit::view::{Field, Scene, View};
 
 impl View for Snowflake {
     const STYLE: &'static str = include_str!("../style.css");
@@ -39,6 +39,7 @@ impl View for Snowflake {
         ("numbers", NUMBER),
         ("sequence", SEQUENCE),
     ];
+    const FIELD: Option<Field> = Some(decoder::FIELD);
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         stage::draw(Shown::of(frame), scene)

@@ -45,7 +45,7 @@ fn element(selector: &str) -> Option<HtmlElement> {
     gloo::utils::document().query_selector(selector).ok()??.dyn_into().ok()
 }
 
-/// Leads to the field below the player of the tab *Play*.
+/// Leads to the field of the tab *Play*.
 fn open_field() {
     if let Some(tab) = element("#tab-play[aria-selected=false]") {
         tab.click();
@@ -55,11 +55,9 @@ fn open_field() {
 
 /// The tab scrolls to its top when it opens, and the field's code may still be on its way. So this waits, and tries again.
 fn focus_field(tries: u8) {
-    let focus = move || match element(".search-tools input")
-        .filter(|field| field.offset_parent().is_some())
+    let focus = move || match element("#own-field").filter(|field| field.offset_parent().is_some())
     {
         Some(field) => {
-            field.scroll_into_view_with_bool(false);
             _ = field.focus();
         }
         None if tries > 0 => focus_field(tries - 1),

@@ -11,7 +11,7 @@ mod tools;
 
 use super::model::{Focus, FullTextSearch};
 use kernel::Frame;
-use lab_kit::view::{Scene, View};
+use lab_kit::view::{Field, Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
 use sight::{COLOURS, Sight};
@@ -24,6 +24,7 @@ impl View for FullTextSearch {
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Thai", COLOURS[0]), ("soup", COLOURS[1])];
     const POSTER: usize = 2;
+    const FIELD: Option<Field> = Some(tools::QUERY);
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let sight = Sight::new(frame, scene);

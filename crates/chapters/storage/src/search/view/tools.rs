@@ -1,4 +1,4 @@
-//! Below the picture: fields for the reader's own query and texts, and the published results.
+//! The field for the reader's own query. Below the picture: one for their texts, and the published results.
 
 use crate::search::model::{FullTextSearch, IDS_MAX};
 use crate::search::published::{PUBLISHED, Published};
@@ -6,25 +6,34 @@ use crate::search::query::{check_query, check_text};
 use crate::search::steps::Action;
 use kernel::{Time, World, link};
 use lab_kit::Lab;
-use lab_kit::view::Scene;
+use lab_kit::view::{Field, Scene};
 use web_sys::HtmlInputElement;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, Properties, component, html, use_node_ref, use_state};
 
-/// Draws them, by code that is loaded after the picture.
+/// The field beside the picture.
+pub const QUERY: Field =
+    Field { label: "Your query", example: "fish NOT rice", button: "Search", submit: search };
+
+fn search(query: &str, act: &Callback<String>) -> Result<(), String> {
+    check_query(query).map_err(|why| format!("Not searched: {why}."))?;
+    act.emit(Action::Ask(query.into()).text());
+    Ok(())
+}
+
+/// Draws what is below the picture, by code that is loaded after the picture.
 pub fn draw(has_room: bool, scene: &Scene) -> Html {
     type Given = (bool, Callback<String>);
     lab_kit::apart!(
         page_tools_search,
         (has_room, scene.hand.act.clone()),
         |(has_room, act): Given| {
-            let own = tag!(section, "aria-labelledby": "own-query")
-            .child(tag!(h2, id: "own-query").text("Your own query and texts"))
-            .child(html!(<Field is_query=true {has_room} act={act.clone()} />))
-            .child(html!(<Field is_query=false {has_room} {act} />))
+            let own = tag!(section, "aria-labelledby": "own-texts")
+            .child(tag!(h2, id: "own-texts").text("Your own texts"))
+            .child(html!(<TextField {has_room} {act} />))
             .child(tag!(p, class: "soft").text(
-                "A query has up to four words, with AND, OR, NOT, \"phrases\" and parentheses. What you type here \
+                "A query has up to four words, with AND, OR, NOT, \"phrases\" and parentheses. What you type \
                  becomes part of the link. For your own files, open For real.",
             ));
             tag!(div, class: "search-tools").child(own).child(html!(<Results />)).into()
@@ -33,22 +42,21 @@ pub fn draw(has_room: bool, scene: &Scene) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct FieldProps {
-    is_query: bool,
+struct TextFieldProps {
     has_room: bool,
     act: Callback<String>,
 }
 
 #[component]
-fn Field(FieldProps { is_query, has_room, act }: &FieldProps) -> Html {
+fn TextField(TextFieldProps { has_room, act }: &TextFieldProps) -> Html {
     let (node, refusal) = (use_node_ref(), use_state(|| None::<String>));
     let submit = {
-        let (node, refusal, act, is_query, has_room) =
-            (node.clone(), refusal.clone(), act.clone(), *is_query, *has_room);
+        let (node, refusal, act, has_room) =
+            (node.clone(), refusal.clone(), act.clone(), *has_room);
         move |event: yew::SubmitEvent| {
             event.prevent_default();
             let Some(field) = node.cast::<HtmlInputElement>() else { return };
-            let action = action(field.value().trim(), is_query, has_room);
+            let action = action(field.value().trim(), has_room);
             refusal.set(action.as_ref().err().cloned());
             if let Ok(action) = action {
                 act.emit(action.text());
@@ -57,34 +65,25 @@ fn Field(FieldProps { is_query, has_room, act }: &FieldProps) -> Html {
             }
         }
     };
-    let (name, example, button) = if *is_query {
-        ("Query", "(fish OR noodle) NOT rice", "Search")
-    } else {
-        ("Text", "Cold noodle soup", "Write")
-    };
-    let field =
-        tag!(input, "type": "text", placeholder: example, autocapitalize: "off").node_ref(node);
+    let field = tag!(input, "type": "text", placeholder: "Cold noodle soup", autocapitalize: "off")
+        .node_ref(node);
     tag!(form)
         .on_submit(submit)
-        .child(tag!(label).text(name).child(field))
-        .child(tag!(button, "type": "submit").text(button))
+        .child(tag!(label).text("Text").child(field))
+        .child(tag!(button, "type": "submit").text("Write"))
         .maybe((*refusal).clone().map(|why| tag!(p, class: "error", role: "alert").text(why)))
         .into()
 }
 
 /// The action of a typed line, or the reason against it.
-fn action(text: &str, is_query: bool, has_room: bool) -> Result<Action, String> {
-    match (is_query, has_room) {
-        (true, _) => check_query(text)
-            .map(|()| Action::Ask(text.into()))
-            .map_err(|why| format!("Not searched: {why}.")),
-        (_, true) => check_text(text)
-            .map(|()| Action::Add(text.into()))
-            .map_err(|why| format!("Not written: {why}.")),
-        _ => Err(format!(
+fn action(text: &str, has_room: bool) -> Result<Action, String> {
+    if !has_room {
+        return Err(format!(
             "Not written: a run has at most {IDS_MAX} texts. Choose a preset to start again."
-        )),
+        ));
     }
+    check_text(text).map_err(|why| format!("Not written: {why}."))?;
+    Ok(Action::Add(text.into()))
 }
 
 #[component]

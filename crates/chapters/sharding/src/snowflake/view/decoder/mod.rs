@@ -7,6 +7,7 @@ mod verdict;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use lab_kit::view::Field;
 use web_sys::HtmlInputElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -70,16 +71,33 @@ const EXAMPLES: [(&str, &str, Option<Layout>); 4] = [
 const DISCORDS: &str = "175928847299117063";
 
 thread_local! {
-    /// Puts an id into the decoder of this page, where there is one.
-    static SHOW: RefCell<Option<Callback<(u64, Layout)>>> = const { RefCell::new(None) };
+    /// Puts a text into the decoder of this page, where there is one.
+    static SHOW: RefCell<Option<Callback<Asked>>> = const { RefCell::new(None) };
 }
 
 /// Puts an id of the run into the decoder of this page, where there is one.
 pub fn show(id: u64, layout: Layout) {
     let show = SHOW.with_borrow(Clone::clone);
     if let Some(show) = show {
-        show.emit((id, layout));
+        show.emit(Asked::of(&id.to_string(), Some(layout)));
     }
+}
+
+/// The field beside the picture, which leads to the decoder.
+pub const FIELD: Field =
+    Field { label: "Your id", example: DISCORDS, button: "Decode", submit: decode };
+
+fn decode(text: &str, _: &Callback<String>) -> Result<(), String> {
+    if text.is_empty() {
+        return Err("Paste an id, or a link that contains one.".to_owned());
+    }
+    let show = SHOW.with_borrow(Clone::clone).ok_or("The decoder is still loading. Try again.")?;
+    show.emit(Asked::of(text, None));
+    let document = web_sys::window().and_then(|window| window.document());
+    if let Some(decoder) = document.and_then(|it| it.get_element_by_id("flake-decoder")) {
+        decoder.scroll_into_view();
+    }
+    Ok(())
 }
 
 /// The decoder.
@@ -89,15 +107,12 @@ pub fn Decoder(props: &DecoderProps) -> Html {
     let copied = use_state(|| None::<forms::Copied>);
     let setter = asked.setter();
     use_effect_with((), move |()| {
-        let show = Callback::from(move |(id, layout): (u64, Layout)| {
-            setter.set(Asked::of(&id.to_string(), Some(layout)));
-        });
-        SHOW.set(Some(show));
+        SHOW.set(Some(Callback::from(move |asked| setter.set(asked))));
         || SHOW.set(None)
     });
     let answer = Answer::of(&asked.text, asked.nth, asked.layout, props.layout, dates::now_ms());
     let why = answer.why();
-    tag!(section, class: "flake-decoder", "aria-label": "Decode an id")
+    tag!(section, class: "flake-decoder", id: "flake-decoder", "aria-label": "Decode an id")
         .child(tag!(h2).text("Decode an id"))
         .child(entry(&asked, why.is_some()))
         .child(examples(&asked, props))
