@@ -386,7 +386,7 @@ impl ComparePage {
         };
         let [own, other] = [&self.readings[side], &self.readings[1 - side]];
         let name = NAMES[side];
-        let differences = tables::differences(session.entry().knobs, &own.knobs, &other.knobs);
+        let differences = tables::differences(session.entry(), &own.knobs, &other.knobs);
         let on_width = ctx.link().callback(move |width| CompareMsg::Width(side, width));
         tag!(section, class: "compare-side", "aria-label": ["Run ", name].concat())
             .key(name)

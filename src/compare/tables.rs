@@ -10,11 +10,13 @@ use widgets::tag;
 use widgets::tag::{Tag, Value};
 
 /// The knobs in which a run differs from another, in a few words.
-pub fn differences(knobs: &[Knob], values: &[i64], others: &[i64]) -> String {
+pub fn differences(entry: &lab_kit::Entry, values: &[i64], others: &[i64]) -> String {
     let differs =
-        knobs.iter().zip(values.iter().zip(others)).filter(|(_, (own, other))| own != other);
+        entry.knobs.iter().zip(values.iter().zip(others)).filter(|(_, (own, other))| own != other);
     let word = |(knob, (value, _)): (&Knob, (&i64, &i64))| {
-        format!("{}: {} {}", knob.label, knob.write(*value), knob.unit).trim_end().to_owned()
+        format!("{}: {} {}", knob.label, entry.in_words(knob, *value), knob.unit)
+            .trim_end()
+            .to_owned()
     };
     let words: Vec<String> = differs.map(word).collect();
     match words.is_empty() {

@@ -41,6 +41,7 @@ test("whoever breaks it sees people come back, and no law broken", async () => {
   await openChat(page, "seed=1");
   await page.getByRole("button", { name: "Break it" }).click();
   await page.locator(".chat .server.down").waitFor();
+  await page.getByLabel("Speed", { exact: true }).selectOption({ label: "2×" });
   await page.locator("[role=log]").getByText(/ is back and /).first().waitFor();
   assert.equal(await page.locator(".chat .bubble.wrong").count(), 0);
   assert.deepEqual(complaints, []);

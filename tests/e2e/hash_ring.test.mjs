@@ -16,7 +16,7 @@ test("a key is looked up, and its shard is killed and removed in the picture", a
     await page.locator('.stage .press[aria-label^="s4:"]').click();
     await page.locator(".stage .pick").getByRole("button", { name, exact: true }).click();
   };
-  await page.getByLabel("Key", { exact: true }).fill("amy");
+  await page.getByLabel("Your key").fill("amy");
   await page.getByRole("button", { name: "Look up", exact: true }).click();
   await says("amy → s4");
   assert.deepEqual(await violations(page), []);

@@ -37,7 +37,7 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
 test("at 200 % zoom the picture and its player fit the window, and nothing covers the picture", async () => {
   const { page, close } = await open(browser, { viewport: { width: 640, height: 400 } });
   await openLab(page, site, "", "two-phase-commit");
-  await preset(page, 1);
+  await preset(page, "Two-phase commit");
   await page.locator(".transport").evaluate((player) => player.scrollIntoView({ block: "end" }));
   const [head, picture, player] = await Promise.all(
     [".masthead", ".stage .fit", ".transport"].map((part) => page.locator(part).boundingBox()),

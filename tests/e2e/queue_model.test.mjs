@@ -49,6 +49,7 @@ test("whoever breaks it sees the lock stay locked", async () => {
   const { page, complaints, close } = await open(browser);
   await openQueue(page);
   await page.getByRole("button", { name: "Break it" }).click();
+  await page.getByLabel("Speed", { exact: true }).selectOption({ label: "2×" });
   await page.locator(".laws").getByText("died while it held the lock, and no other thread can get it").waitFor();
   assert.equal(await page.locator(".blocking-queue .thread.lost").count(), 1);
   assert.equal(await page.locator(".blocking-queue .lock.held").count(), 1);

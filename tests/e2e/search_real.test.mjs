@@ -112,7 +112,7 @@ test("the index stays after a refusal, a file without text and a cancel", async 
   await close();
 });
 
-test("a query is composed in the picture or typed below it, and the link keeps it", async () => {
+test("a query is composed in the picture or typed beside it, and the link keeps it", async () => {
   const { page, complaints, close } = await open(browser);
   const shows = (summary) => page.getByRole("group", { name: summary }).waitFor();
   await openLab(page, site, "at=16.9600000", "search");
@@ -120,11 +120,11 @@ test("a query is composed in the picture or typed below it, and the link keeps i
   await shows(/The query Thai OR soup finds/);
 
   await page.getByRole("button", { name: "Type a query" }).click();
-  const field = page.locator(".search-tools input:focus");
+  const field = page.locator("#own-field:focus");
   await field.fill("fish AND");
   await field.press("Enter");
   await page.getByRole("alert").filter({ hasText: "needs a word after it" }).waitFor();
-  assert.deepEqual(await violations(page, ".search-tools"), []);
+  assert.deepEqual(await violations(page, ".own-input"), []);
   await field.fill("fish NOT rice");
   await field.press("Enter");
   await page.waitForURL(/fish%20NOT%20rice/);

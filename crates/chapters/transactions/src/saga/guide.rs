@@ -1,7 +1,8 @@
 //! Story, things to try, and challenges.
 
 use super::laws::{
-    ALL_DONE, ALL_UNDONE, ANSWERS_ARE_TRUE, COMPENSATIONS_ONCE, HALF_DONE, STEPS_ONCE, WHAT_ENDED_IS_WHOLE,
+    ALL_DONE, ALL_UNDONE, ANSWERS_ARE_TRUE, COMPENSATIONS_ONCE, HALF_DONE, STEPS_ONCE,
+    WHAT_ENDED_IS_WHOLE,
 };
 use super::lesson;
 use lab_kit::guide::Evidence::Seen;

@@ -139,7 +139,6 @@ const CHALLENGES: &[Challenge] = &[
             ask: "The coordinator crashes after both votes. Does a time-out abort the order?",
             scene: "blocked",
             yes: Goal::See("An order is aborted by a time-out"),
-    Seen(BLOCKED),
         }),
         hint: "Until it votes, a service may give up alone. Go step by step until both have voted.",
         why: "A service that has voted yes must wait for the decision. Only the coordinator can \
@@ -223,6 +222,7 @@ const DECIDED: &[Evidence] = &[
     Seen(COMMITTED),
     Seen("An order is aborted by a vote"),
     Seen("An order is aborted by a time-out"),
+    Seen(BLOCKED),
 ];
 
 pub(super) const PLAY: Play = Play {
