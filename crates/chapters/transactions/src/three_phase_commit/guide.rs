@@ -1,8 +1,7 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_AGREE, COMMIT_ALONE, COMMITTED};
+use super::laws::{ALL_AGREE, ANSWERS_ARE_RIGHT, COMMIT_ALONE, COMMITTED, DECISIONS_STAY};
 use super::lesson;
-use crate::shop::{ANSWERS_ARE_RIGHT, DECISIONS_STAY};
 use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::{

@@ -1,8 +1,7 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, EVERY_YES, NO_LOCK_STAYS};
+use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, DECISIONS_STAY, EVERY_YES, NO_LOCK_STAYS};
 use super::lesson;
-use crate::shop::DECISIONS_STAY;
 use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
