@@ -22,4 +22,10 @@ fn every_lab_has_its_object() {
         assert_eq!(lab["knobs"].as_array().unwrap().len(), entry.knobs.len());
         assert_eq!(lab["presets"][0]["key"], entry.presets[0].key);
     }
+    let chat = list.iter().find(|lab| lab["slug"] == "chat").unwrap();
+    let knob =
+        |key: &str| chat["knobs"].as_array().unwrap().iter().find(|it| it["key"] == key).unwrap();
+    let resend = knob("after-a-cut");
+    assert!(resend["values"][2] == "never-again" && resend["words"][2] == "never", "{resend}");
+    assert!(knob("people")["words"].is_null());
 }

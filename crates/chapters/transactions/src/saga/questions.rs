@@ -20,7 +20,8 @@ const CHECK: &[CheckQuestion] = &[
             Cure::new("A service remembers what it has compensated", "mistake=no-tombstone"),
         ])
         .with_caveat("An order stays half done while a server is down. Every compensation succeeds in this model."),
-    CheckQuestion::new("meanwhile", "Can an order be half done for a while, even without a fault?", "An order is half done")
+    CheckQuestion::new("meanwhile", "Can an order be half done for a while, even without a fault?", "An order \
+        is half done")
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1")
         .with_caveat("A saga holds no locks, so other orders see this state."),

@@ -56,7 +56,8 @@ const MANY: &[ManyQuestion] = &[
     .across("time-out", "time-out=200,300,350,400,475,550,600,700,800")
     .showing(Quantity::new("Orders that end half done", "%"), &[Curve::new("half done", "", Broken(ALL_AGREE))])
     .with_seeds(2_500)
-    .with_caveat("A very short time-out aborts nearly every order. A long one is safe only because delays have a limit here."),
+    .with_caveat("A very short time-out aborts nearly every order. A long one is safe only because delays have \
+                  a limit here."),
     ManyQuestion::new(
         "locks",
         "How long do locks stay held when the coordinator crashes for good?",
