@@ -114,8 +114,8 @@ fn layout(
         None => Vec::new(),
     };
     let rooms = stops.into_iter().map(|say| tag!(span, "data-stop": say));
-    let caption =
-        (kind == "free").then(|| [lab.0.presets[shown.caption.home].note, &ending(10)].concat());
+    let (caption, ending) =
+        (kind == "free").then(|| (lab.0.presets[shown.caption.home].note, ending(10))).unzip();
     let text = tag!(div).child(tag!(div, "aria-live": "polite").children(parts.said)).child(note);
     let look = shown
         .look
@@ -133,7 +133,7 @@ fn layout(
         "data-by-events": shown.caption.is_by_events,
         "data-guess": shown.task.as_ref().is_some_and(Tasked::is_guess))
         .child(title)
-        .child(tag!(div, class: "run-caption", "data-room": caption).child(text).children(rooms))
+        .child(tag!(div, class: "run-caption", "data-room": caption, "data-ending": ending).child(text).children(rooms))
         .child(buttons("guide-keys", parts.buttons, kind != "free", on))
         .child(buttons("guide-exits", parts.exits, false, on))
         .into()

@@ -121,7 +121,7 @@ impl Guide {
 fn of_law(law: &LawRow) -> (&'static str, String) {
     let (tone, sign, word) = face(law);
     if let Some(warning) = &law.warning {
-        return (tone, [sign, " ", warning, "."].concat());
+        return (tone, [sign, " ", &sentence(warning)].concat());
     }
     let why = match &law.verdict {
         Verdict::Broken(kernel::Breach { why, .. }) | Verdict::Waiting(why) => sentence(why),

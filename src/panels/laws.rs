@@ -33,7 +33,7 @@ fn row(law: &LawRow, on: &Callback<Msg>, terms: &Explainer) -> Tag {
     let said = terms
         .text(tag!(span), law.name)
         .child(match face(law) == UNTESTED {
-            true => tag!(span, class: "untested").text([" ", word].concat()),
+            true => tag!(span).text(" ").child(tag!(span, class: "untested").text(word)),
             false => tag!(span, class: "unseen").text([": ", word].concat()),
         })
         .child(match &law.warning {

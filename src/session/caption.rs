@@ -44,11 +44,8 @@ impl Session {
         let branch = self.branch;
         self.rewrite(|recipe| recipe.knobs[nth] = value);
         if self.branch != branch {
-            let knob = &self.entry.knobs[nth];
-            let (label, value) = (knob.label, self.entry.in_words(knob, value));
-            let value = [&value, " ", knob.unit].concat();
-            let value = value.trim_end();
-            self.done = Some(format!("You set “{label}” to “{value}”, so the run started again."));
+            let setting = self.entry.setting(&self.entry.knobs[nth], value);
+            self.done = Some(format!("You chose “{setting}”, so the run started again."));
         }
     }
 

@@ -30,7 +30,7 @@ test("Back leads to one's own run that a preset replaced, and then to the galler
   await page.waitForFunction(() => !location.hash.includes("jump"));
   await page.goBack();
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
-  assert.equal(await page.locator("select#knob-strategy option:checked").innerText(), "jump");
+  assert.equal(await page.locator("select#knob-strategy").inputValue(), "jump");
   await page.goBack();
   await page.locator(".gallery").waitFor();
   await close();

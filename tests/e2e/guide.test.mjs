@@ -203,7 +203,7 @@ test("a teacher chooses the knobs, and a system that stops working is not repair
   await press(page, "Judge");
   await says(page, "A repair must keep the system working.");
   await press(page, "Reset");
-  await page.getByRole("combobox", { name: "Mistake" }).selectOption({ label: "none" });
+  await page.getByRole("combobox", { name: "Mistake" }).selectOption("none");
   await press(page, "Judge");
   await says(page, "Solved.");
   assert.deepEqual(complaints, []);

@@ -97,11 +97,11 @@ test("a choice that was made by hand follows the next preset", async () => {
   const { page, close } = await open(browser);
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   const strategy = page.locator("select#knob-strategy");
-  await strategy.selectOption({ label: "modulo" });
+  await strategy.selectOption("modulo");
   await page.waitForFunction(() => location.hash.includes("strategy=modulo"));
   await preset(page, "Eight on a ring");
   await page.waitForFunction(() => !location.hash.includes("strategy=modulo"));
-  assert.equal(await strategy.locator("option:checked").innerText(), "ring");
+  assert.equal(await strategy.inputValue(), "ring");
   await close();
 });
 

@@ -194,7 +194,7 @@ pub(super) const SCENARIO: Scenario = Scenario::new(
 );
 
 pub(super) const PLAY: Play = Play {
-    preset: "fair-weather",
+    preset: "one-order",
     knob: "detector",
     tested_by: &[
         (TWO_IS_WHOLE, &[Counted("two_committed", 1)]),

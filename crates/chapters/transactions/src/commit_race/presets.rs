@@ -20,4 +20,7 @@ lab_kit::presets! { super::knobs::KNOBS;
     "bad-network", "A bad network",
         "order-every=1200&jitter=200&loss=100&copies=50&repair=3000&seed=6",
         "One message in ten is lost, one in twenty arrives twice, and late ones are overtaken.";
+    "one-order", "One order", "order-every=0&refusals=0&back-after=0&patience=0&repair=3000&seed=3",
+        "Three shops get the same order. Compare how long each one holds the dish and the rider.",
+        &[(1, 0, "order ramen")];
 }

@@ -67,7 +67,9 @@ pub fn draw(still: &Still, room: Rect) -> (Tag, Areas) {
         };
         let (share, paint) = (shown.share(shard.id), shown.colour(shard.id));
         let (end, is_inside) = (bar(longest(shard)), bar(share).width > 46.0);
-        let start = if is_inside { end.at(0.0, 0.5) } else { end.at(1.0, 0.5) };
+        // Behind a long outline of the former share there is no room, but within it.
+        let last = if end.width - bar(share).width > 44.0 { bar(share) } else { end };
+        let start = if is_inside { end.at(0.0, 0.5) } else { last.at(1.0, 0.5) };
         let value = canvas.pick(
             label(start.moved(5.0, 0.0), percentage(share)).start(),
             label(end.at(0.5, 0.0).moved(0.0, -8.0), percentage(share)).size(Size::Small),
