@@ -214,6 +214,7 @@ impl Lab for Login {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;
     const GRIDS: &'static [Grid] = GRIDS;

@@ -148,6 +148,7 @@ impl Lab for FailureDetector {
     const GUIDE: Guide = GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const MEASURE: Length = Length::steps(800);

@@ -175,6 +175,7 @@ impl Lab for MessageQueue {
     const GUIDE: Guide = GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[(
         DEAD,

@@ -66,6 +66,7 @@ impl Lab for Saga {
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const MEASURE: Length = Length {
         warm_up: Span::ZERO,

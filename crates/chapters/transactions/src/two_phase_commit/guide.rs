@@ -1,9 +1,12 @@
 //! Story, things to try, and challenges.
 
-use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, NO_LOCK_STAYS};
+use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, DECISIONS_STAY, EVERY_YES, NO_LOCK_STAYS};
 use super::lesson;
+use lab_kit::guide::Evidence::{self, Seen};
 use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
-use lab_kit::guide::{Challenge, Goal, Guess, Guide, Look, Scenario, Shield, Stop, Task, Work};
+use lab_kit::guide::{
+    Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
+};
 
 const ONE_ORDER: &str = "one-order&refusals=0";
 
@@ -229,6 +232,26 @@ const SHIELDS: &[Shield] = &[
 pub(super) const SCENARIO: Scenario =
     Scenario::new(crate::shop::SCENARIO_KNOBS, &[Work::Count("committed")]);
 
+/// An order was committed or aborted, or has lost its coordinator.
+const DECIDED: &[Evidence] = &[
+    Seen(COMMITTED),
+    Seen("An order is aborted by a vote"),
+    Seen("An order is aborted by a time-out"),
+    Seen(BLOCKED),
+];
+
+pub(super) const PLAY: Play = Play {
+    preset: "order-after-order",
+    knob: "protocol",
+    tested_by: &[
+        (ALL_AGREE, DECIDED),
+        (EVERY_YES, DECIDED),
+        ("No dish or rider is lost or duplicated", DECIDED),
+        ("No rider has two orders at once", &[Seen("A rider is on the way")]),
+        (DECISIONS_STAY, DECIDED),
+    ],
+};
+
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Without a protocol, one crash left half an order. With two-phase commit the services \
@@ -237,6 +260,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "order-after-order",
         "no-protocol",
         "two-phase",
         "crashes",
