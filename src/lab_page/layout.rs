@@ -80,7 +80,7 @@ impl LabPage {
             .child(tag!(div, class: "tools").child(tools))
     }
 
-    /// What stands beside the picture on the tabs *Story*, *Play* and *Practice*, and beside many runs.
+    /// What stands beside the picture on the tabs *Story*, *Play* and *Practice*.
     fn side(&self, ctx: &Context<Self>, session: &Session) -> Option<Tag> {
         let parts = if self.show.tab == Tab::Story {
             let question = tag!(p, class: "question").text(ctx.props().lab.card.question);
@@ -112,10 +112,6 @@ impl LabPage {
                     guided.clone(),
                     self.show.reading.laws.clone(),
                 ))]
-            }
-            (Tab::Many, _) => {
-                let question = "How often does this system fail, and how slow is it?";
-                vec![tag!(p, class: "question").text(question).into(), self.system(ctx).into()]
             }
             _ => return None,
         })

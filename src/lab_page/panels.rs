@@ -25,7 +25,7 @@ impl LabPage {
         };
         [
             panel(Tab::Check, "check-panel", check),
-            panel(Tab::Many, "details many-panel", many),
+            panel(Tab::Many, "many-panel", many),
             panel(Tab::Real, "wide-panel", real),
             panel(Tab::Lesson, "wide-panel", lesson),
         ]
@@ -71,9 +71,13 @@ impl LabPage {
     }
 
     fn many_panel(&self, ctx: &Context<Self>, session: &Session) -> Html {
-        let recipe = session.run().recipe();
-        later(&MANY, self.show.tab == Tab::Many, &self.on_here, || ManyProps {
+        let (recipe, is_shown) = (session.run().recipe(), self.show.tab == Tab::Many);
+        later(&MANY, is_shown, &self.on_here, || ManyProps {
             lab: ctx.props().lab,
+            is_shown,
+            has_own_run: self.has_own_run(),
+            tried: self.guide.tried_in(Tab::Many.key()),
+            system: if is_shown { self.system(ctx).into() } else { Html::default() },
             deeds: recipe.cues.len(),
             nature: recipe.nature,
             is_own_data: recipe.data.is_some(),

@@ -1,7 +1,7 @@
 //! What *Check* and *Many runs* have in common beside their answer: the other questions, and what is folded away.
 
 use widgets::tag;
-use widgets::tag::Tag;
+use widgets::tag::{Tag, Value};
 use yew::prelude::*;
 
 /// The questions that are not shown, each with the press that asks it.
@@ -21,7 +21,7 @@ pub fn other_questions(questions: Vec<(&'static str, Callback<MouseEvent>)>) -> 
 }
 
 /// The question that is shown.
-pub fn question(text: &'static str) -> Tag {
+pub fn question(text: impl Value) -> Tag {
     tag!(h2, class: "question", tabindex: "-1").text(text)
 }
 

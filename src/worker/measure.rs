@@ -1,6 +1,6 @@
 //! Many runs as the worker measures them: piece by piece of a plan.
 
-use super::protocol::{Measured, Piece, Row};
+use super::protocol::{Measured, Piece, Row, Source};
 use crate::tabs::many::experiment::Experiment;
 use kernel::sweep::{Broken, Chunk, Ended, Plan, Sample, Work};
 use kernel::{Machine, Time};
@@ -9,8 +9,7 @@ use lab_kit::Entry;
 /// What the pieces of one plan have in common.
 pub struct Bench {
     slug: String,
-    link: String,
-    experiment: String,
+    source: Source,
     entry: &'static Entry,
     plan: Plan,
     /// The machine of the point that was measured last: what it has worked out is used again.
@@ -26,11 +25,7 @@ impl Bench {
         bench: &'a mut Option<Bench>,
         piece: &Piece,
     ) -> Result<&'a mut Bench, String> {
-        let is_same = |bench: &Bench| {
-            bench.slug == piece.slug
-                && bench.link == piece.link
-                && bench.experiment == piece.experiment
-        };
+        let is_same = |bench: &Bench| bench.slug == piece.slug && bench.source == piece.source;
         match bench.take().filter(is_same) {
             Some(same) => Ok(bench.insert(same)),
             None => Ok(bench.insert(Bench::new(piece)?)),
@@ -38,10 +33,16 @@ impl Bench {
     }
 
     fn new(piece: &Piece) -> Result<Bench, String> {
-        let Piece { slug, link, experiment, .. } = piece.clone();
+        let Piece { slug, source, .. } = piece.clone();
         let entry = labs::find(&slug).ok_or_else(|| format!("there is no lab “{slug}”"))?;
-        let plan = Experiment::read(entry, &experiment)?.plan(entry, &link)?;
-        Ok(Bench { slug, link, experiment, entry, plan, machine: None })
+        let plan = match &source {
+            Source::Experiment(link, text) => Experiment::read(entry, text)?.plan(entry, link)?,
+            Source::Question(question, plan) => {
+                let question = entry.questions.many.get(*question).ok_or("no such question")?;
+                question.plans(entry)?.into_iter().nth(*plan).ok_or("no such plan")?
+            }
+        };
+        Ok(Bench { slug, source, entry, plan, machine: None })
     }
 
     /// Measures a piece.
@@ -99,11 +100,12 @@ mod tests {
     use super::*;
     use kernel::sweep::Table;
 
+    const LINK: &str = "seed=7&shards=3&keys=100";
+
     fn piece(experiment: &str, point: u32, first: u32, runs: u32) -> Piece {
         Piece {
             slug: labs::LABS[0].card.slug.to_owned(),
-            link: "seed=7&shards=3&keys=100".to_owned(),
-            experiment: experiment.to_owned(),
+            source: Source::Experiment(LINK.to_owned(), experiment.to_owned()),
             side: 0,
             point,
             first,
@@ -135,9 +137,8 @@ mod tests {
     fn pieces_in_any_order_fill_the_table_of_the_plan() {
         let experiment = "runs:5,turn:shards:2:4:3,length:0:-:200";
         let entry = labs::entries().next().expect("there is a lab");
-        let link = piece(experiment, 0, 0, 1).link;
         let read = Experiment::read(entry, experiment).expect("it can be read");
-        let plan = read.plan(entry, &link).expect("it is sound");
+        let plan = read.plan(entry, LINK).expect("it is sound");
         let metrics = entry.machine(&plan.recipe(0, 0), None).expect("it builds").metrics().len();
         let (mut whole, mut pieced) = (Table::new(&plan, metrics), Table::new(&plan, metrics));
         let fill = |table: &mut Table, runs: u32, order: &dyn Fn(u32) -> u32| {
@@ -166,5 +167,7 @@ mod tests {
         assert!(refused(&piece("runs:0", 0, 0, 1)).contains("seeds"));
         let nowhere = Piece { slug: "nowhere".to_owned(), ..piece("", 0, 0, 1) };
         assert_eq!(refused(&nowhere), "there is no lab “nowhere”");
+        let unasked = Piece { source: Source::Question(99, 0), ..piece("", 0, 0, 1) };
+        assert_eq!(refused(&unasked), "no such question");
     }
 }

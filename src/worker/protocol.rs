@@ -72,10 +72,8 @@ pub enum Reply {
 pub struct Piece {
     /// The lab.
     pub slug: String,
-    /// The run on the stage, as a link carries it.
-    pub link: String,
-    /// What is measured, as [`crate::tabs::many::experiment::Experiment::write`] has it.
-    pub experiment: String,
+    /// What its plan is made from.
+    pub source: Source,
     /// Which of a job's plans it is.
     pub side: u32,
     /// The number of the point in the plan.
@@ -84,6 +82,15 @@ pub struct Piece {
     pub first: u32,
     /// How many runs.
     pub runs: u32,
+}
+
+/// What page and worker make the same plan from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Source {
+    /// A run as a link carries it, and an experiment as [`crate::tabs::many::experiment::Experiment::write`] has it.
+    Experiment(String, String),
+    /// One of the lab's questions, and one of its plans, each by its place.
+    Question(usize, usize),
 }
 
 /// What a piece came to.

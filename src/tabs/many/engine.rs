@@ -6,6 +6,7 @@ use super::progress::Clock;
 use super::sheet::Sheet;
 use crate::shell::browser;
 use crate::worker::Heard;
+use crate::worker::protocol::Source;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use lab_kit::Entry;
@@ -45,11 +46,11 @@ pub enum Stir {
     Frame(f64),
 }
 
-/// Carries out one experiment after the other, on one run or on two.
+/// Carries out one experiment or question after the other.
 pub struct Engine {
     /// How it stands.
     pub phase: Phase,
-    /// The results, one sheet a run.
+    /// The results, one sheet a plan.
     pub sheets: Vec<Sheet>,
     /// How long it took.
     pub clock: Clock,
@@ -85,6 +86,11 @@ impl Engine {
         self.phase == Phase::Running
     }
 
+    /// Whether all runs are in, and all their figures are worked out.
+    pub fn is_done(&self) -> bool {
+        self.phase == Phase::Done && !self.sheets.iter().any(Sheet::is_behind)
+    }
+
     /// Whether there is something to see of the latest experiment.
     pub fn has_results(&self) -> bool {
         matches!(self.phase, Phase::Running | Phase::Done | Phase::Cancelled)
@@ -106,20 +112,48 @@ impl Engine {
         experiment: &Experiment,
     ) -> Result<(), String> {
         let sheet = |link: &String| Sheet::new(entry, experiment.plan(entry, link)?);
-        self.sheets = links.iter().map(sheet).collect::<Result<_, _>>()?;
+        let sheets = links.iter().map(sheet).collect::<Result<_, _>>()?;
+        let source = |link| Source::Experiment(link, experiment.write(entry));
+        self.start(entry, sheets, links.into_iter().map(source).collect());
+        Ok(())
+    }
+
+    /// Begins the plans of a lab's question, given by its place.
+    ///
+    /// # Errors
+    /// When they cannot be carried out; what came before stays.
+    pub fn ask(&mut self, entry: &Entry, question: usize) -> Result<(), String> {
+        let plans = entry.questions.many[question].plans(entry)?;
+        let sources = (0..plans.len()).map(|plan| Source::Question(question, plan)).collect();
+        let sheets = plans.into_iter().map(|plan| Sheet::new(entry, plan));
+        self.start(entry, sheets.collect::<Result<_, _>>()?, sources);
+        Ok(())
+    }
+
+    fn start(&mut self, entry: &Entry, sheets: Vec<Sheet>, sources: Vec<Source>) {
+        self.sheets = sheets;
         let (points, runs) = (self.sheets[0].plan.points(), self.sheets[0].plan.seeds());
         self.phase = Phase::Running;
         self.clock = Clock::start(browser::now_ms());
         self.rest_until_ms = f64::MIN;
         self.hire();
-        let slug = entry.card.slug;
-        let job = Job { slug, links, experiment: experiment.write(entry) };
+        let job = Job { slug: entry.card.slug, sources };
         if let Some(pool) = &mut self.pool
             && let Err(why) = pool.begin(job, points, runs)
         {
             self.fail(&why);
         }
-        Ok(())
+    }
+
+    /// Ends the workers, and drops all results.
+    pub fn forget(&mut self) {
+        self.dismiss();
+        (self.phase, self.sheets) = (Phase::Idle, Vec::new());
+    }
+
+    /// Ends the workers, and the runs where some are under way.
+    pub fn rest(&mut self) {
+        if self.is_busy() { self.cancel() } else { self.dismiss() }
     }
 
     /// Ends the runs that are under way. What is in stays.

@@ -7,6 +7,7 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::words::truth;
 use kernel::decimal::significant;
+use lab_kit::measure::numbers::count;
 use widgets::path::{command, path};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -62,9 +63,18 @@ fn numbers(sheet: &Sheet, point: u32, metric: usize) -> Vec<Tag> {
     let of = &digest.distribution;
     let half = of.interval.map(|interval| ["± ", &significant(interval.half(), 2)].concat());
     let half = half.or_else(|| of.is_constant().then(|| "always".to_owned()));
-    let mean = tag!(td).text(amount(of.mean, "")).child(tag!(small).text(half.unwrap_or_default()));
+    let mean = mean_cell(Some(digest)).child(tag!(small).text(half.unwrap_or_default()));
     let quantile = |value: f64| tag!(td).text(amount(value, ""));
     vec![bars(digest), mean, quantile(of.p50.value), quantile(of.p95.value), quantile(of.p99.value)]
+}
+
+/// A mean as a cell of a table. It says so where it leaves out runs that have no value.
+pub fn mean_cell(digest: Option<&Digest>) -> Tag {
+    let Some(Digest { distribution: of, .. }) = digest else { return tag!(td).text("–") };
+    let some = (of.missing > 0).then(|| {
+        tag!(small).text(["in ", &count(of.n), " of ", &count(of.n + of.missing), " runs"].concat())
+    });
+    tag!(td).text(amount(of.mean, "")).maybe(some)
 }
 
 /// A distribution as a cell of a table.

@@ -1,13 +1,18 @@
-//! The tab *Many runs*: how often, how slow, how unfair? The same run under many seeds, measured
-//! by a pool of workers, with every number's interval over seeds.
+//! The tab *Many runs*: how often, how slow, how unfair? It opens on a question of the lab, and answers it with one
+//! sentence and one chart. A pool of workers measures the runs. A user's own experiment is folded away below.
 
+mod answers;
 mod broken;
+mod chart;
 pub mod engine;
 pub mod experiment;
 pub mod export;
 pub mod figure;
 pub mod form;
+mod layout;
 pub mod metrics;
+mod outcome;
+mod own;
 mod pool;
 pub mod progress;
 mod queue;
@@ -17,25 +22,23 @@ mod theory;
 mod units;
 mod watch;
 
-use crate::session::Msg;
-use crate::tabs::scope;
+use crate::guide::Ask;
+use crate::session::{Msg, Watch};
+use crate::shell::browser;
 use crate::ui::lab_ref::LabRef;
+use crate::ui::tab_row::Tab;
+use answers::Answers;
 use broken::Found;
-use engine::{Engine, Stir};
+use chart::{At, Room};
+use engine::Stir;
 use experiment::Experiment;
 use export::Saved;
-use figure::{Shown, What};
-use form::{Form, form};
+use figure::Shown;
 use kernel::Nature;
-use kernel::sweep::Plan;
-use lab_kit::check::scope::Scope;
 use lab_kit::view::lazy::Draw;
 use lab_kit::{Chunk, chunk};
-use progress::progress;
-use results::{Results, results};
+use own::Own;
 use std::rc::Rc;
-use widgets::tag;
-use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The tab, which comes when it is wanted.
@@ -45,9 +48,8 @@ fn draw(props: ManyProps) -> Html {
     html! { <ManyTab ..props /> }
 }
 
-/// What stands in the place of the results before there are any.
-const INTRODUCTION: &str = "This repeats the run many times, each time with another seed. \
-    What one run shows may be luck; what a thousand show is not. You can use the page meanwhile.";
+/// What stands before the key of a question in the address.
+const QUESTION: &str = "question:";
 
 /// The run on the stage at the moment at which many runs were asked for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,13 +74,21 @@ pub enum Wish {
 pub struct ManyProps {
     /// The lab.
     pub lab: LabRef,
+    /// Whether the tab is in sight.
+    pub is_shown: bool,
+    /// Whether the user has changed the run of *Play*.
+    pub has_own_run: bool,
+    /// The line of *Try this* that leads here.
+    pub tried: Option<&'static str>,
+    /// The preset and the knobs of the run on the stage.
+    pub system: Html,
     /// How many user actions the run on the stage has.
     pub deeds: usize,
     /// What goes wrong by itself in the run on the stage.
     pub nature: Nature,
     /// Whether the run is made with the person's own data.
     pub is_own_data: bool,
-    /// The experiment in the address.
+    /// The question or the experiment in the address.
     pub text: String,
     /// The runs that were asked for last.
     pub asked: Option<Rc<Asked>>,
@@ -91,33 +101,46 @@ pub struct ManyProps {
 
 /// The tab. It lives as long as the page, so that the runs go on behind another tab.
 pub struct ManyTab {
-    experiment: Experiment,
-    /// What was wrong with the experiment in the address.
+    answers: Answers,
+    own: Own,
+    /// The question that is shown, by its place; `None` for the own experiment.
+    question: Option<usize>,
+    /// What was wrong with the address, or with what was asked last.
     complaint: Option<String>,
-    shown: Shown,
-    engine: Engine,
-    width: u32,
-    /// The key of the metric that the address wants to see.
-    wanted: Option<String>,
-    /// Whether the person or the address chose what is shown large.
-    is_chosen: bool,
+    room: Room,
+    is_form_open: bool,
+    are_figures_open: bool,
+    /// Whether the address is to be followed once the tab is in sight.
+    is_behind: bool,
     /// What was told to the address last.
     told: String,
 }
 
 /// What happens to the tab.
 pub enum ManyMsg {
-    /// Another experiment.
+    /// A question is pressed, by its place.
+    Ask(usize),
+    /// The run of *Play* is to be measured.
+    AskOwnRun,
+    /// The engine of the questions is to go on.
+    StirAnswers(Stir),
+    /// The engine of the own experiment is to go on.
+    StirOwn(Stir),
+    /// The form says another experiment.
     Choose(Experiment),
-    /// Something else is to be shown large.
+    /// Something else of it is to be shown large.
     Show(Shown),
-    /// The runs are no longer wanted.
+    /// Its runs are no longer wanted.
     Cancel,
-    /// The engine is to go on.
-    Stir(Stir),
-    /// The picture has another width.
-    Width(u32),
-    /// A run is to be watched.
+    /// The form is unfolded, or folded.
+    UnfoldForm(bool),
+    /// All figures are unfolded, or folded.
+    UnfoldFigures(bool),
+    /// The picture has another size, and this width.
+    Resize(u32),
+    /// A dot is pressed.
+    Open(At),
+    /// A run that broke a law is to be watched.
     Watch(Found),
     /// A file of the results is wanted.
     Save(Saved),
@@ -128,182 +151,158 @@ impl Component for ManyTab {
     type Properties = ManyProps;
 
     fn create(ctx: &Context<Self>) -> ManyTab {
+        let (props, link) = (ctx.props(), ctx.link());
         let mut tab = ManyTab {
-            experiment: Experiment::of(ctx.props().lab.0),
+            answers: Answers::new(props.lab.0, link.callback(ManyMsg::StirAnswers)),
+            own: Own::new(props.lab.0, link.callback(ManyMsg::StirOwn)),
+            question: None,
             complaint: None,
-            shown: Shown::default(),
-            engine: Engine::new(ctx.link().callback(ManyMsg::Stir)),
-            width: 0,
-            wanted: None,
-            is_chosen: false,
+            room: Room::default(),
+            is_form_open: false,
+            are_figures_open: false,
+            is_behind: true,
             told: String::new(),
         };
-        tab.read(ctx);
+        tab.own.experiment.nature = props.nature;
+        tab.follow(props);
         tab
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &ManyProps) -> bool {
         let props = ctx.props();
         // The rates of the stage's run are measured, unless a person chose others.
-        if self.experiment.nature == old.nature && !self.engine.is_busy() {
-            self.experiment.nature = props.nature;
+        if self.own.experiment.nature == old.nature && !self.own.engine.is_busy() {
+            self.own.experiment.nature = props.nature;
         }
-        if props.text != old.text && props.text != self.told && !self.engine.is_busy() {
-            self.read(ctx);
+        self.is_behind |= props.text != old.text && props.text != self.told;
+        self.is_behind |= props.tried.is_some() && props.tried != old.tried;
+        self.follow(props);
+        if let Some(asked) = props.asked.as_ref().filter(|_| props.asked != old.asked) {
+            self.open(None);
+            self.complaint = self.own.begin(asked.links.clone()).err();
+            self.are_figures_open = true;
+            self.tell(props);
         }
-        if let Some(asked) = &props.asked
-            && props.asked != old.asked
-        {
-            self.begin(ctx, asked);
-        }
-        true
+        props.is_shown || old.is_shown
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: ManyMsg) -> bool {
+        let props = ctx.props();
         match msg {
+            ManyMsg::Ask(nth) => {
+                self.open(Some(nth));
+                (self.is_form_open, self.are_figures_open) = (false, false);
+                self.tell(props);
+                browser::scroll_to("main");
+            }
+            ManyMsg::AskOwnRun => {
+                let usual = Experiment::of(props.lab.0);
+                let runs = experiment::RUNS[0];
+                self.own.experiment = Experiment { runs, nature: props.nature, ..usual };
+                props.on_wish.emit(Wish::Run);
+                browser::scroll_to("main");
+            }
+            ManyMsg::StirAnswers(stir) => return self.answers.stir(stir) && props.is_shown,
+            ManyMsg::StirOwn(stir) => {
+                let is_new = self.own.stir(stir);
+                if is_new && self.question.is_none() && self.own.engine.is_done() {
+                    props.on.emit(Msg::Guide(Ask::Found(Tab::Many.key())));
+                    self.tell(props);
+                }
+                return is_new && props.is_shown;
+            }
             ManyMsg::Choose(experiment) => {
-                self.experiment = experiment;
-                self.complaint = None;
-                self.tell(ctx);
+                (self.own.experiment, self.complaint) = (experiment, None);
+                self.tell(props);
             }
             ManyMsg::Show(shown) => {
-                (self.shown, self.is_chosen) = (shown, true);
-                self.tell(ctx);
+                self.own.show(shown);
+                self.tell(props);
             }
-            ManyMsg::Cancel => self.engine.cancel(),
-            ManyMsg::Stir(stir) => {
-                let was_busy = self.engine.is_busy();
-                let is_new = self.engine.stir(stir);
-                if was_busy && self.engine.phase == engine::Phase::Done {
-                    ctx.props().on.emit(Msg::Guide(crate::guide::Ask::Found("many")));
-                }
-                return is_new;
+            ManyMsg::Cancel => self.own.engine.cancel(),
+            ManyMsg::UnfoldForm(is_open) => self.is_form_open = is_open,
+            ManyMsg::UnfoldFigures(is_open) => self.are_figures_open = is_open,
+            ManyMsg::Resize(width) => {
+                let height =
+                    browser::find(".many-figure > .fit").map_or(0, |it| it.client_height());
+                let room = Room { width, height: height as u32 };
+                return width > 0 && std::mem::replace(&mut self.room, room) != room;
             }
-            ManyMsg::Width(width) => return std::mem::replace(&mut self.width, width) != width,
-            ManyMsg::Watch(found) => self.watch(ctx, found),
+            ManyMsg::Open(at) => {
+                let way = match self.question {
+                    Some(nth) => self.answers.example(nth, at),
+                    None => self.own.example(at),
+                };
+                self.watch(props, way);
+            }
+            ManyMsg::Watch(found) => self.watch(props, self.own.breach(found)),
             ManyMsg::Save(saved) => {
-                if let Some(sheet) = self.engine.sheets.first() {
-                    self.complaint = export::save(ctx.props().lab.0, sheet, saved).err();
-                }
+                let (chart, sheets) = match self.question.and_then(|it| self.answers.results(it)) {
+                    Some((chart, sheets)) => (Some(chart), sheets),
+                    None => (None, &self.own.engine.sheets[..]),
+                };
+                self.complaint = export::save(props.lab.0, sheets, chart, saved).err();
             }
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let complaint = tag!(p, class: "error", role: "alert", hidden: self.complaint.is_none());
-        tag!(section, class: "many", "aria-label": "Many runs")
-            .child(form(&self.form(ctx)))
-            .child(complaint.text(self.complaint.clone()))
-            .child(self.outcome(ctx))
-            .into()
+        if ctx.props().is_shown { self.layout(ctx).into() } else { Html::default() }
     }
 }
 
 impl ManyTab {
-    fn form(&self, ctx: &Context<Self>) -> Form<'_> {
-        let (props, link) = (ctx.props(), ctx.link());
-        Form {
-            lab: props.lab,
-            experiment: &self.experiment,
-            deeds: props.deeds,
-            is_single: true,
-            is_busy: self.engine.is_busy(),
-            is_own_data: props.is_own_data,
-            on_choose: link.callback(ManyMsg::Choose),
-            on_ask: props.on_wish.reform(|()| Wish::Run),
-            on_cancel: link.callback(|()| ManyMsg::Cancel),
+    /// Opens what the address names, where that is due. A line of *Try this* is about its own run, and measures it.
+    fn follow(&mut self, props: &ManyProps) {
+        if !props.is_shown || !std::mem::take(&mut self.is_behind) {
+            return;
+        }
+        let questions = props.lab.questions;
+        let named = match props.text.strip_prefix(QUESTION) {
+            Some(key) => Some(questions.find_many(key)),
+            None => (props.text.is_empty() && props.tried.is_none()).then_some(Ok(0)),
+        };
+        let named = named.filter(|_| !questions.many.is_empty());
+        self.open(named.as_ref().map(|nth| *nth.as_ref().unwrap_or(&0)));
+        self.is_form_open = named.is_none();
+        self.complaint = named.map_or_else(|| self.own.read(props).err(), Result::err);
+        self.told.clone_from(&props.text);
+        if self.question.is_none() && props.tried.is_some() {
+            props.on_wish.emit(Wish::Run);
         }
     }
 
-    fn outcome(&self, ctx: &Context<Self>) -> Tag {
-        let link = ctx.link();
-        let outcome = tag!(div, class: "many-outcome").child(progress(&self.engine, INTRODUCTION));
-        let Some(sheet) = self.engine.sheets.first().filter(|_| self.engine.has_results()) else {
-            return outcome;
-        };
-        let shown = Results {
-            entry: ctx.props().lab.0,
-            sheet,
-            shown: self.shown,
-            width: self.width,
-            on_width: link.callback(ManyMsg::Width),
-            on_show: link.callback(ManyMsg::Show),
-            on_watch: link.callback(ManyMsg::Watch),
-            on_save: link.callback(ManyMsg::Save),
-        };
-        outcome.child(self.scope(ctx, &sheet.plan)).child(results(&shown))
-    }
-
-    fn scope(&self, ctx: &Context<Self>, plan: &Plan) -> Tag {
-        let ManyProps { lab, on, on_wish, .. } = ctx.props();
-        let scope = Scope::of_runs(lab.0, plan);
-        // A knob that is swept takes its values whatever the stage has.
-        let is_swept = |key| plan.axes().iter().any(|axis| axis.dial.key(lab.knobs) == key);
-        let mut mistakes = scope.mistakes.clone();
-        mistakes.retain(|mistake| !is_swept(mistake.knob().0));
-        let again = on_wish.reform(|()| Wish::Run);
-        let repair = (!self.engine.is_busy() && !mistakes.is_empty())
-            .then(|| scope::repair(lab.0, &mistakes, "Run without the mistake", on, &again));
-        scope::scope(lab.0, &scope, repair)
-    }
-
-    /// Reads the experiment in the address.
-    fn read(&mut self, ctx: &Context<Self>) {
-        let ManyProps { lab, text, .. } = ctx.props();
-        match Experiment::read(lab.0, text) {
-            Ok(experiment) => {
-                self.experiment = experiment;
-                if !text.contains("nature:") {
-                    self.experiment.nature = ctx.props().nature;
-                }
-                self.complaint = None;
+    /// Shows a question or the own experiment. Only what is shown keeps its workers.
+    fn open(&mut self, question: Option<usize>) {
+        (self.question, self.complaint) = (question, None);
+        match question {
+            Some(nth) => {
+                self.own.engine.rest();
+                self.answers.ask(nth);
             }
-            Err(why) => self.complaint = Some(why),
+            None => self.answers.rest(),
         }
-        self.wanted =
-            text.split(',').find_map(|part| part.strip_prefix("show:")).map(str::to_owned);
-        self.told.clone_from(text);
     }
 
-    /// Tells the address what is measured.
-    fn tell(&mut self, ctx: &Context<Self>) {
-        self.told = self.experiment.write(ctx.props().lab.0);
-        let metric = match (self.shown.what, self.engine.sheets.first()) {
-            (What::Metric(nth), Some(sheet)) => sheet.metrics.get(nth).map(|metric| metric.key),
-            _ => self.wanted.as_deref(),
+    /// Tells the address what is shown.
+    fn tell(&mut self, props: &ManyProps) {
+        self.told = match self.question {
+            Some(nth) => [QUESTION, props.lab.questions.many[nth].key].concat(),
+            None => self.own.write(),
         };
-        if let Some(key) = metric {
-            self.told += &[",show:", key].concat();
-        }
-        ctx.props().on_wish.emit(Wish::Tell(self.told.clone()));
+        props.on_wish.emit(Wish::Tell(self.told.clone()));
     }
 
-    fn begin(&mut self, ctx: &Context<Self>, asked: &Asked) {
-        let entry = ctx.props().lab.0;
-        let begun = self.engine.begin(entry, asked.links.clone(), &self.experiment);
-        self.complaint = begun.err();
-        let Some(sheet) = self.engine.sheets.first() else { return };
-        let fits = |what| match what {
-            What::Metric(metric) => metric < sheet.metrics.len(),
-            What::Law(_) => !sheet.plan.axes().is_empty(),
-        };
-        let wanted = self.wanted.take();
-        let wanted = wanted.and_then(|key| sheet.metrics.iter().position(|it| *it.key == *key));
-        self.is_chosen |= wanted.is_some();
-        let shown = wanted.map_or(self.shown.what, What::Metric);
-        let what = if self.is_chosen && fits(shown) { shown } else { What::first(entry, sheet) };
-        self.shown = Shown { what, point: None };
-        self.tell(ctx);
-    }
-
-    /// Shows a run on the stage, at the step at which the law broke.
-    fn watch(&mut self, ctx: &Context<Self>, found: Found) {
-        let Some(sheet) = self.engine.sheets.first() else { return };
-        let entry = ctx.props().lab.0;
-        match watch::way(entry, &sheet.plan, found, sheet.laws[found.law as usize].name) {
-            Ok(watch) => ctx.props().on.emit(Msg::Watch(watch)),
-            Err(why) => self.complaint = Some(why),
+    /// Shows a run in *Play*.
+    fn watch(&mut self, props: &ManyProps, way: Option<Result<Watch, String>>) {
+        match way {
+            Some(Ok(watch)) => {
+                browser::focus(&["#", Tab::Play.id()].concat());
+                props.on.emit(Msg::Watch(watch));
+            }
+            Some(Err(why)) => self.complaint = Some(why),
+            None => {}
         }
     }
 }

@@ -1,12 +1,12 @@
 //! The workers that measure, as many as the machine has cores for.
 //!
-//! Every piece of work carries lab, links and experiment as text, and a worker makes the plan from them as the
+//! Every piece of work carries its lab and the source of its plan, and a worker makes the plan from them as the
 //! page does. What a worker keeps is a cache, so the workers have no state to agree on, and a job is cancelled
 //! by ending them.
 
 use super::queue::Queue;
 use crate::shell::browser;
-use crate::worker::protocol::{Errand, Measured, Piece, Reply};
+use crate::worker::protocol::{Errand, Measured, Piece, Reply, Source};
 use crate::worker::{Heard, Helper};
 use yew::Callback;
 
@@ -15,15 +15,13 @@ const WORKERS_MOST: usize = 8;
 /// Pieces that a worker has at a time: while it hands in one, the next is there.
 const PIECES: u32 = 2;
 
-/// A job for all workers: the same experiment on one run, or on each of two.
+/// A job for all workers: plans that all have the same numbers of points and runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Job {
     /// The lab.
     pub slug: &'static str,
-    /// Each run, as its link.
-    pub links: Vec<String>,
-    /// What is measured, as text.
-    pub experiment: String,
+    /// What each plan is made from.
+    pub sources: Vec<Source>,
 }
 
 /// What a worker's word means for a job.
@@ -71,7 +69,7 @@ impl Pool {
     /// # Errors
     /// What the browser says, where nothing can be handed over.
     pub fn begin(&mut self, job: Job, points: u32, runs: u32) -> Result<(), String> {
-        let queue = Queue::new(job.links.len() as u32, points, runs);
+        let queue = Queue::new(job.sources.len() as u32, points, runs);
         self.job = Some((job, queue));
         for nth in 0..self.helpers.len() {
             if self.are_ready[nth] {
@@ -111,8 +109,7 @@ impl Pool {
         let Some((side, chunk)) = queue.next() else { return Ok(()) };
         let piece = Piece {
             slug: job.slug.to_owned(),
-            link: job.links[side as usize].clone(),
-            experiment: job.experiment.clone(),
+            source: job.sources[side as usize].clone(),
             side,
             point: chunk.point,
             first: chunk.first,

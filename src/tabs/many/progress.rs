@@ -47,10 +47,8 @@ pub fn progress(engine: &Engine, introduction: &'static str) -> Tag {
             return tag!(p, class: "error", role: "alert")
                 .text(format!("The runs failed: {why}. Run them again to retry."));
         }
-        Phase::Running => "Running",
-        // The numbers of the last runs are worked out in the frames after them.
-        Phase::Done if engine.sheets.iter().any(Sheet::is_behind) => "Running",
-        Phase::Done => "Done",
+        Phase::Done if engine.is_done() => "Done",
+        Phase::Running | Phase::Done => "Running",
         Phase::Cancelled => "Cancelled: these are the runs that were finished",
     };
     let sum = |of: fn(&Sheet) -> u64| engine.sheets.iter().map(of).sum::<u64>();

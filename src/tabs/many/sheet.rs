@@ -5,8 +5,12 @@ use kernel::metric::MetricInfo;
 use kernel::sweep::{Chunk, Distribution, Histogram, Plan, Sample, Table};
 use kernel::{LawInfo, Time};
 use lab_kit::Entry;
+use lab_kit::measure::sheet;
 use std::ops::Range;
 use std::rc::Rc;
+
+/// A chart shows at most so many single runs of a dot.
+pub const SINGLE_RUNS: usize = 100;
 
 /// The results of one plan.
 pub struct Sheet {
@@ -18,7 +22,7 @@ pub struct Sheet {
     pub metrics: Vec<MetricInfo>,
     /// The model's laws.
     pub laws: Vec<LawInfo>,
-    /// Those that have nothing to do with any point.
+    /// Those that have nothing to do with any point, where the laws are judged.
     pub unrelated: Vec<&'static str>,
     /// One a metric and point, point by point.
     digests: Vec<Option<Rc<Digest>>>,
@@ -36,6 +40,8 @@ pub struct Digest {
     pub distribution: Distribution,
     /// 5 % of the runs are at or below this.
     pub p05: f64,
+    /// The values of runs at even ranks, which stand for all in a chart.
+    pub runs: Vec<f64>,
     /// How many runs came to about what.
     pub histogram: Histogram,
     /// Whether it came to whole numbers alone.
@@ -49,7 +55,9 @@ impl Digest {
         let values = std::mem::take(&mut distribution.sorted);
         let p05 = values[(values.len().div_ceil(20)).max(1) - 1];
         let is_whole = values.iter().all(|value| value.fract() == 0.0);
-        Digest { distribution, p05, histogram, is_whole }
+        let every = values.len().div_ceil(SINGLE_RUNS);
+        let runs = (every / 2..values.len()).step_by(every).map(|rank| values[rank]).collect();
+        Digest { distribution, p05, runs, histogram, is_whole }
     }
 }
 
@@ -70,7 +78,7 @@ impl Sheet {
         let mut unrelated: Vec<_> = laws.iter().map(|law| law.name).collect();
         for machine in std::iter::once(machine).chain(machines.flatten()) {
             unrelated.retain(|law| !entry.concerns(&*machine, law));
-            if unrelated.is_empty() {
+            if unrelated.is_empty() || !plan.judges() {
                 break;
             }
         }
@@ -86,6 +94,12 @@ impl Sheet {
             pending: Vec::new(),
             runs: 0,
         })
+    }
+
+    /// The same results, as the kit reads them.
+    pub fn of_lab<'a>(&'a self, entry: &'a Entry) -> sheet::Sheet<'a> {
+        let (metrics, laws) = (self.metrics.clone(), self.laws.clone());
+        sheet::Sheet { entry, plan: &self.plan, table: &self.table, metrics, laws }
     }
 
     /// Takes in a piece.
@@ -141,7 +155,7 @@ impl Sheet {
             true => "",
             false => {
                 " Every run repeats the user actions on the stage, “Break it” included. To measure \
-                 without them, switch off “Repeat …” above."
+                 without them, switch off “Repeat …” in the form."
             }
         };
         Some([what, early, repeated].concat())

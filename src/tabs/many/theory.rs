@@ -53,10 +53,7 @@ struct Beside {
 
 impl Beside {
     fn new(sheet: &Sheet, shown: Shown, metric: usize, formula: &'static Formula) -> Beside {
-        let points = match shown.point {
-            Some(point) => point..point + 1,
-            None => 0..sheet.plan.points(),
-        };
+        let points = shown.points(sheet);
         let first = points.start;
         let values: Vec<_> = points.map(|point| formula.of(&sheet.plan.recipe(point, 0))).collect();
         let refused = values.iter().find_map(|value| value.as_ref().err());

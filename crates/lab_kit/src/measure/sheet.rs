@@ -214,13 +214,13 @@ pub fn ended(ended: Ended) -> &'static str {
 
 /// Rows of cells, each row ended by a line feed.
 #[derive(Default)]
-struct Csv {
-    text: String,
+pub(crate) struct Csv {
+    pub(crate) text: String,
     is_inside: bool,
 }
 
 impl Csv {
-    fn text(&mut self, text: &str) {
+    pub(crate) fn text(&mut self, text: &str) {
         if self.is_inside {
             self.text.push(',');
         }
@@ -228,15 +228,15 @@ impl Csv {
         cell(&mut self.text, "", text);
     }
 
-    fn whole(&mut self, number: u64) {
+    pub(crate) fn whole(&mut self, number: u64) {
         self.text(&number.to_string());
     }
 
-    fn number(&mut self, number: Option<f64>) {
+    pub(crate) fn number(&mut self, number: Option<f64>) {
         self.text(&number.map_or_else(String::new, decimal::plain));
     }
 
-    fn end(&mut self) {
+    pub(crate) fn end(&mut self) {
         self.text.push('\n');
         self.is_inside = false;
     }

@@ -3,7 +3,7 @@
 use super::{Failures, ManyQuestion, Measure};
 use crate::Entry;
 use crate::measure::numbers::{count, percentage, precise_percentage};
-use crate::measure::sheet::Sheet;
+use crate::measure::sheet::{Csv, Sheet};
 use kernel::Range;
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Distribution, Interval};
@@ -64,8 +64,7 @@ impl Chart {
         let first = sheets.first().filter(|_| sheets.len() == changes.len());
         let entry = first.ok_or("each plan needs its sheet")?.entry;
         let axis = question.axis(entry)?;
-        let places = axis.iter().flat_map(|axis| axis.values.iter().map(|at| (axis.dial, *at)));
-        let places = places.map(|(dial, value)| place(entry, dial, value)).collect();
+        let places = axis.as_ref().map(|axis| Chart::places(entry, axis)).unwrap_or_default();
         let mut series = Vec::new();
         for curve in question.curves {
             let plan = changes.iter().position(|change| *change == curve.change).unwrap_or(0);
@@ -74,6 +73,12 @@ impl Chart {
             series.push(Series { label: curve.label, plan, dots: dots.collect::<Result<_, _>>()? });
         }
         Ok(Chart { question, axis, places, series })
+    }
+
+    /// Each value of an axis in words.
+    #[doc(hidden)]
+    pub fn places(entry: &Entry, axis: &Axis) -> Vec<String> {
+        axis.values.iter().map(|value| place(entry, axis.dial, *value)).collect()
     }
 
     /// All dots.
@@ -112,6 +117,54 @@ impl Chart {
             ),
             Failures::LeftOut(_) | Failures::Impossible => None,
         }
+    }
+
+    /// One row for each dot. Values are in the unit of the quantity, so a share runs from 0 to 1.
+    #[doc(hidden)]
+    pub fn csv(&self, entry: &Entry) -> String {
+        let mut csv = Csv::default();
+        let key = self.axis.iter().map(|axis| axis.dial.key(entry.knobs));
+        let figures =
+            ["unit", "n", "mean", "mean_low", "mean_high", "left_out", "formula", "formula_value"];
+        ["curve"].into_iter().chain(key).chain(figures).for_each(|name| csv.text(name));
+        csv.end();
+        for series in &self.series {
+            for (point, dot) in series.dots.iter().enumerate() {
+                let Some(dot) = dot else { continue };
+                csv.text(series.label);
+                if let Some(axis) = &self.axis {
+                    csv.text(&axis.dial.write(entry.knobs, axis.values[point]));
+                }
+                csv.text(self.unit());
+                csv.whole(dot.runs.iter().flatten().count() as u64);
+                csv.number(Some(dot.mean));
+                csv.number(dot.interval.map(|interval| interval.low));
+                csv.number(dot.interval.map(|interval| interval.high));
+                csv.number(Some(dot.left_out));
+                csv.text(dot.formula.map_or("", |(name, _)| name));
+                csv.number(dot.formula.map(|(_, value)| value));
+                csv.end();
+            }
+        }
+        csv.text
+    }
+
+    /// The unit of its values, as a file names it.
+    #[doc(hidden)]
+    pub fn unit(&self) -> &'static str {
+        match self.question.quantity.unit {
+            "%" => "share",
+            unit => unit,
+        }
+    }
+}
+
+impl Measure {
+    /// Its mean over the runs of a point; `None` where no run has a value.
+    #[doc(hidden)]
+    pub fn mean(self, sheet: &Sheet<'_>, point: u32) -> Option<f64> {
+        let values: Vec<f64> = column(sheet, point, self).ok()?.into_iter().flatten().collect();
+        (!values.is_empty()).then(|| values.iter().sum::<f64>() / values.len() as f64)
     }
 }
 

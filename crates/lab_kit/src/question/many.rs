@@ -1,8 +1,9 @@
 //! A question that many runs answer with a chart and a number.
 
-use super::{apply, dial, split_scene, value};
+use super::{Questions, apply, dial, split_scene, value};
 use crate::Entry;
 use crate::measure::numbers::{amount, duration, percentage};
+use crate::measure::sheet::{Sheet, cell};
 use kernel::sweep::{Axis, Length, Plan};
 
 /// A question such as “How often?” or “How many are enough?”.
@@ -87,6 +88,22 @@ pub enum Failures {
     LeftOut(Measure),
 }
 
+impl Questions {
+    /// The place of a question among those of many runs.
+    ///
+    /// # Errors
+    /// When none has this key. The sentence lists the keys.
+    #[doc(hidden)]
+    pub fn find_many(&self, key: &str) -> Result<usize, String> {
+        self.many.iter().position(|question| question.key == key).ok_or_else(|| {
+            let keys: Vec<_> = self.many.iter().map(|question| question.key).collect();
+            let key: String = key.chars().take(40).collect();
+            ["this lab has no question “", &key, "” for many runs: name one of ", &keys.join(", ")]
+                .concat()
+        })
+    }
+}
+
 impl ManyQuestion {
     /// A question and the form of its answer. It needs [`ManyQuestion::showing`].
     pub const fn new(key: &'static str, text: &'static str, answer: &'static str) -> Self {
@@ -158,6 +175,20 @@ impl ManyQuestion {
                 .map_err(|why| why.to_string())
         };
         self.changes().into_iter().map(plan).collect()
+    }
+
+    /// The rows of [`Sheet::per_seed`] for each of its plans. A first column has the change of the plan.
+    #[doc(hidden)]
+    pub fn per_seed(&self, sheets: &[Sheet<'_>]) -> String {
+        let mut csv = String::new();
+        for (change, sheet) in self.changes().into_iter().zip(sheets) {
+            for row in sheet.per_seed().lines().skip(usize::from(!csv.is_empty())) {
+                let first = if csv.is_empty() { "change" } else { change };
+                cell(&mut csv, "", first);
+                csv.extend([",", row, "\n"]);
+            }
+        }
+        csv
     }
 
     /// The horizontal axis, where it has one.

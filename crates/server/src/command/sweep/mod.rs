@@ -1,6 +1,7 @@
 //! `faultline sweep`: a lab's recipe under many seeds, on all cores.
 
 mod pool;
+mod question;
 mod report;
 mod request;
 
@@ -16,6 +17,7 @@ use kernel::sweep::{Dial, Plan, Table};
 use lab_kit::Entry;
 use lab_kit::check::scope::Scope;
 use lab_kit::measure::sheet::Sheet;
+use serde_json::Value;
 
 use self::report::Report;
 use super::output::{bad_input, find_lab, print, print_json};
@@ -35,6 +37,14 @@ pub struct Sweep {
     /// The lab. `faultline labs` lists them.
     #[arg(value_name = "LAB")]
     lab: String,
+
+    /// Answer one of the lab's questions, as the page's tab Many runs does. `faultline labs --json`
+    /// lists them. A question brings its own settings, seeds and length.
+    #[arg(long, value_name = "KEY", conflicts_with_all = [
+        "from", "preset", "data", "knobs", "loss", "doubling", "mishap_every", "seeds",
+        "first_seed", "steps", "time", "warm_up", "no_laws", "against",
+    ])]
+    question: Option<String>,
 
     /// Start from the run of a link: its knobs, its seed and its user actions.
     #[arg(long, value_name = "LINK", conflicts_with = "preset")]
@@ -117,6 +127,9 @@ impl Sweep {
     /// Measures and prints.
     pub fn run(self) -> anyhow::Result<ExitCode> {
         let entry = find_lab(&self.lab)?;
+        if let Some(key) = &self.question {
+            return self.answer(entry, key);
+        }
         let data = self
             .data
             .as_deref()
@@ -132,7 +145,7 @@ impl Sweep {
             .context("a plan has a point")?
             .map_err(bad_input)?;
 
-        let threads = self.threads.map_or_else(pool::cores, NonZero::get);
+        let threads = self.threads();
         let begun = Instant::now();
         let measure = |plan: &Plan| -> anyhow::Result<Table> {
             let mut table = Table::new(plan, machine.metrics().len());
@@ -153,22 +166,36 @@ impl Sweep {
             took,
             threads,
         };
+        let csv = || match &other {
+            _ if self.per_seed => report.sheet.per_seed(),
+            Some(other) => report.sheet.differences(other),
+            None => report.sheet.summary(),
+        };
+        self.write(csv, || report.json(), || report.text())
+    }
+
+    fn threads(&self) -> usize {
+        self.threads.map_or_else(pool::cores, NonZero::get)
+    }
+
+    /// Writes the forms of a result that are asked for.
+    fn write(
+        &self,
+        csv: impl FnOnce() -> String,
+        json: impl FnOnce() -> anyhow::Result<Value>,
+        text: impl FnOnce() -> anyhow::Result<String>,
+    ) -> anyhow::Result<ExitCode> {
         if let Some(path) = &self.csv {
-            let csv = match &other {
-                _ if self.per_seed => report.sheet.per_seed(),
-                Some(other) => report.sheet.differences(other),
-                None => report.sheet.summary(),
-            };
             if path.as_os_str() == "-" {
-                print(&csv)?;
+                print(&csv())?;
             } else {
-                std::fs::write(path, csv).with_context(|| path.display().to_string())?;
+                std::fs::write(path, csv()).with_context(|| path.display().to_string())?;
             }
         }
         if self.json {
-            print_json(&report.json()?)?;
+            print_json(&json()?)?;
         } else if self.csv.as_deref().is_none_or(|path| path.as_os_str() != "-") {
-            print(&report.text()?)?;
+            print(&text()?)?;
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -274,7 +274,7 @@ fn measured(of: &Distribution) -> Value {
     })
 }
 
-fn interval(interval: Option<Interval>) -> Value {
+pub fn interval(interval: Option<Interval>) -> Value {
     interval.map_or(Value::Null, |Interval { low, high }| json!([low, high]))
 }
 
