@@ -166,7 +166,7 @@ test("a tab that does not come says so in place, and comes when it is asked for 
   await why.waitFor();
   await page.unroute(`**/${file}`);
   await why.getByRole("button", { name: "Try again" }).click();
-  await page.locator("#many-runs").waitFor();
+  await page.locator(".many .answer").waitFor();
   assert.equal(await why.count(), 0);
   await close();
 });

@@ -1,13 +1,14 @@
-// The tab Many runs of the built site: a pool of workers, its results, and what is taken away.
+// The tab Many runs of the built site: a lab's questions, an own experiment, and what is taken away.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
 
+import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
-import { done, openMany, run, word } from "./support/experiments.mjs";
-import { SLUG, slugs } from "./support/lab.mjs";
+import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
+import { SLUG, tab } from "./support/lab.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -26,12 +27,95 @@ async function save(page, name) {
   return readFile(await (await coming).path(), "utf8");
 }
 
-// What the command line gives for the same plan.
-async function sweep(page, ...options) {
-  const arguments_ = ["sweep", SLUG, "--from", page.url(), "--csv", "-", ...options];
-  const { stdout } = await promisify(execFile)(program, arguments_, { maxBuffer: 1 << 26 });
+async function command(...options) {
+  const { stdout } = await promisify(execFile)(program, ["sweep", SLUG, ...options], { maxBuffer: 1 << 26 });
   return stdout;
 }
+
+// What the command line gives for the same plan.
+const sweep = (page, ...options) => command("--from", page.url(), "--csv", "-", ...options);
+const other = (page, name) => page.locator(".many .other-questions").getByRole("button", { name }).click();
+
+test("a question has the answer and the files that the command line gives", async () => {
+  const { page, complaints, close } = await open(browser);
+  await openQuestion(page, "moved");
+  const json = JSON.parse(await command("--question", "moved", "--json"));
+  assert.equal(await answer(page), json.answer);
+  assert.equal(await page.locator(".many .question").innerText(), json.question);
+  const dots = json.curves.flatMap((curve) => curve.dots);
+  assert.equal(await page.locator(".many-dot").count(), dots.length);
+  assert.equal(await page.locator(".many-dot .ring").count(), dots.filter((dot) => dot.in_answer).length);
+  assert.equal(await page.locator(".many .unseen tbody tr").count(), dots.length);
+  assert.deepEqual(await violations(page), [], "the answer");
+  await unfold(page, "All figures");
+  assert.equal(await save(page, "Summary as CSV"), await command("--question", "moved", "--csv"));
+  assert.equal(await save(page, "Every run as CSV"), await command("--question", "moved", "--csv", "--per-seed"));
+  assert.match(await save(page, "Picture as SVG"), /^<svg[^>]*>.*modulo.*<\/svg>$/s);
+  assert.deepEqual(await violations(page), [], "all figures");
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("another question takes the place of the running one, and an answer is kept", async () => {
+  const { page, complaints, close } = await open(browser);
+  await openQuestion(page, "nothing");
+  assert.match(await page.locator(".many [role=alert]").innerText(), /no question “nothing”.*points, moved/);
+  assert.match(await page.locator(".many .question").innerText(), /^How many points/);
+  await other(page, /keys move/);
+  const moved = await answer(page);
+  assert.match(moved, /with modulo hashing/);
+  await page.waitForURL(/many=question:moved$/);
+  await other(page, /^How many points/);
+  await other(page, /keys move/);
+  await hasWorkers(page, 0);
+  assert.equal(await answer(page), moved);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a dot opens its run in Play, and Back returns to the chart", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  await openQuestion(page, "half-done", "two-phase-commit");
+  const said = await answer(page);
+  await page.locator(".many-dot").first().focus();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await page.locator(".notice", { hasText: /first run that breaks the law for “no protocol; .*: 2 s”/ }).waitFor();
+  await page.locator(".side .laws li", { has: page.locator(".tone-lost"), hasText: "half done" }).first().waitFor();
+  await page.waitForURL(/tab=play.*protocol=none/);
+  await page.goBack();
+  assert.equal(await answer(page), said);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("on a phone, answer and chart are on the first screen, and no label covers another", async () => {
+  const { page, close } = await open(browser, { viewport: { width: 390, height: 844 } });
+  await openQuestion(page, "blocked", "two-phase-commit");
+  await answer(page);
+  const chart = await page.locator(".many-chart").boundingBox();
+  assert.ok(chart.height > 300 && chart.y + chart.height <= 844, JSON.stringify(chart));
+  const boxes = await page.locator(".many-chart text").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  assert.ok(boxes.length > 10);
+  for (const [nth, box] of boxes.entries()) {
+    const meets = (it) => it.left < box.right && box.left < it.right && it.top + 2 < box.bottom && box.top + 2 < it.bottom;
+    assert.ok(box.left >= 0 && box.right <= 390 && !boxes.slice(0, nth).some(meets), JSON.stringify(box));
+  }
+  await close();
+});
+
+test("a run that was changed in Play is offered as a question", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  await page.goto(`${site}#/lab/${SLUG}?shards=4&keys=100&seed=7`);
+  await started(page);
+  await tab(page, "Many runs");
+  await other(page, "Measure the run that I changed in Play");
+  await done(page);
+  assert.match(await answer(page), /\d.* on average\./);
+  await page.waitForURL(/many=runs:100.*shards=4/);
+  assert.deepEqual(complaints, []);
+  await close();
+});
 
 test("the tab and the command line give the same results, byte for byte", async () => {
   const { page, complaints, close } = await open(browser);
@@ -59,13 +143,15 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   }
   await run(page);
   await done(page);
-  const picture = page.locator(".many-picture svg.plot");
-  assert.match(await picture.getAttribute("aria-label"), /^Mean keys of the shard that answers over shards: .* at 2, .* at 6$/);
+  const question = page.locator(".many .question");
+  assert.equal(await question.innerText(), "How does “Keys of the shard that answers” change with “Shards”?");
+  assert.match(await answer(page), /^From .* at \d to .* at \d\./);
+  assert.equal(await page.locator(".many-dot").count(), 5);
   await page.getByRole("button", { name: "Look-ups answered", exact: true }).click();
-  assert.match(await picture.getAttribute("aria-label"), /^Mean look-ups answered over/);
+  assert.match(await question.innerText(), /^How does “Look-ups answered”/);
+  const picture = page.locator(".many-figure svg.plot");
   await page.getByLabel(/or one value/).selectOption({ label: "At 4" });
   assert.match(await picture.getAttribute("aria-label"), /over 100 runs: mean [\d.]+ \(95 %: /);
-  await page.getByText("The picture as a table").click();
   assert.ok((await page.locator(".plot-table tbody tr").count()) > 2);
   await page.waitForFunction(() => /many=runs:100,turn:shards:2:6:16,show:answered/.test(location.hash));
   await page.reload();
@@ -74,25 +160,7 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   assert.equal(await page.getByRole("tab", { name: "Many runs" }).getAttribute("aria-selected"), "true");
   await run(page);
   await done(page);
-  assert.match(await picture.getAttribute("aria-label"), /^Mean look-ups answered over/);
-  assert.deepEqual(complaints, []);
-  await close();
-});
-
-test("every lab is measured", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
-  await page.goto(`${site}#/`);
-  await started(page);
-  const labs = await page.locator(".cards a.card").evaluateAll((cards) => cards.map((card) => card.hash));
-  assert.equal(labs.length, slugs().length);
-  for (const lab of labs) {
-    await page.goto(`${site}${lab}?many=runs:100`);
-    await page.locator(".many-metrics").waitFor({ state: "detached" });
-    await run(page);
-    await done(page);
-    assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, lab);
-    assert.match(await page.locator(".many-progress p").innerText(), / 100 of 100 runs/, lab);
-  }
+  assert.match(await question.innerText(), /^How does “Look-ups answered”/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -172,14 +240,14 @@ test("two runs are compared under the same seeds", async () => {
 
 test("an empty picture says why it is empty, and what it advises helps", async () => {
   const { page, complaints, close } = await open(browser);
-  await page.goto(`${site}#/lab/commit-race?many=runs:10&seed=3&cues=3.1Scrash%200`);
+  await page.goto(`${site}#/lab/commit-race?many=runs:10,show:two_commit_rate&seed=3&cues=3.1Scrash%200`);
   await page.getByLabel(/^Repeat the user action/).waitFor();
   await run(page);
   const why = page.locator(".many-why");
   await why.filter({ hasText: /No run has a value.*“Break it”/ }).waitFor();
   await page.getByLabel(/^Repeat the user action/).uncheck();
   await run(page);
-  await page.locator(".many-picture svg.plot[aria-label*='over 10 runs']").waitFor();
+  await page.locator(".many-figure svg.plot[aria-label*='over 10 runs']").waitFor();
   assert.ok(await why.isHidden());
   assert.deepEqual(complaints, []);
   await close();

@@ -14,3 +14,13 @@ export async function openMany(page, experiment, run = RUN) {
 export const run = (page) => page.getByRole("button", { name: /^Run / }).click();
 export const word = (page) => page.locator(".many-progress [role=status]");
 export const done = (page) => word(page).filter({ hasText: "Done" }).waitFor();
+
+// Opens the tab on a question, or else on the lab's first.
+export async function openQuestion(page, key = "", slug = SLUG) {
+  await page.goto(`${site}#/lab/${slug}?${key ? `many=question:${key}` : "tab=many"}`);
+  await started(page);
+}
+
+// The answer, once it is final.
+export const answer = (page) => page.locator(".many .answer[data-done]").innerText();
+export const unfold = (page, title) => page.locator(".many details.folded > summary", { hasText: title }).click();

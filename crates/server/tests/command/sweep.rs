@@ -199,3 +199,38 @@ fn a_metric_that_does_not_vary_has_no_interval() {
     let text = sweep(&OPENING, &[]).out;
     assert!(text.contains("1854  the same in every run"), "{text}");
 }
+
+/// A question with two curves, each of a plan of its own.
+const MOVED: [&str; 4] = ["sweep", "hash-ring", "--question", "moved"];
+
+#[test]
+fn a_question_is_answered_as_text_as_json_and_as_csv() {
+    let json = sweep(&MOVED, &["--json"]).json();
+    let said = |key: &str| json[key].as_str().expect("it is a sentence");
+    let text = sweep(&MOVED, &["--threads", "1"]).out;
+    let head = format!("{}\n{}\n\n{}\n", said("question"), said("answer"), said("scope"));
+    assert!(text.starts_with(&head) && text.contains(said("caveat")), "{text}");
+
+    // A second shard takes about half of the keys.
+    let dots = |curve: usize| json["curves"][curve]["dots"].as_array().expect("there are dots");
+    let first = &dots(1)[0];
+    assert!((first["mean"].as_f64().expect("it is a number") - 0.5).abs() < 0.05, "{first}");
+    let link = first["link"].as_str().expect("a dot has a link");
+    assert!(link.contains("strategy=modulo") && link.contains("shards=1"), "{link}");
+
+    let count = dots(0).len() + dots(1).len();
+    let csv = sweep(&MOVED, &["--csv"]).out;
+    assert!(csv.starts_with("curve,shards,unit,n,mean,"), "{csv}");
+    assert_eq!(csv.lines().count(), 1 + count);
+    let runs = sweep(&MOVED, &["--csv", "--per-seed"]).out;
+    assert!(runs.starts_with("change,shards,seed,") && runs.contains("\nstrategy=modulo,1,"));
+    assert_eq!(json["seeds"], (runs.lines().count() - 1) / count);
+}
+
+#[test]
+fn a_question_is_one_of_the_lab_and_brings_its_own_settings() {
+    refused(&["sweep", "hash-ring", "--question", "nothing"], b"", "name one of points, moved");
+    for [flag, value] in [["--seeds", "5"], ["--knob", "shards=2"], ["--preset", "luck"]] {
+        refused(&[&MOVED[..], &[flag, value]].concat(), b"", "cannot be used with");
+    }
+}
