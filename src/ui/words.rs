@@ -18,6 +18,21 @@ pub fn sentence(text: &str) -> String {
     if text.ends_with(['.', '?', '!']) { text } else { text + "." }
 }
 
+/// The words of a text, between which a line may end. A number and its unit are one word.
+pub fn words_with_units(text: &str) -> Vec<&str> {
+    let (mut words, mut start) = (Vec::new(), 0);
+    for (at, _) in text.match_indices(' ') {
+        let next = text[at + 1..].split([' ', '.', ',', ':', ')']).next().unwrap_or_default();
+        let is_number = text[..at].ends_with(|last: char| last.is_ascii_digit());
+        if !is_number || !["%", "‰", "µs", "ms", "s", "min", "kB", "MB", "GB"].contains(&next) {
+            words.push(&text[start..at]);
+            start = at + 1;
+        }
+    }
+    words.push(&text[start..]);
+    words
+}
+
 /// A truth as ARIA attributes want it: in words, for their absence means something else.
 pub fn truth(is_so: bool) -> &'static str {
     if is_so { "true" } else { "false" }
@@ -26,6 +41,14 @@ pub fn truth(is_so: bool) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_number_keeps_its_unit() {
+        assert_eq!(
+            words_with_units("8 shards in 8 s: 32 %."),
+            ["8", "shards", "in", "8 s:", "32 %."]
+        );
+    }
 
     #[test]
     fn sentences_end_once() {

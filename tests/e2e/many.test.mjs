@@ -145,7 +145,7 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   await done(page);
   const question = page.locator(".many .question");
   assert.equal(await question.innerText(), "How does “Keys of the shard that answers” change with “Shards”?");
-  assert.match(await answer(page), /^From .* at \d to .* at \d\./);
+  assert.match(await answer(page), /^From .* \(at \d\) to .* \(at \d\)\./);
   assert.equal(await page.locator(".many-dot").count(), 5);
   await page.getByRole("button", { name: "Look-ups answered", exact: true }).click();
   assert.match(await question.innerText(), /^How does “Look-ups answered”/);

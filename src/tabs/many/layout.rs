@@ -5,7 +5,7 @@ use super::form::{Form, form};
 use super::results::scrolling;
 use super::{ManyMsg, ManyTab, Wish, export};
 use crate::tabs::question::{folded, other_questions, question};
-use crate::ui::words::sentence;
+use crate::ui::words::{sentence, words_with_units};
 use std::rc::Rc;
 use web_sys::Element;
 use widgets::tag;
@@ -71,7 +71,7 @@ impl ManyTab {
         let side = tag!(div, class: "side")
             .child(complaint.text(self.complaint.as_deref().map(sentence)))
             .child(question(parts.question))
-            .child(answer.text(parts.answer))
+            .child(unbroken(answer, &parts.answer))
             .child(tag!(div, class: "many-notes").children(parts.notes))
             .child(self.other_questions(ctx))
             .child(self.folds(ctx, has_results));
@@ -133,4 +133,18 @@ impl ManyTab {
             .child(fold("Your own experiment", self.is_form_open, ManyMsg::UnfoldForm).maybe(own))
             .maybe(has_results.then(|| figures().maybe(files)))
     }
+}
+
+/// Adds a text in which no line ends between a number and its unit.
+fn unbroken(mut into: Tag, text: &str) -> Tag {
+    let mut plain = String::new();
+    for (nth, word) in words_with_units(text).into_iter().enumerate() {
+        plain += if nth > 0 { " " } else { "" };
+        if word.contains(' ') {
+            into = into.text(std::mem::take(&mut plain)).child(tag!(span).text(word.to_owned()));
+        } else {
+            plain += word;
+        }
+    }
+    into.text(plain)
 }

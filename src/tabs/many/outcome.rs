@@ -61,7 +61,7 @@ pub fn of_curve(drawing: &Drawing, entry: &Entry, sheet: &Sheet, what: What) -> 
         return (from + " at every value.", Vec::new());
     }
     let [here, there] = [first.0, last.0].map(|at| &*drawing.places[at.1]);
-    let mut answer = ["From ", &from, " at ", here, " to ", &to, " at ", there, "."].concat();
+    let mut answer = ["From ", &from, " (at ", here, ") to ", &to, " (at ", there, ")."].concat();
     let [low, high] = [least.0, most.0].map(|at| drawing.dot(at).and_then(|dot| dot.interval));
     if low.zip(high).is_some_and(|(low, high)| low.high >= high.low) {
         answer += " That may be chance.";
@@ -74,7 +74,9 @@ const NOTHING: &str = "No run has a value.";
 /// What an answer adds where its times leave out a share of all requests.
 pub fn failures(left_out: f64) -> String {
     match left_out > 0.0 {
-        true => [" That leaves out up to ", &percentage(left_out), " failed requests."].concat(),
+        true => {
+            [" Up to ", &percentage(left_out), " of requests failed, and are left out."].concat()
+        }
         false => String::new(),
     }
 }
@@ -103,7 +105,11 @@ pub fn drawing(entry: &Entry, sheet: &Sheet, what: What) -> Drawing {
     let axis = &sheet.plan.axes()[0];
     let places = Chart::places(entry, axis);
     let (name, unit) = (axis.dial.label(entry.knobs), Scaled::of(entry, axis.dial).unit);
-    let across = if places[0].ends_with(unit) { name.to_owned() } else { [name, unit].join(", ") };
+    let across = match unit {
+        _ if places[0].ends_with(unit) => name.to_owned(),
+        _ if unit.starts_with("a ") => [name, unit].join(" "),
+        _ => [name, unit].join(", "),
+    };
     let numbers = numbers(entry, axis);
     Drawing { title, quantity, across, places, numbers, curves, marked: Vec::new() }
 }

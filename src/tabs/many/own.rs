@@ -196,11 +196,15 @@ impl Own {
             progress,
             tag!(p, class: "many-why", hidden: why.is_none()).text(why),
             tag!(p, class: "error", hidden: refused.is_none()).text(refused),
-            self.scope(props, &sheet.plan),
         ];
+        // A mistake changes what the answer means, so it stands beside it.
+        let scope = Scope::of_runs(entry, &sheet.plan);
+        let (has_mistakes, mut scope) =
+            (!scope.mistakes.is_empty(), Some(self.scope(props, &sheet.plan, &scope)));
+        parts.notes.extend(scope.take_if(|_| has_mistakes));
         let (on_show, on_watch) = (link.callback(ManyMsg::Show), link.callback(ManyMsg::Watch));
-        parts.figures =
-            viewer.wants_figures.then(|| results(entry, sheet, shown, &on_show, &on_watch));
+        let figures = || results(entry, sheet, shown, scope, &on_show, &on_watch);
+        parts.figures = viewer.wants_figures.then(figures);
         parts
     }
 
@@ -225,8 +229,7 @@ impl Own {
         Some(select.changed(hear).child(curve).children(options))
     }
 
-    fn scope(&self, props: &ManyProps, plan: &Plan) -> Tag {
-        let scope = Scope::of_runs(self.entry, plan);
+    fn scope(&self, props: &ManyProps, plan: &Plan, scope: &Scope) -> Tag {
         // A knob that is swept takes its values whatever the stage has.
         let is_swept = |key| plan.axes().iter().any(|axis| axis.dial.key(self.entry.knobs) == key);
         let mut mistakes = scope.mistakes.clone();
@@ -235,6 +238,6 @@ impl Own {
         let repair = (!self.engine.is_busy() && !mistakes.is_empty()).then(|| {
             scope::repair(self.entry, &mistakes, "Run without the mistake", &props.on, &again)
         });
-        scope::scope(self.entry, &scope, repair)
+        scope::scope(self.entry, scope, repair)
     }
 }

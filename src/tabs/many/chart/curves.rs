@@ -30,10 +30,9 @@ pub fn draw(pen: &mut Pen, numbers: &[f64], width_px: f64, height: f64) -> Tag {
     let left = ticks.fold(2.0 * size, f64::max) + 8.0;
     let labels = drawing.curves.iter().map(|curve| width(curve.label, size).min(LABEL * size));
     let has_margin = width_px >= WIDE && drawing.curves.len() > 1;
-    let right = width_px - if has_margin { labels.fold(0.0, f64::max) + 24.0 } else { 0.0 };
-    let inset = 1.8 * size;
-    let xs: Vec<f64> =
-        shares.iter().map(|share| left + inset + share * (right - left - 2.0 * inset)).collect();
+    let right = width_px - if has_margin { labels.fold(0.0, f64::max) + 28.0 } else { 0.0 };
+    let (first, last) = (left + 1.8 * size, right - if has_margin { RING } else { 1.8 * size });
+    let xs: Vec<f64> = shares.iter().map(|share| first + share * (last - first)).collect();
 
     let mut axes = tag!(g, class: "axes");
     for (y, text) in &values.ticks {
@@ -48,8 +47,9 @@ pub fn draw(pen: &mut Pen, numbers: &[f64], width_px: f64, height: f64) -> Tag {
         .child(places(pen, &xs, bottom, width_px))
         .child(pen.lines("middle", corner, title));
 
-    let placer =
-        Placer::new(Area { left: left + 2.0, top: 0.0, right: width_px, bottom: bottom - 2.0 });
+    let bounds = Area { left: left + 2.0, top: 0.0, right: width_px, bottom: bottom + 11.0 };
+    let mut placer = Placer::new(bounds);
+    placer.take(Area { top: bottom - 1.0, right: right - 4.0, ..bounds });
     let pitch = xs.windows(2).map(|it| it[1] - it[0]).fold(f64::MAX, f64::min);
     let room = if has_margin { LABEL * size } else { (0.6 * width_px).min(20.0 * size) };
     let mut chart = Curves { values, xs, pitch, room, placer, dots: Vec::new() };
@@ -133,6 +133,10 @@ impl<'a> Curves<'a> {
         let mut measured = vec![None; self.xs.len()];
         for (at, dot, place) in &dots {
             measured[at.1] = Some(*place);
+            let (from, to) = ((place.0, place.1 + RING), (place.0, self.values.base));
+            if pen.drawing.marked.contains(at) && from.1 < to.1 {
+                group = group.child(line("plumb", from, to));
+            }
             group =
                 group.child(specks(dot, &self.values, &|y, aside| (place.0 + aside * breadth, y)));
         }
@@ -181,16 +185,15 @@ impl<'a> Curves<'a> {
         let (drawing, mut labels) = (pen.drawing, Vec::new());
         let (marked, others): (Vec<_>, Vec<_>) =
             self.dots.iter().copied().partition(|(at, ..)| drawing.marked.contains(at));
+        if has_margin {
+            labels.extend(self.names(pen, true));
+        }
         for (at, dot, place) in marked {
-            let value = [&pen.value(dot), " at ", &drawing.places[at.1]].concat();
-            let lines = [value].into_iter().chain(failed(dot)).collect();
+            let lines = [pen.value(dot)].into_iter().chain(failed(dot)).collect();
             labels.extend(self.label(pen, Kind::Value, lines, &[place], at.0));
         }
-        for (nth, curve) in drawing.curves.iter().enumerate().filter(|it| !it.1.label.is_empty()) {
-            let places: Vec<Point> = self.dots_of(nth).iter().map(|dot| dot.2).collect();
-            let anchors = anchors(&places, if has_margin { 1.0 } else { 0.7 });
-            let lines = wrap(curve.label, pen.size, self.room);
-            labels.extend(self.label(pen, Kind::Curve, lines, &anchors, nth));
+        if !has_margin {
+            labels.extend(self.names(pen, false));
         }
         let mut named = Vec::new();
         for (nth, curve) in drawing.curves.iter().enumerate() {
@@ -199,13 +202,8 @@ impl<'a> Curves<'a> {
                 if !named.contains(name) && !places.is_empty() {
                     named.push(name);
                     let lines = wrap(&["formula: ", name].concat(), pen.size, self.room.max(200.0));
-                    labels.extend(self.label(
-                        pen,
-                        Kind::Formula,
-                        lines,
-                        &anchors(&places, 0.3),
-                        nth,
-                    ));
+                    let anchors = anchors(&places, 0.35);
+                    labels.extend(self.label(pen, Kind::Formula, lines, &anchors, nth));
                 }
             }
         }
@@ -216,6 +214,32 @@ impl<'a> Curves<'a> {
         tag!(g).children(labels)
     }
 
+    /// The name of each curve: in the margin at its end, or else anywhere along it.
+    fn names(&mut self, pen: &Pen, has_margin: bool) -> Vec<Tag> {
+        let curves = pen.drawing.curves.iter().enumerate().filter(|it| !it.1.label.is_empty());
+        let ends = curves.filter_map(|(nth, it)| Some((nth, it.label, self.dots_of(nth).pop()?)));
+        // From the bottom up, because there is more room above.
+        let ends = order::sorted(ends.collect(), |it| (order::rank(-it.2.2.1), 0));
+        let mut names = Vec::new();
+        for (curve, label, (at, _, end)) in ends {
+            let places: Vec<Point> = self.dots_of(curve).iter().map(|dot| dot.2).collect();
+            let anchors = match has_margin {
+                true => vec![(self.xs[at.1] + 8.0, end.1)],
+                false => anchors(&places, 0.7),
+            };
+            // Where curves run together, only the shape of its dots tells one from the other.
+            let is_shared = |place: &&Point| {
+                let mut others = self.dots.iter().filter(|dot| dot.0.0 != curve);
+                others.any(|dot| distance(dot.2, **place) < 14.0)
+            };
+            let has_shape = 2 * places.iter().filter(is_shared).count() > places.len();
+            let lines = wrap(label, pen.size, self.room);
+            let kind = Kind::Name { has_shape, is_beside: has_margin };
+            names.extend(self.label(pen, kind, lines, &anchors, curve));
+        }
+        names
+    }
+
     fn label(
         &mut self,
         pen: &Pen,
@@ -224,31 +248,28 @@ impl<'a> Curves<'a> {
         anchors: &[Point],
         curve: usize,
     ) -> Option<Tag> {
-        let (class, gap, indent) = match kind {
-            Kind::Value => ("label marked", RING + 3.0, 0.0),
-            Kind::Curve => ("label name", 12.0, 16.0),
-            Kind::Formula => ("label", 10.0, 26.0),
-            Kind::Failed => ("label failed", 9.0, 0.0),
+        let (class, gap, weight) = match kind {
+            Kind::Value => ("label marked", RING + 3.0, 1.0),
+            Kind::Name { .. } => ("label name", 11.0, 1.0),
+            Kind::Formula => ("label", 7.0, 0.92),
+            Kind::Failed => ("label", 9.0, 0.92),
         };
+        let has_shape = matches!(kind, Kind::Name { has_shape: true, .. });
+        let indent = if has_shape { 16.0 } else { 0.0 };
         let widest = lines.iter().map(|line| width(line, pen.size)).fold(0.0, f64::max);
-        let weight = if matches!(kind, Kind::Value | Kind::Curve) { 1.0 } else { 0.92 };
         let size = (indent + weight * widest, LINE * pen.size * lines.len() as f64);
-        let (is_beside, is_optional) = (kind == Kind::Curve, kind == Kind::Failed);
+        let is_beside = matches!(kind, Kind::Name { is_beside: true, .. });
+        let is_optional = kind == Kind::Failed;
         let placed =
             self.placer.place(&Request { size, anchors, gap, curve, is_beside, is_optional })?;
         let Area { left, top, .. } = placed.area;
-        let middle = top + LINE * pen.size / 2.0;
-        let sign = match kind {
-            Kind::Curve => Some(pen.shape(curve, (left + 6.0, middle), 0.8)),
-            Kind::Formula => Some(line("formula", (left, middle), (left + 20.0, middle))),
-            Kind::Value | Kind::Failed => None,
-        };
+        let shape = || pen.shape(curve, (left + 6.0, top + LINE * pen.size / 2.0), 0.8);
         let leader = placed.leader.map(|anchor| (anchor, placed.area.nearest(anchor)));
-        let leader = leader.filter(|(from, to)| distance(*from, *to) > RING + 4.0);
+        let leader = leader.filter(|(from, to)| distance(*from, *to) > gap + 6.0);
         let label = pen
             .group(curve)
             .maybe(leader.map(|(from, to)| line("leader", from, to)))
-            .maybe(sign)
+            .maybe(has_shape.then(shape))
             .child(pen.lines(class, (left + indent, top), lines));
         Some(label)
     }
@@ -258,7 +279,7 @@ impl<'a> Curves<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
     Value,
-    Curve,
+    Name { has_shape: bool, is_beside: bool },
     Formula,
     Failed,
 }

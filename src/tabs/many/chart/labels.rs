@@ -1,5 +1,7 @@
 //! Places for labels: near what they name, and over no dot and no other label.
 
+use crate::ui::words::words_with_units;
+
 /// A place in pixels.
 pub type Point = (f64, f64);
 
@@ -73,7 +75,7 @@ pub fn width(text: &str, size: f64) -> f64 {
 /// A text in lines no wider than `room`, as far as its words allow.
 pub fn wrap(text: &str, size: f64, room: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
+    for word in words_with_units(text) {
         match lines.last_mut() {
             Some(line) if width(line, size) + width(word, size) + 0.32 * size <= room => {
                 line.extend([" ", word]);
@@ -142,27 +144,31 @@ impl Placer {
         let Request { size: (width, height), gap, .. } = *request;
         let mut least = if request.is_optional { OPTIONAL } else { f64::MAX };
         let mut best = None;
-        for row in [0_i32, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6, -8, 8] {
+        for row in [0_i32, -1, 1, -2, 2, -3, 3, -4, 4, -5, 5, -6, 6, -8, 8, -10, 10, -13, 13] {
             for (nth, &anchor) in (0..).zip(request.anchors) {
-                let away = height / 2.0 + gap + 12.0 * f64::from(row.abs() - 1);
+                let first = if request.is_beside { 6.0 } else { height / 2.0 + gap };
+                let away = first + 10.0 * f64::from(row.abs() - 1);
                 let top = anchor.1 - height / 2.0 + away * f64::from(row.signum());
-                let near = if row == 0 { gap } else { gap / 2.0 };
+                let top = top.min(self.bounds.bottom - height).max(self.bounds.top);
+                let near = if row == 0 || request.is_beside { gap } else { gap / 2.0 };
                 for (side, left) in [(1, near), (0, -width / 2.0), (-1, -near - width)] {
                     let left = (anchor.0 + left).min(self.bounds.right - width);
                     let left = left.max(self.bounds.left);
                     let area = Area { left, top, right: left + width, bottom: top + height };
                     let apart = area.distance(anchor);
                     let taste = match (request.is_beside, side, row) {
-                        (true, 1, 0) | (false, 0, ..0) => 0.0,
-                        (true, 1, _) | (_, _, ..0) => 5.0,
+                        (true, 1, _) => f64::from(row.abs()),
+                        (true, ..) => 80.0,
+                        (_, 0, ..0) => 0.0,
+                        (_, _, ..0) => 5.0,
                         _ => 10.0,
                     };
                     let cost = apart + taste + 4.0 * f64::from(nth);
-                    let is_inside = top >= self.bounds.top && area.bottom <= self.bounds.bottom;
-                    if cost >= least || !is_inside || apart < gap - 1.0 {
+                    if cost >= least || apart < gap - 1.0 {
                         continue;
                     }
-                    let (more, misleads) = self.cost(&area, apart, request.curve);
+                    let (mut more, misleads) = self.cost(&area, apart, request.curve);
+                    more += if misleads && !request.is_beside { MISLEADS } else { 0.0 };
                     if cost + more < least {
                         least = cost + more;
                         let leader = (misleads || apart > gap + 14.0).then_some(anchor);
@@ -188,7 +194,7 @@ impl Placer {
             cost += if distance < 4.0 { CROSSES } else { 0.0 };
             misleads |= *of != curve && distance < apart + 2.0;
         }
-        (cost + if misleads { MISLEADS } else { 0.0 }, misleads)
+        (cost, misleads)
     }
 }
 
@@ -207,7 +213,7 @@ mod tests {
         for curve in 0..4 {
             let (size, anchors) = ((160.0, 30.0), &anchors[..]);
             let request =
-                Request { size, anchors, gap: 12.0, curve, is_beside: true, is_optional: false };
+                Request { size, anchors, gap: 12.0, curve, is_beside: false, is_optional: false };
             let Placed { area, leader } = placer.place(&request).expect("there is room");
             assert!(areas.iter().all(|other| !other.meets(&area)), "{area:?}");
             assert!(area.left >= 0.0 && area.right <= 300.0 && leader.is_some(), "{area:?}");

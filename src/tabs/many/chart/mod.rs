@@ -158,9 +158,8 @@ impl Drawing {
                 width: width, height: height, "font-size": size)
             .child(drawn)
         });
-        let unit = self.quantity.unit;
         let notes = [
-            (!scales::is_short(unit) && !self.title.contains(unit)).then_some(unit),
+            self.long_unit(),
             (numbers.is_none() && !self.places.is_empty()).then_some(&*self.across),
             self.quantity.is_log.then_some("logarithmic scale"),
         ];
@@ -177,7 +176,7 @@ impl Drawing {
     pub fn table(&self) -> Tag {
         let has_formula = self.curves.iter().any(|curve| !curve.formulas.is_empty());
         let has_failures = self.dots().any(|dot| dot.left_out > 0.0);
-        let write = |value| self.quantity.write(value);
+        let write = |value| scales::write(self.quantity, value);
         let row = |(at, dot): (At, &Dot)| {
             let interval = match dot.interval {
                 Some(it) => [&write(it.low), " to ", &write(it.high)].concat(),
@@ -199,8 +198,9 @@ impl Drawing {
             has_failures.then_some("Failed, and left out"),
         ];
         let heads = heads.into_iter().flatten().map(|it| tag!(th, scope: "col").text(capital(it)));
+        let unit = self.long_unit().map(|unit| [", ", unit].concat());
         tag!(table, class: "many-metrics")
-            .child(tag!(caption).text(capital(&self.title)))
+            .child(tag!(caption).text(capital(&self.title)).text(unit))
             .child(tag!(thead).child(tag!(tr).children(heads)))
             .child(tag!(tbody).children(self.placed_dots().map(row)))
     }
@@ -239,11 +239,19 @@ impl Drawing {
         all.filter_map(|at| Some((at, self.dot(at)?)))
     }
 
+    /// The unit, where neither the numbers nor the title say it.
+    fn long_unit(&self) -> Option<&'static str> {
+        Some(self.quantity.unit).filter(|it| !scales::is_short(it) && !self.title.contains(it))
+    }
+
     /// What the marks mean.
     fn key(&self) -> String {
         let mut key = "A dot is a mean, and the stroke through it the 95 % interval.".to_owned();
         if self.dots().any(|dot| dot.varies && !dot.runs.is_empty()) {
             key += " Faint specks are single runs.";
+        }
+        if self.curves.iter().any(|curve| !curve.formulas.is_empty()) {
+            key += " Dashes are the formula.";
         }
         if self.dots().any(|dot| dot.left_out > 0.0) {
             key += " A hollow dot leaves out failed requests.";

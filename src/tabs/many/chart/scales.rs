@@ -87,15 +87,15 @@ fn extent(drawing: &Drawing) -> (f64, f64) {
     }
     // No interval may lead below zero, or a share beyond all, where no mean does.
     let floor = if is_log { low / 3.0 } else { (STRETCH * low).min(0.0) };
-    let is_share = drawing.quantity.unit == "%" && high <= 1.0;
+    let runs = || drawing.dots().flat_map(|dot| &dot.runs);
+    let is_share = drawing.quantity.unit == "%" && runs().chain([&high]).all(|it| *it < 1.000_001);
     let ceiling = if is_share { 1.0 } else { f64::MAX };
     for interval in drawing.dots().filter_map(|dot| dot.interval) {
         (low, high) = (low.min(interval.low.max(floor)), high.max(interval.high.min(ceiling)));
     }
     let within = floor..=(high * if is_log { 3.0 } else { STRETCH }).min(ceiling);
-    let runs = drawing.dots().flat_map(|dot| &dot.runs);
     let formulas = drawing.curves.iter().flat_map(|curve| &curve.formulas);
-    let others = runs.chain(formulas.flat_map(|formula| formula.1.iter().flatten()));
+    let others = runs().chain(formulas.flat_map(|formula| formula.1.iter().flatten()));
     for value in others.filter(|value| within.contains(*value)) {
         (low, high) = (low.min(*value), high.max(*value));
     }
