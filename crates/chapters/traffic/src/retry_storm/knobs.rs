@@ -3,7 +3,7 @@
 use crate::arrivals::Arrivals;
 use crate::retries::{Backoff, Trip};
 use kernel::Range::{Linear, Log, Switch};
-use kernel::Span;
+use kernel::{Delay, Span};
 
 /// The length of a queue that is not short. It bounds the memory of a storm that never ends.
 pub const LONG_QUEUE: usize = 2_000;
@@ -50,13 +50,14 @@ kernel::knobs! {
         major load: u64 = 30, Linear(0, 100), "Load", "%";
         /// How often a client sends a request again after a time-out or an error.
         major retries: u8 = 3, Linear(0, 5), "Retries";
-        /// What protects the server. Jitter is back-off with random waits, and breaker is a circuit breaker.
+        /// What protects the server. Jitter makes the waits of a back-off random.
         major cure: Cure = 0, Cure::RANGE, "Cure";
         /// How long a client waits for the answer to one try.
         major timeout: Span = 1_000, Log(100, 10_000), "Time-out", "ms";
         /// How long the server stops when it pauses.
         major pause: Span = 3_000, Log(100, 30_000), "Pause", "ms";
-        /// A wrong way to build a cure. In this order, they apply to deadline, budget, short-queue and breaker.
+        /// A wrong way to build a cure. In this order, they apply to deadline, retry budget, short queue and circuit
+        /// breaker.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many callers a request passes on its way to the server. Each has the same time-out and retries.
         minor layers: u8 = 1, Linear(1, LAYERS as i64), "Layers";
@@ -72,6 +73,9 @@ kernel::knobs! {
         minor reserve: u8 = 10, Linear(1, 20), "Budget’s reserve";
         /// How many failed tries in a row open the circuit breaker.
         minor failures: u8 = 10, Linear(1, 20), "Breaker opens after";
+        /// If on, jitter draws each wait between a half and one and a half times the back-off, so the mean stays. If
+        /// off, it draws between zero and the back-off, which halves the mean.
+        minor same_mean: bool = 0, Switch, "Jitter keeps the mean wait";
     }
 }
 
@@ -125,10 +129,15 @@ impl RetryStorm {
         Span::micros((self.work.as_micros() * 100).div_ceil(self.load.max(1)))
     }
 
-    pub(super) fn backoff(&self) -> Option<Backoff> {
+    /// The wait before a retry, if the clients back off.
+    pub(super) fn backoff(&self, retry: u8) -> Option<Delay> {
         let has_jitter = self.has(Cure::Jitter);
-        let backoff = Backoff { base: self.timeout, cap: self.timeout * 8, has_jitter };
-        (has_jitter || self.cure == Cure::Backoff).then_some(backoff)
+        let wait = Backoff { base: self.timeout, cap: self.timeout * 8, has_jitter }.before(retry);
+        if has_jitter && self.same_mean {
+            let half = Span::micros(wait.bounds().1.as_micros() / 2);
+            return Some(Delay::Between(half, half * 3));
+        }
+        (has_jitter || self.cure == Cure::Backoff).then_some(wait)
     }
 
     pub(super) fn trip(&self) -> Trip {

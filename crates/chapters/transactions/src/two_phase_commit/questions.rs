@@ -19,11 +19,13 @@ const CHECK: &[CheckQuestion] = &[
             Cure::new("A service that has voted yes waits for the decision", "mistake=impatient"),
             Cure::new("All services vote before any of them commits", "protocol=none"),
         ]),
-    CheckQuestion::new("blocked", "Can a coordinator crash block every service?", "A coordinator crash blocks every service")
+    CheckQuestion::new("blocked", "Can a coordinator crash block every service?", "A coordinator crash blocks \
+        every service")
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&crashes=1")
         .with_caveat("The services keep their locks until the coordinator is back. No time-out can safely end that."),
-    CheckQuestion::new("twice", "Can a duplicated “commit” take a second dish for the same order?", "No dish or rider is lost or duplicated")
+    CheckQuestion::new("twice", "Can a duplicated “commit” take a second dish for the same order?", "No dish or \
+        rider is lost or duplicated")
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&copies=1")
         .with_cures(&[Cure::new("A service applies each decision only once", "mistake=repeating")]),
