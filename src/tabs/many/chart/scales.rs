@@ -88,7 +88,7 @@ fn extent(drawing: &Drawing) -> (f64, f64) {
     // No interval may lead below zero, or a share beyond all, where no mean does.
     let floor = if is_log { low / 3.0 } else { (STRETCH * low).min(0.0) };
     let runs = || drawing.dots().flat_map(|dot| &dot.runs);
-    let is_share = drawing.quantity.unit == "%" && runs().chain([&high]).all(|it| *it < 1.000_001);
+    let is_share = drawing.quantity.unit == "%" && runs().fold(high, |a, b| a.max(*b)) < 1.000_001;
     let ceiling = if is_share { 1.0 } else { f64::MAX };
     for interval in drawing.dots().filter_map(|dot| dot.interval) {
         (low, high) = (low.min(interval.low.max(floor)), high.max(interval.high.min(ceiling)));
