@@ -112,8 +112,8 @@ fn layout(
     let has_stops = shown.task.is_none() && (kind == "story" || is_embed);
     let stops = guide.story.iter().filter(|_| has_stops);
     let rooms = stops.map(|stop| tag!(span, "data-stop": stop.say));
-    let caption =
-        (kind == "free").then(|| [lab.0.presets[shown.caption.home].note, &ending(10)].concat());
+    let (caption, ending) =
+        (kind == "free").then(|| (lab.0.presets[shown.caption.home].note, ending(10))).unzip();
     let said = tag!(div, "aria-live": "polite").children(parts.said);
     let text = tag!(div).child(said).children(parts.unannounced).child(note);
     let look = shown
@@ -129,9 +129,10 @@ fn layout(
         .child(tag!(span, "aria-hidden": "true").text(dots))
         .text(parts.title);
     tag!(div, class: "guide", role: "group", "aria-label": "Guide", "data-kind": kind, "data-look": look,
+        "data-by-events": shown.caption.is_by_events,
         "data-guess": shown.task.as_ref().is_some_and(Tasked::is_guess))
         .child(title)
-        .child(tag!(div, class: "run-caption", "data-room": caption).child(text).children(rooms))
+        .child(tag!(div, class: "run-caption", "data-room": caption, "data-ending": ending).child(text).children(rooms))
         .child(buttons("guide-keys", parts.buttons, kind != "free", on))
         .child(buttons("guide-exits", parts.exits, false, on))
         .into()

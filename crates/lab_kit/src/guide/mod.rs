@@ -6,6 +6,7 @@
 mod assignment;
 mod goal;
 mod judging;
+mod play;
 mod practice;
 mod repair;
 mod scenario;
@@ -17,6 +18,8 @@ pub use assignment::Assignment;
 pub use goal::{Finding, figure_text};
 pub use goal::{Goal, Hazard, measure};
 pub use judging::{Judging, Ruling, SEEDS};
+#[doc(hidden)]
+pub use play::{Evidence, Play};
 pub use practice::Practice;
 pub use scenario::{Scenario, Work};
 pub use stop::{Go, Look, STEPS, Stop, told, verdict};

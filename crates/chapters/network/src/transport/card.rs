@@ -80,6 +80,7 @@ impl Lab for Transport {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = trials::COVERAGE;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const TALLIES: &'static [Tally] = trials::TALLIES;
