@@ -3,16 +3,24 @@
 use super::way::unreplayed;
 use crate::session::{Msg, Watch};
 use crate::ui::hear::on_click;
+use lab_kit::Entry;
 use lab_kit::check::scope::rests_on::{Breach, Change, RestsOn};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The list. `staged` has the knob values of the run in the picture.
-pub fn rests_on(rests_on: &RestsOn, is_searching: bool, staged: &[i64], on: &Callback<Msg>) -> Tag {
+pub fn rests_on(
+    entry: &Entry,
+    rests_on: &RestsOn,
+    is_searching: bool,
+    staged: &[i64],
+    on: &Callback<Msg>,
+) -> Tag {
     let broken: Vec<_> = rests_on.broken().collect();
     let rows = broken.chunk_by(|one, next| one.0.knob.key == next.0.knob.key).map(|changes| {
-        let buttons = changes.iter().map(|(change, breach)| button(change, breach, staged, on));
+        let buttons =
+            changes.iter().map(|(change, breach)| button(entry, change, breach, staged, on));
         let setting = tag!(dt).text(changes[0].0.proved());
         tag!(div).key(changes[0].0.knob.key).child(setting).child(tag!(dd).children(buttons))
     });
@@ -28,11 +36,17 @@ pub fn rests_on(rests_on: &RestsOn, is_searching: bool, staged: &[i64], on: &Cal
 }
 
 /// The button that plays the counterexample of a change.
-fn button(change: &Change, breach: &Breach, staged: &[i64], on: &Callback<Msg>) -> Tag {
+fn button(
+    entry: &Entry,
+    change: &Change,
+    breach: &Breach,
+    staged: &[i64],
+    on: &Callback<Msg>,
+) -> Tag {
     let (effect, is_staged) = (change.effect(breach), change.knobs == staged);
     let button = tag!(button, class: "small", "aria-label": effect.clone(),
         "aria-pressed": if is_staged { "true" } else { "false" })
-    .text([if is_staged { "▶ " } else { "▷ " }, &change.knob.write(change.to)].concat());
+    .text([if is_staged { "▶ " } else { "▷ " }, &entry.in_words(change.knob, change.to)].concat());
     let Some(link) = breach.trace.link.clone() else { return unreplayed() };
     let note = format!(
         "the proof rests on “{}”. {effect} {}",

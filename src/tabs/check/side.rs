@@ -23,7 +23,7 @@ impl CheckTab {
             searched.knobs != props.searched_knobs(searched.small.is_some())
         });
         let text = match props.inquiry {
-            Inquiry::Question(nth) => props.lab.questions.check[nth].text,
+            Inquiry::Question(nth) => props.lab.questions.check.get(nth).map_or("", |it| it.text),
             Inquiry::OwnRun => "Can the system that you set up in Play break a law?",
             Inquiry::Form if is_stale => "Can the system of the last search break a law?",
             Inquiry::Form => "Can the system in the picture break a law?",
@@ -149,8 +149,9 @@ impl CheckTab {
             searched,
             laws: &props.laws,
             beyond,
-            rests_on: (self.follow_up.rests_on.as_ref())
-                .map(|it| rests_on::rests_on(it, is_searching, &props.knobs, &props.on)),
+            rests_on: (self.follow_up.rests_on.as_ref()).map(|it| {
+                rests_on::rests_on(props.lab.0, it, is_searching, &props.knobs, &props.on)
+            }),
             broken_in_runs: &self.follow_up.broken_in_runs,
             on_again: (!self.is_busy())
                 .then(|| props.on_wish.reform(|()| Wish::Search(From::Start))),

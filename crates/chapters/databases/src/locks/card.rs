@@ -232,6 +232,7 @@ impl Lab for Locks {
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;

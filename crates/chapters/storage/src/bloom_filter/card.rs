@@ -181,6 +181,7 @@ impl Lab for BloomFilter {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const SMALL: Option<Small> = Some(SMALL);
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;

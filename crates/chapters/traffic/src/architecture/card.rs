@@ -179,6 +179,7 @@ impl Lab for Architecture {
     const GUIDE: Guide = GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[
         (laws::TOO_FEW, "But under your load, one crash overloads the remaining machines."),
