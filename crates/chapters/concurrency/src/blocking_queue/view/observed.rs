@@ -34,9 +34,10 @@ pub struct Thread {
 
 pub fn draw(observed: &Observed, canvas: Canvas) -> Tag {
     let Observed { capacity, head, depth, is_closed, .. } = *observed;
-    let layout = Layout::single(canvas, capacity.unwrap_or(0) as usize);
+    // The arrows stand at the slots, so even messages need the place of one.
+    let layout = Layout::single(canvas, capacity.unwrap_or(1) as usize);
     let row = &layout.rows[0];
-    let taken = (depth as usize).min(row.slots);
+    let taken = capacity.map_or(0, |_| (depth as usize).min(row.slots));
     // An item is named by its place in the order of all puts.
     let item = |behind: usize| {
         let number = head.wrapping_add(behind as u32 + 1);
@@ -53,7 +54,6 @@ pub fn draw(observed: &Observed, canvas: Canvas) -> Tag {
     let picture = tag!(g, class: "blocking-queue")
         .child(row.monitor.draw(Fill::Outline.class(Colour::Soft), 12.0))
         .child(tag!(g).maybe(locks))
-        .child(buffer::free_slots(row, taken))
         .child(buffer::filled(&layout, level, is_closed, Colour::Ink))
         .children([0, 1].map(|side| buffer::column(1, &layout, 0, side)))
         .children([0, 1].map(|side| crew(&observed.sides[side], &layout, side)))
