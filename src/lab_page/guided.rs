@@ -114,7 +114,7 @@ impl LabPage {
                 self.runs.unknown_key = nth.is_none().then(|| key.chars().take(40).collect());
             }
             _ if link.is_empty() && guide.is_empty() => self.ask(0),
-            _ => self.runs.inquiry = Inquiry::Form,
+            _ => self.open_form(),
         }
     }
 
@@ -154,10 +154,17 @@ impl LabPage {
         if !is_borrowed && self.session.as_ref().is_ok_and(|it| self.guide.is_left_by(&msg, it)) {
             self.keep_address();
         }
+        if is_borrowed && matches!(msg, Msg::Follow(_)) {
+            self.open_form();
+        }
         let Ok(session) = &mut self.session else { return };
         let borrowed = is_borrowed.then(|| session.run().recipe().clone());
         if matches!(msg, Msg::Watch(_)) {
             self.runs.heading = None;
+            // A cell of a grid has nothing to do with the question that is shown.
+            if is_borrowed && self.runs.inquiry != Inquiry::OwnRun {
+                (self.runs.is_borrowed, self.runs.inquiry) = (false, Inquiry::Form);
+            }
         }
         let (is_preset, here) = (matches!(msg, Msg::Preset(_)), self.show.tab);
         let restarts = is_preset || matches!(msg, Msg::Turn(..));
@@ -205,7 +212,7 @@ impl LabPage {
                 }
                 match (tab, self.guide.mode()) {
                     // A line of *Try this* is about the run that it has set.
-                    (Tab::Check, Mode::Try(_)) => self.runs.inquiry = Inquiry::Form,
+                    (Tab::Check, Mode::Try(_)) => self.open_form(),
                     (Tab::Check, _) => self.ask(proof),
                     _ => self.stage_for(tab),
                 }

@@ -12,10 +12,27 @@ pub fn capital(text: &str) -> String {
     text
 }
 
-/// A text as a sentence: a capital at its start, a full stop at its end.
+/// A text as a sentence: a capital at its start, a full stop at its end. A name such as “s2” stays as it is.
 pub fn sentence(text: &str) -> String {
-    let text = capital(text);
+    let first = text.split(' ').next().unwrap_or_default();
+    let is_name = first.bytes().any(|letter| letter.is_ascii_digit());
+    let text = if is_name { text.to_owned() } else { capital(text) };
     if text.ends_with(['.', '?', '!']) { text } else { text + "." }
+}
+
+/// The words of a text, between which a line may end. A number and its unit are one word.
+pub fn words_with_units(text: &str) -> Vec<&str> {
+    let (mut words, mut start) = (Vec::new(), 0);
+    for (at, _) in text.match_indices(' ') {
+        let next = text[at + 1..].split([' ', '.', ',', ':', ')']).next().unwrap_or_default();
+        let is_number = text[..at].ends_with(|last: char| last.is_ascii_digit());
+        if !is_number || !["%", "‰", "µs", "ms", "s", "min", "kB", "MB", "GB"].contains(&next) {
+            words.push(&text[start..at]);
+            start = at + 1;
+        }
+    }
+    words.push(&text[start..]);
+    words
 }
 
 /// A truth as ARIA attributes want it: in words, for their absence means something else.
@@ -28,9 +45,18 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_number_keeps_its_unit() {
+        assert_eq!(
+            words_with_units("8 shards in 8 s: 32 %."),
+            ["8", "shards", "in", "8 s:", "32 %."]
+        );
+    }
+
+    #[test]
     fn sentences_end_once() {
         assert_eq!(sentence("it is gone"), "It is gone.");
         assert_eq!(sentence("Is it gone?"), "Is it gone?");
+        assert_eq!(sentence("s2 is gone"), "s2 is gone.");
         assert_eq!(sentence(""), ".");
     }
 }

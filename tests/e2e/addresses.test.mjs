@@ -30,7 +30,7 @@ test("Back leads to one's own run that a preset replaced, and then to the galler
   await page.waitForFunction(() => !location.hash.includes("jump"));
   await page.goBack();
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
-  assert.equal(await page.locator("select#knob-strategy option:checked").innerText(), "jump");
+  assert.equal(await page.locator("select#knob-strategy").inputValue(), "jump");
   await page.goBack();
   await page.locator(".gallery").waitFor();
   await close();
@@ -64,11 +64,11 @@ test("the address keeps the tab, with the stop of the story or with the run", as
   const addresses = [
     ["Lesson", /\?tab=lesson&story=3$/],
     ["For real", /\?tab=real&story=3$/],
-    ["Many runs", /\?tab=many&story=3$/],
     ["Story", /\?story=3$/],
-    ["Check", /\?tab=check&.*at=/],
-    ["Practice", /\?tab=practice&.*at=/],
-    ["Play", /\?(?!tab).*at=/],
+    ["Many runs", /\?(tab=many|many=question:[a-z-]+)$/],
+    ["Check", /\?question=[a-z-]+$/],
+    ["Practice", /\?tab=practice&.*seed=/],
+    ["Play", /\?(?!tab).*seed=/],
   ];
   for (const [name, address] of addresses) {
     await tab(page, name);

@@ -11,9 +11,7 @@ use crate::ui::words::{sentence, truth};
 use kernel::LawInfo;
 use lab_kit::Entry;
 use lab_kit::check::findings::{Findings, Order};
-use lab_kit::check::scope::Scope;
 use lab_kit::check::words;
-use lab_kit::measure::numbers::list;
 use lab_kit::question::{CheckQuestion, Reply, Search};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -21,6 +19,11 @@ use yew::prelude::*;
 
 /// The title of the picture of a counterexample.
 pub const SHORTEST: &str = "The shortest run in which it happens";
+
+/// The title of the picture of what a proof rests on.
+pub fn without(cure: &str) -> String {
+    ["What breaks if “", cure, "” is not true"].concat()
+}
 
 /// A question, as far as it is answered.
 pub struct Answering {
@@ -74,7 +77,7 @@ impl Answering {
     pub fn trace(&self, nth: usize) -> Option<Wish> {
         let Reply::Yes(why, trace) = self.replies.get(nth)? else { return None };
         let title = match nth.checked_sub(1) {
-            Some(cure) => ["Without “", self.question.cures[cure].name, "”"].concat(),
+            Some(cure) => without(self.question.cures[cure].name),
             None => SHORTEST.to_owned(),
         };
         let first = if browser::is_motion_reduced() { u64::MAX } else { trace.first };
@@ -131,10 +134,8 @@ impl Answering {
             }
         });
         let rows: Vec<_> = rows.collect();
-        let untried = self.scope(entry).filter(|_| is_proof).map(|scope| scope.not_tried);
-        let untried = untried.filter(|it| !it.is_empty()).map(|untried| {
-            tag!(p, class: "answer-scope").text(["Not tried: ", &list(&untried), "."].concat())
-        });
+        let untried = self.searches.first().filter(|_| is_proof).and_then(|it| it.not_tried(entry));
+        let untried = untried.map(|text| tag!(p, class: "answer-scope").text(text));
         tag!(section, class: "cures", hidden: rows.is_empty())
             .child(tag!(h2).text(if is_proof { "This proof rests on" } else { "What prevents it" }))
             .child(tag!(ul).children(rows))
@@ -146,10 +147,5 @@ impl Answering {
         let (findings, search) = (self.findings.as_ref()?, self.searches.first()?);
         let tables = report::all_laws(entry, findings, laws, &entry.unrelated(&search.knobs), on);
         Some(folded("All laws, and the figures of the search", false).child(tables))
-    }
-
-    fn scope(&self, entry: &Entry) -> Option<Scope> {
-        let Search { order, knobs, .. } = self.searches.first()?;
-        Some(Scope::of_search(entry, knobs, None, &order.limits, 0))
     }
 }

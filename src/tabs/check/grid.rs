@@ -122,18 +122,17 @@ fn table(shown: &Shown<'_>, nth: usize) -> Tag {
     let (rows, columns) = (grid.rows.knob(knobs), grid.columns.knob(knobs));
     let caption = grid.panels.map(|panels| {
         let panel = panels.knob(knobs);
-        format!("{} {}", panel.label, panel.write(panels.values[nth]))
+        format!("{} {}", panel.label, shown.lab.in_words(panel, panels.values[nth]))
     });
-    let heads = grid
-        .columns
-        .values
-        .iter()
-        .map(|value| tag!(th, scope: "col").key(*value).text(columns.write(*value)));
+    let heads =
+        grid.columns.values.iter().map(|value| {
+            tag!(th, scope: "col").key(*value).text(shown.lab.in_words(columns, *value))
+        });
     let corner = tag!(td, class: "corner")
         .child(tag!(span).text(format!("{} →", columns.label)))
         .child(tag!(span).text(format!("{} ↓", rows.label)));
     let body = grid.rows.values.iter().enumerate().map(|(row, value)| {
-        let head = tag!(th, scope: "row").text(rows.write(*value));
+        let head = tag!(th, scope: "row").text(shown.lab.in_words(rows, *value));
         let cells = 0..grid.columns.values.len();
         let cells = cells.map(|column| cell(shown, grid.cell(nth, row, column)));
         tag!(tr).key(*value).child(head).children(cells)

@@ -106,6 +106,8 @@ pub struct CheckTab {
 pub enum CheckMsg {
     /// The trace of one of the question's searches is to be played.
     Play(usize),
+    /// The trace of another law of the question's search is to be played.
+    Watch(Watch),
     /// Something of the plan is another.
     Turn(Turn),
     /// The small system is chosen, or the one on the stage.
@@ -145,7 +147,9 @@ impl Component for CheckTab {
             clerk: Clerk::default(),
         };
         tab.resize(props, props.proposes_small());
-        tab.open_question(ctx);
+        if props.visit > 0 {
+            tab.open_question(ctx);
+        }
         tab
     }
 
@@ -153,6 +157,10 @@ impl Component for CheckTab {
         let props = ctx.props();
         if props.visit != old.visit {
             self.open_question(ctx);
+            if props.inquiry == Inquiry::Form && self.task != Some(Task::Search) {
+                self.make_way();
+                (self.phase, self.searched) = (Phase::Idle, None);
+            }
         }
         match &props.asked {
             Some(asked) if props.asked != old.asked && props.inquiry == Inquiry::OwnRun => {
@@ -177,6 +185,7 @@ impl Component for CheckTab {
     fn update(&mut self, ctx: &Context<Self>, msg: CheckMsg) -> bool {
         match msg {
             CheckMsg::Play(nth) => self.play(ctx.props(), nth),
+            CheckMsg::Watch(watch) => self.play_other(ctx.props(), watch),
             CheckMsg::Turn(turn) => self.plan.turn(turn),
             CheckMsg::Resize(is_small) => self.resize(ctx.props(), is_small),
             CheckMsg::Allow(budget, limit) => {
@@ -201,6 +210,7 @@ impl Component for CheckTab {
             CheckMsg::Heard(Heard::Broke(why)) => self.fail(&why),
             CheckMsg::Heard(Heard::Said(reply)) => self.hear(ctx, reply),
         }
+        self.resume_question(ctx);
         true
     }
 

@@ -1,9 +1,10 @@
 //! How the tab answers a question: one search after the other, and the first trace in the picture.
 
-use super::answer::Answering;
+use super::answer::{Answering, without};
 use super::{CheckProps, CheckTab, Heading, Inquiry, Task, Wish};
 use crate::session::Watch;
 use crate::shell::browser;
+use crate::ui::words::capital;
 use lab_kit::check::findings::Findings;
 use yew::prelude::*;
 
@@ -37,6 +38,14 @@ impl CheckTab {
         }
     }
 
+    /// Goes on with the question that is shown, once a grid or tally has given the worker back.
+    pub(super) fn resume_question(&mut self, ctx: &Context<Self>) {
+        let is_open = self.shown_answer(ctx.props()).is_some_and(|it| it.failure.is_none());
+        if let (Inquiry::Question(nth), None, true) = (ctx.props().inquiry, self.task, is_open) {
+            self.search_on(ctx, nth);
+        }
+    }
+
     /// Records a search of a question, and begins its next one.
     pub(super) fn record(&mut self, ctx: &Context<Self>, nth: usize, findings: Findings) {
         let props = ctx.props();
@@ -60,13 +69,20 @@ impl CheckTab {
         }
     }
 
+    /// Plays the trace of another law of the question that is shown.
+    pub(super) fn play_other(&mut self, props: &CheckProps, mut watch: Watch) {
+        self.answers.iter_mut().flatten().for_each(|answering| answering.played = None);
+        let title = capital(&std::mem::take(&mut watch.note));
+        props.on_wish.emit(Wish::Show(watch, Heading { title, ending: None }));
+    }
+
     /// Plays the first change that breaks the proof of the run of *Play*, as soon as one is known.
     pub(super) fn play_first_breach(&self, props: &CheckProps) {
         let first = self.follow_up.rests_on.as_ref().and_then(|it| it.broken().next());
         let Some((change, breach)) = first.filter(|_| props.inquiry == Inquiry::OwnRun) else {
             return;
         };
-        let (trace, title) = (&breach.trace, ["Without “", &change.proved(), "”"].concat());
+        let (trace, title) = (&breach.trace, without(&change.proved()));
         let first = if browser::is_motion_reduced() { u64::MAX } else { trace.first };
         if let Some(link) = trace.link.clone() {
             let ending = Some((trace.first + trace.steps, change.effect(breach)));

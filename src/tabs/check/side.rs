@@ -4,6 +4,7 @@ use super::form::{Form, form, start};
 use super::progress::progress;
 use super::report::{Report, report};
 use super::{CheckMsg, CheckTab, Inquiry, Phase, Task, Wish, beyond, rests_on};
+use crate::session::Msg;
 use crate::tabs::question::{folded, other_questions, question};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
@@ -18,9 +19,13 @@ impl CheckTab {
     pub(super) fn side(&self, ctx: &Context<Self>, is_bare: bool) -> Tag {
         let (props, shown) = (ctx.props(), self.form(ctx));
         let is_form = props.inquiry == Inquiry::Form;
+        let is_stale = self.searched.as_ref().is_some_and(|searched| {
+            searched.knobs != props.searched_knobs(searched.small.is_some())
+        });
         let text = match props.inquiry {
-            Inquiry::Question(nth) => props.lab.questions.check[nth].text,
+            Inquiry::Question(nth) => props.lab.questions.check.get(nth).map_or("", |it| it.text),
             Inquiry::OwnRun => "Can the system that you set up in Play break a law?",
+            Inquiry::Form if is_stale => "Can the system of the last search break a law?",
             Inquiry::Form => "Can the system in the picture break a law?",
         };
         let unknown = props.unknown_key.as_ref().map(|key| {
@@ -49,13 +54,23 @@ impl CheckTab {
             .child(form(&shown));
         let tables =
             tag!(a, href: "#check-tables", hidden: is_bare).text("Many settings in one table ↓");
+        let link = ctx.link().clone();
+        let on_watch = Callback::from(move |msg| {
+            if let Msg::Watch(watch) = msg {
+                link.send_message(CheckMsg::Watch(watch));
+            }
+        });
         let folds = tag!(div, class: "folds")
-            .maybe(answering.and_then(|it| it.details(props.lab.0, &props.laws, &props.on)))
+            .maybe(answering.and_then(|it| it.details(props.lab.0, &props.laws, &on_watch)))
             .child(settings)
             .child(tables);
         tag!(section, class: "side check", "aria-label": "Check")
             .maybe(unknown)
             .child(question(text))
+            .child(
+                tag!(p, class: "soft", hidden: !(is_form && is_stale))
+                    .text("The picture shows other settings."),
+            )
             .maybe((!is_start_folded).then(|| start(&shown)))
             .child(outcome)
             .child(self.other_questions(ctx))
@@ -134,8 +149,9 @@ impl CheckTab {
             searched,
             laws: &props.laws,
             beyond,
-            rests_on: (self.follow_up.rests_on.as_ref())
-                .map(|it| rests_on::rests_on(it, is_searching, &props.knobs, &props.on)),
+            rests_on: (self.follow_up.rests_on.as_ref()).map(|it| {
+                rests_on::rests_on(props.lab.0, it, is_searching, &props.knobs, &props.on)
+            }),
             broken_in_runs: &self.follow_up.broken_in_runs,
             on_again: (!self.is_busy())
                 .then(|| props.on_wish.reform(|()| Wish::Search(From::Start))),

@@ -45,7 +45,10 @@ impl Lab for BlockingQueue {
     ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("How it works", &["full-queue", "two-and-two", "pipeline", "offer-and-poll"]),
+        (
+            "How it works",
+            &["filling-up", "full-queue", "two-and-two", "pipeline", "offer-and-poll"],
+        ),
         ("Mistakes", &["one-condition", "if-instead-of-while", "no-bound"]),
         ("Under load", &["slow-consumer", "m-m-1", "m-m-1-k"]),
         ("Shutting down", &["close", "poison-pill"]),
@@ -62,6 +65,7 @@ impl Lab for BlockingQueue {
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const GRIDS: &'static [Grid] = grids::GRIDS;
     const MEASURE: Length = Length::after(Span::secs(2), Span::secs(20), 20_000);

@@ -247,10 +247,12 @@ impl Lab for Isolation {
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("order", "")];
     const GUIDE: Guide = guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const ANSWERS: &'static [(&'static str, &'static str)] = guide::ANSWERS;
     const SCENARIO: Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const COVERAGE: Coverage = COVERAGE;
     const TRIALS: &'static [Trial] = TRIALS;
     const COUNTS: &'static [Counter] = published::COUNTS;

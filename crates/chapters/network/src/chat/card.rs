@@ -71,6 +71,7 @@ impl Lab for Chat {
     const GUIDE: Guide = guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const GRIDS: &'static [Grid] = GRIDS;
     const MEASURE: Length = Length::steps(2_000);

@@ -142,6 +142,7 @@ impl Lab for Merkle {
     const GUIDE: Guide = GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {

@@ -171,6 +171,7 @@ impl Lab for RetryStorm {
     const GUIDE: Guide = GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: Scenario = SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {
         parts: "one layer, one retry, a time-out of three times the work, and actions at multiples of the work",

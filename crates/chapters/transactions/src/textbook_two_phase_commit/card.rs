@@ -48,10 +48,12 @@ impl Lab for TextbookTwoPhaseCommit {
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
+    const UNSEARCHED: &'static [(&'static str, &'static str)] = &[("steps", "")];
     const COVERAGE: lab_kit::check::Coverage = super::coverage::COVERAGE;
     const GUIDE: lab_kit::guide::Guide = super::guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
+    const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;
     const TALLIES: &'static [Tally] = counts::TALLIES;
     // By then all has been decided, under nearly every seed.
