@@ -138,6 +138,7 @@ pub const TRIES: &[Stop] = &[
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
+        "Writes on both sides",
         "Consistent, but not available",
         "The last write wins",
         "CAP for every R and W",
