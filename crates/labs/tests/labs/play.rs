@@ -19,7 +19,7 @@ tests! {
 const STEPS: u64 = 3_000;
 
 /// The labs without a speed of their own whose pictures are charts that grow. No label in them passes by.
-const CHARTS: [&str; 3] = ["commit-race", "index-pages", "websocket"];
+const CHARTS: [&str; 2] = ["index-pages", "websocket"];
 
 fn opening(entry: &Entry) -> Run {
     entry.run(entry.play.preset).unwrap()

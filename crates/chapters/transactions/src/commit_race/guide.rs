@@ -233,6 +233,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["cut-off"],
+    paced: &["one-order", "cut-off"],
     ..lesson::GUIDE
 };
