@@ -43,7 +43,8 @@ impl Answers {
 
     /// Measures a question, unless it is answered or under way. Another that is under way is cancelled.
     pub fn ask(&mut self, nth: usize) {
-        if self.running().is_some_and(|running| running != nth) {
+        let is_answered = matches!(self.states[nth], State::Answered(..));
+        if is_answered || self.running().is_some_and(|running| running != nth) {
             self.rest();
         }
         if matches!(self.states[nth], State::Unasked | State::Failed(_)) {

@@ -58,7 +58,7 @@ pub fn of_curve(drawing: &Drawing, entry: &Entry, sheet: &Sheet, what: What) -> 
     let (first, last) = if least.0 < most.0 { (least, most) } else { (most, least) };
     let [from, to] = [first.1, last.1].map(|mean| drawing.quantity.write(mean));
     if from == to {
-        return (from + " at every value.", Vec::new());
+        return (from + " at every value that was measured.", Vec::new());
     }
     let [here, there] = [first.0, last.0].map(|at| &*drawing.places[at.1]);
     let mut answer = ["From ", &from, " (at ", here, ") to ", &to, " (at ", there, ")."].concat();

@@ -169,6 +169,7 @@ impl Placer {
                     }
                     let (mut more, misleads) = self.cost(&area, apart, request.curve);
                     more += if misleads && !request.is_beside { MISLEADS } else { 0.0 };
+                    more += self.leader_cost(anchor, area.nearest(anchor), gap);
                     if cost + more < least {
                         least = cost + more;
                         let leader = (misleads || apart > gap + 14.0).then_some(anchor);
@@ -183,6 +184,17 @@ impl Placer {
             self.trace(anchor, placed.area.nearest(anchor), request.curve);
         }
         Some(placed)
+    }
+
+    /// The cost of the dots and labels that a leader would cross beyond its gap.
+    fn leader_cost(&self, from: Point, to: Point, gap: f64) -> f64 {
+        let length = distance(from, to);
+        let is_taken = |step: &u32| {
+            let share = (gap + TRACE * f64::from(*step)) / length;
+            let point = (from.0 + share * (to.0 - from.0), from.1 + share * (to.1 - from.1));
+            self.taken.iter().any(|taken| taken.distance(point) == 0.0)
+        };
+        CROSSES * (1..=((length - gap) / TRACE) as u32).filter(is_taken).count() as f64
     }
 
     /// The cost of what an area covers, and whether another curve is as near as its own.
