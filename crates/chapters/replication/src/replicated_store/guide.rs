@@ -84,7 +84,7 @@ const STORY: &[Stop] = &[
 const BOTH_SIDES: Stop = Stop::new(
     &[From("available"), Judged(FRESH)],
     Law(FRESH),
-    "Partition s1 with R = W = 1. Both sides answer, and a read misses the other side’s write.",
+    "Server s1 is partitioned, with R = W = 1. Both sides answer. Watch a read miss the other side’s write.",
 );
 
 pub const TRIES: &[Stop] = &[
