@@ -25,7 +25,7 @@ async function openLab(page, link) {
   await page.locator(".flake-picture .watch").first().waitFor();
 }
 
-const clock = (page, nth = 1) => page.getByRole("slider", { name: `Clock of Worker ${nth}` });
+const clock = (page) => page.getByRole("slider", { name: "Clock of Worker A" });
 const log = (page) => page.locator("[role=log]");
 const decoder = (page) => page.locator(".flake-decoder");
 const field = (page) => decoder(page).getByLabel("Paste an id");
