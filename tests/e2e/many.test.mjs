@@ -81,7 +81,7 @@ test("a dot opens its run in Play, and Back returns to the chart", async () => {
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
   await page.locator(".notice", { hasText: /first run that breaks the law for “no protocol; .*: 2 s”/ }).waitFor();
-  await page.locator(".side .laws li", { has: page.locator(".tone-lost"), hasText: "half done" }).first().waitFor();
+  await page.locator(".side .laws li", { has: page.locator(".tone-lost"), hasText: "committed and aborted" }).first().waitFor();
   await page.waitForURL(/tab=play.*protocol=none/);
   await page.goBack();
   assert.equal(await answer(page), said);
