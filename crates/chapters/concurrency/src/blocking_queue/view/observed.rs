@@ -45,11 +45,10 @@ pub fn draw(observed: &Observed, canvas: Canvas) -> Tag {
     };
     let level = (depth as i32, capacity.map(|capacity| capacity as i32));
     let locks = capacity.map(|_| {
-        tag!(g).children([0, 1].map(|side| lock(observed, &layout, side))).child(buffer::rooms(
-            Conditions::Two,
-            &layout,
-            row,
-        ))
+        tag!(g)
+            .children([0, 1].map(|side| lock(observed, &layout, side)))
+            .child(buffer::free_slots(row, taken))
+            .child(buffer::rooms(Conditions::Two, &layout, row))
     });
     let picture = tag!(g, class: "blocking-queue")
         .child(row.monitor.draw(Fill::Outline.class(Colour::Soft), 12.0))
