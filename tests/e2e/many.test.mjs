@@ -127,7 +127,7 @@ test("the tab and the command line give the same results, byte for byte", async 
   assert.equal(await save(page, "Every run as CSV"), await sweep(page, "--per-seed", ...plan));
   assert.equal(await save(page, "Summary as CSV"), await sweep(page, ...plan));
   const svg = await save(page, "Picture as SVG");
-  assert.match(svg, /^<svg[^>]*>.*Shards.*<\/svg>$/s);
+  assert.match(svg, /^<svg[^>]*>.*>shards.*<\/svg>$/s);
   assert.deepEqual(complaints, []);
   await close();
 });
