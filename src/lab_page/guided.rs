@@ -15,6 +15,9 @@ use yew::prelude::*;
 /// The id of the page's content: its top.
 pub(super) const TOP: &str = "main";
 
+/// An experiment with the usual settings, as an address has it.
+const OWN_EXPERIMENT: &str = "runs:1000";
+
 /// The tab that shows what the guide is at. A tab without a picture stays.
 pub fn tab_of(guide: &Guide, tab: Tab) -> Tab {
     match (guide.mode(), tab) {
@@ -93,6 +96,11 @@ impl LabPage {
             Tab::Check => self.follow_question(ctx),
             tab @ (Tab::Play | Tab::Practice) if named.is_none() => self.show.tab = tab,
             tab => {
+                // An address with a run means the experiment on that run, and not a question.
+                let has_run = !props.link.is_empty() || !props.guide.is_empty();
+                if tab == Tab::Many && props.many.is_empty() && has_run {
+                    self.address.measure(OWN_EXPERIMENT.to_owned());
+                }
                 if self.runs.is_borrowed {
                     self.stage_for(tab);
                 }

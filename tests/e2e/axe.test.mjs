@@ -58,7 +58,7 @@ test("axe finds nothing in the tabs of a lab, in its sheets, and in the report o
     await page.getByRole("tab", { name: tab }).click();
     assert.deepEqual(await violations(page), [], tab);
   }
-  await page.getByRole("button", { name: "Check the run that I changed in Play" }).click();
+  await page.getByRole("button", { name: "Check my run from Play" }).click();
   await page.locator(".check-report").waitFor();
   assert.deepEqual(await violations(page), [], "the report");
   await page.getByRole("tab", { name: "Many runs" }).click();

@@ -10,7 +10,7 @@ import { answer, begin } from "./support/searches.mjs";
 const site = process.env.FAULTLINE_URL;
 const STILL = { reducedMotion: "reduce" };
 const [FIRST, SECOND] = labs().find((lab) => lab.slug === SLUG).questions.check;
-const OWN = "Check the run that I changed in Play";
+const OWN = "Check my run from Play";
 let browser;
 
 before(async () => {

@@ -185,6 +185,7 @@ test("a teacher makes a task of a run, and marks what a learner solves in a fram
   const permissions = ["clipboard-read", "clipboard-write"];
   const { page, complaints, close } = await open(browser, { ...STILL, permissions });
   await openLab(page, site, "story=1", LAB);
+  await press(page, "Play on from here");
   await page.getByRole("tab", { name: "Practice" }).click();
   await press(page, "Make the task");
   const task = await page.getByLabel("Link to the task").inputValue();

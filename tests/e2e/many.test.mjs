@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
-import { SLUG, tab } from "./support/lab.mjs";
+import { SLUG, slugs, tab } from "./support/lab.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -109,7 +109,7 @@ test("a run that was changed in Play is offered as a question", async () => {
   await page.goto(`${site}#/lab/${SLUG}?shards=4&keys=100&seed=7`);
   await started(page);
   await tab(page, "Many runs");
-  await other(page, "Measure the run that I changed in Play");
+  await other(page, "Measure my run from Play");
   await done(page);
   assert.match(await answer(page), /\d.* on average\./);
   await page.waitForURL(/many=runs:100.*shards=4/);
@@ -249,6 +249,28 @@ test("an empty picture says why it is empty, and what it advises helps", async (
   await run(page);
   await page.locator(".many-figure svg.plot[aria-label*='over 10 runs']").waitFor();
   assert.ok(await why.isHidden());
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("an address with a run opens the experiment on that run", async () => {
+  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  await page.goto(`${site}#/lab/${SLUG}?tab=many&shards=4&keys=100&seed=7`);
+  await page.locator("#many-runs").waitFor();
+  assert.equal(await page.locator(".many .answer[data-done]").count(), 0);
+  await close();
+});
+
+test("every lab is measured by an own experiment", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  for (const slug of slugs()) {
+    await page.goto(`${site}#/lab/${slug}?many=runs:100`);
+    await page.locator(".many-metrics").waitFor({ state: "detached" });
+    await run(page);
+    await done(page);
+    assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, slug);
+    assert.match(await page.locator(".many-progress p").first().innerText(), / 100 of 100 runs/, slug);
+  }
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -9,11 +9,13 @@
 //! | [`guide`] | stories and challenges |
 //! | [`check`] | small systems, budgets, counterexamples, grids, trials |
 //! | [`measure`] | formulas and tables of many runs |
-//! | [`question`] | the questions of *Check* and *Many runs*, and their answers |
+//! | [`question`] | the questions of *Check* and *Many runs* |
+//! | [`answer`] | their searches, charts and sentences |
 //! | `view` | pictures: the shared stage and the space-time diagram |
 //! | [`web`] | browser interfaces for the tab *For real* |
 //! | [`testing`] | helpers for a lab's unit tests |
 
+pub mod answer;
 pub mod check;
 pub mod chunk;
 pub mod guide;

@@ -85,10 +85,7 @@ impl CheckTab {
         .map(|(nth, question)| (question.text, on_click(&props.on_wish, Wish::Question(nth))))
         .collect();
         if props.has_own_run && matches!(props.inquiry, Inquiry::Question(_)) {
-            others.push((
-                "Check the run that I changed in Play",
-                on_click(&props.on_wish, Wish::OwnRun),
-            ));
+            others.insert(0, ("Check my run from Play", on_click(&props.on_wish, Wish::OwnRun)));
         }
         other_questions(others)
     }

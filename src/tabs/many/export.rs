@@ -5,7 +5,7 @@ use crate::share::Picture;
 use crate::shell::browser;
 use crate::ui::hear::on_click;
 use lab_kit::Entry;
-use lab_kit::question::Chart;
+use lab_kit::answer::Chart;
 use lab_kit::web::download;
 use wasm_bindgen::JsValue;
 use widgets::tag;

@@ -99,7 +99,7 @@ impl ManyTab {
             others.map(|(nth, it)| (it.text, link.callback(move |_| ManyMsg::Ask(nth)))).collect();
         if props.has_own_run && self.question.is_some() {
             let press = link.callback(|_| ManyMsg::AskOwnRun);
-            others.push(("Measure the run that I changed in Play", press));
+            others.insert(0, ("Measure my run from Play", press));
         }
         other_questions(others)
     }

@@ -7,8 +7,9 @@ use super::units::Scaled;
 use crate::ui::words::capital;
 use kernel::metric::MetricInfo;
 use lab_kit::Entry;
+use lab_kit::answer::Chart;
 use lab_kit::measure::numbers::percentage;
-use lab_kit::question::{Chart, Failures, Measure, Quantity};
+use lab_kit::question::{Failures, Measure, Quantity};
 
 /// The question that what is shown answers.
 pub fn question(entry: &Entry, sheet: &Sheet, shown: Shown) -> String {

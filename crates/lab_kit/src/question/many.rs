@@ -1,10 +1,8 @@
 //! A question that many runs answer with a chart and a number.
 
-use super::{Questions, apply, dial, split_scene, value};
-use crate::Entry;
+use super::Questions;
 use crate::measure::numbers::{amount, duration, percentage};
-use crate::measure::sheet::{Sheet, cell};
-use kernel::sweep::{Axis, Length, Plan};
+use kernel::sweep::Length;
 
 /// A question such as “How often?” or “How many are enough?”.
 #[derive(Clone, Copy, Debug)]
@@ -14,7 +12,7 @@ pub struct ManyQuestion {
     pub key: &'static str,
     /// The wording.
     pub text: &'static str,
-    /// The form of the answer. Each result in it is a placeholder: see [`Sentence`](super::Sentence).
+    /// The form of the answer. Each result in it is a placeholder: see [`Sentence`](crate::answer::Sentence).
     pub answer: &'static str,
     /// What every run has in common, in words that follow “For”.
     pub system: &'static str,
@@ -158,57 +156,6 @@ impl ManyQuestion {
     pub const fn with_caveat(self, caveat: &'static str) -> Self {
         ManyQuestion { caveat, ..self }
     }
-
-    /// The plans that answer it. Curves with the same change share one.
-    ///
-    /// # Errors
-    /// When the question names a preset, knob or value that the lab does not have.
-    pub fn plans(&self, entry: &Entry) -> Result<Vec<Plan>, String> {
-        let axes = Vec::from_iter(self.axis(entry)?);
-        let judges = self.curves.iter().any(|curve| matches!(curve.measure, Measure::Broken(_)));
-        let plan = |own: &str| {
-            let (mut recipe, change) = split_scene(entry, self.scene)?;
-            apply(entry, &mut recipe, change)?;
-            apply(entry, &mut recipe, own)?;
-            let length = self.length.unwrap_or(entry.measure);
-            Plan::new(recipe, length, axes.clone(), self.seeds, judges)
-                .map_err(|why| why.to_string())
-        };
-        self.changes().into_iter().map(plan).collect()
-    }
-
-    /// The rows of [`Sheet::per_seed`] for each of its plans. A first column has the change of the plan.
-    #[doc(hidden)]
-    pub fn per_seed(&self, sheets: &[Sheet<'_>]) -> String {
-        let mut csv = String::new();
-        for (change, sheet) in self.changes().into_iter().zip(sheets) {
-            for row in sheet.per_seed().lines().skip(usize::from(!csv.is_empty())) {
-                let first = if csv.is_empty() { "change" } else { change };
-                cell(&mut csv, "", first);
-                csv.extend([",", row, "\n"]);
-            }
-        }
-        csv
-    }
-
-    /// The horizontal axis, where it has one.
-    pub(super) fn axis(&self, entry: &Entry) -> Result<Option<Axis>, String> {
-        let Some((key, values)) = self.across.split_once('=') else { return Ok(None) };
-        let dial = dial(entry, key)?;
-        let values = values.split(',').map(|text| value(entry, dial, text));
-        Ok(Some(Axis { dial, values: values.collect::<Result<_, _>>()? }))
-    }
-
-    /// The different changes of its curves, in the order of the plans.
-    pub(super) fn changes(&self) -> Vec<&'static str> {
-        let mut changes = Vec::new();
-        for curve in self.curves {
-            if !changes.contains(&curve.change) {
-                changes.push(curve.change);
-            }
-        }
-        changes
-    }
 }
 
 impl Quantity {
@@ -246,7 +193,7 @@ impl Curve {
 }
 
 /// A mean in two or three digits, which is as far as a few hundred runs know it.
-pub(super) fn number(value: f64) -> String {
+fn number(value: f64) -> String {
     match value {
         1.0..10.0 => kernel::decimal::plain((value * 100.0).round() / 100.0),
         100.0.. => amount(value.round()),

@@ -2,8 +2,9 @@
 
 use kernel::sweep::{Table, Work};
 use lab_kit::Entry;
+use lab_kit::answer::{Chart, Reply};
 use lab_kit::measure::sheet::Sheet;
-use lab_kit::question::{Chart, CheckQuestion, Cure, ManyQuestion, Reply};
+use lab_kit::question::{CheckQuestion, Cure, ManyQuestion};
 use labs::search::Job;
 
 tests! {

@@ -22,7 +22,7 @@ const ANCHORS: usize = 16;
 pub fn draw(pen: &mut Pen, numbers: &[f64], width_px: f64, height: f64) -> Tag {
     let (drawing, size) = (pen.drawing, pen.size);
     let (shares, is_log) = spread(numbers);
-    let title = [&*drawing.across, if is_log { " (logarithmic)" } else { "" }].concat();
+    let title = [&*drawing.across, if is_log { ", on a logarithmic scale" } else { "" }].concat();
     let title = wrap(&title, 0.92 * size, width_px);
     let bottom = height - size * (2.9 + LINE * title.len() as f64);
     let values = Values::new(drawing, bottom, 2.2 * size, 4.6 * size, false);

@@ -14,8 +14,9 @@ use crate::ui::measured::measured;
 use crate::ui::words::capital;
 use kernel::sweep::{Axis, Interval};
 use lab_kit::Entry;
+use lab_kit::answer::Chart;
 use lab_kit::measure::numbers::percentage;
-use lab_kit::question::{Chart, Quantity};
+use lab_kit::question::Quantity;
 use marks::Pen;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -93,7 +94,7 @@ pub fn figure(caption: Tag, picture: Html, least_height: f64, on_resize: &Callba
 impl Drawing {
     /// The chart of a question.
     pub fn of(entry: &Entry, chart: &Chart, marked: &[At]) -> Drawing {
-        let curve = |series: &lab_kit::question::Series| {
+        let curve = |series: &lab_kit::answer::Series| {
             let mut formulas: Vec<(_, Vec<_>)> = Vec::new();
             for (point, dot) in series.dots.iter().enumerate() {
                 let Some((name, value)) = dot.as_ref().and_then(|dot| dot.formula) else {
@@ -106,7 +107,7 @@ impl Drawing {
                 });
                 formulas[nth].1[point] = Some(value);
             }
-            let dot = |dot: &lab_kit::question::Dot| Dot {
+            let dot = |dot: &lab_kit::answer::Dot| Dot {
                 mean: dot.mean,
                 interval: dot.interval,
                 runs: dot.runs.iter().flatten().copied().take(SINGLE_RUNS).collect(),

@@ -142,7 +142,7 @@ impl BlockingQueue {
         }
         Err("a line of code takes no time, and arrivals or services take none either, so time \
              would stand still: set “time per line of code” above 0 ms, or both arrivals and service \
-             times to something other than “at-once”"
+             times to something other than “at once” or “no time”"
             .to_owned())
     }
 }

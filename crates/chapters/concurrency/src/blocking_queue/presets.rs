@@ -12,13 +12,14 @@ lab_kit::presets! { super::knobs::KNOBS;
         "capacity=1&consumers=1&conditions=one&arrivals=at-once&services=at-once&step=300\
          &grain=sections&seed=5",
         "A mistake: producers and consumers share one condition variable. A signal wakes the wrong \
-         kind of thread, and all of them end up asleep. The tab Check finds the shortest run to \
+         kind of thread, and all of them end up asleep. On Check, \
+         “Check my run from Play” finds the shortest run to \
          this deadlock.";
     "if-instead-of-while", "If, not while",
         "capacity=1&producers=1&guard=if&arrivals=at-once&services=at-once&step=300\
          &grain=sections&seed=9",
-        "A mistake: a thread that wakes does not test again, though another thread was faster. The \
-         tab Check finds a get from an empty buffer.";
+        "A mistake: a thread that wakes does not test again, though another thread was faster. \
+         On Check, “Check my run from Play” finds a get from an empty buffer.";
     "slow-consumer", "A slow consumer",
         "capacity=8&consumers=1&arrival=20&service=30&step=0&grain=sections&seed=7",
         "Items arrive faster than the consumer can work. The queue fills up, and then the \
@@ -32,13 +33,14 @@ lab_kit::presets! { super::knobs::KNOBS;
         "producers=1&consumers=1&when-full=unbounded&arrival=20&service=16&step=0&grain=sections\
          &memory=2000&seed=7",
         "A queue without a bound, and a consumer that is a little faster than the arrivals. \
-         Textbooks call it M/M/1: random arrivals, random service times, one server. The tab Many \
-         runs compares it with their formulas.";
+         Textbooks call it M/M/1: random arrivals, random service times, one server. On Many \
+         runs, “Measure my run from Play” compares it with their formulas.";
     "m-m-1-k", "M/M/1/K",
         "capacity=4&producers=1&consumers=1&when-full=reject&arrival=20&service=18&step=0\
          &grain=sections&seed=7",
         "A full queue rejects new items. Textbooks call it M/M/1/K: one server, and K places in \
-         all. The tab Many runs compares losses, length and waiting times with their formulas.";
+         all. On Many runs, “Measure my run from Play” compares \
+         losses, length and waiting times with their formulas.";
     "pipeline", "A pipeline",
         "producers=1&consumers=1&stages=3&arrival=600&service=400&slowness=4&step=20&seed=7",
         "Three stages, and the last one is slow. The buffers fill up from the last to the first, \

@@ -9,7 +9,8 @@ lab_kit::presets! { super::knobs::KNOBS;
          additions, but the counter is 1: an update is lost.";
     "works-on-my-machine", "One core hides the bug", "cores=1&sharing=plain&quantum=6&seed=3",
         "On this one core, each thread finishes its additions before the next one runs. So no \
-         update is lost. The tab Check ignores the quantum, and finds a lost update in seven \
+         update is lost. On Check, “Check my run from Play” ignores the \
+         quantum, and finds a lost update in seven \
          steps.";
     "compare-and-swap", "Compare and swap", "sharing=compare-and-swap&seed=3",
         "There is no lock. A thread stores its result only if the counter has not changed since it \
@@ -43,7 +44,8 @@ lab_kit::presets! { super::knobs::KNOBS;
          interrupted between its two locks. Then each waits for the other: a deadlock.";
     "two-locks-ordered", "Two locks, in order",
         "program=two-locks&threads=2&locking=ordered&seed=3",
-        "Both threads take A first, so the one that has A also gets B. The tab Check proves that \
+        "Both threads take A first, so the one that has A also gets B. On Check, \
+         “Check my run from Play” proves that \
          they cannot deadlock.";
     "five-philosophers", "Five philosophers",
         "program=philosophers&threads=5&cores=1&quantum=4&seed=3",

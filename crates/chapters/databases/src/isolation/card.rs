@@ -40,7 +40,7 @@ lab_kit::presets! { KNOBS;
     "serializable-by-locks", "Serializable by locks", "level=serializable&engine=locks&order=worst",
         "Each cook waits for the other’s read lock, and the database ends the deadlock.";
     "random", "Random orders", "program=lost-update&level=read-committed&order=random&seed=1",
-        "Chance picks each statement. Many runs shows how often an update is lost.";
+        "Chance picks each statement. On Many runs, “Measure my run from Play” shows how often an update is lost.";
     "higher-level", "A higher level breaks it", "program=locked-booking&level=repeatable-read&order=worst",
         "Bob’s snapshot is older than his lock, so he misses Ann’s booking. Read committed is right.";
     "same-value", "The same value again",

@@ -24,7 +24,8 @@ lab_kit::presets! { LiveMigration::KNOBS;
     "trigger", "Capture by trigger", "capture=trigger&seed=1",
         "Each write also inserts its change into a table, and waits for that.";
     "catch-up", "A backlog", "backlog=60&change-rate=2&apply-rate=5&writes=200&seed=1000",
-        "60 changes wait. Each second 5 are applied, and 2 more arrive. On Many runs, show the time to catch up.";
+        "60 changes wait. Each second 5 are applied, and 2 more arrive. On Many runs, press “Measure my run from Play”. \
+         Choose the time to catch up.";
     "way-back", "The way back", "plan=way-back&seed=1",
         "After the switch the stream runs backwards, so the proxy can switch back.";
     "copy-first", "Copy before capture", "mistake=copy-first&seed=6",
@@ -45,11 +46,13 @@ lab_kit::presets! { LiveMigration::KNOBS;
         "One user in ten reads from the new database, and stays there.";
     "strangler-by-request", "Ten per cent of the requests",
         "plan=strangler&routing=request&rows=3&writes=200&seed=88",
-        "A user’s reads jump between the databases. On Many runs, show the users who meet both.";
+        "A user’s reads jump between the databases. On Many runs, press “Measure my run from Play”. \
+         Choose the users who meet both.";
     "cqrs", "CQRS", "plan=cqrs&rows=3&writes=60&seed=1",
         "Commands go to the write store, and queries to a read store that follows it.";
     "services", "Shared or own databases", "plan=services&writes=400&seed=1",
-        "The same faults hit both designs. On Many runs, show the availability of a chain.";
+        "The same faults hit both designs. On Many runs, press “Measure my run from Play”. \
+         Choose the availability of a chain.";
 }
 
 const SMALL: Small = Small {

@@ -40,10 +40,11 @@ lab_kit::presets! { Settings::KNOBS;
     "thrashing", "Unlimited CPUs", "transactions=200&seed=1",
         "200 transactions run at once, and most of them wait. Set Control to optimistic.";
     "gray", "Gray’s formulas", "workload=updates&transactions=12&size=5&rows=1000&seed=1",
-        "Each transaction writes five random rows. On Many runs, choose the waits or the deadlocks to see their \
+        "Each transaction writes five random rows. On Many runs, press “Measure my run from Play”. \
+         Choose the waits or the deadlocks to see their \
          formulas.";
     "allocator", "The allocator of TLA+", "workload=allocator&transactions=3&seed=1",
-        "Three clients may release a lock at any time. Check counts the 400 published states.";
+        "Three clients may release a lock at any time. On Check, “Check my run from Play” counts the 400 published states.";
 }
 
 const SMALL: Small = Small {

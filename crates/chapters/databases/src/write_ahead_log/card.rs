@@ -57,9 +57,11 @@ lab_kit::presets! { Settings::KNOBS;
         "A checkpoint trusts a length that it read before the log was reset.",
         &[(16, 27_500, "checkpoint"), (33, 55_500, "cut-lose")];
     "commits-at-risk", "Commits at risk", "fsync=later&checkpoint-every=1000&cut-every=500&seed=1",
-        "The power fails at random. On Many runs, show the lost commits: those of about half a window and half an fsync.";
+        "The power fails at random. On Many runs, press “Measure my run from Play”. \
+         Choose the lost commits: those of about half a window and half an fsync.";
     "long-recovery", "Long recovery", "checkpoint-every=20&cut-every=2000&seed=1",
-        "The power fails at random. On Many runs, show the time of redo: it follows the checkpoint interval.";
+        "The power fails at random. On Many runs, press “Measure my run from Play”. \
+         Choose the time of redo: it follows the checkpoint interval.";
 }
 
 const PRESET_GROUPS: &[(&str, &[&str])] = &[

@@ -28,7 +28,8 @@ lab_kit::presets! { super::card::KNOBS;
         "Each shard has a thousand points. The standard deviation is about 3.2 % of the mean, as \
          D. Gryski published in 2018. The ring has to store a hundred thousand points.";
     "luck", "Luck of the ring", "shards=20&virtual-nodes=1&points=seed&seed=7",
-        "Each seed gives these twenty shards other points. On the tab Many runs, “Spread of the \
+        "Each seed gives these twenty shards other points. On Many runs, press \
+         “Measure my run from Play”. “Spread of the \
          load” shows how uneven a thousand such rings are.";
     "one-zone-dies", "One zone dies",
         "shards=9&virtual-nodes=16&replicas=3&zones=3&lookups=12&seed=7",

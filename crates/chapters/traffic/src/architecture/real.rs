@@ -32,9 +32,7 @@ struct Measured {
 }
 
 const MEASURED: [Measured; 3] = [
-    Measured {
-        name: "The preset “small”", real_ms: 112.4, model_ms: 112.5, bottleneck: "servers"
-    },
+    Measured { name: "Ten million users", real_ms: 112.4, model_ms: 112.5, bottleneck: "servers" },
     Measured {
         name: "12 million users, with a CDN",
         real_ms: 77.6,

@@ -37,7 +37,7 @@ lab_kit::presets! { Settings::KNOBS;
     "eviction", "Eviction", "workload=four-keys&keys=4",
         "A fourth key needs one of three slots. LRU, FIFO and LFU each evict another key.";
     "hit-ratio", "Hit ratio", "protection=single-flight&workload=traffic&keys=100&slots=12&fetch=200&seed=1",
-        "Twelve slots serve 100 keys. Many runs compares the hit ratio with Che’s approximation.";
+        "Twelve slots serve 100 keys. On Many runs, “Measure my run from Play” compares the hit ratio with Che’s approximation.";
     "ring", "Four caches on a ring",
         "protection=lease&workload=traffic&keys=24&slots=24&caches=4&rate=20&fetch=1000&seed=1",
         "Press Break it once the caches are full. Only the keys of the dead cache miss.";
@@ -45,7 +45,7 @@ lab_kit::presets! { Settings::KNOBS;
         "strategy=write-back&protection=lease&workload=traffic&writes=50&seed=1",
         "Five writes a second wait up to 4 s for their flush. A crash loses ten on average.";
     "lamport", "Lamport’s cache", "workload=manual&fetch=4000&processors=2&seed=1",
-        "Two processors keep their caches equal. Check counts the published 5,196 states.";
+        "Two processors keep their caches equal. On Check, “Check my run from Play” counts the published 5,196 states.";
     "aside-with-leases", "Cache-aside with leases", "protection=lease&seed=1",
         "The application fills the cache on a miss, and deletes the key after a write. A lease keeps late values out.";
 }

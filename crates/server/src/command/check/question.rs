@@ -4,8 +4,9 @@ use std::fmt::Write;
 use std::process::ExitCode;
 
 use lab_kit::Entry;
+use lab_kit::answer::{Reply, Search};
 use lab_kit::check::scope::Scope;
-use lab_kit::question::{CheckQuestion, Cure, Reply, Search};
+use lab_kit::question::{CheckQuestion, Cure};
 use labs::search::Job;
 use serde_json::{Value, json};
 

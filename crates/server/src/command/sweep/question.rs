@@ -5,9 +5,9 @@ use std::process::ExitCode;
 
 use kernel::sweep::Table;
 use lab_kit::Entry;
+use lab_kit::answer::{Chart, Dot, Sentence, Series};
 use lab_kit::measure::numbers::percentage;
 use lab_kit::measure::sheet::Sheet;
-use lab_kit::question::{Chart, Dot, Sentence, Series};
 use serde_json::{Value, json};
 
 use super::report::interval;

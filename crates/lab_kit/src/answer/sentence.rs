@@ -1,7 +1,7 @@
 //! The answer to a question of many runs: its form, filled in from the chart.
 
-use super::many::number;
 use super::{Chart, Dot};
+use crate::question::Quantity;
 
 /// A computed answer.
 ///
@@ -63,7 +63,9 @@ impl Reader<'_> {
         if let Some(slash) = words.iter().position(|word| *word == "/") {
             let ratio = self.mean(&words[..slash])? / self.mean(&words[slash + 1..])?;
             let places = if ratio < 10.0 { 10.0 } else { 1.0 };
-            return ratio.is_finite().then(|| number((ratio * places).round() / places));
+            return ratio
+                .is_finite()
+                .then(|| Quantity::new("", "").write((ratio * places).round() / places));
         }
         match words[..] {
             ["where", curve, ref test @ ..] => {
@@ -141,8 +143,9 @@ fn curve_of(letter: &str) -> Option<usize> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{ManyQuestion, Quantity, Series};
     use super::*;
+    use crate::answer::Series;
+    use crate::question::ManyQuestion;
 
     fn answer(form: &'static str) -> Result<Sentence, String> {
         let question = ManyQuestion::new("", "", form)

@@ -1,9 +1,9 @@
 //! The results of a question of many runs, as the data of its chart.
 
-use super::{Failures, ManyQuestion, Measure};
 use crate::Entry;
 use crate::measure::numbers::{count, percentage, precise_percentage};
 use crate::measure::sheet::{Csv, Sheet};
+use crate::question::{Failures, ManyQuestion, Measure};
 use kernel::Range;
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Distribution, Interval};
@@ -261,6 +261,9 @@ fn place(entry: &Entry, dial: Dial, value: i64) -> String {
         Dial::Knob(index) => match &entry.knobs[index as usize] {
             knob if matches!(knob.range, Range::Choice(_) | Range::Switch) => {
                 entry.in_words(knob, value)
+            }
+            knob if knob.unit == "ms" && value >= 1_000 && value % 100 == 0 => {
+                kernel::decimal::plain(value as f64 / 1e3) + " s"
             }
             knob if ["%", "‰", "µs", "ms", "s", "min"].contains(&knob.unit) => {
                 [&thousands(&value.to_string()), " ", knob.unit].concat()
