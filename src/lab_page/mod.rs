@@ -218,7 +218,8 @@ impl Component for LabPage {
         let LabPageProps { link, embed, many, real, guide, tab, .. } = ctx.props();
         self.controls = Controls::here(ctx.props().lab);
         self.address.embed.clone_from(embed);
-        if *many != old.many {
+        // The page may have written another experiment since it followed the last address.
+        if *many != old.many || ctx.props().visit != old.visit {
             self.address.measured(many);
         }
         if *real != old.real {

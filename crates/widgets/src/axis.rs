@@ -68,7 +68,7 @@ impl Scale {
         let powers = (0..40).scan(least, |power, _| {
             let present = *power;
             *power *= 10.0;
-            (present <= self.to).then_some(present)
+            (present <= self.to * 1.001).then_some(present)
         });
         let powers: Vec<f64> = powers.collect();
         let within = |number: &f64| *number >= self.from * 0.999 && *number <= self.to * 1.001;

@@ -8,7 +8,7 @@ use crate::ui::words::capital;
 use kernel::metric::MetricInfo;
 use lab_kit::Entry;
 use lab_kit::answer::Chart;
-use lab_kit::measure::numbers::percentage;
+use lab_kit::measure::numbers::{count, percentage};
 use lab_kit::question::{Failures, Measure, Quantity};
 
 /// The question that what is shown answers.
@@ -36,6 +36,10 @@ pub fn of_point(entry: &Entry, sheet: &Sheet, point: u32, metric: usize) -> (Str
         [of.mean, digest.p05, of.p95.value].map(|it| quantity.write(it * quantity.factor));
     let mean = capital(&mean);
     let answer = match of.interval {
+        _ if of.missing > 0 => {
+            let (some, all) = (count(of.n), count(of.n + of.missing));
+            [&mean, " on average. Only ", &some, " of ", &all, " runs give a value."].concat()
+        }
         None => mean + " in every run.",
         Some(_) if low == high => mean + " on average.",
         Some(_) => {

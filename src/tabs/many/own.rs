@@ -91,7 +91,7 @@ impl Own {
         let sheet = &self.engine.sheets[0];
         let fits = |what| match what {
             What::Metric(metric) => metric < sheet.metrics.len(),
-            What::Law(_) => !sheet.plan.axes().is_empty(),
+            What::Law(_) => sheet.plan.judges() && !sheet.plan.axes().is_empty(),
         };
         let wanted = self.wanted.take();
         let wanted = wanted.and_then(|key| sheet.metrics.iter().position(|it| *it.key == *key));
@@ -114,6 +114,7 @@ impl Own {
         let is_new = self.engine.stir(stir);
         if let (Some(sheet), What::Metric(shown)) = (self.engine.sheets.first(), self.shown.what)
             && is_new
+            && self.engine.is_done()
             && !self.is_chosen
         {
             let varies = |metric: &usize| {
@@ -196,6 +197,8 @@ impl Own {
             progress,
             tag!(p, class: "many-why", hidden: why.is_none()).text(why),
             tag!(p, class: "error", hidden: refused.is_none()).text(refused),
+            tag!(p, class: "answer-scope", hidden: !props.is_own_data)
+                .text("These runs use generated data, and not yours."),
         ];
         // A mistake changes what the answer means, so it stands beside it.
         let scope = Scope::of_runs(entry, &sheet.plan);
