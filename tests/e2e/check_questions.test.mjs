@@ -26,9 +26,9 @@ test("a proof plays what breaks without its cure, and that run can be played on"
   const { page, complaints, close } = await open(browser);
   await openLab(page, site, "story=1");
   await tab(page, "Check");
-  assert.equal(await answer(page), "No, in no order of events.");
+  assert.equal(await answer(page), "No, in no possible run.");
   await page.locator(".cures [aria-pressed=true]").waitFor();
-  await page.locator(".stage-heading", { hasText: "What breaks if" }).locator(".tone-lost").waitFor();
+  await page.locator(".stage-heading", { hasText: "Without this rule" }).locator(".tone-lost").waitFor();
   await page.waitForURL(`**/${SLUG}?question=${FIRST.key}`);
   await page.getByText("All laws, and the figures").click();
   assert.deepEqual(await violations(page), []);

@@ -23,7 +23,7 @@ pub const SHORTEST: &str = "The shortest run in which it happens";
 
 /// The title of the picture of what a proof rests on.
 pub fn without(cure: &str) -> String {
-    ["What breaks if “", cure, "” is not true"].concat()
+    ["Without this rule, it does happen: “", cure, "”"].concat()
 }
 
 /// A question, as far as it is answered.
@@ -135,10 +135,15 @@ impl Answering {
             }
         });
         let rows: Vec<_> = rows.collect();
+        let title = match (is_proof, rows.len()) {
+            (true, _) => "This proof rests on",
+            (false, 1) => "What prevents it",
+            (false, _) => "Each of these prevents it",
+        };
         let untried = self.searches.first().filter(|_| is_proof).and_then(|it| it.not_tried(entry));
         let untried = untried.map(|text| tag!(p, class: "answer-scope").text(text));
         tag!(section, class: "cures", hidden: rows.is_empty())
-            .child(tag!(h2).text(if is_proof { "This proof rests on" } else { "What prevents it" }))
+            .child(tag!(h2).text(title))
             .child(tag!(ul).children(rows))
             .maybe(untried)
     }

@@ -64,7 +64,7 @@ pub fn report(report: Report<'_>) -> Tag {
     let headline = ticks::of_system(search::headline(entry, laws, findings), is_small);
     let warnings: Vec<_> = warnings.collect();
     let (answer, class) = match findings.verdict() {
-        Verdict::Holds if warnings.is_empty() => ("No, in no order of events.", "answer tone-ok"),
+        Verdict::Holds if warnings.is_empty() => ("No, in no possible run.", "answer tone-ok"),
         Verdict::Holds => ("No, but only within this scope.", "answer tone-wait"),
         Verdict::Broken => ("Yes.", "answer tone-lost"),
         Verdict::Unfinished => ("Undecided.", "answer"),

@@ -102,7 +102,10 @@ impl Chart {
         });
         Some(match gaps.reduce(f64::max)? {
             ..0.001 => "The formula agrees.".to_owned(),
-            gap => ["Runs and formula differ by up to ", &percentage(gap), "."].concat(),
+            gap => {
+                ["The formula misses some dots, by up to ", &percentage(gap), " of their value."]
+                    .concat()
+            }
         })
     }
 
@@ -265,7 +268,8 @@ fn place(entry: &Entry, dial: Dial, value: i64) -> String {
             knob if knob.unit == "ms" && value >= 1_000 && value % 100 == 0 => {
                 kernel::decimal::plain(value as f64 / 1e3) + " s"
             }
-            knob if ["%", "‰", "µs", "ms", "s", "min"].contains(&knob.unit) => {
+            knob if knob.unit == "‰" => kernel::decimal::plain(value as f64 / 10.0) + " %",
+            knob if ["%", "µs", "ms", "s", "min"].contains(&knob.unit) => {
                 [&thousands(&value.to_string()), " ", knob.unit].concat()
             }
             _ => thousands(&value.to_string()),

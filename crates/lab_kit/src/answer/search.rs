@@ -116,7 +116,7 @@ impl Reply {
         match self {
             Reply::Yes(_, trace) if trace.steps == 0 => "Yes, from the start.".to_owned(),
             Reply::Yes(_, trace) => ["Yes, in ", &words::steps(trace.steps), "."].concat(),
-            Reply::No(_) => "No, in no order of events.".to_owned(),
+            Reply::No(_) => "No, in no possible run.".to_owned(),
             Reply::Open(why) => ["Undecided: ", why, "."].concat(),
         }
     }

@@ -1,7 +1,7 @@
 //! A question that many runs answer with a chart and a number.
 
 use super::Questions;
-use crate::measure::numbers::{amount, duration, percentage};
+use crate::measure::numbers::{amount, duration, percentage, precise_percentage};
 use kernel::sweep::Length;
 
 /// A question such as “How often?” or “How many are enough?”.
@@ -177,6 +177,7 @@ impl Quantity {
     /// A value with its unit.
     pub fn write(&self, value: f64) -> String {
         match self.unit {
+            "%" if (0.01..0.1).contains(&value) => precise_percentage(value, 2),
             "%" => percentage(value),
             "s" => duration(value),
             "" => number(value),

@@ -330,7 +330,7 @@ fn a_question_is_answered_with_no_and_what_that_rests_on() {
     let args = ["check", "hash-ring", "--question", question.key];
     let done = faultline(&args, b"");
     assert_eq!(done.code, Some(0), "{}", done.err);
-    let begins = format!("{}\nNo, in no order of events.\nFor {}", question.text, question.system);
+    let begins = format!("{}\nNo, in no possible run.\nFor {}", question.text, question.system);
     assert!(done.out.starts_with(&begins) && done.out.contains("rests on:"), "{}", done.out);
     let json = faultline(&[&args[..], &["--json"]].concat(), b"").json();
     assert_eq!((&json["answer"], &json["cures"][0]["answer"]), (&"no".into(), &"yes".into()));

@@ -218,8 +218,11 @@ impl<'a> Curves<'a> {
     fn names(&mut self, pen: &Pen, has_margin: bool) -> Vec<Tag> {
         let curves = pen.drawing.curves.iter().enumerate().filter(|it| !it.1.label.is_empty());
         let ends = curves.filter_map(|(nth, it)| Some((nth, it.label, self.dots_of(nth).pop()?)));
-        // From the bottom up, because there is more room above.
-        let ends = order::sorted(ends.collect(), |it| (order::rank(-it.2.2.1), 0));
+        // From the bottom up, because there is more room above. Curves that end together keep the order of their courses.
+        let ends = order::sorted(ends.collect(), |(curve, _, (_, _, end))| {
+            let course: f64 = self.dots_of(*curve).iter().map(|dot| dot.2.1).sum();
+            (order::rank(-(end.1 / 8.0).round()), order::rank(-course))
+        });
         let mut names = Vec::new();
         for (curve, label, (at, _, end)) in ends {
             let places: Vec<Point> = self.dots_of(curve).iter().map(|dot| dot.2).collect();

@@ -18,7 +18,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("three threads that each add to the counter twice", "counter-with-a-mutex")
     .with_cures(&[Cure::new(
-        "A thread holds the lock from its read to its write",
+        "Every thread takes the lock, from its read to its write",
         "sharing=plain",
     )]),
     CheckQuestion::new(
@@ -67,7 +67,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .with_seeds(30)
     .with_length(Length::steps(1_500))
-    .with_caveat("Amdahl’s law leaves out the time to start and join threads. Real cores also compete for memory."),
+    .with_caveat("Amdahl’s law assumes that all threads get equal work. Real cores also compete for memory."),
     ManyQuestion::new(
         "interpreter-lock",
         "Do more threads help under a global interpreter lock?",

@@ -12,7 +12,7 @@ const ONE_REPLICA: &str = "one replica, one write and two reads";
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "own-write",
-        "If replicas check her session, can a late one hide Ann’s own write from her?",
+        "If only replicas with Ann’s write may answer her, can she miss that write?",
         "A user reads their own writes",
     )
     .of(ONE_REPLICA, "session")
@@ -57,7 +57,10 @@ const MANY: &[ManyQuestion] = &[
         "Six copies answer {a at 6 / a at 1} times as much as one if 10 % of requests write, \
          and {b at 6 / b at 1} times if half do.",
     )
-    .of("45 requests a second, and machines that each serve 10", "layout=replicas&load=45&lag=100")
+    .of(
+        "45 requests a second, and machines that each serve 10 a second",
+        "layout=replicas&load=45&lag=100",
+    )
     .across("copies, the primary among them", "machines=1,2,3,4,5,6")
     .showing(
         ANSWERED,

@@ -55,7 +55,7 @@ const MANY: &[ManyQuestion] = &[
         "rows-or-columns",
         "Do rows or columns read fewer pages?",
         "With look-ups alone, {least at 0} do: {there} pages a request. \
-         If half of the requests are sums, {least at 100} do: {there} pages.",
+         With 100 sums for 100 look-ups, {least at 100} do: {there} pages.",
     )
     .of(
         "256 orders, look-ups of one order, and sums of all prices",

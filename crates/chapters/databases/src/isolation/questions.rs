@@ -75,7 +75,10 @@ const MANY: &[ManyQuestion] = &[
         ],
     )
     .with_length(ROUNDS)
-    .with_caveat(TOGETHER),
+    .with_caveat(
+        "No default level makes a read and a later write safe. Both transactions start together here, \
+         and real ones overlap far less often.",
+    ),
     ManyQuestion::new(
         "write-skew",
         "How often do both cooks leave, at each level?",

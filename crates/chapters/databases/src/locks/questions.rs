@@ -46,7 +46,7 @@ const CONTROLS: &[Curve] = &[
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "contention",
-        "With CPUs to spare, is it better to wait or to start over?",
+        "With CPUs to spare, which commits more: locks or optimistic control?",
         "Locks peak at {where a most} transactions at once. \
          At 30 they give {a at 30} commits a second, and optimistic control {b at 30}.",
     )

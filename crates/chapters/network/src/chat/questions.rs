@@ -24,7 +24,7 @@ const CHECK: &[CheckQuestion] = &[
     .with_cures(&[Cure::new("A resent message keeps its number", "after-a-cut=new-number")]),
     CheckQuestion::new(
         "lost",
-        "Can a server crash lose an acknowledged message?",
+        "If the server stores first, can its crash lose an acknowledged message?",
         "No acknowledged message is lost",
     )
     .of(ONE_SERVER, "by-hand")

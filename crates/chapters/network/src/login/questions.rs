@@ -18,7 +18,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("one user, and an attacker who reads each code and makes any number of moves", "code-flow")
     .with_cures(&[
         Cure::new("PKCE ties the code to Alice’s login", "pkce=off"),
-        Cure::new("Alice opens no login that Mallory wrote", "phishing=on"),
+        Cure::new("Alice opens no login link from Mallory", "phishing=on"),
     ]),
     CheckQuestion::new(
         "stolen-token",
@@ -29,7 +29,7 @@ const CHECK: &[CheckQuestion] = &[
     .with_caveat("A token works for every holder until it expires. So keep its lifetime short."),
     CheckQuestion::new(
         "csrf",
-        "Can a link log Alice in to Mallory’s account?",
+        "With state and PKCE, can a link log Alice in to Mallory’s account?",
         "Alice is never logged in as Mallory",
     )
     .of("one user, and an attacker who makes any number of moves", "code-flow&leak=nothing")
@@ -51,7 +51,7 @@ const LIFETIME: &str = "lifetime of a token";
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "life-left",
-        "How long does a token from a fresh log still work for a thief?",
+        "A token leaks into a log file. How long can a thief still use it?",
         "A token of 15 minutes still works for {a at 900} on average, \
          and a token of one minute for {a at 60}.",
     )

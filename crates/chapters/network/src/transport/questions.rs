@@ -46,7 +46,7 @@ const CHECK: &[CheckQuestion] = &[
     .with_cures(&[Cure::new("The handshake has a third packet", "mistake=two-way-handshake")]),
 ];
 
-const LOSS: &str = "packets lost (10 ‰ is 1 %)";
+const LOSS: &str = "packets lost";
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(

@@ -10,7 +10,7 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const KEPT: &str = "The newest leader has every acknowledged write";
 
 const CHECK: &[CheckQuestion] = &[
-    CheckQuestion::new("lost", "Can a failover lose an acknowledged write?", KEPT)
+    CheckQuestion::new("lost", "In Raft, can a failover lose an acknowledged write?", KEPT)
         .of("three servers, one write and two elections", "elections=2")
         .with_budgets("writes=1&crashes=1")
         .with_cures(&[
@@ -47,7 +47,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "gap",
         "How long is the cluster without a leader after a crash?",
-        "{a at 150} with a jitter of 150 ms, as in the Raft paper. \
+        "{a at 150} with the jitter that the Raft paper recommends, 150 ms. \
          With a jitter of 30 ms, {a at 30}.",
     )
     .of("five servers, a time-out of 150 ms and messages of 15 ms", "five")

@@ -18,7 +18,7 @@ const CHECK: &[CheckQuestion] = &[
             "timeout=3000",
         )])
         .with_caveat(
-            "A longer pause defeats every time-out. \
+            "Whatever the time-out, a pause can be longer. \
          Silence cannot tell a slow server from a dead one.",
         ),
     CheckQuestion::new(

@@ -66,8 +66,8 @@ const CHECK: &[CheckQuestion] = &[
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "pauses",
-        "How many seats are sold twice when buyers pause?",
-        "On average {a at 20} of 24 if a fifth of the payments pause. \
+        "How many double sales happen when buyers pause?",
+        "On average {a at 20} for 24 seats if a fifth of the payments pause. \
          With a conditional write, {b at 20}.",
     )
     .of("three buyers, locks of 10 s and pauses of 20 s", "buyers=3&seats=24&pause=20")

@@ -58,8 +58,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "fresh",
         "How often does a read find the write just before it?",
-        "With R = W = 1, {a at 0} of reads at once, and {a at 400} after 400 ms. \
-         With R = W = 2, {c at 0} at once.",
+        "Quorums of one: {a at 0} of reads at once, and {a at 400} after 400 ms. Quorums of two: {c at 0} at once.",
     )
     .of(
         "three replicas, where a write travels for 200 ms and other messages for 20 ms on average",

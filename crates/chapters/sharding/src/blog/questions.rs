@@ -10,7 +10,7 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "ids",
-        "Can two posts get the same id when each shard makes its own ids?",
+        "If each id contains its shard’s number, can two posts get the same id?",
         "No two posts have the same id",
     )
     .of("two shards, two users, two new posts, and a shard that joins or leaves", "first-posts=0")
@@ -53,7 +53,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "offset",
         "How many posts does a reader see twice when others keep writing?",
-        "With one new post a second, a page repeats {a at 10} posts if it is fetched by offset, and {b at 10} \
+        "With 10 new posts in 10 s, a page repeats {a at 10} posts if it is fetched by offset, and {b at 10} \
          by cursor.",
     )
     .of("seven users who read three pages in a row, with four posts on each", "reads=8&pages=3&rows=4&follows=6&kept=24")

@@ -12,7 +12,7 @@ const TWO_REQUESTS: &str = "one writer and two requests during the first second"
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "counter",
-        "Can a crash make the central counter give a number twice?",
+        "Can a crash make a counter that is kept on disk give a number twice?",
         "Central counter: no number is given twice",
     )
     .of(TWO_REQUESTS, "")
@@ -45,7 +45,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "wait",
         "How long does a request wait for its id?",
-        "At 40 requests a second: {a at 100} with a central counter, and {c at 100} with leased ranges.",
+        "If each writer asks every 100 ms: {a at 100} with a central counter, and {c at 100} with leased ranges.",
     )
     .of(
         "four writers, and servers that need 20 ms for a request",
@@ -64,7 +64,7 @@ const MANY: &[ManyQuestion] = &[
     .with_seeds(30)
     .with_length(Length::after(Span::secs(2), Span::secs(25), 20_000))
     .with_failures(Failures::Impossible)
-    .with_caveat("A UUID needs no server either, so it never waits."),
+    .with_caveat("Snowflake ids and UUIDs need no server."),
     ManyQuestion::new(
         "outage",
         "How large must a leased range be to outlast a crash of the central server?",

@@ -13,13 +13,13 @@ const SMALL: &str = "two workers, two ids a tick, and clocks that are at most a 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "duplicate",
-        "Can an id be made twice when a clock jumps back or a worker crashes?",
+        "With the last id on disk, can a clock jump or a crash repeat an id?",
         UNIQUE,
     )
     .of(SMALL, "restart=remembers")
     .with_budgets("movements=1&crashes=1")
     .with_cures(&[
-        Cure::new("A worker refuses requests while its clock is behind", "policy=reset"),
+        Cure::new("A worker refuses while its clock is behind its last id", "policy=reset"),
         Cure::new("A worker keeps its last id on disk", "restart=forgets"),
         Cure::new("Each worker has its own number", "numbers=alike"),
     ]),

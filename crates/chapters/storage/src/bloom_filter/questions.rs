@@ -10,15 +10,19 @@ const NEVER_FREE: &str = "A taken name is never called free";
 const FIVE: &str = "10 bits, two writers, and five names that sign up and leave";
 
 const CHECK: &[CheckQuestion] = &[
-    CheckQuestion::new("false-negative", "Can a Bloom filter call a taken name free?", NEVER_FREE)
-        .of(FIVE, "eight-names")
-        .with_cures(&[
-            Cure::new("No bit is ever cleared", "mistake=clear-bits"),
-            Cure::new("Writers set their bits with an atomic OR", "mistake=no-atomic-or"),
-        ])
-        .with_caveat(
-            "The opposite error does happen: the filter can say “perhaps taken” to a free name.",
-        ),
+    CheckQuestion::new(
+        "false-negative",
+        "Can a Bloom filter say “free” about a name that is taken?",
+        NEVER_FREE,
+    )
+    .of(FIVE, "eight-names")
+    .with_cures(&[
+        Cure::new("No bit is ever cleared", "mistake=clear-bits"),
+        Cure::new("Writers set their bits with an atomic OR", "mistake=no-atomic-or"),
+    ])
+    .with_caveat(
+        "The opposite error does happen: the filter can say “perhaps taken” to a free name.",
+    ),
     CheckQuestion::new(
         "false-positive",
         "Can a Bloom filter say “perhaps taken” to a free name?",

@@ -44,7 +44,10 @@ const MANY: &[ManyQuestion] = &[
             Curve::new("by time: UUIDv7", "", Metric("uuid7_reads")),
         ],
     )
-    .with_seeds(30),
+    .with_seeds(30)
+    .with_caveat(
+        "The table starts empty. Its last inserts read from disk more often than this mean.",
+    ),
     ManyQuestion::new(
         "written",
         "How many bytes does the disk write for a row of 48 bytes?",

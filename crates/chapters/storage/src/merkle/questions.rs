@@ -14,7 +14,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("eight keys and up to two missed writes", "small")
     .with_budgets("writes=1&flipped bits=1")
     .with_cures(&[
-        Cure::new("Hashes include the keys, so equal changes do not cancel", "mistake=xor"),
+        Cure::new("Each hash covers the key as well as its value", "mistake=xor"),
         Cure::new("Each repair builds its tree from the disk", "mistake=cached"),
     ])
     .with_caveat(

@@ -14,7 +14,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("four texts, one delete and the phrase “Thai soup”", "operator=phrase&writes=3&refresh=0")
     .with_budgets("new texts=1&deletes=1")
     .with_cures(&[
-        Cure::new("The query goes through the analyzer of the texts", "mistake=raw-query"),
+        Cure::new("The query is put in lower case, as the texts are", "mistake=raw-query"),
         Cure::new("The lists keep the positions of words", "mistake=no-positions"),
     ])
     .with_caveat("Each write is refreshed at once here. With a buffer, a new text is found later."),

@@ -72,8 +72,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "bottleneck",
         "At how many users does each design break?",
-        "One server by {where a below 0.9} daily users, four servers by {where b below 0.9}, and \
-         four with a cache by {where c below 0.9}.",
+        "One server is overloaded at {where a below 0.9} daily users, four at {where b below 0.9}, and four with a cache at {where c below 0.9}.",
     )
     .of(
         "10 s on machines with one core, where a request takes 40 ms and a query 20 ms",

@@ -10,7 +10,7 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "purged",
-        "Once a purge is done, can a new request still get the old version?",
+        "If edges discard late answers, can a request after a purge get the old version?",
         "No purged version is ever seen again",
     )
     .of(
@@ -19,7 +19,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_budgets("requests=2&new=1&purges=1")
     .with_cures(&[Cure::new(
-        "The edge keeps no answer that a purge has overtaken",
+        "A purge also discards answers that are on their way",
         "mistake=purge-race",
     )])
     .with_caveat(
@@ -63,7 +63,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "room",
         "What share of the requests can an edge answer from its copies?",
-        "{a at 2000} with room for 2 MB, and {a at 12000} with 12 MB.",
+        "{a at 2000} with room for 2,000 kB, and {a at 12000} with 12,000 kB.",
     )
     .of(
         "one edge that evicts by LRU, and 60 objects of which a few are popular",

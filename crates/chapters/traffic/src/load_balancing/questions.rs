@@ -10,7 +10,7 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "get",
-        "Can one server’s crash make a GET fail?",
+        "If the balancer resends GETs, can one server’s crash make a GET fail?",
         "No GET fails while one server stays healthy",
     )
     .of("three servers and two requests", "")

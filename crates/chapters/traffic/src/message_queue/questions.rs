@@ -64,8 +64,7 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "time-out",
         "How long must the visibility time-out be, so that few messages come again?",
-        "About {where a below 0.02}: then {there} come again. \
-         If it equals the mean work time, {a at 2000} do.",
+        "For work of 2 s on average, about {where a below 0.02}: then {there} come again. With a time-out of 2 s, {a at 2000} do.",
     )
     .of("work that takes a random time, 2 s on average", "random-work")
     .across("visibility time-out", "timeout=1000,2000,3000,4000,6000,8000,10000")

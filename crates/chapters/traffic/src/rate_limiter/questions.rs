@@ -57,7 +57,7 @@ const CHECK: &[CheckQuestion] = &[
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "refused",
-        "How often is a client refused that stays below the limit on average?",
+        "A client stays below the limit on average. How often is it refused?",
         "At 80 % of the limit, a sliding log refuses {a at 80}, a fixed window {b at 80}, and a \
          token bucket {c at 80}.",
     )
@@ -74,7 +74,7 @@ const MANY: &[ManyQuestion] = &[
     .with_seeds(40)
     .with_length(Length::steps(2_000))
     .with_caveat(
-        "Random requests come in clusters. The client never resends a refused request here.",
+        "Random requests come in clusters. Only the sliding log keeps the limit in every window. Nothing is resent here.",
     ),
     ManyQuestion::new(
         "peak",

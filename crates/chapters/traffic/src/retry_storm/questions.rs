@@ -58,7 +58,7 @@ const MANY: &[ManyQuestion] = &[
         "load",
         "From which load does a pause of 3 s keep the server down?",
         "From about {where a below 0.1} load. \
-         Then {there} of the requests are answered, 10 s after the pause has ended.",
+         10 s after the pause, only {there} of the requests are answered, on average over all runs.",
     )
     .of("one server, and clients with three retries and a time-out of 1 s", "pause-at=1")
     .across("load without retries", "load=15,20,22,24,26,28,30,35")

@@ -28,8 +28,7 @@ const MANY: &[ManyQuestion] = &[
         ],
     )
     .with_failures(Failures::Impossible)
-    .with_caveat("The saga holds no locks meanwhile. Three-phase commit has a failure detector that is never \
-                  wrong here."),
+    .with_caveat("The saga holds no locks meanwhile. Three-phase commit is safe here only because it never mistakes slow for dead. No real network promises that."),
     ManyQuestion::new(
         "messages",
         "How many messages does an order cost?",

@@ -46,7 +46,7 @@ const MANY: &[ManyQuestion] = &[
     .showing(Quantity::new("Runs in which all managers commit", "%"), &[Curve::new("all commit", "", Metric("all_committed"))])
     .with_seeds(4_000)
     .with_length(Length::steps(60))
-    .with_caveat("Real servers seldom abort. This shows what random tests miss, and a model checker does not."),
+    .with_caveat("Real servers seldom abort. A model checker reaches every state, also those that random tests miss."),
     ManyQuestion::new(
         "bug",
         "How often does a random test catch a commit that does not wait?",
