@@ -178,6 +178,6 @@ fn first_session(lab: LabRef) -> Option<Session> {
         return Some(session);
     }
     let mut session = session.with_autoplay(Autoplay::Never);
-    session.show(Stop::reach(lab.0, poster(lab.0)).ok()?.0, u64::MAX);
+    session.show(Stop::reach(lab.0, poster(lab.0)).ok()?.0, None);
     Some(session)
 }

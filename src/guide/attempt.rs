@@ -3,7 +3,7 @@
 use super::Ask;
 use crate::session::{BY_EVENTS, Handling, Msg, Session};
 use kernel::{Recipe, Run, Time};
-use lab_kit::guide::{Assignment, Goal, Judging, Practice, Ruling, name_of};
+use lab_kit::guide::{Assignment, Directions, Goal, Judging, Practice, Ruling, name_of};
 use std::rc::Rc;
 
 /// An attempt at a task.
@@ -94,7 +94,7 @@ impl Attempt {
         match session.entry().start(recipe) {
             Ok(mut run) => {
                 run.advance(Time::END, if self.has_deeds() { self.given() } else { 0 });
-                session.show(run, u64::MAX);
+                session.show(run, None);
                 if self.has_deeds() {
                     session.apply(Msg::Speed(BY_EVENTS));
                 }
@@ -207,6 +207,6 @@ fn replay(mut run: Run, first: u64, goal: Goal<'_>, session: &mut Session) -> Re
         run.seek(step.max(first)).map_err(|drift| drift.to_string())?;
     }
     run.take_dropped();
-    session.show(run, if is_whole { u64::MAX } else { first });
+    session.show(run, (!is_whole).then(|| Directions::even_from(first)).as_ref());
     Ok(())
 }

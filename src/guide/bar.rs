@@ -2,13 +2,14 @@
 
 use super::attempt::Stand;
 use super::goals::checklist;
-use super::shown::Tasked;
+use super::shown::{Playback, Tasked};
 use super::{Ask, Damage, Mode, Shown};
 use crate::session::Msg;
 use crate::shell::route::Route;
 use crate::tabs::lesson::prose;
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
+use crate::ui::icons;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
 use lab_kit::guide::{Look, Ruling};
@@ -128,18 +129,43 @@ fn layout(
     let title = tag!(h2, hidden: parts.title.is_empty())
         .child(tag!(span, "aria-hidden": "true").text(dots))
         .text(parts.title);
+    // A frame has the whole player.
+    let has_playback = kind == "story" && !is_embed;
+    let playback = has_playback.then(|| playback_button(shown.playback, on));
+    let is_underway = matches!(shown.playback, Playback::Playing | Playback::Paused);
     tag!(div, class: "guide", role: "group", "aria-label": "Guide", "data-kind": kind, "data-look": look,
-        "data-by-events": shown.caption.is_by_events,
+        "data-underway": has_playback && is_underway, "data-by-events": shown.caption.is_by_events,
         "data-guess": shown.task.as_ref().is_some_and(Tasked::is_guess))
         .child(title)
         .child(tag!(div, class: "run-caption", "data-room": caption, "data-ending": ending).child(text).children(rooms))
-        .child(buttons("guide-keys", parts.buttons, kind != "free", on))
-        .child(buttons("guide-exits", parts.exits, false, on))
+        .child(tag!(div, class: "story-progress", hidden: !has_playback))
+        .child(buttons("guide-keys", parts.buttons, playback, kind != "free", on))
+        .child(buttons("guide-exits", parts.exits, None, false, on))
         .into()
 }
 
-/// A row of buttons. Where the row leads on, its last button does.
-fn buttons(class: &'static str, buttons: Vec<Button>, leads_on: bool, on: &Callback<Msg>) -> Tag {
+/// The one button that pauses a stop, goes on with it, and shows it again.
+fn playback_button(playback: Playback, on: &Callback<Msg>) -> Tag {
+    let (name, sign, ask) = match playback {
+        Playback::Playing => ("Pause", icons::pause(), Ask::Pause),
+        Playback::Paused => ("Play", icons::play(), Ask::Pause),
+        Playback::Over | Playback::Nothing => ("Watch again", icons::again(), Ask::Again),
+    };
+    let is_off = (playback == Playback::Nothing).then_some("true");
+    tag!(button, class: "icon", "aria-label": name, title: name, "aria-disabled": is_off)
+        .key("playback")
+        .clicked(on_click(on, Msg::Guide(ask)))
+        .child(sign)
+}
+
+/// A row of buttons, after that of the playback. Where the row leads on, its last button does.
+fn buttons(
+    class: &'static str,
+    buttons: Vec<Button>,
+    playback: Option<Tag>,
+    leads_on: bool,
+    on: &Callback<Msg>,
+) -> Tag {
     let count = buttons.len();
     let button = |(nth, (name, msg)): (usize, Button)| {
         let hear = msg.clone().map_or_else(Callback::noop, |msg| on_click(on, msg));
@@ -151,7 +177,7 @@ fn buttons(class: &'static str, buttons: Vec<Button>, leads_on: bool, on: &Callb
             .text(name)
     };
     tag!(div, class: class, hidden: count == 0)
-        .children(buttons.into_iter().enumerate().map(button))
+        .children(playback.into_iter().chain(buttons.into_iter().enumerate().map(button)))
 }
 
 fn ending(broken: usize) -> String {
@@ -209,7 +235,7 @@ fn of_story(lab: LabRef, nth: usize, shown: &Shown, terms: &Explainer) -> Parts 
     Parts {
         title: format!("{} of {count}", nth + 1),
         buttons: walk(Ask::Stop, nth, count, ask("Finish", Ask::Stop(count))),
-        exits: vec![ask("Watch again", Ask::Stop(nth)), ask("Play on from here", Ask::Leave)],
+        exits: vec![ask("Play on from here", Ask::Leave)],
         said: vec![coloured(lab, shown.say, terms)],
         has_note: true,
         ..Parts::default()
@@ -250,7 +276,7 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
         guide.challenges.first().map(|it| ask("Try a challenge", Ask::Task(it.key.to_owned()))),
         (!is_embed).then(|| ask("Read the interview card", Ask::Tab("lesson=interview"))),
     ];
-    let ways = buttons("ways-on", ways.into_iter().flatten().collect(), false, on);
+    let ways = buttons("ways-on", ways.into_iter().flatten().collect(), None, false, on);
     let mut text = vec![said(lab, guide.ending)];
     text.extend(proof.map(|question| small("One run proves nothing. ", question.text)));
     text.extend([ways, tag!(h3).text("Remember"), tag!(ol).children(remember)]);

@@ -23,13 +23,11 @@ use crate::shell::route::{Route, STORY, TASK};
 use attempt::{Attempt, Stand};
 use kernel::{Time, Verdict, Watch, link};
 use lab_kit::Entry;
-use lab_kit::guide::{Assignment, Stop};
+use lab_kit::guide::{Assignment, Directions, Stop};
 
 /// The style of all that the guide shows.
 pub const STYLE: &str = include_str!("../../style/guide.css");
 
-/// A story that plays on stays at a stop for so many milliseconds a letter.
-const LETTER_MS: f64 = 40.0;
 /// What *Break it* breaks, it breaks within so many steps.
 const BREAK_STEPS: u64 = 300;
 
@@ -38,6 +36,10 @@ const BREAK_STEPS: u64 = 300;
 pub enum Ask {
     /// Goes to a stop of the story; after the last one comes the end.
     Stop(usize),
+    /// Pauses the way to a stop, or goes on with it.
+    Pause,
+    /// Shows the way to the stop again.
+    Again,
     /// Leaves the story or the task. The run stays.
     Leave,
     /// Sets the scene of a line of *Try this*.
@@ -89,6 +91,8 @@ pub struct Guide {
     mode: Mode,
     /// The step of the stop that is shown.
     last: u64,
+    /// How the way to that stop is shown.
+    directions: Directions,
     /// The stop of the story that was shown last.
     reached: usize,
     /// Whether the story goes from stop to stop by itself.
@@ -110,6 +114,7 @@ impl Guide {
             entry,
             mode: Mode::Free,
             last: 0,
+            directions: Directions::even_from(0),
             reached: 0,
             plays_on: false,
             was_led: false,
@@ -147,6 +152,24 @@ impl Guide {
     pub fn go_to(&mut self, nth: usize, session: &mut Session) {
         self.leave();
         self.show(Mode::Story(nth.min(self.entry.guide.story.len())), session);
+    }
+
+    /// Pauses the way to a stop, or goes on to that stop and no further.
+    pub fn toggle(&mut self, session: &mut Session) {
+        self.plays_on = false;
+        if session.is_walking() {
+            session.toggle();
+        }
+    }
+
+    /// Shows the way to the stop again, without the time to read. A user with reduced motion has asked for it.
+    pub fn again(&mut self, session: &mut Session) {
+        self.plays_on = false;
+        if self.is_in_story() && session.run().playhead().step == self.last {
+            let mut directions = self.directions.clone();
+            directions.reading_ms = 0.0;
+            session.replay(&directions);
+        }
     }
 
     /// The part on the guide and the link that an address has for what is seen.
@@ -250,7 +273,7 @@ impl Guide {
                 self.plays_on = true;
                 let next = if self.is_in_story() { nth + usize::from(is_there) } else { 0 };
                 if next == nth && session.is_walking() {
-                    self.stay(session);
+                    session.stay(self.directions.reading_ms);
                 } else {
                     self.show(Mode::Story(next), session);
                 }
@@ -328,6 +351,8 @@ impl Guide {
     fn answer(&mut self, ask: Ask, session: &mut Session) -> Option<&'static str> {
         match (ask, &mut self.attempt) {
             (Ask::Stop(nth), _) => self.go_to(nth, session),
+            (Ask::Pause, _) => self.toggle(session),
+            (Ask::Again, _) => self.again(session),
             (Ask::Leave, _) => {
                 self.leave();
                 session.resume();
@@ -379,26 +404,22 @@ impl Guide {
         if let Mode::Story(nth) = mode {
             self.reached = nth;
         }
-        let Ok((run, first)) = Stop::reach(self.entry, self.stops()) else {
+        let Ok((run, directions)) = Stop::reach_directed(self.entry, self.stops()) else {
             // Only a lab without a story has no way to a stop.
             self.leave();
             return session.follow("");
         };
         self.last = run.playhead().step;
         let is_end = matches!(mode, Mode::Story(_)) && !self.is_in_story();
-        session.show(run, if is_end { self.last } else { first });
+        session.show(run, (!is_end).then_some(&directions));
+        self.directions = directions;
         session.apply(Msg::Speed(BY_EVENTS));
         if is_end {
             self.plays_on = false;
             self.progress.note(self.entry.card.slug, progress::STORY);
         } else if self.plays_on {
-            self.stay(session);
+            session.stay(self.directions.reading_ms);
         }
-    }
-
-    /// Leaves time to read the stop.
-    fn stay(&self, session: &mut Session) {
-        session.stay(self.stops().last().map_or(0, |stop| stop.say.len()) as f64 * LETTER_MS);
     }
 
     fn tick(&mut self) {

@@ -17,6 +17,7 @@ pub struct Shown {
     pub(super) mode: Mode,
     pub(super) caption: Caption,
     pub(super) was_led: bool,
+    pub(super) playback: Playback,
     /// The sentence of the stop.
     pub(super) say: &'static str,
     /// What the run itself says: the latest event, a law or a figure; with the class of its tone.
@@ -30,6 +31,17 @@ pub struct Shown {
     pub task: Option<Tasked>,
     /// What the learner has done in this lab.
     pub progress: Progress,
+}
+
+/// How the way to a stop stands.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) enum Playback {
+    /// The stop has no step to show.
+    #[default]
+    Nothing,
+    Playing,
+    Paused,
+    Over,
 }
 
 /// The task at hand.
@@ -71,6 +83,12 @@ impl Guide {
         Shown {
             mode: self.mode,
             was_led: self.was_led,
+            playback: match (session.is_walking(), session.is_playing()) {
+                (true, true) => Playback::Playing,
+                (true, false) => Playback::Paused,
+                _ if self.directions.first < self.last => Playback::Over,
+                _ => Playback::Nothing,
+            },
             caption: reading.caption.clone(),
             say: stop.map_or("", |stop| stop.say),
             note: self.note(look, session, reading).unwrap_or_default(),

@@ -128,6 +128,14 @@ impl LabPage {
                 session.toggle();
                 self.renew(ctx);
             }
+            (Some(Msg::Guide(Ask::Pause)), Ok(session)) => {
+                self.guide.toggle(session);
+                self.renew(ctx);
+            }
+            (Some(Msg::Guide(Ask::Again)), Ok(session)) => {
+                self.guide.again(session);
+                self.renew(ctx);
+            }
             (asked, session) => {
                 // These name something of this moment, so the run must not go on.
                 if let (Some(Msg::Deed(_) | Msg::Act(_) | Msg::Event(..)), Ok(session)) =

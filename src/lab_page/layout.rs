@@ -15,6 +15,7 @@ use crate::shell::theme::ThemeSwitch;
 use crate::terms;
 use crate::ui::still::{Part, draw_story, still_by};
 use crate::ui::tab_row::{Tab, tabs};
+use kernel::decimal::fixed;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -92,7 +93,14 @@ impl LabPage {
         };
         // A new column starts at its top.
         let task = if self.show.guided.task.is_some() { " task" } else { "" };
-        Some(tag!(div, class: "side").key([self.show.tab.key(), task].concat()).children(parts))
+        // The guide is drawn only when its words change. Its bar fills by this.
+        let walked = (self.show.tab == Tab::Story)
+            .then(|| ["--walked:", &fixed(session.walked(), 3)].concat());
+        Some(
+            tag!(div, class: "side", style: walked)
+                .key([self.show.tab.key(), task].concat())
+                .children(parts),
+        )
     }
 
     /// The parts of that on the tabs other than *Story*.

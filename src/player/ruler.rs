@@ -18,26 +18,32 @@ pub struct Ruler {
 }
 
 impl Ruler {
-    /// A ruler that reaches an instant and leaves some room after it, so that it need not grow
-    /// at every frame.
+    /// A ruler that reaches an instant, with a tenth of its length to spare. It grows evenly with that instant, so
+    /// a playhead there keeps its place.
     pub fn reaching(end: Time) -> Ruler {
-        let needed = end.as_micros().saturating_add(end.as_micros() / 8).max(SHORTEST_US);
+        let length_us = end.as_micros().saturating_add(end.as_micros() / 9).max(SHORTEST_US);
         let mut power = 1u64;
         loop {
             for digit in [1, 2, 5] {
                 let step_us = power.saturating_mul(digit);
-                if step_us.saturating_mul(DIVISIONS) >= needed {
-                    return Ruler { step_us, length_us: step_us.saturating_mul(DIVISIONS) };
+                if step_us.saturating_mul(DIVISIONS) >= length_us {
+                    return Ruler { step_us, length_us };
                 }
             }
             power = power.saturating_mul(10);
         }
     }
 
+    /// The ruler with all its divisions, which seldom changes, and its length in percent of this one.
+    pub fn whole(&self) -> (Ruler, f64) {
+        let length_us = self.step_us.saturating_mul(DIVISIONS);
+        (Ruler { length_us, ..*self }, 100.0 * length_us as f64 / self.length_us as f64)
+    }
+
     /// The instants of its divisions.
     pub fn ticks(&self) -> impl Iterator<Item = Time> + use<> {
         let step = self.step_us;
-        (0..=DIVISIONS).map(move |nth| Time::from_micros(step.saturating_mul(nth)))
+        (0..=self.length_us / step).map(move |nth| Time::from_micros(step * nth))
     }
 
     /// Its end.
@@ -56,8 +62,8 @@ impl Ruler {
         let us = at.as_micros();
         match self.step_us {
             0..1_000 => format!("{} ms", fixed(us as f64 / 1e3, 1)),
-            1_000..1_000_000 if self.length_us <= 1_000_000 => format!("{} ms", us / 1_000),
-            1_000..1_000_000 => format!("{} s", fixed(us as f64 / 1e6, 1)),
+            1_000..=200_000 => format!("{} ms", us / 1_000),
+            200_001..1_000_000 => format!("{} s", fixed(us as f64 / 1e6, 1)),
             1_000_000..1_000_000_000 => format!("{} s", us / 1_000_000),
             _ => format!("{} h", fixed(us as f64 / 3.6e9, 1)),
         }
@@ -69,13 +75,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_ruler_reaches_what_it_must_and_is_round() {
+    fn a_ruler_reaches_what_it_must() {
         for us in [0, 1, 999, 1_000, 4_321, 880_000, 1_000_000, 59_000_000, u64::MAX] {
             let ruler = Ruler::reaching(Time::from_micros(us));
             assert!(ruler.end().as_micros() >= us, "{us} lies beyond {ruler:?}");
             assert!((0.0..=100.0).contains(&ruler.percent(Time::from_micros(us))));
         }
-        assert_eq!(Ruler::reaching(Time::from_micros(2_013_000)).end().as_micros(), 2_500_000);
+    }
+
+    #[test]
+    fn a_playhead_at_the_end_of_a_growing_run_never_moves_back() {
+        let instants = (0..4_000).map(|nth| Time::from_micros(nth * nth * 9));
+        assert!(instants.map(|at| Ruler::reaching(at).percent(at)).is_sorted());
     }
 
     #[test]

@@ -40,12 +40,17 @@ pub fn timeline(props: Timeline<'_>) -> Html {
     let far = ghosts.iter().map(|ghost| ghost.end.at).fold(reach, Time::max);
     let ruler = Ruler::reaching(far.max(at).max(least));
     let line = |class: &'static str, to: String| tag!(line, class: class, x1: "0", x2: to, y1: "24", y2: "24");
+    // Marks are many. They are drawn for the whole ruler, which is stretched in each frame.
+    let (whole, width) = ruler.whole();
+    let stretched = tag!(svg, width: percent(width))
+        .child(still(Part::Marks(whole, marks), on))
+        .child(still(Part::GhostLines(whole, ghosts), on));
     let drawn = tag!(svg, class: "ruler", "aria-hidden": "true")
         .child(line("track", percent(100.0)))
         .child(line("played", percent(ruler.percent(reach))))
         .child(line("passed", percent(ruler.percent(at))))
-        .child(still(Part::Marks(ruler, marks), on))
-        .child(still(Part::GhostLines(ruler, ghosts), on));
+        .child(ticks(&ruler))
+        .child(stretched);
     tag!(div, class: "timeline").child(drawn).child(scrub(at, &ruler, on)).into()
 }
 
@@ -80,19 +85,24 @@ fn scrub(at: Time, ruler: &Ruler, on: &Callback<Msg>) -> Tag {
     .pressed(walk)
 }
 
-/// Divisions of time, and what happened.
-pub fn marks(ruler: &Ruler, marks: &[Mark]) -> Html {
+/// Divisions of time.
+fn ticks(ruler: &Ruler) -> Tag {
     let ticks = ruler.ticks().map(|tick| {
         tag!(svg, class: "tick", x: percent(ruler.percent(tick)))
             .key(tick.as_micros())
             .child(tag!(line, y1: "21", y2: "27"))
             .child(tag!(text, y: "44", "text-anchor": anchor(ruler, tick)).text(ruler.label(tick)))
     });
+    tag!(g).children(ticks)
+}
+
+/// What happened.
+pub fn marks(ruler: &Ruler, marks: &[Mark]) -> Html {
     let events = thinned(ruler, marks).into_iter().map(|(at, mark)| {
         // Marks of two runs may share a step; at one place there is one mark alone.
         event(mark.tone, percent(at)).key(mark.at.as_micros())
     });
-    tag!(g).child(tag!(g).children(ticks)).child(tag!(g).children(events)).into()
+    tag!(g).children(events).into()
 }
 
 /// A mark: its colour, its length and its dashes say its role.
@@ -129,7 +139,7 @@ pub fn tones() -> Html {
 fn anchor(ruler: &Ruler, tick: Time) -> &'static str {
     match tick {
         Time::ZERO => "start",
-        tick if tick == ruler.end() => "end",
+        tick if ruler.percent(tick) > 95.0 => "end",
         _ => "middle",
     }
 }

@@ -26,7 +26,7 @@ use kernel::{Deed, Drift, Halt, Recipe, Run, Span, Time};
 use lab_kit::{Data, Entry, Unbuildable};
 use notice::Notices;
 use opening::{Journey, Parked};
-use walk::{Beat, Walk};
+use walk::{Playing, Walk};
 
 /// Steps between two looks at the clock while a run plays.
 const STEPS_PER_LOOK: u64 = 256;
@@ -151,11 +151,11 @@ pub struct Session {
     autoplay: Autoplay,
     is_playing: bool,
     speed: usize,
-    /// The speed that suits the run, whatever the user has chosen.
-    suited: usize,
+    /// How long the timeline is at least.
+    stretch: Time,
     pacing: Pacing,
     is_by_events: bool,
-    beat: Option<Beat>,
+    beat: Option<Playing>,
     skipped: Option<Span>,
     /// How long the run has played since the user did something, in milliseconds.
     alone_ms: f64,
@@ -182,6 +182,7 @@ impl Session {
         let recipe = entry.recipe(&entry.presets[0]);
         let run = Run::new(entry.machine(&recipe, None)?, recipe);
         let speed = pace::suited(entry, run.machine());
+        let stretch = pace::first_stretch(run.machine(), speed);
         Ok(Session {
             entry,
             run,
@@ -192,7 +193,7 @@ impl Session {
             autoplay: Autoplay::Starts,
             is_playing: true,
             speed,
-            suited: speed,
+            stretch,
             pacing: Pacing::Clock,
             is_by_events: false,
             beat: None,
@@ -345,7 +346,8 @@ impl Session {
             self.is_playing &= !self.is_cut_off();
         }
         self.tell_dropped();
-        self.run.playhead() != before || self.is_playing != was_playing
+        // The bar of a walk fills while its picture waits.
+        self.run.playhead() != before || self.is_playing != was_playing || self.is_walking()
     }
 
     /// Says above the picture what went wrong.

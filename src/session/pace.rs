@@ -33,9 +33,9 @@ impl Session {
         self.alone_ms >= ALONE_MS_MAX && self.pacing != Pacing::Clock && !self.is_at_rest()
     }
 
-    /// The time in which the first few steps happen. A timeline is at least as long, so it starts in the run's unit.
+    /// How long the timeline is at least.
     pub fn first_stretch(&self) -> Time {
-        Time::from_micros((SPEEDS[self.suited] * 4.0 * PAUSE_S * 1e6) as u64)
+        self.stretch
     }
 
     /// The same session, in which these runs play by their events.
@@ -48,8 +48,8 @@ impl Session {
     pub(super) fn choose_pace(&mut self) {
         let (entry, machine) = (self.entry, self.run.machine());
         let is_named = self.is_home && entry.guide.paced.contains(&entry.presets[self.home].key);
-        self.suited = suited(entry, machine);
-        (self.speed, self.alone_ms) = (self.suited, 0.0);
+        (self.speed, self.alone_ms) = (suited(entry, machine), 0.0);
+        self.stretch = first_stretch(machine, self.speed);
         self.is_by_events = match self.pacing {
             Pacing::Clock => false,
             Pacing::Presets => is_named,
@@ -71,6 +71,17 @@ const REAL_TIME: usize = 9;
 const STEPS: u64 = 64;
 /// How long the usual pause between two steps should take, in seconds of a person's time.
 const PAUSE_S: f64 = 0.1;
+
+/// A timeline starts with the room for so many seconds of a person's time.
+const STRETCH_S: f64 = 10.0;
+
+/// How far a run comes in its first seconds at a speed, or where it ends before.
+pub(super) fn first_stretch(machine: &dyn Machine, speed: usize) -> Time {
+    let most = Time::from_micros((SPEEDS[speed] * STRETCH_S * 1e6) as u64);
+    let mut scout = machine.fork();
+    scout.advance(most, STEPS, None);
+    if scout.next_due().is_none() && scout.now() > Time::ZERO { scout.now() } else { most }
+}
 
 /// What a speed is called.
 pub fn speed_label(index: usize) -> String {

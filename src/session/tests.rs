@@ -41,7 +41,7 @@ fn the_timeline_starts_at_the_scale_of_the_run_whatever_speed_is_chosen() {
         session.apply(Msg::Faster);
         assert_eq!(session.first_stretch(), stretch);
         session.apply(Msg::Slower);
-        play(&mut session, 1);
+        play(&mut session, 11);
         let is_filled = session.is_at_rest() || session.run().playhead().at >= stretch;
         assert!(stretch > Time::ZERO && is_filled, "{}", session.entry().card.slug);
     });
@@ -229,16 +229,22 @@ fn by_events_a_run_is_the_same_as_by_the_clock() {
 }
 
 #[test]
-fn every_story_tells_its_first_step_within_a_beat() {
+fn the_bar_of_a_stop_fills_evenly_and_is_full_at_its_end() {
     each_lab(|mut session| {
         let entry = session.entry();
-        let (run, first) = lab_kit::guide::Stop::reach(entry, &entry.guide.story[..1]).unwrap();
-        session.show(run, first);
-        for _ in 0..16 {
-            session.frame(50.0, &always);
+        let stop = &entry.guide.story[..1];
+        let (run, directions) = lab_kit::guide::Stop::reach_directed(entry, stop).unwrap();
+        let last = run.playhead();
+        session.show(run, Some(&directions));
+        let mut walked = vec![session.walked()];
+        while session.is_playing() {
+            assert!(session.frame(50.0, &always));
+            walked.push(session.walked());
         }
-        let told = session.run().log(1).pop();
-        assert!(told.is_some_and(|line| line.step > first), "{}", entry.card.slug);
+        let slug = entry.card.slug;
+        assert_eq!((session.run().playhead(), session.walked()), (last, 1.0), "{slug}");
+        let most = 1.5 / (walked.len() - 1) as f64;
+        assert!(walked.windows(2).all(|two| (0.0..most).contains(&(two[1] - two[0]))), "{slug}");
     });
 }
 

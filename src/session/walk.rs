@@ -1,15 +1,14 @@
 //! Time that runs by events: each step that writes to the log takes one beat, however far their instants lie
-//! apart. Stories, counterexamples and presets that show a disaster play so.
+//! apart. Stories, counterexamples and presets that show a disaster play so. A way with an end has a [`Schedule`].
 
 use super::{Autoplay, Notice, SPEEDS, Session};
 use kernel::{Playhead, Run, Span, Time};
+use lab_kit::guide::{BEAT_MS, Beat, Directions, Schedule};
 
-/// How long a told step takes, in milliseconds of a person's time.
-const BEAT_MS: f64 = 800.0;
 /// A long counterexample takes this long as a whole, in milliseconds.
 const WATCH_MS_MAX: f64 = 32_000.0;
-/// So does a long way to a stop of a story.
-const SHOW_MS_MAX: f64 = 9_600.0;
+/// A story that plays on by itself stays at a stop for at least so many milliseconds.
+const STAY_MS_MIN: f64 = 2_000.0;
 /// A beat has at most so many silent steps.
 const SILENT_MAX: u64 = 256;
 /// A stretch is idle if the clock's pace would need so many of a person's seconds for it.
@@ -27,19 +26,19 @@ pub struct Watch {
 }
 
 /// A stretch of the run at whose end the player pauses.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Walk {
     last: u64,
-    beat_ms: f64,
+    schedule: Schedule,
     /// How long the player stays at the end before it pauses.
     stay_ms: f64,
 }
 
-/// The way to the next told step.
+/// The beat that is being played.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Beat {
+pub(super) struct Playing {
+    beat: Beat,
     from: Time,
-    to: Playhead,
     passed_ms: f64,
 }
 
@@ -58,37 +57,52 @@ impl Session {
     /// Begins the walk, once the link of a way has been followed to its end. Without a step to begin at, it
     /// stays there.
     pub(super) fn set_out(&mut self, first: u64) {
-        if first <= self.run.playhead().step {
-            self.walk_from(first, WATCH_MS_MAX);
+        if first < self.run.playhead().step {
+            let mut directions = Directions::even_from(first);
+            directions.beats_ms_max = WATCH_MS_MAX;
+            self.replay(&directions);
         } else {
             self.pause();
         }
     }
 
-    /// Puts a run on the stage, and plays it from a step to its playhead. Where nothing may play by itself,
-    /// it stands at its playhead.
-    pub fn show(&mut self, run: Run, first: u64) {
+    /// Puts a run on the stage, and plays the way to its playhead. Without directions, and where nothing may
+    /// play by itself, it stands at its playhead.
+    pub fn show(&mut self, run: Run, directions: Option<&Directions>) {
         self.pause();
         self.notices.clear();
         self.put(run);
         while !self.run.ghosts().is_empty() {
             self.run.dismiss(0);
         }
-        if self.autoplay != Autoplay::Never && first < self.run.playhead().step {
-            self.walk_from(first, SHOW_MS_MAX);
+        if let Some(directions) = directions.filter(|_| self.autoplay != Autoplay::Never) {
+            self.replay(directions);
         }
     }
 
-    /// Plays to the end of what is shown, and stays there for so many milliseconds before it pauses.
-    pub fn stay(&mut self, stay_ms: f64) {
-        let last = self.run.playhead().step;
-        self.walk.get_or_insert(Walk { last, beat_ms: BEAT_MS, stay_ms }).stay_ms = stay_ms;
+    /// Plays to the end of what is shown, and stays there until a sentence of so many milliseconds has been read.
+    pub fn stay(&mut self, reading_ms: f64) {
+        let (last, schedule) = (self.run.playhead().step, Schedule::default());
+        let walk = self.walk.get_or_insert(Walk { last, schedule, stay_ms: 0.0 });
+        walk.stay_ms = STAY_MS_MIN.max(reading_ms - walk.schedule.length_ms());
         (self.is_playing, self.is_by_events) = (true, true);
     }
 
     /// Whether the player is on its way to a step at which it pauses.
     pub fn is_walking(&self) -> bool {
         self.walk.is_some()
+    }
+
+    /// How much of that way has been shown, from 0 to 1.
+    pub fn walked(&self) -> f64 {
+        let step = self.run.playhead().step;
+        self.walk.as_ref().filter(|walk| step < walk.last).map_or(
+            1.0,
+            |Walk { schedule, .. }| {
+                let passed_ms = self.beat.map_or(0.0, |playing| playing.passed_ms);
+                (schedule.ms_until(step) + passed_ms) / schedule.length_ms().max(1.0)
+            },
+        )
     }
 
     /// Plays on without an end, where runs may play by themselves. A flow of many things goes by the clock.
@@ -103,43 +117,42 @@ impl Session {
         self.skipped
     }
 
-    /// Plays the run again from a step to its playhead.
-    fn walk_from(&mut self, first: u64, most_ms: f64) {
-        let last = self.run.playhead().step;
-        self.sought(|run| run.seek(first));
-        let mut told = 0.0;
-        while self.run.playhead().step < last && self.run.step() {
-            let step = self.run.playhead().step;
-            told += f64::from(self.run.log(1).iter().any(|line| line.step == step));
+    /// Plays the way to the playhead again, if it has a step.
+    pub fn replay(&mut self, directions: &Directions) {
+        let (first, last) = (directions.first, self.run.playhead().step);
+        if first < last {
+            self.sought(|run| run.seek(first));
+            let schedule = Schedule::new(&mut self.run, last, directions);
+            self.sought(|run| run.seek(first));
+            self.walk = Some(Walk { last, schedule, stay_ms: 0.0 });
+            (self.is_playing, self.is_by_events) = (true, true);
         }
-        self.sought(|run| run.seek(first));
-        self.walk = Some(Walk { last, beat_ms: BEAT_MS.min(most_ms / told), stay_ms: 0.0 });
-        (self.is_playing, self.is_by_events) = (true, true);
     }
 
     /// The step at which the player pauses.
     pub(super) fn last_step(&self) -> u64 {
-        self.walk.map_or(u64::MAX, |walk| walk.last)
+        self.walk.as_ref().map_or(u64::MAX, |walk| walk.last)
     }
 
     /// Goes on for so many milliseconds: time passes evenly to the next told step, then that is taken.
     pub(super) fn beat_on(&mut self, mut left_ms: f64, has_time: &dyn Fn() -> bool) {
-        let beat_ms = self.walk.map_or(BEAT_MS, |walk| walk.beat_ms);
-        while let Some(mut beat) = self.beat.take().or_else(|| self.next_beat()) {
-            beat.passed_ms += left_ms;
-            let (span, steps) =
-                (beat.to.at.since(beat.from), beat.to.step - self.run.playhead().step);
-            let us = span.as_micros() as f64;
-            if beat.passed_ms < beat_ms {
-                let at = beat.from + Span::micros((us * beat.passed_ms / beat_ms) as u64);
-                self.run.advance(at, steps - 1);
-                self.run.wait(at);
-                self.beat = Some(beat);
+        while let Some(mut playing) = self.beat.take().or_else(|| self.next_beat()) {
+            playing.passed_ms += left_ms;
+            let Playing { beat: Beat { to, wait_ms, travel_ms }, from, passed_ms } = playing;
+            let (span, steps) = (to.at.since(from), to.step - self.run.playhead().step);
+            let (us, travelled_ms) = (span.as_micros() as f64, passed_ms - wait_ms);
+            if travelled_ms < travel_ms {
+                if travelled_ms > 0.0 {
+                    let at = from + Span::micros((us * travelled_ms / travel_ms) as u64);
+                    self.run.advance(at, steps - 1);
+                    self.run.wait(at);
+                }
+                self.beat = Some(playing);
                 return;
             }
             self.run.advance(Time::END, steps);
             self.skipped = (us > IDLE_S * 1e6 * SPEEDS[self.speed]).then_some(span);
-            left_ms = beat.passed_ms - beat_ms;
+            left_ms = travelled_ms - travel_ms;
             if !has_time() {
                 return;
             }
@@ -157,14 +170,23 @@ impl Session {
         }
     }
 
-    /// Looks ahead on a copy, so that the timeline does not give the future away.
-    fn next_beat(&self) -> Option<Beat> {
+    fn next_beat(&self) -> Option<Playing> {
         let here = self.run.playhead();
-        let due = self.run.next_instant().filter(|_| here.step < self.last_step())?;
+        let beat = match &self.walk {
+            Some(walk) => walk.schedule.beat_after(here.step),
+            None => self.scouted_beat(),
+        };
+        Some(Playing { beat: beat?, from: here.at, passed_ms: 0.0 })
+    }
+
+    /// Looks ahead on a copy, so that the timeline does not give the future away.
+    fn scouted_beat(&self) -> Option<Beat> {
+        let here = self.run.playhead();
+        let due = self.run.next_instant()?;
         let mut cues = self.run.recipe().cues.iter().filter(|cue| cue.step > here.step).peekable();
         let (mut scout, mut to) =
             (self.run.machine().fork(), Playhead { step: here.step + 1, at: due });
-        for step in here.step + 1..=self.last_step().min(here.step + SILENT_MAX) {
+        for step in here.step + 1..=here.step + SILENT_MAX {
             if cues
                 .next_if(|cue| cue.step == step)
                 .is_none_or(|cue| scout.apply(cue, None).is_err())
@@ -176,7 +198,7 @@ impl Session {
                 break;
             }
         }
-        Some(Beat { from: here.at, to, passed_ms: 0.0 })
+        Some(Beat { to, wait_ms: 0.0, travel_ms: BEAT_MS })
     }
 }
 

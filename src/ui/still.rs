@@ -30,7 +30,7 @@ pub enum Part {
     Ghosts(Rc<[Ghost]>),
     /// The futures that were replaced, above the ruler.
     GhostLines(Ruler, Rc<[Ghost]>),
-    /// Divisions of time, and what happened.
+    /// What happened, on the ruler.
     Marks(Ruler, Rc<[Mark]>),
     /// The named recipes, and which of them the recipe is.
     Presets(LabRef, Option<usize>),

@@ -28,6 +28,7 @@ cargo xtask cache-tests DIR   test the HTTP cache with a checkout of http-tests/
 cargo xtask new-lab SLUG CH   create a new lab in the chapter CH, a folder of crates/chapters
 cargo xtask notices           update the licence notices of third-party packages
 cargo xtask pictures          update the pictures in the documentation and in link previews
+cargo xtask film SLUG…        lay the frames of each stop of a story on one sheet; --phone for that width
 cargo xtask setup [--tests]   only install what is missing (with --tests, browsers too)
 cargo xtask help              print this help
 
@@ -80,6 +81,13 @@ pub enum Task {
     },
     /// Takes the pictures of the page.
     Pictures {
+        /// Where the standard library comes from.
+        std_from: StdFrom,
+    },
+    /// Films the stories of labs.
+    Film {
+        /// The labs, and the options of the script.
+        arguments: Vec<String>,
         /// Where the standard library comes from.
         std_from: StdFrom,
     },
@@ -164,6 +172,11 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         (["size"], [] | ["labs"]) => Ok(Task::Size { std_from }),
         (["optimise"], []) => Ok(Task::Optimise),
         (["pictures"], []) => Ok(Task::Pictures { std_from }),
+        (["film", slugs @ ..], [] | ["phone"]) if !slugs.is_empty() => {
+            let options = flags.iter().map(|flag| format!("--{flag}"));
+            let arguments = slugs.iter().map(|slug| (*slug).to_owned()).chain(options).collect();
+            Ok(Task::Film { arguments, std_from })
+        }
         (["bench"], []) => Ok(Task::Bench { std_from }),
         (["bench", "chat"], []) => Ok(Task::BenchChat),
         (["cache-tests", suite], []) => Ok(Task::CacheTests { suite: (*suite).to_owned() }),
@@ -220,6 +233,7 @@ mod tests {
         for line in [
             "serv",
             "serve twice",
+            "film",
             "serve --list",
             "test --quick",
             "build --labs",

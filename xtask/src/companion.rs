@@ -99,8 +99,8 @@ pub struct Running {
 
 impl Running {
     /// Starts the companion on a free port of this machine and waits until it listens.
-    pub fn on_free_port(project: &Project, program: PathBuf) -> Result<Self> {
-        let mut command = serve_command(&project.site(), program, ANY_PORT, ANY_PORT);
+    pub fn on_free_port(site: &Path, program: PathBuf) -> Result<Self> {
+        let mut command = serve_command(site, program, ANY_PORT, ANY_PORT);
         // Tests leave nothing in the data folder of the person who runs them.
         command.env("FAULTLINE_HISTORY", "memory").env("FAULTLINE_LOG", "info");
         let mut child = command

@@ -82,6 +82,10 @@ fn work() -> Result<ExitCode> {
             let tools = setup::ensure(&project, Purpose::Tests, std_from)?;
             pictures::take(&project, &tools)?;
         }
+        Task::Film { arguments, std_from } => {
+            let tools = setup::ensure(&project, Purpose::Tests, std_from)?;
+            pictures::film(&project, &tools, &arguments)?;
+        }
         Task::Bench { std_from } => {
             let tools = setup::ensure(&project, Purpose::Site, std_from)?;
             bench::bench(&project, &tools)?;

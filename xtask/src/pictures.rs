@@ -1,5 +1,9 @@
 //! `cargo xtask pictures`: the pictures of the docs, of the cards and of link previews, taken of the real page.
+//! `cargo xtask film SLUG`: the frames of each stop of a story, on one sheet.
 //! `cargo xtask bench page`: how long a lab takes to show its first picture, and to be playable.
+
+use std::path::Path;
+use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
@@ -11,30 +15,38 @@ use crate::{run, site};
 /// Builds the site, serves it, and lets the script write the pictures where they belong.
 pub fn take(project: &Project, tools: &Toolbox) -> Result<()> {
     site::release(project, tools)?;
-    drive(project, tools, "tests/e2e/pictures.mjs")
+    drive(project, tools, &project.site(), script(tools, "pictures.mjs"))
+}
+
+/// Builds the quick site, serves it, and lets the script write the sheets.
+pub fn film(project: &Project, tools: &Toolbox, arguments: &[String]) -> Result<()> {
+    let site = site::for_here(project, tools, || site::quick_bundler(project))?;
+    let mut node = script(tools, "film.mjs");
+    node.arg("--into").arg(project.target.join("film")).args(arguments);
+    drive(project, tools, &site, node)
 }
 
 /// Serves the site as a host does, compressed, and lets the scripts print the times.
 pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
     site::for_host(project, tools)?;
-    drive(project, tools, "tests/e2e/first_picture.mjs")?;
-    drive(project, tools, "tests/e2e/fast_play.mjs")?;
-    drive(project, tools, "tests/e2e/busy_page.mjs")
+    ["first_picture.mjs", "fast_play.mjs", "busy_page.mjs"]
+        .into_iter()
+        .try_for_each(|name| drive(project, tools, &project.site(), script(tools, name)))
 }
 
-/// Serves the built site to a script that drives Chromium.
-fn drive(project: &Project, tools: &Toolbox, script: &str) -> Result<()> {
+fn script(tools: &Toolbox, name: &str) -> Command {
+    let mut node = tools.command("node");
+    node.arg(Path::new("tests/e2e").join(name));
+    node
+}
+
+/// Serves a site to a script that drives Chromium.
+fn drive(project: &Project, tools: &Toolbox, site: &Path, mut node: Command) -> Result<()> {
     if !tools.has_node_packages() {
         bail!("the pictures need Node 20.11 or later, with the packages of package.json");
     }
     let (chromium, _) = tools.chromium().context("the pictures need Chromium with chromedriver")?;
     let program = companion::build(project, Profile::Dev)?;
-    let companion = Running::on_free_port(project, program)?;
-    run::run(
-        tools
-            .command("node")
-            .arg(script)
-            .env("FAULTLINE_URL", companion.url())
-            .env("CHROMIUM", chromium),
-    )
+    let companion = Running::on_free_port(site, program)?;
+    run::run(node.env("FAULTLINE_URL", companion.url()).env("CHROMIUM", chromium))
 }

@@ -56,11 +56,13 @@ fn guide(lab: &Entry, stop: &Stop) -> Tag {
         .child(tag!(div).child(coloured(tag!(p, class: "said"), stop.say, lab.colours)))
         .children(story.iter().map(|stop| tag!(span, "data-stop": stop.say)));
     let keys = tag!(div, class: "guide-keys", inert: true)
+        .child(tag!(button, class: "icon", disabled: true, "aria-label": "Pause"))
         .child(tag!(button, disabled: true).text("Back"))
         .child(tag!(button, class: "go", disabled: true).text("Next"));
     tag!(div, class: "guide", "data-kind": "story")
         .child(tag!(h2).child(dots).text(format!("1 of {}", story.len())))
         .child(caption)
+        .child(tag!(div, class: "story-progress"))
         .child(keys)
 }
 

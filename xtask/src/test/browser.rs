@@ -104,7 +104,7 @@ pub fn end_to_end(context: &Context<'_>) -> Result<Outcome> {
     released_site(context)?;
     run::run(&mut native::program(context, "faultline"))?;
     let program = companion::program(context.project)?;
-    let companion = Running::on_free_port(context.project, program.clone())?;
+    let companion = Running::on_free_port(&context.project.site(), program.clone())?;
     // One file more than there are cores, because each waits at times.
     let at_once = thread::available_parallelism().map_or(1, NonZero::get) + 1;
     let mut node = context.tools.command("node");

@@ -10,6 +10,7 @@ mod play;
 mod practice;
 mod repair;
 mod scenario;
+mod schedule;
 mod stop;
 mod task;
 
@@ -22,6 +23,8 @@ pub use judging::{Judging, Ruling, SEEDS};
 pub use play::{Evidence, Play};
 pub use practice::Practice;
 pub use scenario::{Scenario, Work};
+#[doc(hidden)]
+pub use schedule::{BEAT_MS, Beat, Directions, Schedule};
 pub use stop::{Go, Look, STEPS, Stop, told, verdict};
 pub use task::{Challenge, Guess, Outcome, Task, name_of};
 

@@ -1,5 +1,6 @@
 //! A moment of a run, and the way to it: by scenes, actions and what happens, never by the number of a step.
 
+use super::Directions;
 use crate::Entry;
 use kernel::{Deed, Line, Machine, Run, Verdict};
 
@@ -47,6 +48,13 @@ pub enum Go {
     Skip,
     /// Opens a tab: `check`, `many`, `real`, or `compare`. `many=…` is an experiment as an address has it.
     Tab(&'static str),
+    /// The step just reached is the stop's main event. Without this, its last step is.
+    Main,
+    /// From here the stop is shown by the clock, at so many seconds of virtual time in a second: to compare
+    /// durations, or as a time-lapse.
+    Clock(f64),
+    /// From here it is shown by its events again, as every stop begins.
+    Events,
 }
 
 /// A condition on the state of a model: `until!(Failover, |state| state.leader.is_none())`.
@@ -104,19 +112,34 @@ impl Stop {
     /// # Errors
     /// When a stop is not reached.
     pub fn reach(entry: &Entry, stops: &[Stop]) -> Result<(Run, u64), String> {
+        Stop::reach_directed(entry, stops).map(|(run, directions)| (run, directions.first))
+    }
+
+    /// The same run, and how the way to it is shown.
+    ///
+    /// # Errors
+    /// When a stop is not reached.
+    #[doc(hidden)]
+    pub fn reach_directed(entry: &Entry, stops: &[Stop]) -> Result<(Run, Directions), String> {
         let scenes = stops.iter().enumerate().filter_map(|(at, stop)| Some((at, stop.scene()?)));
         let (start, scene) = { scenes }.next_back().ok_or("no stop starts a scene")?;
-        let (mut run, mut first) = (entry.run(scene)?, 0);
+        let (mut run, mut directions) = (entry.run(scene)?, Directions::even_from(0));
         for stop in &stops[start..] {
-            first = run.playhead().step;
+            directions = Directions::with_sentence(run.playhead().step, stop.say);
             for (nth, go) in (1..).zip(stop.way) {
                 go.take(entry, &mut run).map_err(|why| format!("part {nth} of the way: {why}"))?;
-                if matches!(go, Go::Skip) {
-                    first = run.playhead().step;
+                let step = run.playhead().step;
+                match *go {
+                    Go::Skip => directions.first = step,
+                    Go::Main => directions.main = Some(step),
+                    Go::Clock(speed) => directions.speeds.push((step, Some(speed))),
+                    Go::Events => directions.speeds.push((step, None)),
+                    _ => {}
                 }
             }
         }
-        Ok((run, first))
+        directions.main.get_or_insert(run.playhead().step);
+        Ok((run, directions))
     }
 }
 
@@ -128,7 +151,9 @@ impl Go {
             at.ok_or_else(|| format!("“{pattern}” is none of: {}", labels.join("; ")))
         };
         let deed = match self {
-            Go::From(_) | Go::Skip | Go::Tab(_) => return Ok(()),
+            Go::From(_) | Go::Skip | Go::Tab(_) | Go::Main | Go::Clock(_) | Go::Events => {
+                return Ok(());
+            }
             Go::Do(action) => Deed::Say(action.into()),
             Go::Sabotage => Deed::Say(entry.sabotage(run.machine()).unwrap_or_default().into()),
             Go::Fire(pattern) => Deed::Fire(event(pattern)?),
