@@ -75,7 +75,9 @@ test("a mistake is compared with its cure, within the width, with a link and fil
   await page.getByText("Link copied").waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /\?a=mistake%3Dhasty.*&b=seed/);
   assert.match(String(await save(page, "Save the tables as CSV")), /^kind,name,unit,a,b$.*^knob,mistake,,hasty,none$/ms);
-  assert.match(String(await save(page, "Save the picture as SVG")), /commits before logging.*Coordinator.*none.*Coordinator/s);
+  // A heading that wraps is saved word by word.
+  const words = String(await save(page, "Save the picture as SVG")).replace(/(<[^>]*>)+/g, " ");
+  assert.match(words, /commits before logging.*Coordinator.*none.*Coordinator/s);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./support/chromium.mjs";
-import { link, openLab, pause, preset, save } from "./support/lab.mjs";
+import { openLab, pause, preset, save } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const RUN = "shards=4&keys=1000&seed=7";
@@ -50,9 +50,11 @@ test("a saved run opens again at its moment", async () => {
   await openLab(page, site, RUN);
   await page.getByRole("button", { name: "Break it" }).click();
   await pause(page);
-  const before = String(link(page));
   const saved = await save(page, "Save the run as JSON");
   const run = JSON.parse(saved);
+  // The address may still have an earlier instant of the same step.
+  const showsTheRun = () => page.waitForFunction((link) => location.hash.endsWith(`?${link}`), run.link);
+  await showsTheRun();
   assert.match(run.trace.digest, /^[0-9a-f]{16}$/);
   assert.ok(run.laws.length > 0 && run.figures.length > 0);
   await openLab(page, site, "seed=1");
@@ -62,8 +64,7 @@ test("a saved run opens again at its moment", async () => {
     mimeType: "application/json",
     buffer: saved,
   });
-  await page.waitForFunction((link) => location.hash.endsWith(link), before.slice(-20));
-  assert.equal(String(link(page)), before);
+  await showsTheRun();
   await page.keyboard.press("Escape");
   await page.getByLabel("Open a saved run").setInputFiles({
     name: "shopping.txt",
