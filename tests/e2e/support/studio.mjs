@@ -76,16 +76,21 @@ async function survey([tickMs, mostMs, settleMs]) {
   return { changes, end, remarks: [...remarks].map(([what, span]) => `${seconds(span)} s: ${what}`) };
 }
 
-async function playFor([ticks, tickMs]) {
-  for (let tick = 0; tick < ticks; tick += 1) {
-    await globalThis.nextFrame(tickMs);
-  }
+// Lets so many milliseconds pass in the page.
+export function playFor(page, ms) {
+  const play = async ([ticks, tickMs]) => {
+    for (let tick = 0; tick < ticks; tick += 1) {
+      await globalThis.nextFrame(tickMs);
+    }
+  };
+  return page.evaluate(play, [ms / TICK_MS, TICK_MS]);
 }
 
 // Waits without a frame of the page.
 const until = (page, holds, argument) => page.waitForFunction(holds, argument, { polling: 20 });
 
-async function rewind(page, slug, stop) {
+// Opens a stop at its first frame.
+export async function rewind(page, slug, stop) {
   const follow = (route) => page.evaluate((route) => void (location.hash = route), route);
   await follow("#/nowhere");
   await until(page, () => !document.querySelector(".stage"));
@@ -123,7 +128,7 @@ export async function filmStop(page, slug, stop, count) {
   const camera = await page.context().newCDPSession(page);
   const frames = [];
   for (const ms of new Set([...spread, end])) {
-    await page.evaluate(playFor, [(ms - (frames.at(-1)?.ms ?? -TICK_MS)) / TICK_MS, TICK_MS]);
+    await playFor(page, ms - (frames.at(-1)?.ms ?? -TICK_MS));
     const { data } = await camera.send("Page.captureScreenshot", { format: "jpeg", quality: 85, clip });
     frames.push({ ms, source: `data:image/jpeg;base64,${data}` });
   }
