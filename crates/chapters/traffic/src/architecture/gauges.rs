@@ -12,6 +12,8 @@ pub const WINDOW: Span = Span::millis(500);
 const WINDOWS: usize = 4;
 /// The number of windows that the history keeps: two minutes.
 const HISTORY: usize = 240;
+/// The number of phases whose last reading is kept.
+const PHASES: usize = 2;
 
 /// What happened in a stretch of time.
 #[derive(Clone, Debug, Default)]
@@ -82,6 +84,13 @@ impl Tally {
         (ended > 0).then(|| count as f64 * 100.0 / ended as f64)
     }
 
+    /// The share of the writes that failed, from 0 to 1.
+    #[cfg(feature = "view")]
+    pub fn failed_share_of_writes(&self) -> f64 {
+        let writes = (self.asked - self.reads).max(self.failed_writes).max(1);
+        self.failed_writes as f64 / writes as f64
+    }
+
     /// The mean number of running servers.
     pub fn servers(&self, design: &Design) -> f64 {
         match self.samples {
@@ -143,6 +152,8 @@ pub struct Gauges {
     windows: VecDeque<Tally>,
     pub reading: Tally,
     pub history: VecDeque<Point>,
+    /// The last reading of each of the first phases. The spike, the fault and a failover each end a phase.
+    pub phases: Vec<Tally>,
     /// Whether each part had a long queue at the latest reading.
     pub has_long_queue: [bool; PARTS],
     /// The one of these that counts as the cause: the busiest when the overload began.
@@ -192,6 +203,13 @@ impl Gauges {
         }
         self.history.push_back(point);
         point
+    }
+
+    /// Keeps the latest reading, if there is one, as that of a phase that ends.
+    pub fn end_phase(&mut self) {
+        if self.phases.len() < PHASES && !self.windows.is_empty() {
+            self.phases.push(self.reading.clone());
+        }
     }
 
     /// A count of the reading as a rate a second.

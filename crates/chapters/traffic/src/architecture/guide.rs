@@ -10,7 +10,7 @@ use super::laws::{
 use super::lesson;
 use kernel::Machine;
 use lab_kit::guide::Evidence::{Marked, Seen};
-use lab_kit::guide::Go::{From, Judged, Tab, Until};
+use lab_kit::guide::Go::{Clock, From, Judged, Said, Skip, Tab, Until};
 use lab_kit::guide::{Guide, Look, Play, Shield, Stop};
 
 /// Whether a run has lasted so many seconds.
@@ -18,57 +18,74 @@ fn secs<const SECS: u64>(machine: &dyn Machine) -> bool {
     machine.now().as_micros() >= SECS * 1_000_000
 }
 
-/// The way to a stop of the story. Workload and sizes of machines are the same at all stops.
+/// The way to a stop of the story. Workload and sizes of machines are the same at all stops. The healthy seconds
+/// before the spike or the fault play slowly, so that the cure is seen to work.
 macro_rules! grown {
     ($($knobs:literal),+) => {
-        grown!($($knobs),+; 8)
+        grown!($($knobs),+; Until(secs::<8>))
     };
-    ($($knobs:literal),+; $secs:literal) => {
+    ($($knobs:literal),+; $($end:expr),+) => {
         &[
             From(concat!(
                 "seed=1&reads=45&writes=5&work=13000&query=5500&job=80&hits=90&cdn-hits=90&cores=2&\
                  database-cores=1&policy=least-connections&replication=synchronous&warm-up=fills&updates=10",
                 $("&", $knobs),+
             )),
-            Until(secs::<$secs>),
+            Until(secs::<1>),
+            Skip,
+            Clock(0.5),
+            Until(secs::<3>),
+            Clock(1.0),
+            $($end),+
         ]
     };
 }
 
+/// The topics of the stops. Each is the title of the figures of its healthy phase.
+pub const DESIGNS: [&str; 7] = [
+    "With one server",
+    "With four servers",
+    "With a cache",
+    "With a CDN",
+    "With a queue",
+    "With two shards",
+    "With replicas",
+];
+
 const STORY: &[Stop] = &[
     Stop::new(
         grown!("users=125000&spike=2", "balancers=0&servers=1&caches=0"),
-        Look::Stage,
+        Look::Topic(DESIGNS[0]),
         "One server serves 125,000 daily users, with 50 requests each. Then the users double. The server is the \
          bottleneck: its queue grows, and requests time out.",
     ),
     Stop::new(
         grown!("users=250000&spike=2", "servers=4&caches=0"),
-        Look::Stage,
-        "A load balancer spreads 250,000 users over four servers. The users double again. The database is \
-         overloaded, because it answers every read.",
+        Look::Topic(DESIGNS[1]),
+        "A load balancer spreads those 250,000 users over four servers, and all are served. The users double \
+         again. The database answers every read, and is overloaded.",
     ),
     Stop::new(
         grown!("users=500000&spike=2", "servers=4"),
-        Look::Stage,
+        Look::Topic(DESIGNS[2]),
         "A cache answers nine of ten reads, so the database has room. The users double to one million. Now the \
          four servers are overloaded.",
     ),
     Stop::new(
         grown!("users=1000000&spike=2", "servers=4&cdn=on"),
-        Look::Stage,
-        "A CDN answers most reads before they reach a server. At two million users, the servers are overloaded \
+        Look::Topic(DESIGNS[3]),
+        "A CDN answers most reads, so the servers have room. At two million users, the servers are overloaded \
          again. Each write gives them a slow job of 80 ms.",
     ),
     Stop::new(
         grown!("users=2000000&spike=2", "servers=4&cdn=on&queues=1&workers=8"),
-        Look::Stage,
-        "A queue passes the slow jobs to workers, and no user waits for them. At four million users, the writes \
+        Look::Topic(DESIGNS[4]),
+        "A queue passes the slow jobs to workers, so the servers have room. At four million users, the writes \
          overload the database. No cache helps with writes.",
     ),
     Stop::new(
         grown!("users=4000000&fault=database", "servers=4&cdn=on&queues=1&workers=8&shards=2"),
-        Look::Stage,
+        Look::Topic(DESIGNS[5]),
         "Two shards each take half of the writes. Then the machine of one shard dies, and half of the writes \
          fail. That machine is a single point of failure.",
     ),
@@ -76,9 +93,9 @@ const STORY: &[Stop] = &[
         grown!(
             "users=4000000&fault=database",
             "servers=4&cdn=on&queues=1&workers=8&shards=2&replicas=1&failover=3";
-            10
+            Said("takes over"), Clock(2.0), Until(secs::<10>)
         ),
-        Look::Stage,
+        Look::Topic(DESIGNS[6]),
         "Each shard gets a synchronous replica. The same machine dies, and writes fail until its replica takes over. \
          That takes 4.5 s here, and 60 to 120 s on Amazon RDS.",
     ),
@@ -254,8 +271,8 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The system serves 32 times as many users as at first. Each new part removed one bottleneck, and the \
-             next one appeared. The CDN, the load balancer and the queue are still single points of failure. These \
-             users send 50 requests a day. Those of the tab Play send 7, and cost much less.",
+             next one appeared. The CDN, the load balancer and the queue are still single points of failure. The \
+             users here send 50 requests a day each. Those of the tab Play send only 7, so their system costs much less.",
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,

@@ -3,59 +3,88 @@
 use super::laws::{AGAIN, ENDS, IGNORED, KEPT, ONCE, ORDERED, PASS, REMOVED};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
 
-const STORY: &[Stop] = &[
+/// The picture of a system with one key.
+const ONE_KEY: Look = Look::Topic("one key");
+
+pub(super) const STORY: &[Stop] = &[
     Stop::new(
-        &[From("crash"), Said("receives ben 1")],
-        Look::Stage,
-        "A producer puts payments into a message queue. The customer is the key. A worker receives a payment, \
-         charges it, then deletes it. Meanwhile, the queue hides it.",
+        &[From("workers=1&keys=1&messages=2&work=3000&seed=1"), Said("deletes ann 1")],
+        ONE_KEY,
+        "A producer puts ann’s payments into a message queue. A worker receives ann 1, charges it, then deletes \
+         it. Meanwhile, the queue keeps ann 1 hidden.",
     ),
     Stop::new(
-        &[Said("crashes"), Said("accepts ann 2")],
-        Look::Stage,
-        "Worker 1 crashes before it has charged ann 1. The queue does not know that. It keeps ann 1 hidden \
-         until the visibility time-out ends.",
+        &[From("keys=1&messages=2&work=3000&seed=1&cues=3.16v7kScrash%201"), Said("crashes")],
+        ONE_KEY,
+        "This time worker 1 crashes before it has charged ann 1. The queue does not know that. It keeps ann 1 \
+         hidden until the visibility time-out ends.",
     ),
     Stop::new(
-        &[Said("ann 1 is delivered again")],
-        Look::Topic("timeline"),
+        &[
+            Clock(1.0),
+            Said("ann 1 is visible"),
+            Events,
+            Said("ann 1 is delivered again"),
+            Main,
+            Clock(1.5),
+            Said("charges ann 1"),
+        ],
+        ONE_KEY,
         "The time-out ends without a delete, so worker 2 receives ann 1. Nothing is lost, and ann 2 waits its turn. \
          This is delivery at least once.",
     ),
     Stop::new(
-        &[From("slow"), Said("receives ann 1"), Skip, Judged(ONCE)],
-        Look::Topic("timeline"),
+        &[From("slow&keys=1&messages=1"), Said("receives ann 1"), Skip, Clock(1.1), Judged(ONCE)],
+        ONE_KEY,
         "Now no worker crashes, but the work takes 6 s and the time-out only 4 s. Both workers receive ann 1. \
          This database cannot recognise a duplicate, so ann pays twice.",
     ),
     Stop::new(
-        &[From("slow&mistake=none"), Said("delivered again"), Skip, Judged(IGNORED)],
-        Look::Topic("timeline"),
-        "An idempotent consumer stores the message’s id with the charge, so ann pays once. A FIFO queue of SQS \
-         also refuses a late delete, so the time-out must fit the work.",
+        &[
+            From("slow&keys=1&messages=1&mistake=none"),
+            Said("delivered again"),
+            Skip,
+            Clock(1.1),
+            Judged(IGNORED),
+        ],
+        ONE_KEY,
+        "Both workers have ann 1 again, but this database stores the message’s id with the charge. It ignores the \
+         duplicate, so ann pays once. The consumer is idempotent.",
     ),
     Stop::new(
         &[
-            From("poison"),
-            Said("fails on ann 2"),
-            Said("fails on ann 2"),
+            From("workers=1&keys=1&messages=2&work=1000&interval=3000&seed=1"),
+            Do("poison"),
+            Said("receives ann 1"),
             Skip,
+            Clock(1.4),
             Said("dead-letter"),
+            Main,
+            Events,
+            Said("receives ann 2"),
         ],
-        Look::Topic("timeline"),
-        "Every worker fails on ann 2: a poison message. Its back-off doubles, and ann’s later payments wait. \
+        ONE_KEY,
+        "The worker always fails on ann 1: a poison message. Its back-off doubles, and ann’s later payments wait. \
          After three receives, it moves to the dead-letter queue.",
     ),
     Stop::new(
-        &[From("one-more"), Said("charges foobar 4")],
-        Look::Stage,
-        "This queue keeps order by hashing each key to a queue partition. Add a fourth, and the key foobar moves \
-         from number 0 to 2. Its payment 4 overtakes payment 3.",
+        &[
+            From(
+                "keys=1&messages=3&interval=500&order=partition&partitions=2&mistake=no-drain&seed=1",
+            ),
+            Said("accepts ann 2"),
+            Skip,
+            Do("grow"),
+            Said("charges ann 3"),
+        ],
+        ONE_KEY,
+        "This queue keeps order by hashing the key, ann, to one of two queue partitions. Add a third, and the key \
+         moves from number 0 to 2. So ann 3 overtakes ann 2.",
     ),
 ];
 
@@ -73,13 +102,13 @@ pub const TRIES: &[Stop] = &[
     ),
     Stop::new(
         &[
-            From("poison&mistake=no-dead-letters"),
+            From("poison&keys=1&mistake=no-dead-letters"),
             Said("hidden for 4 s"),
             Skip,
             Judged(ENDS),
             Said("hidden for 8 s"),
         ],
-        Look::Topic("timeline"),
+        ONE_KEY,
         "A poison message meets a queue without dead letters. Watch the back-off double to 8 s, and ann’s payments \
          pile up.",
     ),
@@ -113,8 +142,8 @@ pub const TRIES: &[Stop] = &[
         "Measure the dead letters when half of all deliveries fail. Each further receive halves their share.",
     ),
     Stop::new(
-        &[From("late-delete"), Said("refuses"), Skip, Said("dead-letter")],
-        Look::Topic("timeline"),
+        &[From("late-delete&keys=1"), Said("refuses"), Skip, Said("dead-letter")],
+        ONE_KEY,
         "This queue refuses late deletes, as a FIFO queue of SQS does. The work outlasts each time-out. Watch ann \
          1 become a dead letter, though it is charged. A heartbeat prevents that.",
     ),
@@ -234,7 +263,8 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A crashed worker’s message comes back after the visibility time-out. So does a slow worker’s message. \
-             That is why workers must be idempotent, and why receives need a limit.",
+             That is why workers must be idempotent, and why receives need a limit. The time-out must also fit \
+             the work: a FIFO queue of SQS refuses a late delete.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[

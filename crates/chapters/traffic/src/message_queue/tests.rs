@@ -2,12 +2,14 @@
 
 use super::MessageQueue;
 use super::formulas::FORMULAS;
+use super::guide::STORY;
 use super::laws::{ENDS, KEPT, ONCE, ORDERED, PASS};
 use super::message::{Message, Outcome};
 use super::state::Worker;
 use super::words::{Event, Fact};
 use kernel::{Deed, Run, Span, Time, World, rng};
 use lab_kit::guide::Go::{Do, Rest, Said};
+use lab_kit::guide::Stop;
 use lab_kit::testing::{Driver, broken, times};
 
 const LAB: Driver<MessageQueue> = Driver::NEW;
@@ -19,6 +21,27 @@ fn millis(run: &Run, text: &str) -> Vec<u64> {
 #[test]
 fn the_actions_of_presets_hold_nothing_back() {
     LAB.assert_cues_in_time();
+}
+
+#[test]
+fn each_stop_of_the_story_rests_on_the_charges_that_it_speaks_of() {
+    use Outcome::{Charged, Early, Ignored, Twice};
+    let expected: [&[(u32, Outcome)]; 7] = [
+        &[(1, Charged)],
+        &[],
+        &[(1, Charged)],
+        &[(1, Charged), (1, Twice)],
+        &[(1, Charged), (1, Ignored)],
+        &[],
+        &[(1, Charged), (3, Early)],
+    ];
+    for (nth, expected) in expected.into_iter().enumerate() {
+        let (run, _) = Stop::reach(LAB.entry(), &STORY[..=nth]).unwrap();
+        let ledger = &LAB.state(&run).totals.0.ledger;
+        let charges = ledger.rows[0].iter().map(|(it, outcome)| (it.message.number, *outcome));
+        assert_eq!(Vec::from_iter(charges), expected, "{}", STORY[nth].say);
+        assert_eq!(ledger.dead, u32::from(nth == 5), "{}", STORY[nth].say);
+    }
 }
 
 #[test]

@@ -144,6 +144,7 @@ impl Engine<'_, '_> {
         let is_out = self.is_out(active);
         match group.find(|nth| is_out && self.state.machine(active.part.at(*nth)).is_up()) {
             Some(nth) => {
+                self.state.gauges.0.end_phase();
                 self.cx.tell(Fact::TookOver { id: active.part.at(nth) });
                 nth
             }

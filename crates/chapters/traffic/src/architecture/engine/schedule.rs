@@ -85,6 +85,7 @@ impl Engine<'_, '_> {
         }
         if second == begins && design.spike > 1 {
             self.state.is_spike = true;
+            self.state.gauges.0.end_phase();
             self.state.observer.load_rose();
             self.cx.tell(Fact::SpikeBegan { factor: design.spike });
         }
@@ -112,6 +113,7 @@ impl Engine<'_, '_> {
             self.restart(id);
         }
         if let Some(id) = victim(since / outage).filter(|id| self.state.machine(*id).is_up()) {
+            self.state.gauges.0.end_phase();
             self.kill(id);
         }
     }

@@ -71,6 +71,18 @@ fn twice_the_users_overload_the_part_that_the_stop_names() {
 }
 
 #[test]
+fn the_figures_of_the_healthy_phase_are_kept() {
+    for stop in STORY {
+        let run = reach(stop);
+        let healthy = &gauges(&run).phases[0];
+        assert_eq!(healthy.share(healthy.answered), Some(100.0), "{}", stop.say);
+    }
+    let run = reach(&STORY[6]);
+    let has_failed = gauges(&run).phases.iter().map(|it| it.failed_writes > 0);
+    assert_eq!(Vec::from_iter(has_failed), [false, true]);
+}
+
+#[test]
 fn an_overload_never_improves_the_p99() {
     for stop in &STORY[..5] {
         let p99 = gauges(&reach(stop)).reading.latencies.percentile(99).expect(stop.say);

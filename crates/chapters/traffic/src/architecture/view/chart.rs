@@ -170,20 +170,25 @@ fn events(reading: &Reading<'_>, plot: &Plot<'_>, is_wide: bool) -> Tag {
     tag!(g).children(recent.iter().filter_map(mark))
 }
 
-/// The latest facts, the newest at the bottom.
+/// The latest facts that have room, the newest at the bottom. A long one takes two lines.
 fn facts(reading: &Reading<'_>, layout: &Layout) -> Tag {
     let (rect, (most, pitch)) = (layout.chart, layout.canvas.pick((7, 17.0), (3, 13.0)));
-    let told = reading.frame.recent.iter().rev().filter(|told| told.fact != Fact::Checked);
-    let latest: Vec<_> = told.take(most).collect();
-    let line = |(nth, told): (usize, &&kernel::Told<Fact>)| {
-        let at = rect.at(0.0, 0.0).moved(0.0, pitch * nth as f64 + layout.canvas.pick(-4.0, 2.0));
+    let mut lines = Vec::new();
+    for told in reading.frame.recent.iter().rev().filter(|told| told.fact != Fact::Checked) {
         let colour = match told.fact {
             Fact::Died { .. } | Fact::Failed { .. } | Fact::Forgot { .. } => Colour::Lost,
             Fact::Answered { .. } | Fact::TookOver { .. } => Colour::Ok,
             _ => Colour::Soft,
         };
-        let words = capital(told.fact.words());
-        label(at, words).start().note().colour(colour).within(layout.canvas.pick(356.0, 334.0), 1)
-    };
-    tag!(g).children(latest.iter().rev().enumerate().map(line))
+        let words = label(rect.centre(), capital(told.fact.words())).note();
+        let words = words.within(layout.canvas.pick(356.0, 334.0), 2).lines();
+        if lines.len() + words.len() > most {
+            break;
+        }
+        lines.extend(words.into_iter().rev().map(|line| (line, colour)));
+    }
+    tag!(g).children(lines.into_iter().rev().enumerate().map(|(nth, (line, colour))| {
+        let at = rect.at(0.0, 0.0).moved(0.0, pitch * nth as f64 + layout.canvas.pick(-4.0, 2.0));
+        label(at, line).start().note().colour(colour)
+    }))
 }

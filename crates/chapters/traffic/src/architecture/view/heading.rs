@@ -19,7 +19,7 @@ use widgets::tag;
 use widgets::tag::Tag;
 
 /// A figure's value, its name and its colour.
-type Shown = (String, String, Colour);
+pub type Shown = (String, String, Colour);
 
 /// The figures are those of the latest seconds, or of the whole run.
 pub fn draw(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
@@ -40,12 +40,7 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     let fits = sizes[0].fitting(&[&words], canvas.width).is_some();
     let title = label(Place::new(canvas.width / 2.0, canvas.pick(18.0, 9.0)), words);
     let row = canvas.pick(Rect::new(90.0, 40.0, 520.0, 42.0), Rect::new(0.0, 36.0, 340.0, 28.0));
-    let figure = |(nth, (value, name, colour)): (usize, Shown)| {
-        let column = row.column(nth, 4, 0.0);
-        tag!(g, class: canvas.pick("arch-figure large", "arch-figure"))
-            .child(label(column.at(0.5, 0.25), value).bold().colour(colour))
-            .child(label(column.at(0.5, 0.78), name).size(layout.text).colour(Colour::Soft))
-    };
+    let column = |(nth, shown)| figure(layout, row.column(nth, 4, 0.0), shown);
     let rule =
         path(&[('M', &[4.0, row.bottom() + canvas.pick(8.0, 3.0)]), ('H', &[canvas.width - 4.0])]);
     let period = (canvas.is_wide && !reading.design.is_manual()).then(|| {
@@ -55,9 +50,16 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     tag!(g)
         .maybe(period)
         .child(title.size(sizes[usize::from(!fits)]).bold().colour(colour))
-        .child(tag!(g, class: "arch-figures").children(figures.into_iter().enumerate().map(figure)))
+        .child(tag!(g, class: "arch-figures").children(figures.into_iter().enumerate().map(column)))
         .child(tag!(path, class: "hairline", d: rule))
         .child(load(reading, layout, is_whole))
+}
+
+/// A value above its name.
+pub fn figure(layout: &Layout, rect: Rect, (value, name, colour): Shown) -> Tag {
+    tag!(g, class: layout.canvas.pick("arch-figure large", "arch-figure"))
+        .child(label(rect.at(0.5, 0.25), value).bold().colour(colour))
+        .child(label(rect.at(0.5, 0.78), name).size(layout.text).colour(Colour::Soft))
 }
 
 /// One line on how the system is doing: the cause, and then the effect.
@@ -92,7 +94,6 @@ fn of_load(reading: &Reading<'_>) -> (String, Colour) {
     let is_stuck = |part| reading.has(part) && reading.count(part, Status::Up) == 0;
     let mut others = Part::ALL.into_iter().filter(|part| Some(*part) != gauges.overloaded);
     let second = others.find(|part| reading.is_overloaded(*part));
-    let writes = (tally.asked - tally.reads).max(tally.failed_writes);
     match gauges.overloaded {
         // With a dead machine before it, two names would not fit into the line.
         Some(part) if let Some(second) = second.filter(|_| reading.state.observer.dead == 0) => {
@@ -106,7 +107,7 @@ fn of_load(reading: &Reading<'_>) -> (String, Colour) {
         None if tally.failed * 200 > tally.answered
             && tally.failed_writes * 4 > tally.failed * 3 =>
         {
-            let share = percentage(tally.failed_writes as f64 / writes as f64);
+            let share = percentage(tally.failed_share_of_writes());
             (format!("{share} of writes fail"), Colour::Lost)
         }
         None if tally.failed * 200 > tally.answered => {
@@ -151,14 +152,13 @@ fn of_request(reading: &Reading<'_>) -> (String, Colour) {
 fn latest(reading: &Reading<'_>, layout: &Layout) -> [Shown; 4] {
     let (design, tally) = (reading.design, reading.tally);
     let written = |it: Option<Span>| it.map_or("–".into(), |it| duration(it.as_secs_f64()));
-    let share = tally.share(tally.answered).map_or("–".into(), |it| percentage(it / 100.0));
     // The CDN is paid by the request, so a spike raises its price.
     let more = if reading.state.is_spike { f64::from(design.spike - 1) } else { 0.0 };
     let cost = design.cost(reading.state.running().into()) + more * design.price(Part::Cdn, 0.0);
     [
         latency(tally, 50, written),
         latency(tally, 99, written),
-        answered(tally, share),
+        answered_lately(tally),
         price(cost, layout),
     ]
 }
@@ -188,6 +188,10 @@ fn latency(tally: &Tally, percentile: u8, written: fn(Option<Span>) -> String) -
     (written(tally.latencies.percentile(percentile)), format!("p{percentile}{name}"), colour)
 }
 
+pub fn answered_lately(tally: &Tally) -> Shown {
+    answered(tally, tally.share(tally.answered).map_or("–".into(), |it| percentage(it / 100.0)))
+}
+
 fn answered(tally: &Tally, written: String) -> Shown {
     let colour = match tally.share(tally.answered) {
         Some(99.0..) | None => Colour::Ink,
@@ -203,7 +207,7 @@ fn price(dollars: f64, layout: &Layout) -> Shown {
 }
 
 /// The users and their requests, and what the run gives away or else the mean latency by a formula.
-fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
+pub fn load(reading: &Reading<'_>, layout: &Layout, is_whole: bool) -> Tag {
     let (design, is_spike) = (reading.design, reading.state.is_spike);
     let factor = if is_spike { design.spike } else { 1 };
     let (users, rate) = (

@@ -11,6 +11,7 @@ mod places;
 mod reading;
 mod stage;
 mod steps;
+mod story;
 mod weak_points;
 mod wires;
 
@@ -20,9 +21,10 @@ use super::parts::Part;
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
-use lab_kit::{Chunk, chunk};
+use lab_kit::{Chunk, Lab, chunk};
 use layout::Layout;
 use reading::Reading;
+use story::Change;
 use widgets::diagram::{Canvas, Colour};
 use widgets::tag;
 use yew::Html;
@@ -53,12 +55,16 @@ impl View for Architecture {
         if topic == CODES {
             return codes::draw(frame.model, layout.canvas).into();
         }
+        let change = Change::of(topic);
         let drawing = tag!(g)
-            .child(heading::draw(&reading, &layout, topic == WHOLE_RUN))
+            .maybe(change.is_none().then(|| heading::draw(&reading, &layout, topic == WHOLE_RUN)))
             .child(wires::draw(&reading, &layout))
-            .child(places::draw(&reading, &layout))
+            .child(places::draw(&reading, &layout, change.is_some()))
             .child(chart::draw(&reading, &layout));
-        stage::draw(frame, scene, drawing)
+        let Some(change) = change else { return stage::draw(frame, scene, drawing) };
+        let picture = layout.canvas.svg(frame.model.summary(frame.state));
+        let picture = picture.child(drawing).child(story::draw(&reading, &layout, change));
+        tag!(div, class: "scene arch").child(picture).into()
     }
 
     fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {

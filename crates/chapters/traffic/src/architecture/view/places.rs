@@ -26,11 +26,13 @@ pub const fn colour(part: Part) -> Colour {
     }
 }
 
-pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
+/// The story leaves out the places of absent parts, and names the bottleneck only in an overload.
+pub fn draw(reading: &Reading<'_>, layout: &Layout, is_story: bool) -> Tag {
     let place = |part| match reading.has(part) {
+        false if is_story => tag!(g),
         false => empty(layout, part),
         true if FRONT.contains(&part) => on_line(reading, layout, part),
-        true => boxed(reading, layout, part),
+        true => boxed(reading, layout, part, is_story),
     };
     tag!(g).child(users(reading, layout)).children(FRONT.into_iter().chain(BOXED).map(place))
 }
@@ -132,21 +134,25 @@ fn on_line(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
     tag!(g).children((0..count).map(machine)).child(named(layout, spot, colour(part), note))
 }
 
-fn boxed(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
+/// A word on the upper edge of a part.
+pub fn sign(layout: &Layout, part: Rect, words: &str, colour: Colour) -> Tag {
+    let at = part.at(0.5, 0.0).moved(0.0, -2.0);
+    let width = label(at, words).size(Size::Small).bold().width() + 10.0;
+    let rect = Rect::around(at, width, layout.canvas.pick(17.0, 14.0));
+    Tile::new(words).size(Size::Small).colour(colour).fill(Fill::Solid).draw(rect)
+}
+
+fn boxed(reading: &Reading<'_>, layout: &Layout, part: Part, is_story: bool) -> Tag {
     let (canvas, rect) = (layout.canvas, layout.of(part));
     let row = Some(Part::HotRow).filter(|row| part == Part::Database && reading.has(*row));
     let is_overloaded =
         reading.is_overloaded(part) || row.is_some_and(|row| reading.is_overloaded(row));
     let named = reading.bottleneck.filter(|it| *it == part || Some(*it) == row);
-    let (sign, class, tone) = match (is_overloaded, named) {
+    let (words, class, tone) = match (is_overloaded, named.filter(|_| !is_story)) {
         (true, _) => (Some("overloaded"), "arch-box overloaded", Colour::Lost),
         (false, Some(_)) => (Some("bottleneck"), "arch-box bottleneck", Colour::Ink),
         (false, None) => (None, "arch-box", Colour::Soft),
     };
-    let sign = sign.map(|words| {
-        let rect = Rect::around(rect.at(0.5, 0.0).moved(0.0, -2.0), 80.0, canvas.pick(17.0, 14.0));
-        Tile::new(words).size(Size::Small).colour(tone).fill(Fill::Solid).draw(rect)
-    });
     let (head, foot) = canvas.pick((19.0, 13.0), (12.0, 9.0));
     let name = label(rect.at(0.0, 0.0).moved(8.0, head), Spot::Part(part).name());
     let has_load =
@@ -172,7 +178,7 @@ fn boxed(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
         .maybe(load)
         .child(machines::draw(reading, part, area))
         .child(tag!(g).children(notes))
-        .maybe(sign)
+        .maybe(words.map(|words| sign(layout, rect, words, tone)))
 }
 
 /// The lines at the foot of a box: its size, and what has happened to its machines. A low box has the latter only.

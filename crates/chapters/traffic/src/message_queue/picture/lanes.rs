@@ -15,14 +15,15 @@ pub fn draw(board: &Board<'_>, layout: &Layout, tiles: &mut Tiles) -> Tag {
     tag!(g).child(heading).children(lanes).children(moves)
 }
 
-/// The arrow from a key's old lane to its new one. A single arrow is named in an empty lane that it touches.
+/// The arrow from a key's old lane to its new one. A single arrow is named there, while the messages leave room.
 fn moved(board: &Board<'_>, layout: &Layout, key: Key, [from, to]: [usize; 2]) -> Tag {
-    let x = layout.canvas.pick(110.0, 68.0) + layout.canvas.pick(14.0, 5.0) * f64::from(key.0);
+    // The arrow passes between the names of the lanes and their messages.
+    let x = layout.canvas.pick(86.0, 70.0) + layout.canvas.pick(14.0, 5.0) * f64::from(key.0);
     let place = |nth| layout.lane(nth, board.lanes.len()).at(0.0, 0.62).moved(x, 0.0);
-    let empty = (from.min(to)..=from.max(to)).find(|nth| board.queue.lanes()[*nth].is_empty());
-    let words = empty.filter(|_| board.moves.len() == 1).map(|nth| {
-        let words = label(place(nth).moved(8.0, 0.0), format!("key {key} moves")).start().bold();
-        words.size(layout.canvas.pick(Size::Normal, Size::Small)).colour(colour(key))
+    let has_room = board.moves.len() == 1 && board.queue.lanes()[to].len() <= 1;
+    let words = has_room.then(|| {
+        let words = label(place(to).moved(-8.0, -6.0), format!("key {key} moves")).end().bold();
+        words.size(Size::Small).colour(colour(key)).within(x - 9.0, 2)
     });
     let arrow = arrow(Way::straight(place(from), place(to))).thick().colour(colour(key));
     tag!(g).child(arrow).maybe(words)

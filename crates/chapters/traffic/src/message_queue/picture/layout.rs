@@ -7,10 +7,14 @@ pub struct Layout {
     pub canvas: Canvas,
     pub queue: Rect,
     pub workers: Rect,
-    /// The place of dead letters and database.
+    pub dead_letters: Rect,
+    pub database: Rect,
+    /// The place of a chart. In the layout for several keys, dead letters and database stand there otherwise.
     pub bottom: Rect,
     /// The width of a message.
     pub tile: f64,
+    /// Whether it is the layout for one key.
+    pub is_small: bool,
 }
 
 impl Layout {
@@ -27,17 +31,49 @@ impl Layout {
                 Rect::new(4.0, 304.0, 332.0, 114.0),
             ),
         );
-        Layout { canvas, queue, workers, bottom, tile: canvas.pick(96.0, 66.0) }
+        let (split, indent) = canvas.pick((214.0, 228.0), (80.0, 86.0));
+        Layout {
+            canvas,
+            queue,
+            workers,
+            dead_letters: Rect { width: split, ..bottom },
+            database: Rect { x: bottom.x + indent, width: bottom.width - indent, ..bottom },
+            bottom,
+            tile: canvas.pick(96.0, 66.0),
+            is_small: false,
+        }
     }
 
-    /// Leaves queue and database the height for two keys. Returns the place that becomes free below them.
-    pub fn shorten(&mut self) -> Rect {
-        let (all, gap) = (self.bottom, self.bottom.y - self.queue.bottom());
-        let (upper, lower) = self.canvas.pick((170.0, 92.0), (130.0, 78.0));
-        (self.queue.height, self.workers.height) = (upper, upper);
-        self.bottom = Rect { y: self.queue.bottom() + gap, height: lower, ..all };
-        let y = self.bottom.bottom() + 6.0;
-        Rect { y, height: all.bottom() - y, ..all }
+    /// The layout for one key, one or two workers, and up to three lanes. No part is larger than what it holds.
+    /// On a laptop a message goes from left to right. A single lane leaves room for a chart below.
+    pub fn small(canvas: Canvas, lanes: usize, workers: usize) -> Layout {
+        let (pitch, gap) = canvas.pick((97.0, 5.0), (69.0, 3.0));
+        let height = |count: usize| pitch * count as f64 - gap;
+        // An added lane must not move the others.
+        let (top, middle) = match lanes {
+            1 => canvas.pick((129.0, 175.0), (106.0, 139.0)),
+            _ => canvas.pick((120.0, 263.0), (80.0, 182.0)),
+        };
+        let around = |x, width, height| Rect::new(x, middle - height / 2.0, width, height);
+        let (x, width) = canvas.pick((86.0, 270.0), (4.0, 214.0));
+        let queue = Rect::new(x, top, width, height(lanes));
+        let (x, width) = canvas.pick((390.0, 138.0), (236.0, 100.0));
+        let below = if lanes == 1 { 222.0 } else { 300.0 };
+        Layout {
+            canvas,
+            queue,
+            workers: around(x, width, height(workers)),
+            dead_letters: canvas.pick(
+                Rect::new(160.0, queue.bottom() + 24.0, 196.0, 82.0),
+                Rect::new(4.0, below - 10.0, 80.0, 78.0),
+            ),
+            database: canvas
+                .pick(around(558.0, 138.0, height(2)), Rect::new(90.0, below, 246.0, 68.0)),
+            bottom: canvas
+                .pick(Rect::new(10.0, 340.0, 680.0, 172.0), Rect::new(4.0, 298.0, 332.0, 120.0)),
+            tile: canvas.pick(84.0, 66.0),
+            is_small: true,
+        }
     }
 
     pub(super) fn headline(&self) -> Place {

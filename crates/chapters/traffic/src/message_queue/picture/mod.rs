@@ -36,6 +36,8 @@ pub struct Board<'a> {
     pub timers: Vec<Timer>,
     /// The message with which the producer waits.
     pub unsent: Option<Message>,
+    /// The message that the producer sends next, where the picture follows each one from the start.
+    pub next: Option<Message>,
     pub workers: Vec<Desk>,
     /// Dead letters and database, unless their place is used otherwise.
     pub database: Option<Database<'a>>,
@@ -46,8 +48,10 @@ pub struct Database<'a> {
     pub ledger: &'a Ledger,
     /// The number of keys in use.
     pub keys: u8,
-    /// Whether it stores a message's id with the charge.
-    pub has_ids: bool,
+    /// Whether it stores a message's id with the charge, where that matters.
+    pub has_ids: Option<bool>,
+    /// Whether the dead-letter queue is needed.
+    pub has_dead_letters: bool,
 }
 
 /// The time-out of a hidden message.
@@ -97,6 +101,7 @@ impl Tiles {
 pub fn draw(board: &Board<'_>, layout: &Layout) -> Tag {
     let mut tiles = Tiles::default();
     let (text, colour) = &board.headline;
+    let workers = board.workers.len();
     let headline = label(layout.headline(), text).bold().colour(*colour);
     let headline = headline.size(layout.canvas.pick(Size::Large, Size::Normal));
     tag!(g)
@@ -104,7 +109,7 @@ pub fn draw(board: &Board<'_>, layout: &Layout) -> Tag {
         .child(producer(board, layout, &mut tiles))
         .child(lanes::draw(board, layout, &mut tiles))
         .child(workers::draw(board, layout, &mut tiles))
-        .maybe(board.database.as_ref().map(|it| ledger::draw(it, layout, &mut tiles)))
+        .maybe(board.database.as_ref().map(|it| ledger::draw(it, layout, workers, &mut tiles)))
         .child(tiles.draw())
 }
 
@@ -120,9 +125,9 @@ fn producer(board: &Board<'_>, layout: &Layout, tiles: &mut Tiles) -> Tag {
             label(top.moved(20.0, 0.0), words).start().size(Size::Small).bold().colour(colour),
         );
     }
-    let at = Place::new(44.0, layout.queue.centre().y);
-    let way = Way::straight(at.moved(22.0, 0.0), layout.queue.at(0.0, 0.5).moved(-2.0, 0.0));
-    if let Some(message) = board.unsent {
+    let at = Place::new(44.0, layout.workers.centre().y);
+    let way = Way::straight(at.moved(22.0, 0.0), Place::new(layout.queue.x - 2.0, at.y));
+    if let Some(message) = board.unsent.or(board.next) {
         tiles.add(message, 1, tile(message, 68.0), Rect::around(at.moved(0.0, -46.0), 68.0, 32.0));
     }
     let waits = label(at.moved(0.0, 52.0), "waits").bold().colour(colour);

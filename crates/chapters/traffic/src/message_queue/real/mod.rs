@@ -203,11 +203,13 @@ impl Panel {
             ],
             timers: shared.timers.iter().map(timer).collect(),
             unsent: None,
+            next: None,
             workers: shared.tabs.iter().map(desk).collect(),
             database: Some(Database {
                 ledger: &shared.ledger,
                 keys: KEYS.len() as u8,
-                has_ids: true,
+                has_ids: Some(true),
+                has_dead_letters: shared.ledger.dead > 0,
             }),
         };
         let summary = format!("A queue that tabs share. Working tabs: {}.", self.open_tabs());

@@ -41,7 +41,7 @@ pub struct History {
 }
 
 impl History {
-    /// That of the last message that was not deleted in time. Without one, that of the oldest message.
+    /// That of the last message that was not deleted in time. Without one, that of the first to be received.
     pub fn of(frame: &Frame<'_, MessageQueue>) -> Option<History> {
         let troubled = frame.recent.iter().rev().find_map(|told| match told.fact {
             Fact::Visible { message }
@@ -49,7 +49,11 @@ impl History {
             | Fact::Failed { message, .. } => Some(message),
             _ => None,
         });
-        let message = troubled.or(frame.state.observer.open.first().map(|it| it.message))?;
+        let first = frame.recent.iter().find_map(|told| match told.fact {
+            Fact::Received { message, .. } => Some(message),
+            _ => None,
+        });
+        let message = troubled.or(first)?;
         let mut history = History { message, stretches: Vec::new() };
         frame.recent.iter().for_each(|told| history.read(&told.fact, told.at));
         for stretch in history.stretches.iter_mut().filter(|it| it.end.is_none()) {

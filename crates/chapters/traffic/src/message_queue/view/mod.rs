@@ -30,16 +30,15 @@ impl View for MessageQueue {
         draw(frame, &Layout::new(Canvas::of(scene.width))).into()
     }
 
-    /// The only topic is the timeline. It stands below the database, and has room only in a small system.
+    /// The only topic is a system with one key. Below a single lane stands the timeline of one message.
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
-        let Frame { model, state, .. } = *frame;
-        let is_small = model.workers <= 2 && model.keys <= 2 && state.queue.lanes().len() <= 2;
-        if !is_small || model.deadline > Span::ZERO {
+        let (model, lanes) = (frame.model, frame.state.queue.lanes().len());
+        if model.keys > 1 || model.workers > 2 || lanes > 3 || model.deadline > Span::ZERO {
             return Self::stage(frame, scene);
         }
-        let mut layout = Layout::new(Canvas::of(scene.width));
-        let below = layout.shorten();
-        draw(frame, &layout).maybe(timeline::draw(frame, layout.canvas, below)).into()
+        let layout = Layout::small(Canvas::of(scene.width), lanes, model.workers.into());
+        let timeline = timeline::draw(frame, layout.canvas, layout.bottom).filter(|_| lanes == 1);
+        draw(frame, &layout).maybe(timeline).into()
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
@@ -51,6 +50,10 @@ fn draw(frame: &Frame<'_, MessageQueue>, layout: &Layout) -> Tag {
     let Frame { model, state, .. } = *frame;
     let (totals, lanes) = (&state.totals.0, state.queue.lanes().len());
     let has_deadline = model.deadline > Span::ZERO;
+    let has_ids = model.mistake != Mistake::NotIdempotent;
+    let has_poison = state.queue.lanes().iter().flatten().any(|it| it.message.is_poison);
+    let number = state.producer.numbers[0] + 1;
+    let next = Message { serial: number, key: Key(0), number, is_poison: false };
     let board = Board {
         headline: if has_deadline { latency::headline(model, totals) } else { headline(frame) },
         queue: &state.queue,
@@ -59,11 +62,15 @@ fn draw(frame: &Frame<'_, MessageQueue>, layout: &Layout) -> Tag {
         headings: headings(frame, layout.canvas),
         timers: frame.agenda.iter().filter_map(|booked| timer(frame, booked)).collect(),
         unsent: state.producer.unsent.first().map(|(message, _)| *message),
+        next: (layout.is_small && state.producer.is_running).then_some(next),
         workers: (1..).zip(&state.workers).map(|(nth, it)| desk(frame, nth, it)).collect(),
         database: (!has_deadline).then_some(Database {
             ledger: &totals.ledger,
             keys: model.keys,
-            has_ids: model.mistake != Mistake::NotIdempotent,
+            has_ids: (!layout.is_small || !has_ids || model.work > model.timeout)
+                .then_some(has_ids),
+            has_dead_letters: totals.ledger.dead > 0
+                || has_poison && model.receive_limit().is_some(),
         }),
     };
     let svg = layout.canvas.svg(model.summary(state)).child(picture::draw(&board, layout));
@@ -162,6 +169,7 @@ fn lane(model: &MessageQueue, canvas: Canvas, nth: usize, lanes: usize) -> (Stri
         (Some((key, _)), _) => (name, hash("now", key, lanes)),
         (_, Some((key, _))) => (name, hash("was", key, lanes - 1)),
         _ if nth >= model.lanes() && keys.is_empty() => (name, ("added".to_owned(), Colour::Lost)),
+        _ if model.keys == 1 && !keys.is_empty() => (name, hash("now", Key(0), lanes)),
         _ => plain(name, &keys),
     }
 }

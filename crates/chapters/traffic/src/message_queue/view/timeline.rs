@@ -11,18 +11,22 @@ use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 
+/// The shortest axis, in seconds. It holds each stop of the story, so that no bar changes its scale.
+const SHORTEST: f64 = 11.0;
+
 pub fn draw(frame: &Frame<'_, MessageQueue>, canvas: Canvas, rect: Rect) -> Option<Tag> {
     let History { message, stretches } = History::of(frame)?;
     let (start, own) = (stretches.first()?.from, COLOURS[message.key.at()]);
     let seconds = |at: Time| at.since(start).as_secs_f64();
-    let length = seconds(stretches.iter().map(|it| it.to).max()?).max(1.0);
+    let length = seconds(stretches.iter().map(|it| it.to).max()?).max(SHORTEST);
     let (size, left) = canvas.pick((Size::Normal, 76.0), (Size::Small, 56.0));
-    let area =
-        Rect::new(rect.x + left, rect.y + 24.0, rect.width - left - 12.0, rect.height - 42.0);
+    let count = usize::from(frame.model.workers) + 1;
+    let height = (rect.height - 42.0) * count as f64 / 3.0;
+    let area = Rect::new(rect.x + left, rect.y + 24.0, rect.width - left - 12.0, height);
     let axis = TimeAxis::new(area, 0.0..length);
-    let rows = rows(&stretches, frame.model.workers);
+    let rows = rows(&stretches, frame.model.workers, message.is_poison);
     let row = |(nth, row): (usize, &Row)| {
-        let line = area.row(nth, rows.len().max(3), 4.0);
+        let line = area.row(nth, count, 4.0);
         let bar = |stretch: &Stretch| {
             let until =
                 |to: Time| axis.span(seconds(stretch.from)..seconds(to), line.y, line.height);
@@ -69,10 +73,10 @@ pub fn draw(frame: &Frame<'_, MessageQueue>, canvas: Canvas, rect: Rect) -> Opti
     Some(timeline)
 }
 
-/// The rows in use. After a failure, the back-off takes the place of the time-out.
-fn rows(stretches: &[Stretch], workers: u8) -> Vec<Row> {
+/// The rows in use. For a message that fails, the back-off takes the place of the time-out.
+fn rows(stretches: &[Stretch], workers: u8, is_poison: bool) -> Vec<Row> {
     let is_used = |row: &Row| stretches.iter().any(|it| it.row == *row);
-    let hidden = if is_used(&Row::Backoff) { Row::Backoff } else { Row::Timeout };
+    let hidden = if is_poison || is_used(&Row::Backoff) { Row::Backoff } else { Row::Timeout };
     [hidden].into_iter().chain((1..=workers).map(Row::Worker).filter(is_used)).collect()
 }
 

@@ -1,0 +1,112 @@
+//! What a stop of the story adds to the diagram: a sign on each new part, and the figures of each phase side by side.
+
+use super::heading::{self, Shown};
+use super::layout::{FRONT, Layout};
+use super::places::sign;
+use super::reading::Reading;
+use crate::architecture::gauges::Tally;
+use crate::architecture::guide::DESIGNS;
+use crate::architecture::parts::Part;
+use lab_kit::measure::numbers::{large, percentage, rounded};
+use widgets::diagram::{Colour, Fill, Rect, Size, arrow, label};
+use widgets::tag;
+use widgets::tag::Tag;
+use widgets::way::Way;
+
+/// What a design of the story has that the one before it lacks.
+#[derive(Clone, Copy)]
+pub struct Change {
+    title: &'static str,
+    /// The part that was the bottleneck before.
+    relieved: Part,
+    signs: &'static [(Part, &'static str)],
+}
+
+impl Change {
+    /// That of a topic, if it is one of [`DESIGNS`].
+    pub fn of(topic: &str) -> Option<Change> {
+        use Part::{Balancer, Cache, Cdn, Database, Queue, Server, Worker};
+        const CHANGES: [(Part, &[(Part, &str)]); DESIGNS.len()] = [
+            (Server, &[]),
+            (Server, &[(Balancer, "new"), (Server, "three new")]),
+            (Database, &[(Cache, "new")]),
+            (Server, &[(Cdn, "new")]),
+            (Server, &[(Queue, "new"), (Worker, "new")]),
+            (Database, &[(Database, "new shard")]),
+            (Database, &[(Database, "new replicas")]),
+        ];
+        let nth = DESIGNS.iter().position(|it| *it == topic)?;
+        let (relieved, signs) = CHANGES[nth];
+        Some(Change { title: DESIGNS[nth], relieved, signs })
+    }
+}
+
+pub fn draw(reading: &Reading<'_>, layout: &Layout, change: Change) -> Tag {
+    let (canvas, ended) = (layout.canvas, &reading.state.gauges.0.phases);
+    let count = if canvas.is_wide && reading.design.replicas > 0 { 3 } else { 2 };
+    // A phone has room for the latest two phases.
+    let first = (ended.len() + 1).saturating_sub(count);
+    let row = canvas.pick(Rect::new(4.0, 2.0, 690.0, 88.0), Rect::new(1.0, 1.0, 338.0, 58.0));
+    let gap = canvas.pick(24.0, 12.0);
+    let mut group = tag!(g);
+    for nth in first..=ended.len() {
+        let rect = row.column(nth - first, count, gap);
+        let way = Way::straight(rect.at(0.0, 0.5).moved(2.0 - gap, 0.0), rect.at(0.0, 0.5));
+        let card = phase(reading, layout, change, nth, rect);
+        group = group.child(card.maybe((nth > first).then(|| arrow(way))));
+    }
+    for (part, words) in change.signs {
+        let lift = if FRONT.contains(part) { canvas.pick(6.0, 0.0) } else { 0.0 };
+        let rect = layout.of(*part);
+        group = group.child(sign(layout, Rect { y: rect.y - lift, ..rect }, words, Colour::Ok));
+    }
+    group.maybe(canvas.is_wide.then(|| heading::load(reading, layout, false)))
+}
+
+/// The figures at the end of a phase. Those of the present phase are the latest.
+fn phase(reading: &Reading<'_>, layout: &Layout, change: Change, nth: usize, rect: Rect) -> Tag {
+    let (design, canvas) = (reading.design, layout.canvas);
+    let tally = reading.state.gauges.0.phases.get(nth).unwrap_or(reading.tally);
+    let is_doubled = nth > 0 && design.spike > 1;
+    let users = design.users as f64 * if is_doubled { f64::from(design.spike) } else { 1.0 };
+    let title = match nth {
+        0 => change.title,
+        _ if is_doubled => "The users double",
+        1 => "A machine dies",
+        _ => "Its replica takes over",
+    };
+    let mut size = [&large(users), " users"].concat();
+    if nth == 0 && canvas.is_wide {
+        size += &[", $", &rounded(design.cost(design.servers.into())), " a month"].concat();
+    }
+    let colour = match nth {
+        _ if tally.failed > 0 => Colour::Lost,
+        1 => Colour::Wait,
+        _ => Colour::Ok,
+    };
+    let detail = match tally.bottleneck(design) {
+        _ if nth == 0 => busy(reading, tally, change.relieved),
+        Some((part, _)) if is_doubled => busy(reading, tally, part),
+        _ => {
+            let colour = if tally.failed_writes > 0 { Colour::Lost } else { Colour::Ink };
+            (percentage(tally.failed_share_of_writes()), "of writes fail".into(), colour)
+        }
+    };
+    let figure = |right, shown| {
+        heading::figure(layout, Rect::around(rect.at(right, 0.735), 0.0, rect.height * 0.47), shown)
+    };
+    let title = label(rect.at(0.5, 0.16), title).bold().colour(colour);
+    tag!(g, class: "arch-phase")
+        .child(rect.draw(Fill::Outline.class(colour), 8.0))
+        .child(title.size(canvas.pick(Size::Large, Size::Small)))
+        .child(label(rect.at(0.5, 0.37), size).size(Size::Small))
+        .child(figure(0.23, heading::answered_lately(tally)))
+        .child(figure(0.7, detail))
+}
+
+/// The utilisation of a part.
+fn busy(reading: &Reading<'_>, tally: &Tally, part: Part) -> Shown {
+    let load = tally.utilisation(reading.design, part);
+    let colour = if load > 0.99 { Colour::Lost } else { Colour::Ink };
+    (percentage(load), [part.name(), " load"].concat(), colour)
+}
