@@ -77,6 +77,8 @@ fn policy(html: &str) -> Result<String> {
         "default-src 'none'",
         &format!("script-src 'self' 'wasm-unsafe-eval'{}", digests("script")?),
         "worker-src 'self'",
+        // The page for teachers shows a lab in a frame.
+        "frame-src 'self'",
         // Files come from this site alone. WebSockets may lead anywhere: to a companion on the reader's
         // machine, and to whatever address a reader types, which no list can hold. By the letter of CSP
         // level 3 `ws:` would match requests over HTTP as well. Chromium takes it for WebSockets alone, and

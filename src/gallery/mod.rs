@@ -1,4 +1,4 @@
-//! The gallery: a search, where to start, and every lab by chapters in the order of learning.
+//! The gallery: a search, three ways in, and every lab by chapters in the order of learning.
 
 mod thumb;
 
@@ -60,27 +60,29 @@ impl Component for Gallery {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let chapters =
             (1..).zip(LEVELS).filter_map(|(number, level)| self.chapter(ctx, number, level));
-        let terms = tag!(a, href: Route::Terms.write()).text("All terms, each in one sentence");
-        let numbers = tag!(a, href: Route::Numbers.write()).text("Check our numbers");
+        let terms = link(&Route::Terms, "All terms, each in one sentence");
+        let numbers = link(&Route::Numbers, "Check our numbers");
         let footer = tag!(div, class: "row onwards")
             .child(terms)
             .child(numbers)
             .child(html! { <KeepAll /> });
         let main = tag!(main, class: "gallery", id: "main")
             .child(self.hero(ctx))
+            .maybe(self.search.is_empty().then(path))
             .child(tag!(div, class: "chapters").children(chapters))
             .child(modes())
             .child(footer);
-        tag!(div).child(masthead(None, vec![])).child(main).into()
+        let lists = vec![link(&Route::Terms, "Terms"), link(&Route::Numbers, "Numbers")];
+        tag!(div).child(masthead(None, lists)).child(main).into()
     }
 }
 
 impl Gallery {
-    /// What this is, the search, the first lab whose story is still to be seen, and the lab at which the path
-    /// ends. These labs give way to what a search finds.
+    /// What this is, the search, the ways in, and the first lab whose story is still to be seen. Ways and lab
+    /// give way to what a search finds.
     fn hero(&self, ctx: &Context<Self>) -> Tag {
         let lead = tag!(p, class: "lead").text(
-            "Raft, consistent hashing, two-phase commit, CAP, Merkle trees: each lab runs one system. \
+            "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. \
              Follow its story, crash its servers, and search it for errors.",
         );
         let search = tag!(input, "type": "search", "aria-label": "Search the labs", placeholder: "Search: quorum, B-tree, lock …")
@@ -91,15 +93,12 @@ impl Gallery {
             count if count == LABS.len() => format!("{count} labs, in the order of learning"),
             count => format!("{count} of {} labs", LABS.len()),
         };
-        let last = LABS.last().filter(|_| self.search.is_empty());
-        let goal =
-            last.map(|lab| card(lab, false, None).child(tag!(em).text("Where the path ends")));
         let words = tag!(div, class: "hero-text")
             .child(tag!(h1).text("Play with a distributed system. Break it. Prove it."))
             .child(lead)
             .child(search)
             .child(tag!(p, class: "empty", role: "status").text(count))
-            .maybe(goal);
+            .maybe(self.search.is_empty().then(ways));
         let next = LABS.iter().position(|lab| !Progress::of(lab.card.slug).has(progress::STORY));
         let call = if next.unwrap_or(0) == 0 { "Start here" } else { "Go on here" };
         let start =
@@ -119,19 +118,55 @@ impl Gallery {
         let head = tag!(div).child(tag!(h2).text(format!("{number}. {}", level.name))).child(
             tag!(p, class: "empty").text(["Afterwards you know ", level.afterwards, "."].concat()),
         );
-        let chapter = tag!(section, class: "chapter").key(level.name).child(head);
+        let chapter = tag!(section, class: "chapter", id: format!("chapter-{number}"))
+            .key(level.name)
+            .child(head);
         (!cards.is_empty()).then(|| chapter.child(tag!(div, class: "cards").children(cards)))
     }
 }
 
+fn link(route: &Route, text: &'static str) -> Tag {
+    tag!(a, href: route.write()).text(text)
+}
+
+/// A way for each kind of reader.
+fn ways() -> Tag {
+    let learn = tag!(a, href: "#path").text("Learn");
+    let interview = link(&Route::Interview, "Prepare for an interview");
+    let way = |link: Tag, what: &'static str| tag!(li).child(link).text(what);
+    tag!(ul, class: "ways")
+        .child(way(learn, "The whole path, from one shard to a whole system."))
+        .child(way(interview, "A plan of seven days, and cards to print."))
+        .child(way(
+            link(&Route::Teach, "Teach"),
+            "Embed a lab, set a task, and judge the solutions.",
+        ))
+}
+
+/// The chapters as links, and the lab at which the path ends.
+fn path() -> Tag {
+    let mut chapters = tag!(ol);
+    for (number, level) in (1_u32..).zip(LEVELS) {
+        let link = tag!(a, href: format!("#chapter-{number}")).text(level.name);
+        chapters = chapters.child(tag!(li).child(link));
+    }
+    let goal =
+        LABS.last().map(|lab| card(lab, false, None).child(tag!(em).text("Where the path ends")));
+    tag!(nav, class: "path beside", id: "path", "aria-label": "Chapters")
+        .child(chapters)
+        .maybe(goal)
+}
+
 /// What one can do in a lab, in a few words each.
 fn modes() -> Tag {
-    const MODES: [(&str, &str); 6] = [
+    const MODES: [(&str, &str); 8] = [
         ("Story", "A few moments of real runs, each with one sentence."),
         ("Play", "Step forward and back. Crash a server, and see which promise the system breaks."),
         ("Check", "Search every order of events. The shortest failure comes back as a run."),
         ("Many runs", "Repeat a run thousands of times, and compare the result with the formula."),
         ("For real", "Let real threads and sockets do the same, and compare them with the model."),
+        ("Practice", "Solve a challenge, or set a task for others."),
+        ("Lesson", "Read when to use it, what can go wrong, and the interview card."),
         ("Copy link", "The address is a link to the exact moment that you see."),
     ];
     let mode = |(name, what)| tag!(div).child(tag!(dt).text(name)).child(tag!(dd).text(what));
@@ -151,18 +186,20 @@ fn done(lab: &Listing) -> Option<String> {
     }
 }
 
-/// One lab: its picture, its name, its question. A large card has a call.
-fn card(lab: &'static Listing, is_live: bool, call: Option<&'static str>) -> Tag {
+/// One lab: its picture, its name, its question, the minutes of its story. A large card has a call.
+pub fn card(lab: &'static Listing, is_live: bool, call: Option<&'static str>) -> Tag {
     // The picture of the other theme is not displayed, and so it is not loaded.
     let picture = |theme: &'static str| tag!(img, class: theme, loading: "lazy", alt: "", src: ["cards/", lab.card.slug, "-", theme, ".webp"].concat());
     let live = THUMB.here().filter(|_| is_live).map(|draw| draw(ThumbProps { lab: LabRef(lab) }));
     let thumb = tag!(div, class: "thumb", "aria-hidden": "true", title: lab.picture)
         .children(["light", "dark"].map(picture));
+    let minutes =
+        labs::minutes::of(lab).map(|minutes| tag!(i).text(format!("{minutes} min story")));
     tag!(a, class: call.map_or("card", |_| "card large"), href: Route::lab(lab.card.slug).write())
         .key(lab.card.slug)
         .child(thumb.maybe(live))
         .child(tag!(b).text(lab.card.title))
-        .child(tag!(span).text(lab.card.question))
+        .child(tag!(span).text(lab.card.question).text(" ").maybe(minutes))
         .maybe(done(lab).map(|done| tag!(small, class: "tone-ok").text(done)))
         .child(tag!(span, class: "button", hidden: call.is_none()).text(call))
 }

@@ -11,6 +11,7 @@ use crate::shell::masthead::message;
 use crate::shell::route::Route;
 use crate::terms::TERMS_PAGE;
 use crate::ui::lab_ref::LabRef;
+use crate::ways::WAYS_PAGE;
 use gloo::events::EventListener;
 use lab_kit::view::lazy::{Coming, Draw};
 use lab_kit::{Chunk, Listing, Missing};
@@ -26,7 +27,7 @@ pub struct App {
     /// That lab must not write its old link over the new one.
     unshown: Cell<Option<String>>,
     visit: u32,
-    /// Why the list of terms or numbers is not here, where it was wanted in vain.
+    /// Why a page that shows no lab is not here, where it was wanted in vain.
     missing: Option<Missing>,
     _listeners: [EventListener; 2],
 }
@@ -35,7 +36,7 @@ pub struct App {
 pub enum AppMsg {
     /// The address has changed, by a person or a link.
     Moved,
-    /// The list of terms or numbers is here, or cannot be loaded.
+    /// A page that shows no lab is here, or cannot be loaded.
     List(Option<Missing>),
 }
 
@@ -85,6 +86,8 @@ impl Component for App {
             (Route::Gallery, _) => html! { <Gallery /> },
             (Route::Terms, _) => self.list("Terms", &TERMS_PAGE),
             (Route::Numbers, _) => self.list("Numbers", &NUMBERS_PAGE),
+            (Route::Interview | Route::Cards, _) => self.list("Interview", &WAYS_PAGE),
+            (Route::Teach, _) => self.list("Teach", &WAYS_PAGE),
             (Route::Lab { link, embed, many, real, guide, tab, .. }, Some(lab)) => {
                 let (link, many, real) = (link.clone(), many.clone(), real.clone());
                 let (is_embed, embed, visit) = (embed.is_some(), embed.clone(), self.visit);
@@ -128,11 +131,12 @@ impl Component for App {
 }
 
 impl App {
-    /// Loads the list of terms or numbers, where it is wanted and not here.
+    /// Loads a page that shows no lab, where it is wanted and not here.
     fn fetch_list(&self, ctx: &Context<Self>) {
         let page = match self.route {
             Route::Terms => &TERMS_PAGE,
             Route::Numbers => &NUMBERS_PAGE,
+            Route::Interview | Route::Cards | Route::Teach => &WAYS_PAGE,
             _ => return,
         };
         if page.here().is_none() {
@@ -164,7 +168,7 @@ impl App {
             (Some(draw), _) => draw(()),
             (None, None) => message(None, title, "Loading…".to_owned(), None),
             (None, Some(why)) => {
-                let what = ["The list could not be loaded: ", &why.to_string(), "."].concat();
+                let what = ["This page could not be loaded: ", &why.to_string(), "."].concat();
                 message(None, title, what, None)
             }
         }

@@ -11,6 +11,12 @@ pub enum Route {
     Terms,
     /// The labs' numbers beside those of their sources.
     Numbers,
+    /// The plan of seven days before an interview.
+    Interview,
+    /// The interview cards of all labs.
+    Cards,
+    /// What a teacher can do.
+    Teach,
     /// One lab.
     Lab {
         /// Which lab.
@@ -58,6 +64,12 @@ pub const QUESTION: &str = "question=";
 const TERMS: &str = "terms";
 /// The path of the list of numbers.
 const NUMBERS: &str = "numbers";
+/// The path of the plan before an interview.
+const INTERVIEW: &str = "interview";
+/// The path of the interview cards.
+const CARDS: &str = "interview/cards";
+/// The path of the page for teachers.
+const TEACH: &str = "teach";
 /// The flag of a frame, and the key of its options.
 const EMBED: &str = "embed";
 /// The key of what is measured over many runs.
@@ -86,6 +98,9 @@ impl Route {
             _ if path.is_empty() => Route::Gallery,
             _ if path == TERMS => Route::Terms,
             _ if path == NUMBERS => Route::Numbers,
+            _ if path == INTERVIEW => Route::Interview,
+            _ if path == CARDS => Route::Cards,
+            _ if path == TEACH => Route::Teach,
             Some(slug) if !slug.contains('/') => {
                 let parts = query.split('&').filter(|part| !part.is_empty());
                 let (of_page, link): (Vec<_>, Vec<_>) = parts.partition(|part| is_of_page(part));
@@ -122,6 +137,9 @@ impl Route {
             Route::Gallery => "#/".to_owned(),
             Route::Terms => ["#/", TERMS].concat(),
             Route::Numbers => ["#/", NUMBERS].concat(),
+            Route::Interview => ["#/", INTERVIEW].concat(),
+            Route::Cards => ["#/", CARDS].concat(),
+            Route::Teach => ["#/", TEACH].concat(),
             Route::Unknown(path) => format!("#/{path}"),
             Route::Compare { slug, left, right, many } => {
                 let (left, right) = (wrapped(left), wrapped(right));
@@ -218,6 +236,9 @@ mod tests {
             Route::Gallery,
             Route::Terms,
             Route::Numbers,
+            Route::Interview,
+            Route::Cards,
+            Route::Teach,
             lab("", None),
             lab("", Some("")).guided("story=3".to_owned()),
             lab("seed=1", None).guided("task=a.b".to_owned()),

@@ -88,6 +88,20 @@ test("under a sub-path, a lab's page loads that lab alone, and its search what i
   await close();
 });
 
+test("the pages for an interview come on demand, and all cards come without their labs", async () => {
+  const { page, complaints, close } = await open(browser);
+  const asked = chunksAskedBy(page);
+  await page.goto(`${site}#/`);
+  await page.locator(".hero .live svg").first().waitFor();
+  assert.ok(!asked.has(own("page-ways")));
+  await page.getByRole("link", { name: "Prepare for an interview" }).click();
+  await page.getByRole("link", { name: "All interview cards" }).click();
+  await page.locator(".interview-cards article").nth(slugs.length - 1).waitFor();
+  assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
 test("a lab that does not come says so in place, and comes when it is asked for again", async () => {
   const { page, close } = await open(browser);
   await page.route(`**/${OWN}`, (route) => route.abort());

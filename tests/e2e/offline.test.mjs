@@ -96,12 +96,28 @@ test("one button keeps all labs and their search, or says why it cannot", async 
   await close();
 });
 
+test("the page for teachers keeps all labs, and then shows its frame offline", async () => {
+  const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
+  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  await visit(page, host.url);
+  await page.getByRole("link", { name: "Teach", exact: true }).click();
+  await page.locator(".teach").waitFor();
+  await keepAll(page);
+  await page.getByText(KEPT).waitFor();
+  await host.close();
+  await page.reload();
+  await page.frameLocator("iframe").locator(".fit svg").first().waitFor();
+  await close();
+});
+
 test("without service workers there is no button", async () => {
   const { page, close } = await open(browser);
   await page.addInitScript(() => delete Navigator.prototype.serviceWorker);
   await page.goto(companion);
   await page.locator("a.card").first().waitFor();
   assert.equal(await page.getByRole("button", { name: "Keep all labs offline" }).count(), 0);
+  await page.getByRole("link", { name: "Teach", exact: true }).click();
+  await page.getByText("This browser cannot keep the labs here").waitFor();
   await close();
 });
 

@@ -12,8 +12,8 @@ lab_kit::chapter! {
     title: "Transactions",
     afterwards: "why a transaction over several services can block, and what each way out costs",
     labs: [
-        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ tcspec model checker counterexample refinement disjunct symmetry",
         two_phase_commit::TwoPhaseCommit => "2pc 2 phase xa atomic blocked in doubt presumed abort forced write write-ahead log postgresql",
+        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ tcspec model checker counterexample refinement disjunct symmetry",
         three_phase_commit::ThreePhaseCommit => "3pc 3 phase pre-commit partition",
         saga::Saga => "compensation microservices orchestration choreography idempotency key isolation tombstone transactional outbox",
         commit_race::CommitRace => "two-phase three-phase commit",

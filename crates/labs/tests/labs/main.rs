@@ -7,6 +7,7 @@ mod coverage;
 mod grids;
 mod guides;
 mod intake;
+mod minutes;
 mod numbers;
 mod play;
 mod promises;
@@ -31,6 +32,7 @@ fn main() {
         grids::tests(),
         guides::tests(),
         intake::tests(),
+        minutes::tests(),
         numbers::tests(),
         play::tests(),
         promises::tests(),

@@ -208,3 +208,12 @@ fn a_lucky_repair_gets_the_link_of_the_run_that_missed() {
     // Actions fit the timing of one run.
     assert_eq!(faultline(&["judge", &address(TASK, SOLUTION), "--json"], b"").json()["seeds"], 1);
 }
+
+#[test]
+fn the_page_for_teachers_shows_what_the_command_prints() {
+    use labs::teaching as shown;
+    let task = format!("https://example.org/#/lab/{}?task={}", shown::LAB, shown::TASK);
+    let done = faultline(&["judge", &format!("{task}&{}", shown::SOLUTION)], b"");
+    assert_eq!((done.code, done.out.as_str()), (Some(0), shown::VERDICT));
+    assert_eq!(faultline(&["judge", &task], b"").code, Some(1), "the task is open at its start");
+}

@@ -1,0 +1,50 @@
+//! The minutes on the front page are what the stories take.
+//!
+//! A stop takes as long as it plays, or as long as its sentence takes to read if that is longer. A reader also
+//! looks at each stop's last picture, and reads the ending. The sum is rounded to whole minutes.
+
+use lab_kit::Entry;
+use lab_kit::guide::{Schedule, Stop};
+
+tests! {
+    all_labs: minutes_are_current;
+}
+
+const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/minutes/table.rs");
+
+/// The allowance for a look at a stop's last picture.
+const LOOKING_MS: f64 = 10_000.0;
+/// The allowance for the ending, with its three points to remember.
+const ENDING_MS: f64 = 30_000.0;
+
+/// How long the last of these stops takes.
+fn stop_ms(entry: &Entry, stops: &[Stop]) -> f64 {
+    let (mut run, directions) = Stop::reach_directed(entry, stops).expect("the stop is reached");
+    let last = run.playhead().step;
+    run.seek(directions.first).expect("the run is deterministic");
+    let playing_ms = Schedule::new(&mut run, last, &directions).length_ms();
+    playing_ms.max(directions.reading_ms) + LOOKING_MS
+}
+
+fn minutes(entry: &Entry) -> u32 {
+    let story = entry.guide.story;
+    let stops_ms: f64 = (1..=story.len()).map(|count| stop_ms(entry, &story[..count])).sum();
+    let seconds = (stops_ms + ENDING_MS) / 1e3;
+    note!("{}: {seconds:.0} s", entry.card.slug);
+    (seconds / 60.0).round() as u32
+}
+
+fn minutes_are_current() -> Result<(), String> {
+    const COMMAND: &str = "UPDATE_MINUTES=1 cargo test -p labs --test labs minutes";
+    let row = |entry: &Entry| format!("    {}, // {}\n", minutes(entry), entry.card.slug);
+    let rows = labs::entries().map(row).collect::<Vec<_>>().concat();
+    let table = format!("// Written by `{COMMAND}`.\n&[\n{rows}]\n");
+    if std::env::var_os("UPDATE_MINUTES").is_some() {
+        return std::fs::write(TABLE, table).map_err(|why| why.to_string());
+    }
+    let listed = std::fs::read_to_string(TABLE).expect("the table can be read");
+    match table.lines().zip(listed.lines()).find(|(new, old)| new != old) {
+        None if !listed.is_empty() => Ok(()),
+        differing => Err(format!("the table is out of date: {differing:?}. {COMMAND} writes it")),
+    }
+}

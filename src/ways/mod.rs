@@ -1,0 +1,38 @@
+//! The ways in beside the path: a plan for an interview, all interview cards, and a page for teachers.
+//!
+//! They share one chunk, because each chunk adds its name and its digest to every first visit.
+
+mod cards;
+mod plan;
+mod teach;
+
+use crate::shell::masthead::masthead;
+use crate::shell::route::Route;
+use crate::shell::{browser, styles};
+use lab_kit::view::lazy::Draw;
+use lab_kit::{Chunk, chunk};
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+const STYLE: &str = include_str!("../../style/ways.css");
+
+/// The three pages, which come when one of them is wanted.
+pub static WAYS_PAGE: Chunk<Draw<()>> = chunk!(page_ways: Draw<()> = draw);
+
+fn draw((): ()) -> Html {
+    styles::adopt(STYLE);
+    let (title, content) = match Route::read(&browser::fragment()) {
+        Route::Cards => ("Interview cards", cards::cards()),
+        Route::Teach => ("Teach with Faultline", teach::teach()),
+        _ => ("Prepare for an interview", plan::plan()),
+    };
+    gloo::utils::document().set_title(&[title, " · Faultline"].concat());
+    let main = tag!(main, class: "way", id: "main").child(tag!(h1).text(title)).child(content);
+    tag!(div).key(title).child(masthead(None, vec![])).child(main).into()
+}
+
+/// The sentences below a page's title.
+fn lead(text: &'static str) -> Tag {
+    tag!(p, class: "lead").text(text)
+}
