@@ -108,7 +108,7 @@ fn Frame(FrameProps { address, title }: &FrameProps) -> Html {
         let listener = EventListener::new(&browser::window(), "message", move |event| {
             let data = event.unchecked_ref::<MessageEvent>().data();
             let sent = Reflect::get(&data, &"faultlineHeight".into()).unwrap_or_default();
-            if let Some(pixels) = sent.as_f64() {
+            if let Some(pixels) = sent.as_f64().filter(|pixels| *pixels > 0.0) {
                 setter.set(Some(pixels as u32));
             }
         });

@@ -129,6 +129,7 @@ test("the teacher's examples work: the frame, the task, the solution and its ver
   const frame = page.frameLocator("iframe");
   await frame.getByRole("button", { name: /^Next/ }).click();
   await until(() => frame.locator("html").evaluate((root) => Math.abs(root.offsetHeight - innerHeight) <= 1));
+  assert.ok((await page.locator("iframe").boundingBox()).height > 300);
   const framed = (await page.locator("iframe").getAttribute("src")).split("#")[1];
   assert.ok((await page.getByLabel("The code of the frame").innerText()).includes(framed.replace("&", "&amp;")));
   const [, solution] = (await page.getByLabel("The command").innerText()).split("'");
