@@ -201,14 +201,14 @@ impl Step<'_, '_> {
         };
         if secret.token.is_some() {
             self.state.bearer.loot[0] = Some(secret);
-            return self.tell(Fact::Learned("Alice’s token in the log of Photos"));
+            return self.leak(Message::Read(Alice), "Alice’s token in the log of Photos");
         }
         // The password's age counts from its first theft.
         if self.state.bearer.loot[0].is_none() {
             self.state.bearer.loot[0] = Some(secret);
             self.cx.after(self.lifetime(), Event::Outlast);
         }
-        self.tell(Fact::Learned("Alice’s password in the log of Photos"));
+        self.leak(Message::Read(Alice), "Alice’s password in the log of Photos");
     }
 
     fn present(&mut self, secret: Secret) {

@@ -189,8 +189,7 @@ impl Lab for Login {
             "Can Mallory get past the checks, with any number of moves made from what she knows?",
         ),
     };
-    const PICTURE: &'static str =
-        "A browser, two sites and an attacker, each with the secrets that it holds.";
+    const PICTURE: &'static str = "A sequence diagram of a browser, two sites and an attacker, with the secrets that each message carries.";
     const KNOBS: &'static [Knob] = Login::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("login", &["code flow", "password", "token", "single sign-on"]),

@@ -110,7 +110,6 @@ impl Step<'_, '_> {
     }
 
     pub fn receive_in_flow(&mut self, cause: Person, message: Message) {
-        self.state.record.0.arrive(cause, message);
         let mut ends_move = false;
         match message {
             Message::Begin => {
@@ -168,7 +167,7 @@ impl Step<'_, '_> {
             let known = &mut self.state.flow.known;
             known.state |= request.state == Some(Alice);
             known.challenge |= request.challenge == Some(Alice);
-            self.tell(Fact::Learned("the address of the request"));
+            self.leak(Message::Redirect(request), "the address of the request");
         }
     }
 
@@ -178,7 +177,7 @@ impl Step<'_, '_> {
             let known = &mut self.state.flow.known;
             known.code = true;
             known.state |= response.state == Some(Alice);
-            self.tell(Fact::Learned("the address of the response, with Alice’s code"));
+            self.leak(Message::Respond(response), "the address of the response, with Alice’s code");
         }
         if is_ambush {
             let verifier = self.state.flow.knows_verifier(self.lab).then_some(Alice);

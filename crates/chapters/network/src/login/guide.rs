@@ -6,20 +6,52 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
-use lab_kit::guide::Look::{Law, Stage};
+use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
+
+/// The topic whose picture leaves out the state and Mallory.
+pub(super) const CODE_ALONE: &str = "code";
+/// The topic whose picture leaves out the state.
+pub(super) const PKCE_ALONE: &str = "pkce";
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("password"), Said("shows the album to Mallory")],
+        &[
+            From("password&cues="),
+            Said("sends her password"),
+            Skip,
+            Said("shows the album to Alice"),
+            Do("steal"),
+            Do("replay stolen"),
+            Said("shows the album to Mallory"),
+            Main,
+            Clock(4.0),
+            Said("would have expired"),
+            Events,
+            Do("replay stolen"),
+            Said("shows the album to Mallory"),
+        ],
         Stage,
         "Alice sends her password with each request. One request lands in a log. Mallory reads the log, and now has \
          a secret that never expires.",
     ),
     Stop::new(
-        &[From("token"), Said("refuses Mallory")],
+        &[
+            From("token&cues="),
+            Said("sends her password"),
+            Skip,
+            Said("shows the album to Alice"),
+            Do("steal"),
+            Do("replay stolen"),
+            Said("shows the album to Mallory"),
+            Clock(3.0),
+            Said("expires"),
+            Events,
+            Do("replay stolen"),
+            Said("refuses Mallory"),
+        ],
         Stage,
         "Now only Accounts sees the password. It signs a token that lives 10 seconds. Mallory steals the token too, \
          but it works only until it expires.",
@@ -32,7 +64,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[From("code-flow&leak=nothing&pkce=off"), Said("Alice is logged in")],
-        Stage,
+        Topic(CODE_ALONE),
         "How does a site get the token? In OAuth’s code flow, Accounts sends the browser back with a one-time code in \
          the address. Photos trades it for the token.",
     ),
@@ -44,6 +76,8 @@ const STORY: &[Stop] = &[
             Do("authorize none"),
             Said("issues Mallory"),
             Do("lure mallory mallory"),
+            Said("Photos refuses"),
+            Main,
             Judged(LURE_REFUSED),
         ],
         Stage,
@@ -57,8 +91,15 @@ const STORY: &[Stop] = &[
          code to Photos first. She is logged in as Alice.",
     ),
     Stop::new(
-        &[From("stolen-code&pkce=s256-guarded"), Said("Mallory’s browser shows")],
-        Stage,
+        &[
+            From("stolen-code&pkce=s256-guarded"),
+            Said("Alice begins"),
+            Skip,
+            Said("Accounts refuses"),
+            Main,
+            Said("Mallory’s browser shows"),
+        ],
+        Topic(PKCE_ALONE),
         "PKCE: Photos makes a secret verifier for each login. Accounts binds the code to its hash, the challenge. \
          Mallory’s login has another verifier, and fails.",
     ),

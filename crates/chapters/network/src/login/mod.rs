@@ -10,6 +10,7 @@ mod fact;
 mod flow;
 mod grids;
 mod guide;
+mod history;
 #[cfg(any(feature = "view", test))]
 mod jwt;
 mod knobs;

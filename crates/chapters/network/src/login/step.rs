@@ -1,6 +1,7 @@
 //! One step of the model: its parameters, its state, and its ways to send and to report.
 
 use super::fact::Fact;
+use super::history::Line;
 use super::knobs::Login;
 use super::message::{Event, Message, Person};
 use super::state::State;
@@ -22,7 +23,16 @@ pub struct Step<'a, 'b> {
 impl Step<'_, '_> {
     pub fn tell(&mut self, fact: Fact) {
         self.state.record.0.note(fact);
+        let is_attack = self.state.is_attacking;
+        self.cx.record(|_| self.state.record.0.history.note(fact, is_attack));
         self.cx.tell(fact);
+    }
+
+    /// Reports what Mallory has read of a message: in an address, or in the log of Photos.
+    pub fn leak(&mut self, message: Message, what: &'static str) {
+        let origin = self.state.bearer.logged.map(|secret| secret.origin);
+        self.keep(Line::Leaked { message, origin });
+        self.tell(Fact::Learned(what));
     }
 
     pub fn send(&mut self, cause: Person, message: Message) {
@@ -31,13 +41,25 @@ impl Step<'_, '_> {
             (_, Message::Callback { .. }) => SLOW_HOP,
             _ => HOP,
         };
+        let secret = match message {
+            Message::Read(by) => self.state.bearer.sent[by as usize],
+            _ => None,
+        };
+        let origin = secret.map(|secret| secret.origin);
+        self.keep(Line::Sent { cause, message, origin, is_served: false });
         self.cx.after_once(wait, Event::Arrive { cause, message });
     }
 
     /// Begins a move of Mallory. An ambush may come while another move is under way, and ends that one.
     pub fn attack(&mut self, message: Message) {
         self.cx.cancel_where(|event| matches!(event, Event::Arrive { cause: Person::Mallory, .. }));
-        self.state.is_attacking = true;
+        if std::mem::replace(&mut self.state.is_attacking, true) {
+            self.cx.record(|_| self.state.record.0.history.withdraw());
+        }
         self.send(Person::Mallory, message);
+    }
+
+    fn keep(&mut self, line: Line) {
+        self.cx.record(|_| self.state.record.0.history.add(line));
     }
 }

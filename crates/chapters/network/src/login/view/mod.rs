@@ -1,27 +1,27 @@
-//! The picture: Alice's browser above, the two sites in the middle, Mallory below, and the secrets that each holds.
+//! The picture: a sequence diagram of Alice's browser, the two sites and Mallory.
 //!
-//! `flow` and `bearer` describe a frame as a board. `boxes` and `wires` draw it.
+//! `rows` reads the history as arrows and notes, whose parts are the `piece`s. `sequence` draws them.
 
-mod bearer;
-mod board;
-mod boxes;
-mod flow;
-mod layout;
-mod wires;
+mod piece;
+mod rows;
+mod sequence;
+#[cfg(test)]
+mod tests;
 
 use super::Login;
-use super::message::Person;
+use super::guide::{CODE_ALONE, PKCE_ALONE};
+use super::message::{Node, Person};
 use super::real::REAL;
-use board::colour;
 use kernel::Frame;
 use lab_kit::view::{Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
-use layout::Layout;
+use piece::colour;
 use widgets::diagram::{Canvas, Colour};
 use yew::Html;
 
 impl View for Login {
+    const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("Alice", colour(Person::Alice)), ("Mallory", colour(Person::Mallory))];
     const POSTER: usize = 7;
@@ -31,20 +31,20 @@ impl View for Login {
     }
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let canvas = Canvas::of(scene.width);
-        let layout = Layout::of(canvas);
-        let board = if frame.model.is_code_flow() {
-            flow::board(frame, canvas)
-        } else {
-            bearer::board(frame, canvas)
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let (lab, canvas) = (frame.model, Canvas::of(scene.width));
+        let rows = rows::of(frame, lab.state && ![CODE_ALONE, PKCE_ALONE].contains(&topic));
+        let parties: &[Node] = match topic {
+            _ if !lab.is_code_flow() && !lab.has_tokens() => {
+                &[Node::Alice, Node::Photos, Node::Mallory]
+            }
+            CODE_ALONE => &[Node::Alice, Node::Photos, Node::Accounts],
+            _ => &[Node::Alice, Node::Photos, Node::Accounts, Node::Mallory],
         };
-        canvas
-            .svg(frame.model.summary(frame.state))
-            .child(boxes::alice(&layout, &board))
-            .child(boxes::site(&layout, layout.photos, &board.photos))
-            .child(boxes::site(&layout, layout.accounts, &board.accounts))
-            .child(boxes::mallory(&layout, &board.mallory))
-            .child(wires::wires(&layout, frame, board.spying))
-            .into()
+        let diagram = sequence::draw(frame, canvas, parties, &rows);
+        canvas.svg(lab.summary(frame.state)).child(diagram).into()
     }
 }
