@@ -4,7 +4,7 @@ use super::laws::{NO_DOUBLE, NO_GAP, NO_LOSS, RECOGNISED, SAME_ORDER, WITHIN};
 use super::lesson;
 use super::model::{Chat, Policy};
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, Events, From, Judged, Main, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Hazard, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -12,9 +12,18 @@ use lab_kit::guide::{
 /// A1 has reached the server when the connection breaks, and A2 has not.
 const TWO_AND_A_CUT: &str = "never-again&cues=Ssay%201_1.jag0Ssay%201_Scut%201";
 
-/// The preset “Resent, seen once”, without Ada's second message.
-const SAME_NUMBER: &str =
-    "same-number&cues=A_.cuyoF_A2_.apswF_.cuyoF_.8kn4F_.4abkF_.8kn4F_.4abkF_.w5eoF1";
+/// A scene in which Ada's connection breaks after A1 has arrived, and she is back before it is stored.
+macro_rules! cut_after_arrival {
+    ($preset:literal) => {
+        From(concat!($preset, "&storing=2000&cues=Ssay%201_1.jag0Scut%201"))
+    };
+}
+
+/// With this seed, A1 takes twice as long to reach Bob as A2, and Ada receives both in order.
+const OVERTAKING: &str = "no-order&seed=75&cues=Ssay%201_.8kn4Ssay%201";
+
+/// The topic whose picture has a track for each message to Bob.
+pub(super) const RACE: &str = "race";
 
 const EARLY: Stop = Stop::new(
     &[From("early-ack"), Judged(NO_LOSS)],
@@ -31,32 +40,54 @@ const STORY: &[Stop] = &[
          sends it to both. Two ticks are the acknowledgement: it is stored.",
     ),
     Stop::new(
-        &[From("never-again"), Said("A1 is lost")],
+        &[From("never-again"), Said("Ada sends A1"), Skip, Clock(0.12), Said("A1 is lost")],
         Look::Stage,
         "This time Ada’s connection breaks while A1 is on its way. Her client never resends, so A1 \
          is lost. That is delivery at most once.",
     ),
     Stop::new(
-        &[From("new-number"), Said("Ada is disconnected")],
+        &[
+            cut_after_arrival!("new-number"),
+            Said("Ada sends A1"),
+            Skip,
+            Clock(0.25),
+            Said("Ada is disconnected"),
+        ],
         Look::Stage,
         "Here A1 reaches the server before the connection breaks. Ada’s client sees no \
          difference: again there is no acknowledgement. Should it resend?",
     ),
     Stop::new(
-        &[Rest],
+        &[
+            Said("Ada resends"),
+            Clock(0.4),
+            lab_kit::until!(Chat, |state| state.waits((0, 1))),
+            Events,
+            Rest,
+        ],
         Look::Stage,
-        "The client resends A1 with a new number, so the server stores it as a new message. \
+        "The client resends A1 with a new number, #2. So the server stores it as a new message. \
          Everybody sees a duplicate. That is delivery at least once.",
     ),
     Stop::new(
-        &[From(SAME_NUMBER), Said("Ada connects"), Skip, Rest],
+        &[
+            cut_after_arrival!("same-number"),
+            Said("Ada connects"),
+            Skip,
+            Said("Ada resends"),
+            Clock(0.4),
+            Said("recognises"),
+            Main,
+            Events,
+            Rest,
+        ],
         Look::Stage,
-        "The cure: the client resends A1 with the same number. The server recognises the \
+        "The cure: the client resends A1 with the same number, #1. The server recognises the \
          duplicate and drops it. Resending is now idempotent.",
     ),
     Stop::new(
-        &[From("no-order"), Said("Ada sends A2"), Skip, Judged(SAME_ORDER)],
-        Look::Stage,
+        &[From(OVERTAKING), Said("Ada sends A2"), Skip, Clock(0.5), Said("Bob sees A1")],
+        Look::Topic(RACE),
         "Order needs care too. This server sends each message separately, so A2 overtakes A1. Ada \
          means 8 o’clock, but Bob reads 7 last.",
     ),

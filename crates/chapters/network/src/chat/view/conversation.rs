@@ -3,7 +3,9 @@
 use crate::chat::Chat;
 use crate::chat::fact::Fact;
 use crate::chat::message::{Ask, Event, Tell};
+use crate::chat::model::Policy;
 use crate::chat::state::{Name, VIEW, Who, name};
+use crate::chat::telling::word;
 use kernel::{Frame, Told};
 use std::ops::RangeInclusive;
 
@@ -17,6 +19,13 @@ pub enum Line {
     Message(Name, Mark),
     /// The client has opened a new connection.
     Reconnected,
+}
+
+impl Line {
+    /// The name of its message, if it has one.
+    pub fn name(self) -> Option<Name> {
+        if let Line::Message(name, _) = self { Some(name) } else { None }
+    }
 }
 
 /// The state of a message in a window.
@@ -55,12 +64,38 @@ pub fn lines(frame: &Frame<'_, Chat>, who: Who) -> Vec<Line> {
     add_gaps(frame, who, &mut lines);
     for pending in frame.state.person(who).member.pending() {
         let name = (who, pending.said.nth);
-        let is_resent = frame.recent.iter().any(|told| told.fact == Fact::SaidAgain(name));
+        let is_resent = is_resent(frame, name);
         if !lines.contains(&Line::Message(name, Mark::Missing)) {
             lines.push(Line::Message(name, if is_resent { Mark::Resent } else { Mark::Pending }));
         }
     }
     lines
+}
+
+/// Whether a message was sent a second time.
+pub fn is_resent(frame: &Frame<'_, Chat>, name: Name) -> bool {
+    frame.recent.iter().any(|told| told.fact == Fact::SaidAgain(name))
+}
+
+/// The name of a copy of a message. Where a resend makes it matter, it has the client's number: “A1 #2”.
+pub fn numbered(frame: &Frame<'_, Chat>, name: Name, number: Option<u64>) -> String {
+    let matters = frame.model.policy == Policy::AtLeastOnce || is_resent(frame, name);
+    match number.filter(|_| matters) {
+        Some(number) => format!("{} #{number}", word(name)),
+        None => word(name),
+    }
+}
+
+/// The client's number of a message in a window, after so many earlier copies of it.
+pub fn number(frame: &Frame<'_, Chat>, who: Who, wanted: Name, copies: usize) -> Option<u64> {
+    let person = frame.state.person(who);
+    match person.seen.iter().filter(|seen| seen.name == wanted).nth(copies) {
+        Some(seen) => {
+            let mut entries = frame.state.log(wanted.0).entries.iter().rev();
+            entries.find(|entry| entry.at.seq == seen.seq).map(|entry| entry.mine)
+        }
+        None => person.member.pending().find(|it| (who, it.said.nth) == wanted).map(|it| it.mine),
+    }
 }
 
 /// Whether a message waits for its acknowledgement.

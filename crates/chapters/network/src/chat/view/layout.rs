@@ -38,6 +38,12 @@ impl Layout {
         }
     }
 
+    /// Makes the windows as low as two messages, which gives the wires their room.
+    pub fn lengthen_wires(&mut self) {
+        let height = self.canvas.pick(150.0, 124.0);
+        self.windows.iter_mut().for_each(|window| window.height = height);
+    }
+
     /// Whether the windows have room for large letters.
     pub fn is_large(&self) -> bool {
         self.windows[0].width > 280.0

@@ -1,6 +1,6 @@
 //! The log: the latest stored messages of each room, at their positions.
 
-use super::conversation::caught_up;
+use super::conversation::{caught_up, numbered};
 use super::layout::Layout;
 use super::{colour, text};
 use crate::chat::Chat;
@@ -21,12 +21,13 @@ pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout) -> Tag {
     let rows = frame.state.room_numbers().zip(&frame.state.logs);
     let row = |(number, log): (RoomNo, &state::Log)| {
         let Some(room) = telling::room(frame.state, number) else {
-            return row(log, layout.log, slots(layout), true).maybe(missed(frame, layout, log));
+            return row(frame, log, layout.log, slots(layout), true)
+                .maybe(missed(frame, layout, log));
         };
         let both = Rect { height: layout.log.height + 16.0, ..layout.log };
         let rect = both.row(usize::from(number), 2, GAP);
         let cells = Rect { x: rect.x + 48.0, width: rect.width - 48.0, ..rect };
-        row(log, cells, canvas.pick(7, 3), false)
+        row(frame, log, cells, canvas.pick(7, 3), false)
             .child(label(rect.at(0.0, 0.5), room).note().start())
     };
     tag!(g, class: "room-log")
@@ -64,13 +65,14 @@ fn missed(frame: &Frame<'_, Chat>, layout: &Layout, log: &state::Log) -> Option<
 }
 
 /// The end of a log in so many slots. A tall row has the texts, and the positions below it.
-fn row(log: &state::Log, rect: Rect, slots: usize, is_tall: bool) -> Tag {
+fn row(frame: &Frame<'_, Chat>, log: &state::Log, rect: Rect, slots: usize, is_tall: bool) -> Tag {
     let entry = |seq: u64| {
-        let mut back = log.entries.iter().rev().skip_while(|entry| entry.at.seq > seq).map(name);
-        let name = back.next().filter(|_| seq <= log.tail().seq)?;
-        let is_duplicate = back.take(VIEW).any(|other| other == name);
+        let mut back = log.entries.iter().rev().skip_while(|entry| entry.at.seq > seq);
+        let entry = back.next().filter(|_| seq <= log.tail().seq)?;
+        let is_duplicate = back.take(VIEW).any(|other| name(other) == name(entry));
+        let name = name(entry);
         let tile = match is_tall {
-            true => Tile::new(word(name)).note(text(name)),
+            true => Tile::new(numbered(frame, name, Some(entry.mine))).note(text(name)),
             false => Tile::new(format!("{seq}: {}", word(name))),
         };
         Some((tile.colour(colour(name.0)), is_duplicate))

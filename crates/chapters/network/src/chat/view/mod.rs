@@ -7,6 +7,7 @@ mod conversation;
 mod layout;
 mod log;
 pub(super) mod observed;
+mod race;
 mod servers;
 #[cfg(test)]
 mod tests;
@@ -14,6 +15,7 @@ mod windows;
 mod wires;
 
 use super::Chat;
+use super::guide::RACE;
 use super::real::REAL;
 use super::state::{Name, Who};
 use kernel::Frame;
@@ -57,14 +59,29 @@ impl View for Chat {
     }
 
     fn stage(frame: &Frame<'_, Chat>, scene: &Scene) -> Html {
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, Chat>, scene: &Scene, topic: &str) -> Html {
         let Frame { model, state, .. } = *frame;
-        let layout = Layout::of(model, Canvas::of(scene.width));
+        let mut layout = Layout::of(model, Canvas::of(scene.width));
+        if topic == RACE {
+            layout.lengthen_wires();
+        }
+        let mut shown = wires::shown(frame, &layout);
+        let mut racing = Vec::new();
+        for booked in frame.agenda.iter().filter(|_| topic == RACE) {
+            if let Some(message) = race::message(frame, &layout, booked) {
+                shown.messages.retain(|other| other.number != booked.number());
+                racing.push(message);
+            }
+        }
         let picture = tag!(g, class: "chat")
             .children(state.everybody().map(|who| windows::draw(frame, &layout, who)))
             .children(state.everybody().map(|who| wires::trouble(frame, &layout, who)))
             .children(state.server_numbers().map(|number| servers::draw(frame, &layout, number)))
-            .child(log::draw(frame, &layout));
-        let shown = wires::shown(frame, &layout);
+            .child(log::draw(frame, &layout))
+            .child(tag!(g).children(racing));
         let mut places = layout.places();
         // Messages keep clear of what is written beside the servers.
         places.sheets.push(Rect { x: 0.0, width: layout.canvas.width, ..layout.servers[0] });

@@ -1,12 +1,12 @@
 //! A server: what it does, and the messages that it has in memory only.
 
 use super::colour;
-use super::conversation::{caught_up, latest};
+use super::conversation::{self, caught_up, latest, numbered};
 use super::layout::Layout;
 use crate::chat::Chat;
 use crate::chat::fact::Fact;
 use crate::chat::model::{Mistake, Policy};
-use crate::chat::state::{Name, ServerNo};
+use crate::chat::state::{self, Name, ServerNo};
 use crate::chat::telling::{person, word};
 use kernel::{Frame, Model};
 use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, icon, label};
@@ -27,19 +27,21 @@ pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout, number: ServerNo) -> Tag {
     let (note, tone) = note(frame, number);
     let note = label(at(canvas.pick(10.0, 4.0)), note).size(canvas.pick(Size::Normal, Size::Small));
     let note = if tone == Colour::Soft { note } else { note.bold() };
-    let waiting: Vec<Name> = state.server(number).waiting().collect();
+    let is_alone = layout.servers.len() == 1;
+    let rooms = state.server(number).rooms.iter();
+    let waiting = Vec::from_iter(rooms.flat_map(|hosted| hosted.room.proposed()).map(|entry| {
+        let own = state::name(&entry);
+        (own, numbered(frame, own, is_alone.then_some(entry.mine)))
+    }));
     let standing = model.standing(state, model.node(number));
     tag!(g, class: if state.server(number).is_up() { "server" } else { "server down" })
         .child(icon(Icon::Server, rect.centre(), rect.width).standing(standing))
         .child(outwards(name.size(canvas.pick(Size::Large, Size::Normal))))
         .child(outwards(note.colour(tone).within(room - gap - 4.0, canvas.pick(2, 3))))
-        .child(
-            match dropped(frame, number).filter(|_| waiting.is_empty() && layout.servers.len() == 1)
-            {
-                Some(name) => dropped_copy(name, rect),
-                None => memory(&waiting, layout, rect, -side),
-            },
-        )
+        .child(match dropped(frame, number).filter(|_| waiting.is_empty() && is_alone) {
+            Some(name) => dropped_copy(frame, name, rect),
+            None => memory(&waiting, layout, rect, -side),
+        })
 }
 
 /// The duplicate that a server has just dropped.
@@ -51,11 +53,12 @@ fn dropped(frame: &Frame<'_, Chat>, number: ServerNo) -> Option<Name> {
 }
 
 /// A message that is struck out, at the left of a server.
-fn dropped_copy(name: Name, server: Rect) -> Tag {
-    let rect = Rect::around(server.at(0.0, 0.5).moved(-32.0, -6.0), 44.0, 26.0);
+fn dropped_copy(frame: &Frame<'_, Chat>, name: Name, server: Rect) -> Tag {
+    let rect = Rect::around(server.at(0.0, 0.5).moved(-40.0, -6.0), 60.0, 26.0);
+    let id = numbered(frame, name, conversation::number(frame, name.0, name, 0));
     tag!(g)
         .child(rect.draw(Fill::Dashed.class(colour(name.0)), 6.0))
-        .child(label(rect.centre(), word(name)).bold().colour(colour(name.0)))
+        .child(label(rect.centre(), id).bold().colour(colour(name.0)))
         .child(
             arrow(Way::straight(rect.at(0.0, 1.0), rect.at(1.0, 0.0)))
                 .headless()
@@ -121,15 +124,18 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
 }
 
 /// The messages that wait to be stored, at one side of a server: -1 is the left.
-fn memory(waiting: &[Name], layout: &Layout, server: Rect, side: f64) -> Tag {
+fn memory(waiting: &[(Name, String)], layout: &Layout, server: Rect, side: f64) -> Tag {
     let (canvas, is_alone) = (layout.canvas, layout.servers.len() == 1);
-    let slots = if is_alone { canvas.pick(5, 3) } else { canvas.pick(2, 1) };
-    let (width, gap) = if is_alone || canvas.is_wide { (38.0, 3.0) } else { (31.0, 1.0) };
+    let (slots, width, gap) = match is_alone {
+        true if waiting.iter().any(|(_, id)| id.contains('#')) => (canvas.pick(4, 2), 60.0, 3.0),
+        true => (canvas.pick(5, 3), 38.0, 3.0),
+        false => canvas.pick((2, 38.0, 3.0), (1, 31.0, 1.0)),
+    };
     let edge = server.centre().moved(side * (server.width / 2.0 + gap), 0.0);
-    let tile = |(nth, name): (usize, &Name)| {
+    let tile = |(nth, (name, id)): (usize, &(Name, String))| {
         let tile = match waiting.len() - nth {
             rest if rest > 1 && nth + 1 == slots => Tile::new(format!("+{rest}")),
-            _ => Tile::new(word(*name)).colour(colour(name.0)),
+            _ => Tile::new(id.clone()).colour(colour(name.0)),
         };
         let middle = edge.moved(side * (width + gap) * (nth as f64 + 0.5), -4.0);
         tile.fill(Fill::Dashed).draw(Rect::around(middle, width, 24.0))

@@ -1,8 +1,9 @@
 //! What the windows show of the lab's own presets, and how the picture is laid out.
 
-use super::conversation::{Line, Mark, caught_up, lines};
+use super::conversation::{Line, Mark, caught_up, lines, number};
 use super::layout::Layout;
 use crate::chat::Chat;
+use crate::chat::message::{Event, Tell};
 use kernel::{Frame, Run, World};
 use lab_kit::guide::Stop;
 use lab_kit::testing::{assert_apart, entry};
@@ -63,6 +64,36 @@ fn a_reconnect_names_the_positions_that_were_missed() {
     let story = entry::<Chat>().guide.story;
     let (run, _) = Stop::reach(entry::<Chat>(), story).expect("the story has an end");
     assert_eq!(caught_up(&frame(&run)), Some((1, 2..=3)));
+}
+
+#[test]
+fn a_copy_with_a_new_number_is_told_from_the_first() {
+    let (run, _) = Stop::reach(entry::<Chat>(), &entry::<Chat>().guide.story[..4]).expect("a stop");
+    for who in [0, 1] {
+        assert_eq!([0, 1].map(|copies| number(&frame(&run), who, A1, copies)), [Some(1), Some(2)]);
+    }
+}
+
+#[test]
+fn in_the_story_a2_overtakes_a1_while_both_travel() {
+    let (mut run, _) =
+        Stop::reach(entry::<Chat>(), &entry::<Chat>().guide.story[..6]).expect("a stop");
+    let mut is_a2_ahead = Vec::new();
+    for step in 0..run.playhead().step {
+        run.seek(step).expect("a run replays");
+        let frame = frame(&run);
+        let part = |nth| {
+            let booked = frame.agenda.iter().find(|booked| {
+                matches!(&booked.event, Event::Down(1, _, Tell::Said(it)) if it.said.nth == nth)
+            });
+            booked.map(|booked| frame.progress(booked))
+        };
+        if let (Some(a1), Some(a2)) = (part(1), part(2)) {
+            assert!(a1 < 1.0 && a2 < 1.0, "step {step}");
+            is_a2_ahead.push(a2 > a1);
+        }
+    }
+    assert_eq!(is_a2_ahead, [false, true, true]);
 }
 
 #[test]

@@ -21,9 +21,9 @@ const TICKS: f64 = 25.0;
 
 /// The inside of a window, and the sizes of what stands there.
 struct Pane<'a> {
+    frame: &'a Frame<'a, Chat>,
     who: Who,
     person: &'a Person,
-    policy: Policy,
     rect: Rect,
     /// The text of a bubble.
     text: Size,
@@ -39,14 +39,7 @@ pub fn draw(frame: &Frame<'_, Chat>, layout: &Layout, who: Who) -> Tag {
         true => (Size::Large, Size::Normal, 10.0),
         false => (Size::Normal, Size::Small, 5.0),
     };
-    let pane = Pane {
-        who,
-        person,
-        policy: frame.model.policy,
-        rect: inside.inset(margin, margin),
-        text,
-        note,
-    };
+    let pane = Pane { frame, who, person, rect: inside.inset(margin, margin), text, note };
     let title = match telling::room(frame.state, person.room) {
         Some(room) if rect.width > 150.0 => [telling::person(who), ", ", &room].concat(),
         _ => telling::person(who).to_owned(),
@@ -87,8 +80,9 @@ impl Pane<'_> {
     fn lines(&self, lines: &[Line]) -> Tag {
         let (mut drawn, mut total, mut later) = (Vec::new(), 0.0, Vec::new());
         for (nth, line) in lines.iter().enumerate().rev() {
-            let (shape, height, name) = match *line {
-                Line::Reconnected => (self.divider(), self.note.line() + 8.0, None),
+            let copies = lines[..nth].iter().filter(|other| other.name() == line.name()).count();
+            let (shape, height) = match *line {
+                Line::Reconnected => (self.divider(), self.note.line() + 8.0),
                 Line::Message(name, mark) => {
                     // What is not wrong is explained once, at the latest bubble of its kind.
                     let kind = (mark, name.0 == self.who);
@@ -97,9 +91,8 @@ impl Pane<'_> {
                     later.push(kind);
                     let below = if note.is_some() { self.note.line() + 2.0 } else { 0.0 };
                     (
-                        self.bubble(name, mark).maybe(note),
+                        self.bubble(name, mark, copies).maybe(note),
                         self.bubble_height() + below + 5.0,
-                        Some(name),
                     )
                 }
             };
@@ -107,12 +100,11 @@ impl Pane<'_> {
                 break;
             }
             total += height;
-            let is_copy = |other: &&Line| match other {
-                Line::Message(other, _) => Some(*other) == name,
-                Line::Reconnected => name.is_none(),
-            };
-            let copies = lines[..nth].iter().filter(is_copy).count();
-            drawn.push((shape, total, format!("{} {copies}", name.map(word).unwrap_or_default())));
+            drawn.push((
+                shape,
+                total,
+                format!("{} {copies}", line.name().map(word).unwrap_or_default()),
+            ));
         }
         let place = |(shape, above, key): (Tag, f64, String)| {
             glide(Place::new(self.rect.x, self.rect.y + total - above)).key(key).child(shape)
@@ -134,7 +126,7 @@ impl Pane<'_> {
     }
 
     /// A bubble: at the right and with ticks for the window's owner, at the left for others.
-    fn bubble(&self, name: Name, mark: Mark) -> Tag {
+    fn bubble(&self, name: Name, mark: Mark, copies: usize) -> Tag {
         let (is_own, height) = (name.0 == self.who, self.bubble_height());
         let (fill, paint) = match mark {
             Mark::Lost | Mark::Gone | Mark::Missing => (Fill::Dashed, Colour::Lost),
@@ -144,7 +136,10 @@ impl Pane<'_> {
         };
         let (pad, ticks) =
             (height * 0.3, if is_own && mark != Mark::Missing { TICKS } else { 0.0 });
-        let id = label(Place::new(pad, height / 2.0), word(name)).size(self.note).bold().start();
+        let number = conversation::number(self.frame, self.who, name, copies);
+        let id =
+            conversation::numbered(self.frame, name, number.filter(|_| self.rect.width > 120.0));
+        let id = label(Place::new(pad, height / 2.0), id).size(self.note).bold().start();
         let words =
             label(Place::new(pad + id.width() + 6.0, height / 2.0), text(name)).size(self.text);
         let bare = id.width() + ticks + 2.0 * pad;
@@ -184,14 +179,14 @@ impl Pane<'_> {
             Mark::CaughtUp => [&caught_up, "caught up", ""],
             Mark::Deduplicated => ["resent, but stored only once", "resent, stored once", "once"],
             Mark::Pending => ["sent, not acknowledged yet", "not acknowledged", "sent"],
-            Mark::Resent if self.policy == Policy::Once => {
+            Mark::Resent if self.frame.model.policy == Policy::Once => {
                 ["resent with the same number", "resent, same number", "resent"]
             }
             Mark::Resent => ["no acknowledgement: resent as new", "resent as new", "resent"],
             Mark::GivenUp => ["not acknowledged, never resent", "not resent", ""],
             Mark::Lost => ["lost, and never resent", "lost", ""],
             Mark::Gone => ["acknowledged, but lost", "lost", ""],
-            Mark::Duplicate if is_own && self.policy == Policy::AtLeastOnce => {
+            Mark::Duplicate if is_own && self.frame.model.policy == Policy::AtLeastOnce => {
                 ["resent as new: a duplicate", "resent: duplicate", "duplicate"]
             }
             Mark::Duplicate => ["duplicate: the same message twice", "duplicate", ""],

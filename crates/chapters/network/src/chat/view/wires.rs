@@ -1,6 +1,6 @@
 //! The connections: what travels on them, their menus, and what is wrong with them.
 
-use super::conversation::{exists, is_pending};
+use super::conversation::{exists, is_pending, is_resent, numbered};
 use super::layout::Layout;
 use super::{colour, log, servers, text, windows};
 use crate::chat::Chat;
@@ -29,16 +29,16 @@ pub fn shown(frame: &Frame<'_, Chat>, layout: &Layout) -> Shown {
     for message in &mut shown.messages {
         let booked = frame.agenda.iter().find(|booked| booked.number() == message.number);
         let event = booked.map(|booked| &booked.event);
-        if let Some(name) = event.and_then(carried) {
+        if let Some((name, number)) = event.and_then(carried) {
             message.class = AUTHORS[usize::from(name.0 % 4)];
-            let is_resent = matches!(event, Some(Event::Up(..)))
-                && frame.recent.iter().any(|told| told.fact == Fact::SaidAgain(name));
-            if is_resent {
-                let to = if layout.is_large() { " to the server" } else { "" };
-                message.text = [&word(name), " resent", to].concat();
+            let id = numbered(frame, name, Some(number));
+            message.text = if matches!(event, Some(Event::Up(..))) && is_resent(frame, name) {
+                id + " resent"
             } else if layout.is_large() && message.from != store {
-                message.text = [&word(name), " ", text(name)].concat();
-            }
+                [&id, " ", text(name)].concat()
+            } else {
+                id
+            };
         } else if let Some(Event::Append(_, _, 1)) = event {
             "store".clone_into(&mut message.text);
         } else if let Some(count @ 3..) = event.map(batch_size) {
@@ -85,12 +85,16 @@ fn batch_size(event: &Event) -> usize {
     }
 }
 
-/// The one chat message that an event carries.
-fn carried(event: &Event) -> Option<Name> {
+/// The one chat message that an event carries, and the client's number for it.
+fn carried(event: &Event) -> Option<(Name, u64)> {
     match event {
-        Event::Up(who, _, Ask::Say(say)) | Event::Late(who, _, say) => Some((*who, say.said.nth)),
-        Event::Down(_, _, Tell::Said(entry)) => Some(name(entry)),
-        Event::News(_, _, entries, _) if entries.len() == 1 => Some(name(&entries[0])),
+        Event::Up(who, _, Ask::Say(say)) | Event::Late(who, _, say) => {
+            Some(((*who, say.said.nth), say.mine))
+        }
+        Event::Down(_, _, Tell::Said(entry)) => Some((name(entry), entry.mine)),
+        Event::News(_, _, entries, _) if entries.len() == 1 => {
+            Some((name(&entries[0]), entries[0].mine))
+        }
         _ => None,
     }
 }
