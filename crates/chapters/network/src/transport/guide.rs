@@ -6,49 +6,52 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Marked, Seen};
-use lab_kit::guide::Go::{From, Judged, Reaches, Rest, Sabotage, Said, Skip, Tab};
-use lab_kit::guide::Look::{Law, Stage};
+use lab_kit::guide::Go::{Clock, From, Judged, Main, Reaches, Rest, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
+
+/// The topic whose picture keeps the handshake after its end.
+pub(super) const HANDSHAKE: &str = "handshake";
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("calm"), Said("client opens"), Said("reads UDP packet 3")],
-        Stage,
+        &[From("calm"), Clock(0.045), Said("server opens")],
+        Topic(HANDSHAKE),
         "A client sends one sentence twice, a word in each packet. UDP just sends. TCP first opens a connection \
          with a handshake, which costs a round trip.",
     ),
     Stop::new(
-        &[Said("all up to packet 2 ")],
+        &[From("calm"), Said("client opens"), Skip, Clock(0.03), Said("all up to packet 2 ")],
         Stage,
         "TCP numbers its packets, and the server acknowledges them. Only a window of four may be unacknowledged. \
          Each acknowledgement slides the window on.",
     ),
     Stop::new(
-        &[From("hole"), Said("client opens"), Skip, Said("packet 5 waits")],
+        &[From("hole"), Said("client opens"), Skip, Clock(0.04), Said("packet 5 waits")],
         Stage,
         "Now the word “not” is lost. UDP delivers the rest, with a hole. TCP holds the later words back until the \
          hole is filled: head-of-line blocking.",
     ),
     Stop::new(
-        &[Rest],
+        &[Said("reads TCP packet 2"), Main, Rest],
         Stage,
         "The server kept asking for packet 2, so the client resent it. TCP delivers the whole sentence in order, \
          but late. UDP never repairs its hole.",
     ),
     Stop::new(
-        &[From("game"), Said("client opens"), Skip, Said("reads UDP packet 9")],
+        &[From("game"), Said("client opens"), Skip, Clock(0.06), Said("reads UDP packet 9")],
         Stage,
         "In a game, the hole is better. Position 4 is lost. With UDP the player is already at 9. With TCP the player \
          is frozen at 3, waiting for old data.",
     ),
     Stop::new(
-        &[From("slow-reader"), Said("client opens"), Skip, Said("buffer is full")],
+        &[From("slow-reader"), Said("client opens"), Skip, Clock(0.04), Said("buffer is full")],
         Stage,
         "Here the server reads slowly, and its buffer is full. Its acknowledgements report no room, so the client \
          waits. This is flow control.",
     ),
     Stop::new(
-        &[From("file"), Rest],
+        &[From("file"), Clock(0.22), Rest],
         Stage,
         "TCP also protects the network. It begins with 10 packets and doubles that each round trip: slow start. \
          After the handshake, a megabyte needs seven round trips.",

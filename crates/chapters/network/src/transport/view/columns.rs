@@ -6,7 +6,7 @@ use super::super::packet::{NEW_SYN, Protocol};
 use super::super::receiver::Connection;
 use super::super::transfer::Transfer;
 use super::panel::Panel;
-use super::{colour, news, wire};
+use super::{colour, handshake, news, wire};
 use kernel::Frame;
 use widgets::diagram::{
     Canvas, Colour, Fill, Icon, Rect, Size, Tile, glide, icon, label, spotlight,
@@ -14,10 +14,17 @@ use widgets::diagram::{
 use widgets::tag;
 use widgets::tag::Tag;
 
-pub fn draw(frame: &Frame<'_, Transport>, transfer: &Transfer, canvas: Canvas) -> Tag {
+/// Draws both protocols. With `shows_handshake`, TCP has its handshake in place of its columns.
+pub fn draw(
+    frame: &Frame<'_, Transport>,
+    transfer: &Transfer,
+    canvas: Canvas,
+    shows_handshake: bool,
+) -> Tag {
     let (lab, all) =
         (frame.model, canvas.rect().inset(canvas.pick(10.0, 3.0), canvas.pick(8.0, 4.0)));
-    let panel = |protocol, area| Panel::new(frame, transfer, canvas, protocol, area).draw();
+    let panel =
+        |protocol, area| Panel::new(frame, transfer, canvas, protocol, area).draw(shows_handshake);
     if !(lab.has_tcp() && lab.has_udp()) {
         return panel(if lab.has_tcp() { Protocol::Tcp } else { Protocol::Udp }, all);
     }
@@ -31,7 +38,7 @@ pub fn draw(frame: &Frame<'_, Transport>, transfer: &Transfer, canvas: Canvas) -
 }
 
 impl Panel<'_> {
-    fn draw(&self) -> Tag {
+    fn draw(&self, shows_handshake: bool) -> Tag {
         let (is_tcp, corner) = (self.protocol == Protocol::Tcp, self.area.at(0.0, 0.0));
         let title = label(corner.moved(0.0, 15.0), self.protocol.to_string())
             .start()
@@ -46,6 +53,14 @@ impl Panel<'_> {
         } else {
             headline
         };
+        let top = tag!(g)
+            .child(title.colour(colour(self.protocol)))
+            .child(headline.within(self.client.width, 2));
+        top.child(if is_tcp && shows_handshake { handshake::draw(self) } else { self.rows() })
+    }
+
+    fn rows(&self) -> Tag {
+        let is_tcp = self.protocol == Protocol::Tcp;
         let name = |row: Rect, wide: &str, narrow: &str| {
             let at = row.at(0.0, 0.5).moved(self.area.x - row.x, 0.0);
             label(at, self.canvas.pick(wide, narrow))
@@ -56,8 +71,6 @@ impl Panel<'_> {
         let read =
             if self.frame.model.example == Example::Game { "game shows" } else { "server reads" };
         tag!(g)
-            .child(title.colour(colour(self.protocol)))
-            .child(headline.within(self.client.width, 2))
             .child(name(self.client, "client sends", "client"))
             .child(name(self.network, "network", "network"))
             .maybe(is_tcp.then(|| name(self.buffer, "server buffer", "buffer")))

@@ -3,11 +3,13 @@
 mod bit;
 mod call;
 mod columns;
+mod handshake;
 mod news;
 mod panel;
 mod rounds;
 mod wire;
 
+use super::guide::HANDSHAKE;
 use super::knobs::{Example, Transport};
 use super::laws::State;
 use super::packet::Protocol;
@@ -28,12 +30,19 @@ impl View for Transport {
     const POSTER: usize = 3;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let canvas = Canvas::of(scene.width);
         let picture = match frame.state {
             State::Transfer(transfer) if frame.model.example == Example::File => {
                 rounds::draw(frame.model, transfer, canvas)
             }
-            State::Transfer(transfer) => columns::draw(frame, transfer, canvas),
+            State::Transfer(transfer) => {
+                let shows_handshake = topic == HANDSHAKE || handshake::is_under_way(transfer);
+                columns::draw(frame, transfer, canvas, shows_handshake)
+            }
             State::AlternatingBit(protocol) => bit::draw(frame, protocol, canvas),
             State::Call(call) => call::draw(frame, call, canvas, scene),
         };

@@ -63,6 +63,9 @@ pub fn headline(
         None if protocol == Protocol::Udp => {
             ("No handshake, no acknowledgements".to_owned(), Colour::Ink)
         }
+        None if transfer.sender.acknowledged == 0 => {
+            ("Connected, nothing acknowledged yet".to_owned(), Colour::Ink)
+        }
         None => {
             let Transfer { sender, .. } = transfer;
             (format!("Acknowledged up to packet {}", sender.acknowledged), Colour::Ink)

@@ -1,13 +1,11 @@
-//! The network between client and server: the handshake, packets on their way, losses, and the timer.
+//! The network between client and server: packets on their way, losses, and the timer.
 
-use super::super::packet::{NEW_SYN, OLD_SYN, Packet, Protocol};
-use super::super::receiver::Connection;
+use super::super::packet::{Packet, Protocol};
 use super::super::words::Event;
-use super::TCP;
 use super::news::seconds;
 use super::panel::Panel;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, callout, cross, label, message_dot};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, callout, cross, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -24,9 +22,6 @@ pub fn draw(panel: &Panel<'_>) -> Tag {
         _ => None,
     });
     let flights: Vec<_> = flights.take(MOST).collect();
-    if is_tcp && panel.transfer.receiver.connection != Connection::Open(NEW_SYN) {
-        return handshake(panel, &flights);
-    }
     tag!(g)
         .child(tag!(g).children(panel.shown.clone().filter_map(|part| past(panel, part))))
         .child(
@@ -50,40 +45,6 @@ fn mistaken(panel: &Panel<'_>) -> Option<Tag> {
         to,
         Colour::Lost,
     ))
-}
-
-/// The packets of the handshake as a zigzag, from left to right.
-fn handshake(panel: &Panel<'_>, flights: &[(Packet, f64)]) -> Tag {
-    let packets = &panel.transfer.history.0.handshake;
-    let draw = |(nth, (packet, is_lost)): (usize, &(Packet, bool))| {
-        let slot = panel.network.column(nth, packets.len().max(3), 8.0);
-        let down = f64::from(u8::from(packet.is_for_server()));
-        let (from, to) = (slot.at(0.0, 1.0 - down), slot.at(1.0, down));
-        let is_latest = packets.iter().rposition(|it| it.0 == *packet) == Some(nth);
-        let way = flights.iter().find(|it| is_latest && it.0 == *packet).map(|it| it.1);
-        let is_old = matches!(packet, Packet::Syn(OLD_SYN) | Packet::SynAck(OLD_SYN));
-        let colour = if is_old { Colour::Lost } else { TCP };
-        let line = arrow(Way::straight(from, to)).colour(colour);
-        let has_data = *packet == Packet::Confirm && panel.transfer.sender.highest > 0;
-        let name = if has_data { "ACK, data".to_owned() } else { packet.to_string() };
-        let name = format!("{}. {name}", nth + 1);
-        let at = from
-            .towards(to, 0.5)
-            .moved(0.0, if packets.len() > 3 { 22.0 * (nth % 3) as f64 - 22.0 } else { 0.0 });
-        let dot = |way| message_dot(from.towards(to, way), 12.0, Fill::Solid, colour);
-        tag!(g)
-            .child(if way.is_some() { line.dashed() } else { line.thick() })
-            .maybe(way.map(dot))
-            .maybe(is_lost.then(|| cross(from.towards(to, 0.9), 14.0)))
-            .child(label(at, name).size(panel.small()).bold().halo().colour(colour))
-    };
-    let (state, colour) = match panel.transfer.receiver.connection {
-        Connection::Listening => ("the server has no connection", Colour::Soft),
-        Connection::SynReceived(_) => ("the server waits for the third packet", Colour::Wait),
-        Connection::Open(_) => ("open, but no client wants it", Colour::Lost),
-    };
-    let server = Tile::new(state).size(panel.small()).colour(colour).draw(panel.buffer);
-    tag!(g).child(server).children(packets.iter().enumerate().map(draw))
 }
 
 /// What has become of a part's earlier packets.
@@ -149,19 +110,17 @@ fn flight(panel: &Panel<'_>, packet: Packet, way: f64) -> Option<Tag> {
     Some(tag!(g).child(tile.size(panel.small()).draw(rect)).maybe(is_resend.then_some(note)))
 }
 
-/// An acknowledgement rises in the column of the part that it asks for.
+/// An acknowledgement rises in the column of the last part that it acknowledges, which the data has left.
 fn ack(panel: &Panel<'_>, (next, room): (u32, u32), track: Rect, down: f64) -> Tag {
     let (numbers, expected) = (panel.frame.model.numbers(), panel.transfer.receiver.received + 1);
-    let part = expected.saturating_sub(numbers.ahead(expected, next));
-    let column = panel.cell(track, part.max(*panel.shown.start()).min(*panel.shown.end()));
-    let text = if room == 0 {
-        "no room".to_owned()
-    } else {
-        format!("{}next {next}", panel.canvas.pick("ACK: ", ""))
-    };
-    let text = [panel.canvas.pick("↑ ", ""), &text].concat();
+    let part = expected.saturating_sub(numbers.ahead(expected, next)).saturating_sub(1);
+    let part = part.max(*panel.shown.start()).min(*panel.shown.end());
+    let column = panel.cell(track, part);
+    let (up, kind) = if column.width > 70.0 { ("↑ ", "ACK: ") } else { ("", "") };
+    let text = if room == 0 { [up, "no room"].concat() } else { format!("{up}{kind}next {next}") };
     // It starts above the mark of a loss.
-    let has_mark = panel.transfer.history.0.tracks[0].place(part).losses > 0;
+    let place = panel.transfer.history.0.tracks[0].place(part);
+    let has_mark = place.losses > 0 || place.was_refused;
     let column = Rect { height: column.height - if has_mark { 34.0 } else { 0.0 }, ..column };
     let width = label(Place::new(0.0, 0.0), &text).size(Size::Small).bold().width() + 6.0;
     let at = column.at(0.5, down);

@@ -1,0 +1,111 @@
+//! The handshake, in place of TCP's columns: a line for the client, a line for the server, and time to the right.
+
+use super::super::packet::{NEW_SYN, OLD_SYN, Packet};
+use super::super::receiver::Connection;
+use super::super::transfer::Transfer;
+use super::super::words::Event;
+use super::TCP;
+use super::panel::Panel;
+use widgets::circle::Place;
+use widgets::diagram::{Colour, Fill, Rect, arrow, cross, label, message_dot};
+use widgets::tag;
+use widgets::tag::Tag;
+use widgets::way::Way;
+
+/// Whether only packets of the handshake matter. The client's data follows its third packet at once.
+pub fn is_under_way(transfer: &Transfer) -> bool {
+    match transfer.receiver.connection {
+        Connection::Open(NEW_SYN) => false,
+        Connection::SynReceived(NEW_SYN) => !transfer.sender.is_open,
+        _ => true,
+    }
+}
+
+pub fn draw(panel: &Panel<'_>) -> Tag {
+    let top = panel.client.y + 22.0;
+    let between = Rect { y: top, height: panel.area.bottom() - 60.0 - top, ..panel.client };
+    let lifeline = |(name, down): (&str, f64)| {
+        let (from, to) = (between.at(0.0, down), between.at(1.0, down));
+        let name = label(Place::new(panel.area.x, from.y), name).size(panel.small()).start();
+        tag!(g).child(name.bold()).child(arrow(Way::straight(from, to)).colour(Colour::Soft))
+    };
+    let (state, colour) = match panel.transfer.receiver.connection {
+        Connection::Listening => ("The server has no connection", Colour::Soft),
+        Connection::SynReceived(_) => ("The server waits for the third packet", Colour::Wait),
+        Connection::Open(NEW_SYN) => ("The server has opened the connection", Colour::Ok),
+        Connection::Open(_) => ("Open, but no client wants it", Colour::Lost),
+    };
+    let state = label(between.at(0.5, 1.0).moved(0.0, 52.0), state).size(panel.small());
+    let time = label(between.at(1.0, 0.0).moved(0.0, 13.0), "time").note().end();
+    let zigzag = Zigzag { panel, rect: Rect { width: between.width - 16.0, ..between } };
+    tag!(g)
+        .children([("client", 0.0), ("server", 1.0)].map(lifeline))
+        .child(time)
+        .child(state.colour(colour))
+        .child(tag!(g).maybe(zigzag.round_trip()))
+        .children((0..panel.transfer.history.0.handshake.len()).map(|nth| zigzag.packet(nth)))
+}
+
+/// The packets between the two lines.
+struct Zigzag<'a> {
+    panel: &'a Panel<'a>,
+    rect: Rect,
+}
+
+impl Zigzag<'_> {
+    fn slot(&self, nth: usize) -> Rect {
+        self.rect.column(nth, self.panel.transfer.history.0.handshake.len().max(3), 0.0)
+    }
+
+    /// The part of its way that a packet has behind it. Of equal packets, only the latest travels.
+    fn part(&self, nth: usize) -> f64 {
+        let (frame, packets) = (self.panel.frame, &self.panel.transfer.history.0.handshake);
+        let Some(&(wanted, _)) = packets.get(nth) else { return 0.0 };
+        let is_latest = packets.iter().rposition(|it| it.0 == wanted) == Some(nth);
+        let booked = frame.agenda.iter().find(|booked| {
+            is_latest && matches!(booked.event, Event::Arrive { packet, .. } if packet == wanted)
+        });
+        booked.map_or(1.0, |booked| frame.progress(booked))
+    }
+
+    /// A bar on the client's line while it waits for the answer to an undisturbed SYN.
+    fn round_trip(&self) -> Option<Tag> {
+        let packets = &self.panel.transfer.history.0.handshake;
+        let usual = [Packet::Syn(NEW_SYN), Packet::SynAck(NEW_SYN), Packet::Confirm];
+        let is_usual = packets.iter().zip(usual).all(|(it, usual)| *it == (usual, false));
+        let (slot, parts) = (self.slot(0), self.part(0) + self.part(1));
+        let bar = Rect::new(slot.x, slot.y - 3.0, slot.width * parts, 6.0);
+        let words = label(slot.at(1.0, 0.0).moved(0.0, 15.0), "one round trip");
+        is_usual.then(|| {
+            tag!(g).child(bar.draw(Fill::Solid.class(Colour::Wait), 0.0)).maybe(
+                (parts >= 1.0).then(|| words.size(self.panel.small()).bold().colour(Colour::Wait)),
+            )
+        })
+    }
+
+    /// An arrow as far as its packet has come. Its name stands outside the lines, where it begins.
+    fn packet(&self, nth: usize) -> Tag {
+        let Panel { transfer, canvas, .. } = self.panel;
+        let packets = &transfer.history.0.handshake;
+        let ((packet, is_lost), slot) = (packets[nth], self.slot(nth));
+        let down = f64::from(u8::from(packet.is_for_server()));
+        let part = if is_lost { 0.8 } else { self.part(nth) };
+        let from = slot.at(0.0, 1.0 - down);
+        let tip = from.towards(slot.at(1.0, down), part);
+        let is_old = matches!(packet, Packet::Syn(OLD_SYN) | Packet::SynAck(OLD_SYN));
+        let colour = if is_old { Colour::Lost } else { TCP };
+        let has_data = packet == Packet::Confirm && transfer.sender.highest > 0;
+        let name = format!("{}. {packet}{}", nth + 1, if has_data { ", data" } else { "" });
+        let name = |at| label(at, &*name).size(self.panel.small()).bold().start().colour(colour);
+        // Names of many packets take turns in three rows.
+        let away = 13.0 + if packets.len() > 3 { 13.0 * (nth % 3) as f64 } else { 0.0 };
+        let at = from.moved(0.0, away * (1.0 - 2.0 * down));
+        let at = Place::new(at.x.min(canvas.width - name(at).width()), at.y);
+        let line = arrow(Way::straight(from, tip)).thick().colour(colour);
+        let dot = (part < 1.0).then(|| message_dot(tip, 12.0, Fill::Solid, colour));
+        tag!(g)
+            .child(name(at))
+            .child(if part < 1.0 { line.headless() } else { line })
+            .maybe(if is_lost { Some(cross(tip, 14.0)) } else { dot })
+    }
+}
