@@ -5,7 +5,7 @@ use super::lesson;
 use super::model::Link;
 use super::way::Way;
 use lab_kit::guide::Evidence::{self, Marked};
-use lab_kit::guide::Go::{self, Do, Fire, From, Judged, Reaches, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, Fire, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -35,33 +35,42 @@ macro_rules! slow {
 /// Before the page has reached the server, this passes its turn to send.
 const NO_INPUT: Go = Fire("the page has something to send");
 
+/// The story's pictures have a time axis and compare durations, so all stops share one time scale.
+const EVENLY: Go = Clock(0.35);
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[slow!("&way=polling"), NO_INPUT, Said("the server has news"), Said("the page sends GET")],
+        &[
+            slow!("&way=polling"),
+            NO_INPUT,
+            EVENLY,
+            Said("the server has news"),
+            Said("the page sends GET"),
+        ],
         Look::Stage,
         "In HTTP a server can only answer. So the page asks again and again: polling. Two answers \
          are empty. Then the server has news, but no request to answer.",
     ),
     Stop::new(
-        &[Said("news 1 arrived")],
+        &[EVENLY, Said("news 1 arrived")],
         Look::Stage,
         "The news has to wait for the next poll. It arrives after 1,400 ms, though the network \
          needs only 250 ms.",
     ),
     Stop::new(
-        &[slow!(""), NO_INPUT, Said("Polling: news 1 arrived")],
+        &[slow!(""), NO_INPUT, EVENLY, Said("Polling: news 1 arrived")],
         Look::Topic(WITH_LONG_POLLING),
         "With long polling, the server holds the request until it has news. The same news takes \
          only 250 ms, but each answer needs a new request.",
     ),
     Stop::new(
-        &[slow!(""), NO_INPUT, Said("Polling: news 1 arrived")],
+        &[slow!(""), NO_INPUT, EVENLY, Said("Polling: news 1 arrived")],
         Look::Topic(WITH_SOCKET),
         "A WebSocket begins as one request for an upgrade. The server agrees with status 101, and \
          the connection stays open. The server sends news at once.",
     ),
     Stop::new(
-        &[Do("word"), Said("Polling: input 1 arrived")],
+        &[EVENLY, Do("word"), Said("Polling: input 1 arrived")],
         Look::Topic(WITH_SOCKET),
         "The page sends its input on the same WebSocket, with 6 extra bytes. With polling, the \
          same input needs a request with 503 bytes of HTTP headers.",
@@ -71,6 +80,7 @@ const STORY: &[Stop] = &[
             slow!("&way=websocket&cursor=off&cues=F2_7.1c840Snews_.3fggScut"),
             Said("news 1 arrived"),
             Skip,
+            EVENLY,
             Judged(SOCKET),
             lab_kit::until!(super::WebSocket, |state| state.of(Way::Socket).hearing == Link::Open),
         ],
@@ -83,6 +93,7 @@ const STORY: &[Stop] = &[
             slow!("&way=websocket&cues=F2_7.1c840Snews_.3fggScut"),
             Said("news 1 arrived"),
             Skip,
+            EVENLY,
             Said("news 2 arrived"),
         ],
         Look::Stage,

@@ -218,6 +218,9 @@ impl<'a> Lane<'a> {
             Party::Server => 0.4,
         };
         let reached = if flight.is_lost { part / 2.0 } else { part };
+        if reached < named && rank == Rank::Detail {
+            return;
+        }
         if reached < named && !has_text {
             return self.say(self.outside(message.sender(), tail.x), text, paint, Rank::Detail);
         }
