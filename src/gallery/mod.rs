@@ -1,16 +1,17 @@
 //! The gallery: a search, where to start, and every lab by chapters in the order of learning.
 
+mod search;
 mod thumb;
 
 use crate::shell::masthead::masthead;
 use crate::shell::offline::KeepAll;
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::Route;
-use crate::ui::hear;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
 use labs::LABS;
-use labs::path::{LEVELS, Level, finds};
+use labs::path::{LEVELS, Level};
+use search::{Found, Search, SearchMsg};
 use std::rc::Rc;
 use thumb::{THUMB, ThumbProps};
 use widgets::tag;
@@ -21,14 +22,14 @@ use yew::prelude::*;
 /// The list of all labs. A card has a picture from the start. It plays under the pointer, so a long list loads
 /// no lab's program.
 pub struct Gallery {
-    search: String,
+    search: Search,
     pointed: &'static str,
 }
 
 /// What happens to the gallery.
 pub enum GalleryMsg {
-    /// The user searches for these words.
-    Search(String),
+    /// The user searches.
+    Search(SearchMsg),
     /// The pointer is on the card of this lab.
     Point(&'static str),
     /// Cards can play.
@@ -45,12 +46,14 @@ impl Component for Gallery {
             let _ = THUMB.load(|_| ()).await;
             GalleryMsg::Here
         });
-        Gallery { search: String::new(), pointed: "" }
+        Gallery { search: Search::default(), pointed: "" }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: GalleryMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: GalleryMsg) -> bool {
         match msg {
-            GalleryMsg::Search(search) => self.search = search,
+            GalleryMsg::Search(msg) => {
+                self.search.update(msg, ctx.link().callback(GalleryMsg::Search))
+            }
             GalleryMsg::Point(slug) => self.pointed = slug,
             GalleryMsg::Here => {}
         }
@@ -58,8 +61,13 @@ impl Component for Gallery {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let chapters =
-            (1..).zip(LEVELS).filter_map(|(number, level)| self.chapter(ctx, number, level));
+        let found = self.search.found(&|lab| self.pointable(ctx, lab));
+        let hero = self.hero(ctx, found.as_ref());
+        let chapters = (1..).zip(LEVELS).map(|(number, level)| self.chapter(ctx, number, level));
+        let list = match found {
+            Some(found) => found.results.unwrap_or_else(|| tag!(div)),
+            None => tag!(div, class: "chapters").children(chapters),
+        };
         let terms = tag!(a, href: Route::Terms.write()).text("All terms, each in one sentence");
         let numbers = tag!(a, href: Route::Numbers.write()).text("Check our numbers");
         let footer = tag!(div, class: "row onwards")
@@ -67,8 +75,8 @@ impl Component for Gallery {
             .child(numbers)
             .child(html! { <KeepAll /> });
         let main = tag!(main, class: "gallery", id: "main")
-            .child(self.hero(ctx))
-            .child(tag!(div, class: "chapters").children(chapters))
+            .child(hero)
+            .child(list)
             .child(modes())
             .child(footer);
         tag!(div).child(masthead(None, vec![])).child(main).into()
@@ -78,20 +86,17 @@ impl Component for Gallery {
 impl Gallery {
     /// What this is, the search, the first lab whose story is still to be seen, and the lab at which the path
     /// ends. These labs give way to what a search finds.
-    fn hero(&self, ctx: &Context<Self>) -> Tag {
+    fn hero(&self, ctx: &Context<Self>, found: Option<&Found>) -> Tag {
         let lead = tag!(p, class: "lead").text(
             "Raft, consistent hashing, two-phase commit, CAP, Merkle trees: each lab runs one system. \
              Follow its story, crash its servers, and search it for errors.",
         );
-        let search = tag!(input, "type": "search", "aria-label": "Search the labs", placeholder: "Search: quorum, B-tree, lock …")
-            .value(self.search.clone().into())
-            .typed(ctx.link().callback(|event: InputEvent| GalleryMsg::Search(hear::input(&event).value())));
-        let count = match LABS.iter().filter(|lab| finds(&self.search, lab)).count() {
-            0 => "No lab has these words. Try fewer.".to_owned(),
-            count if count == LABS.len() => format!("{count} labs, in the order of learning"),
-            count => format!("{count} of {} labs", LABS.len()),
+        let search = self.search.field(&ctx.link().callback(GalleryMsg::Search));
+        let count = match found {
+            Some(found) => found.status.clone(),
+            None => format!("{} labs, in the order of learning", LABS.len()),
         };
-        let last = LABS.last().filter(|_| self.search.is_empty());
+        let last = LABS.last().filter(|_| found.is_none());
         let goal =
             last.map(|lab| card(lab, false, None).child(tag!(em).text("Where the path ends")));
         let words = tag!(div, class: "hero-text")
@@ -102,25 +107,25 @@ impl Gallery {
             .maybe(goal);
         let next = LABS.iter().position(|lab| !Progress::of(lab.card.slug).has(progress::STORY));
         let call = if next.unwrap_or(0) == 0 { "Start here" } else { "Go on here" };
-        let start =
-            self.search.is_empty().then(|| card(&LABS[next.unwrap_or(0)], true, Some(call)));
+        let start = found.is_none().then(|| card(&LABS[next.unwrap_or(0)], true, Some(call)));
         tag!(div, class: "hero").child(words).maybe(start)
     }
 
-    /// The labs of a chapter that the search finds, if it finds any.
-    fn chapter(&self, ctx: &Context<Self>, number: u32, level: &Level) -> Option<Tag> {
-        let card = |lab: &'static Listing| {
-            let point = ctx.link().callback(move |_| GalleryMsg::Point(lab.card.slug));
-            card(lab, self.pointed == lab.card.slug, None)
-                .on(Rc::new(onpointerenter::Wrapper::new(point)))
-        };
-        let cards: Vec<Tag> =
-            level.listed().filter(|lab| finds(&self.search, lab)).map(card).collect();
+    /// The card of a lab, which plays under the pointer.
+    fn pointable(&self, ctx: &Context<Self>, lab: &'static Listing) -> Tag {
+        let point = ctx.link().callback(move |_| GalleryMsg::Point(lab.card.slug));
+        card(lab, self.pointed == lab.card.slug, None)
+            .on(Rc::new(onpointerenter::Wrapper::new(point)))
+    }
+
+    /// The labs of a chapter.
+    fn chapter(&self, ctx: &Context<Self>, number: u32, level: &Level) -> Tag {
+        let cards = level.listed().map(|lab| self.pointable(ctx, lab));
         let head = tag!(div).child(tag!(h2).text(format!("{number}. {}", level.name))).child(
             tag!(p, class: "empty").text(["Afterwards you know ", level.afterwards, "."].concat()),
         );
         let chapter = tag!(section, class: "chapter").key(level.name).child(head);
-        (!cards.is_empty()).then(|| chapter.child(tag!(div, class: "cards").children(cards)))
+        chapter.child(tag!(div, class: "cards").children(cards))
     }
 }
 

@@ -1,15 +1,20 @@
 //! The page “Check our numbers”: the rows of [`labs::comparisons`], which a visitor can compute again.
 
+mod filter;
 mod queue;
 mod row;
 
 use crate::shell::masthead::masthead;
-use crate::shell::route::Route;
 use crate::shell::{browser, styles};
+use crate::ui::filter::{STYLE as FILTER_STYLE, Visit, field};
+use crate::ui::hear;
 use crate::worker::Heard;
+use filter::{Filter, Kind};
 use lab_kit::view::lazy::Draw;
 use lab_kit::{Chunk, chunk};
+use labs::LABS;
 use labs::comparisons::{Origin, Row};
+use labs::finder::{self, Entry};
 use queue::{Queue, Status};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -29,59 +34,7 @@ const RULE: &str = "After ± stands the 95 % confidence interval of our mean. A 
 fn draw((): ()) -> Html {
     // The app resets the title whenever the address changes, also where the list stays the same.
     gloo::utils::document().set_title("Check our numbers · Faultline");
-    let fragment = browser::fragment();
-    let filter = Filter::ALL.into_iter().find(|it| fragment.ends_with(&it.address()[1..]));
-    html! { <Numbers filter={filter.unwrap_or(Filter::Any)} /> }
-}
-
-/// The rows that are shown.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Filter {
-    Any,
-    Of(Origin),
-    Differ,
-}
-
-impl Filter {
-    const ALL: [Filter; 5] = [
-        Filter::Any,
-        Filter::Of(Origin::Published),
-        Filter::Of(Origin::Rule),
-        Filter::Of(Origin::Formula),
-        Filter::Differ,
-    ];
-
-    fn label(self) -> &'static str {
-        match self {
-            Filter::Any => "All",
-            Filter::Of(Origin::Published) => "Published",
-            Filter::Of(Origin::Rule) => "Rules",
-            Filter::Of(Origin::Formula) => "Formulas",
-            Filter::Differ => "Differ",
-        }
-    }
-
-    fn address(self) -> String {
-        let page = Route::Numbers.write();
-        match self {
-            Filter::Any => page,
-            Filter::Of(origin) => page + "?show=" + origin.key(),
-            Filter::Differ => page + "?show=differ",
-        }
-    }
-
-    fn shows(self, row: &Row<'_>) -> bool {
-        match self {
-            Filter::Any => true,
-            Filter::Of(origin) => row.origin == origin,
-            Filter::Differ => row.differs.is_some(),
-        }
-    }
-}
-
-#[derive(Properties, PartialEq)]
-struct Props {
-    filter: Filter,
+    html! { <Numbers /> }
 }
 
 enum Msg {
@@ -89,36 +42,61 @@ enum Msg {
     Row(usize),
     /// The button for all rows that are shown.
     All,
+    /// The user has typed these words.
+    Words(String),
+    /// The user has chosen this lab, or all of them.
+    Lab(Option<&'static str>),
     Worker(Heard),
 }
 
 struct Numbers {
     queue: Queue,
+    filter: Filter,
+    /// The texts of each row.
+    entries: Vec<Entry>,
+    /// The places of the rows that have the filter's words and lab.
+    found: Vec<usize>,
+}
+
+fn lab_title(row: &Row<'static>) -> &'static str {
+    labs::listed(row.slug).map_or(row.slug, |lab| lab.card.title)
 }
 
 impl Component for Numbers {
     type Message = Msg;
-    type Properties = Props;
+    type Properties = Visit;
 
     fn create(ctx: &Context<Self>) -> Numbers {
         styles::adopt(STYLE);
-        Numbers { queue: Queue::new(ctx.link().callback(Msg::Worker)) }
+        styles::adopt(FILTER_STYLE);
+        let queue = Queue::new(ctx.link().callback(Msg::Worker));
+        let entry = |(row, _): &(Row<'static>, Status)| {
+            Entry::new(row.what, &[lab_title(row), row.slug], &[row.setting, row.source])
+        };
+        let entries = queue.rows.iter().map(entry).collect();
+        let mut numbers = Numbers { queue, filter: Filter::read(), entries, found: Vec::new() };
+        numbers.search();
+        numbers
     }
 
-    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+    fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Row(place) if self.queue.rows[place].1.is_pending() => self.queue.cancel(place),
             Msg::Row(place) => self.queue.add(place),
             Msg::All if self.queue.pending() > 0 => self.queue.stop(),
             Msg::All => {
-                self.shown(ctx.props().filter).into_iter().for_each(|place| self.queue.add(place));
+                self.shown(self.filter.kind).into_iter().for_each(|place| self.queue.add(place));
             }
+            Msg::Words(words) => self.choose(Filter { words, ..self.filter }),
+            Msg::Lab(lab) => self.choose(Filter { lab, ..self.filter.clone() }),
             Msg::Worker(heard) => self.queue.receive(heard),
         }
         true
     }
 
-    fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
+    fn changed(&mut self, _: &Context<Self>, _: &Visit) -> bool {
+        self.filter = Filter::read();
+        self.search();
         browser::window().scroll_to_with_x_and_y(0.0, 0.0);
         true
     }
@@ -131,6 +109,7 @@ impl Component for Numbers {
             .child(tag!(h1).text("Check our numbers"))
             .child(tag!(p).text(LEAD))
             .child(rule)
+            .child(self.controls(ctx))
             .child(self.toolbar(ctx))
             .children(Origin::ALL.into_iter().filter_map(|origin| self.section(ctx, origin)));
         tag!(div).key("numbers").child(masthead(None, vec![])).child(main).into()
@@ -138,29 +117,71 @@ impl Component for Numbers {
 }
 
 impl Numbers {
-    /// The places of the rows that a filter shows, from top to bottom.
-    fn shown(&self, filter: Filter) -> Vec<usize> {
+    fn choose(&mut self, filter: Filter) {
+        browser::replace_fragment(&filter.address());
+        self.filter = filter;
+        self.search();
+    }
+
+    fn search(&mut self) {
+        let places = finder::rank(&self.entries, &self.filter.words).places;
+        let is_of_lab =
+            |at: usize| self.filter.lab.is_none_or(|lab| lab == self.queue.rows[at].0.slug);
+        self.found =
+            (0..self.entries.len()).filter(|at| places.contains(at) && is_of_lab(*at)).collect();
+    }
+
+    /// The places of the found rows of a kind, from top to bottom.
+    fn shown(&self, kind: Kind) -> Vec<usize> {
         let rows = &self.queue.rows;
         let of = |origin| {
-            (0..rows.len())
-                .filter(move |at| rows[*at].0.origin == origin && filter.shows(&rows[*at].0))
+            let found = self.found.iter().copied();
+            found.filter(move |at| rows[*at].0.origin == origin && kind.has(&rows[*at].0))
         };
         Origin::ALL.into_iter().flat_map(of).collect()
     }
 
+    /// The field for words, the choice of a lab, and how many rows are left.
+    fn controls(&self, ctx: &Context<Self>) -> Tag {
+        let chosen = self.filter.lab;
+        let is_offered =
+            |slug| chosen == Some(slug) || self.queue.rows.iter().any(|(row, _)| row.slug == slug);
+        let labs = LABS.iter().filter(|lab| is_offered(lab.card.slug));
+        let mut offers = vec![(None, "All labs")];
+        offers.extend(labs.map(|lab| (Some(lab.card.slug), lab.card.title)));
+        // A browser ignores `selected` on an option that the user has touched, so the key changes with it.
+        let option = |&(lab, title): &(Option<&str>, &'static str)| {
+            let key = [title, if lab == chosen { " chosen" } else { "" }].concat();
+            tag!(option, selected: lab == chosen).key(key).text(title)
+        };
+        let list = tag!(select, "aria-label": "Lab").children(offers.iter().map(option));
+        let choose = move |event: Event| Msg::Lab(offers[hear::chosen(&event)].0);
+        let count = match (self.shown(self.filter.kind).len(), self.entries.len()) {
+            (0, _) => "No row fits this filter.".to_owned(),
+            (count, all) if count == all => format!("{all} rows"),
+            (count, all) => format!("{count} of {all} rows"),
+        };
+        tag!(div, class: "list-filter")
+            .child(field("Filter the rows", &self.filter.words, ctx.link().callback(Msg::Words)))
+            .child(list.changed(ctx.link().callback(choose)))
+            .child(tag!(p, class: "empty", "aria-live": "polite").text(count))
+    }
+
     fn toolbar(&self, ctx: &Context<Self>) -> Tag {
-        let chosen = ctx.props().filter;
-        let filters = Filter::ALL.map(|filter| {
-            tag!(a, href: filter.address(), "aria-current": (filter == chosen).then_some("page"))
-                .text(filter.label())
+        let chosen = self.filter.kind;
+        let filters = Kind::ALL.map(|kind| {
+            let address = Filter { kind, ..self.filter.clone() }.address();
+            tag!(a, href: address, "aria-current": (kind == chosen).then_some("page"))
+                .text(kind.label())
                 .text(" ")
-                .child(tag!(span).text(self.shown(filter).len().to_string()))
+                .child(tag!(span).text(self.shown(kind).len().to_string()))
         });
         let label = match self.queue.pending() {
             0 => format!("Compute all {}", self.shown(chosen).len()),
             left => format!("Stop ({left} left)"),
         };
-        let all = tag!(button, class: "go", type: "button")
+        let is_idle = self.queue.pending() == 0 && self.shown(chosen).is_empty();
+        let all = tag!(button, class: "go", type: "button", disabled: is_idle)
             .text(label)
             .clicked(ctx.link().callback(|_| Msg::All));
         tag!(div, class: "numbers-bar")
@@ -205,7 +226,7 @@ impl Numbers {
             ),
         };
         let row = |place: &usize| &self.queue.rows[*place].0;
-        let mut places = self.shown(ctx.props().filter);
+        let mut places = self.shown(self.filter.kind);
         places.retain(|place| row(place).origin == origin);
         let groups =
             places.chunk_by(|a, b| (row(a).slug, row(a).source) == (row(b).slug, row(b).source));
@@ -220,11 +241,10 @@ impl Numbers {
     /// Rows of one lab and one source.
     fn group(&self, ctx: &Context<Self>, places: &[usize]) -> Tag {
         let first = &self.queue.rows[places[0]].0;
-        let lab = labs::listed(first.slug).map_or(first.slug, |lab| lab.card.title);
         let source = tag!(a, href: first.url, rel: "noreferrer").text(first.source);
         let column = |name: &'static str| tag!(span, "aria-hidden": "true").text(name);
         let head = tag!(div, class: "head")
-            .child(tag!(div).child(tag!(h3).text(lab)).child(source))
+            .child(tag!(div).child(tag!(h3).text(lab_title(first))).child(source))
             .children([row::theirs(first.origin), "Ours"].map(column));
         let rows = places.iter().map(|&place| {
             let (row, status) = &self.queue.rows[place];

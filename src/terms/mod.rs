@@ -5,7 +5,7 @@ mod beside;
 mod page;
 
 pub use beside::beside;
-pub use page::TERMS_PAGE;
+pub use page::{TERMS_PAGE, address, row};
 
 use labs::terms::{Piece, Told, pieces};
 use std::cell::Cell;

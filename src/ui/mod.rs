@@ -1,5 +1,6 @@
 //! Small parts that all components use.
 
+pub mod filter;
 pub mod hear;
 pub mod icons;
 pub mod lab_ref;

@@ -1,5 +1,6 @@
 //! A suggested order through the labs, chapter by chapter. A lab needs only what stands before it.
 
+use crate::finder::Entry;
 use lab_kit::Listing;
 
 /// A chapter as a part of the path.
@@ -30,31 +31,7 @@ impl Level {
 /// assert!(labs::path::finds("Virtual hashing", ring) && !labs::path::finds("virtual saga", ring));
 /// ```
 pub fn finds(search: &str, lab: &Listing) -> bool {
-    let card = &lab.card;
-    let stop = LEVELS.iter().flat_map(|level| level.labs).find(|(slug, _)| *slug == card.slug);
-    let texts = [card.slug, card.title, card.question, card.chapter, stop.map_or("", |it| it.1)];
-    let texts = texts.join(" ");
-    let known: Vec<String> = words(&texts).collect();
-    // "fail-over" and "fail over" are "failover", and the other way round.
-    let joined = known.windows(2).map(<[String]>::concat);
-    let known: Vec<String> = joined.chain(known.iter().cloned()).collect();
-    let is_known = |word: &str| known.iter().any(|it| it.starts_with(stem(word)));
-    let wanted: Vec<String> = words(search).collect();
-    let whole = wanted.concat();
-    wanted.iter().all(|word| is_known(word)) || known.iter().any(|it| it.starts_with(&whole))
-}
-
-/// The words of a text, in small letters.
-fn words(text: &str) -> impl Iterator<Item = String> {
-    let words = text.split(|letter: char| letter.is_ascii() && !letter.is_ascii_alphanumeric());
-    words.filter(|word| !word.is_empty()).map(str::to_ascii_lowercase)
-}
-
-/// A word without an English ending, so that "idempotency" finds "idempotent".
-fn stem(word: &str) -> &str {
-    let endings = ["ation", "ing", "ce", "cy", "ed", "er", "es", "s"];
-    let mut stems = endings.iter().filter_map(|ending| word.strip_suffix(ending));
-    stems.find(|stem| stem.len() >= 4).unwrap_or(word)
+    Entry::of_lab(lab).matches(search)
 }
 
 #[cfg(test)]
@@ -88,10 +65,8 @@ mod tests {
 
     #[test]
     fn every_term_of_the_labs_finds_a_lab() {
-        let terms = crate::terms::TERMS.iter().filter(|term| !term.is_of_page);
-        // Every lab has knobs, presets and a seed.
-        let is_lost =
-            |name: &&str| found(name).is_empty() && !["knob", "preset", "seed"].contains(name);
+        let terms = crate::terms::TERMS.iter().filter(|term| !crate::finder::is_of_all_labs(term));
+        let is_lost = |name: &&str| found(name).is_empty();
         let lost: Vec<_> = terms.map(|term| term.name).filter(is_lost).collect();
         assert!(lost.is_empty(), "no lab has these search words: {lost:?}");
     }

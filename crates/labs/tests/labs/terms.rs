@@ -4,12 +4,14 @@
 use std::collections::BTreeSet;
 
 use kernel::Recipe;
-use lab_kit::{Entry, Lesson};
+use lab_kit::{Entry, Lesson, Listing};
+use labs::finder;
 use labs::terms::{TERMS, Told, find, pieces};
 
 tests! {
     each_lab: every_word_of_the_field_is_explained;
     all_labs: every_term_is_used;
+    all_labs: every_term_links_to_a_lab_that_uses_it;
 }
 
 /// Words that somebody who knows HTTP and SQL may not know. A text that uses one needs the term.
@@ -122,6 +124,19 @@ fn every_term_is_used() {
         let name = term.name;
         assert!(explained.contains(name), "no lab speaks of “{name}”: drop the term");
     }
+}
+
+fn every_term_links_to_a_lab_that_uses_it() {
+    let entries = finder::labs();
+    let mut wrong = Vec::new();
+    for term in TERMS.iter().filter(|term| !finder::is_of_all_labs(term)) {
+        let lab = finder::lab_of(term, &entries).and_then(Listing::here);
+        let is_in = |text: &&str| has(text, term.name) || term.forms.iter().any(|it| has(text, it));
+        if !lab.is_some_and(|lab| texts(lab).iter().any(is_in)) {
+            wrong.push((term.name, lab.map(|lab| lab.card.slug)));
+        }
+    }
+    assert!(wrong.is_empty(), "add search words, or a line to `finder::TAUGHT_BY`: {wrong:?}");
 }
 
 fn every_word_of_the_field_is_explained(entry: &'static Entry) {

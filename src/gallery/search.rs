@@ -1,0 +1,189 @@
+//! The search of the front page. Ranking, terms and results are a chunk, which comes with the first letter.
+
+use crate::shell::styles;
+use crate::terms;
+use crate::ui::hear;
+use lab_kit::measure::numbers::counted;
+use lab_kit::{Chunk, Listing, Missing, chunk};
+use labs::LABS;
+use labs::finder::{self, Entry};
+use labs::terms::{TERMS, Term};
+use wasm_bindgen_futures::spawn_local;
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+/// Draws the card of a lab.
+type Card<'a> = &'a dyn Fn(&'static Listing) -> Tag;
+type Find = fn(&str, Card<'_>) -> Found;
+
+static FIND: Chunk<Find> = chunk!(page_search: Find = find);
+
+const STYLE: &str = include_str!("../../style/search.css");
+
+/// The terms that are shown. The page of terms has the others.
+const TERMS_MAX: usize = 5;
+
+/// A page of the site that is no lab.
+struct Page {
+    address: &'static str,
+    title: &'static str,
+    about: &'static str,
+    keywords: &'static str,
+}
+
+static PAGES: [Page; 5] = [
+    Page {
+        address: "#/interview",
+        title: "Prepare for an interview",
+        about: "A short path through the labs, in seven days.",
+        keywords: "system design job week plan preparation",
+    },
+    Page {
+        address: "#/interview/cards",
+        title: "Interview cards",
+        about: "The cards of all labs on one page, ready to print.",
+        keywords: "system design flashcards cheat sheet questions answers printable",
+    },
+    Page {
+        address: "#/teach",
+        title: "Teach",
+        about: "Embed a lab, set a task, judge the links, and work offline.",
+        keywords: "teachers embed iframe task judge offline classroom course lecture students homework",
+    },
+    Page {
+        address: "#/terms",
+        title: "Terms",
+        about: "The words that the labs use, each in one sentence.",
+        keywords: "glossary dictionary definitions",
+    },
+    Page {
+        address: "#/numbers",
+        title: "Check our numbers",
+        about: "The labs beside published numbers and formulas.",
+        keywords: "published formulas sources",
+    },
+];
+
+/// The state of the search field.
+#[derive(Default)]
+pub struct Search {
+    words: String,
+    missing: Option<Missing>,
+}
+
+/// What happens to a search.
+pub enum SearchMsg {
+    /// The user has typed this.
+    Typed(String),
+    /// The chunk is here, or cannot be loaded.
+    Loaded(Option<Missing>),
+}
+
+/// The answer to a search.
+pub struct Found {
+    /// One sentence, for the line below the field.
+    pub status: String,
+    /// The pages, labs and terms.
+    pub results: Option<Tag>,
+}
+
+impl Search {
+    /// Takes a message. `on` must lead here again.
+    pub fn update(&mut self, msg: SearchMsg, on: Callback<SearchMsg>) {
+        match msg {
+            SearchMsg::Typed(words) => {
+                self.words = words;
+                if FIND.here().is_none() {
+                    spawn_local(async move {
+                        on.emit(SearchMsg::Loaded(FIND.load(|_| ()).await.err()));
+                    });
+                }
+            }
+            SearchMsg::Loaded(missing) => self.missing = missing,
+        }
+    }
+
+    /// The field.
+    pub fn field(&self, on: &Callback<SearchMsg>) -> Tag {
+        tag!(input, "type": "search", "aria-label": "Search the labs", placeholder: "Search: quorum, B-tree, lock …")
+            .value(self.words.clone().into())
+            .typed(on.reform(|event: InputEvent| SearchMsg::Typed(hear::input(&event).value())))
+    }
+
+    /// What is found, unless the field is empty.
+    pub fn found(&self, card: Card<'_>) -> Option<Found> {
+        if self.words.trim_ascii().is_empty() {
+            return None;
+        }
+        let status = match (FIND.here(), self.missing) {
+            (Some(find), _) => return Some(find(&self.words, card)),
+            (None, None) => "Searching…".to_owned(),
+            (None, Some(why)) => {
+                ["The search could not be loaded: ", &why.to_string(), "."].concat()
+            }
+        };
+        Some(Found { status, results: None })
+    }
+}
+
+/// What a search finds of each kind, best first.
+struct Hits {
+    labs: Vec<&'static Listing>,
+    pages: Vec<&'static Page>,
+    terms: Vec<&'static Term>,
+    is_corrected: bool,
+}
+
+impl Hits {
+    /// All kinds are searched together, so that a correct term is not taken for a mistyped lab.
+    fn of(search: &str) -> Hits {
+        let mut entries = finder::labs();
+        entries.extend(PAGES.iter().map(|page| Entry::new(page.title, &[page.keywords], &[])));
+        entries.extend(TERMS.iter().map(|term| Entry::new(term.name, term.forms, &[])));
+        let ranking = finder::rank(&entries, search);
+        let from = |first| ranking.places.iter().filter_map(move |place| place.checked_sub(first));
+        Hits {
+            labs: from(0).filter_map(|nth| LABS.get(nth)).collect(),
+            pages: from(LABS.len()).filter_map(|nth| PAGES.get(nth)).collect(),
+            terms: from(LABS.len() + PAGES.len()).map(|nth| &TERMS[nth]).collect(),
+            is_corrected: ranking.is_corrected,
+        }
+    }
+
+    fn status(&self) -> String {
+        let kinds =
+            [(self.pages.len(), "page"), (self.labs.len(), "lab"), (self.terms.len(), "term")];
+        let counts = kinds.into_iter().filter(|(count, _)| *count > 0);
+        let counts: Vec<_> = counts.map(|(count, kind)| counted(count as u64, kind)).collect();
+        match (counts.is_empty(), self.is_corrected) {
+            (true, _) => "Nothing has these words. Try fewer.".to_owned(),
+            (false, true) => counts.join(", ") + " with a similar spelling",
+            (false, false) => counts.join(", "),
+        }
+    }
+}
+
+fn find(search: &str, card: Card<'_>) -> Found {
+    styles::adopt(STYLE);
+    let hits = Hits::of(search);
+    let page = |page: &&Page| {
+        let link = tag!(a, href: page.address).text(page.title);
+        tag!(li).child(link).child(tag!(p).text(page.about))
+    };
+    let pages = tag!(ul).children(hits.pages.iter().map(page));
+    let labs = tag!(div, class: "cards").children(hits.labs.iter().map(|lab| card(lab)));
+    let entries = finder::labs();
+    let term = |term: &&'static Term| terms::row(term, finder::lab_of(term, &entries));
+    let terms = tag!(dl).children(hits.terms.iter().take(TERMS_MAX).map(term));
+    let more = (hits.terms.len() > TERMS_MAX)
+        .then(|| tag!(a, href: terms::address(search)).text("More terms"));
+    let section = |class: &'static str, title: &'static str, is_empty: bool| {
+        tag!(section, class: class, hidden: is_empty).child(tag!(h2).text(title))
+    };
+    let results = tag!(div, class: "found")
+        .child(section("found-pages", "Pages", hits.pages.is_empty()).child(pages))
+        .child(section("found-labs", "Labs", hits.labs.is_empty()).child(labs))
+        .child(section("found-terms", "Terms", hits.terms.is_empty()).child(terms).maybe(more));
+    Found { status: hits.status(), results: Some(results) }
+}
