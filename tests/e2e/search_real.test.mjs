@@ -132,3 +132,17 @@ test("a query is composed in the picture or typed beside it, and the link keeps 
   assert.deepEqual(complaints, []);
   await close();
 });
+
+test("the story ranks by bars, and a press on a hit shows its factors", async () => {
+  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  await openLab(page, site, "story=5", "search");
+  const shown = (words) => page.locator(".stage text:visible", { hasText: words });
+  await shown("BM25 prefers text 3").waitFor();
+  assert.equal(await shown("(idf)").count(), 0);
+  await page.getByRole("button", { name: /^Text 7: BM25/ }).click();
+  await shown("“soup”: 0.37 × 2.08 = 0.78").waitFor();
+  assert.equal(await shown("BM25 prefers text 3").count(), 0);
+  assert.deepEqual(await violations(page), []);
+  assert.deepEqual(complaints, []);
+  await close();
+});

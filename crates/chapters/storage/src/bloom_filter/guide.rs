@@ -4,10 +4,12 @@ use super::laws::{FALSE_POSITIVE, NEVER_FREE, NEVER_TAKEN};
 use super::lesson;
 use super::rates::{EXPECTED, FREE, MEMORY, REPLIES};
 use lab_kit::guide::Evidence::{Remembered, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Sabotage, Said, Skip};
+use lab_kit::guide::Go::{self, Do, From, Judged, Main, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{AtMost, Break, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
+
+const ANN_LEAVES: Go = Said("ann is removed");
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -19,29 +21,29 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("ann is taken")],
         Stage,
-        "Eight names have set their bits. Is ann free? All three bits are 1, so the filter says “perhaps taken”. The \
+        "Seven more names sign up. Is ann free? All three bits are 1, so the filter says “perhaps taken”. The \
          server asks the database to be sure.",
     ),
     Stop::new(
         &[Said("zoe")],
-        Stage,
+        Topic("ask zoe"),
         "Is zoe free? One of the three bits is 0, and a sign-up would have set it. So zoe is free for sure, and the \
          slow database is not asked.",
     ),
     Stop::new(
         &[Said("mia")],
-        Stage,
+        Topic("ask mia"),
         "The name mia is free too, but dan, gus and hal have set all its bits. This is a false positive. It costs one \
          needless question to the database.",
     ),
     Stop::new(
-        &[From("clear-bits"), Said("ann is taken"), Skip, Judged(NEVER_FREE)],
+        &[From("clear-bits"), Said("ann is taken"), Skip, ANN_LEAVES, Main, Judged(NEVER_FREE)],
         Stage,
         "Now ann leaves, and the server clears those three bits. But bob needs bit 10 too. \
          The taken name bob is now called free: a false negative.",
     ),
     Stop::new(
-        &[From("counting"), Said("ann is taken"), Skip, Said("bob is taken")],
+        &[From("counting"), Said("ann is taken"), Skip, ANN_LEAVES, Main, Said("bob is taken")],
         Stage,
         "A counting filter has a counter for each bit. When ann leaves, counter 10 goes from 2 to 1, and bob is still \
          found. It takes four times the memory.",

@@ -28,13 +28,13 @@ const STORY: &[Stop] = &[
          The leaves before it stay full.",
     ),
     Stop::new(
-        &[From(SMALL_PAGES), Said("UUIDv4: row 17,"), Skip, Said("UUIDv4*1 page split")],
+        &[From(SMALL_PAGES), Said("UUIDv4: row 18,"), Skip, Said("UUIDv4*1 page split")],
         Look::Topic("random"),
         "A random key, a UUIDv4, may belong in any leaf. When that leaf is full, it is split into \
          two leaves with free room.",
     ),
     Stop::new(
-        &[From(SMALL_POOL), Said("UUIDv4: row 32,"), Skip, Said("UUIDv4*row*, 1 page read")],
+        &[From(SMALL_POOL), Said("UUIDv4: row 37,"), Skip, Said("UUIDv4*row*, 1 page read")],
         Look::Topic("pool"),
         "Memory, the pool, holds only 8 pages of each tree here. The last leaf is always in \
          memory. The leaf of a random key must often be read from disk first.",

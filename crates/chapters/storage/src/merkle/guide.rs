@@ -3,10 +3,12 @@
 use super::lesson;
 use super::model::{FOUND, REPAIRED, SOUND, THRIFTY};
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Do, From, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
+
+const SENT: Go = Said("A sends");
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -25,22 +27,22 @@ const STORY: &[Stop] = &[
         "B asks for the two hashes below the root. One is equal on both replicas. That rules out eight keys, and none of them was sent.",
     ),
     Stop::new(
-        &[Rest],
+        &[SENT],
         Stage,
         "B follows the hashes that differ down to one leaf. A sends that one key, and the replicas are equal again. The tree still shows the way that B took.",
     ),
     Stop::new(
-        &[From("million"), Rest],
+        &[From("million"), Said("misses"), Skip, SENT],
         Stage,
         "Now a million keys. Each row zooms into the half that differs. The root and two hashes on each of 20 levels find the key: 41 hashes.",
     ),
     Stop::new(
-        &[From("big-leaves"), Said("level 12"), Skip, Rest],
+        &[From("big-leaves"), Said("level 12"), Skip, SENT],
         Stage,
         "That tree has two million nodes. A smaller tree saves memory, but each leaf covers more keys. Here A sends 32 keys to repair one.",
     ),
     Stop::new(
-        &[From("everything"), Said("level 4")],
+        &[From("everything"), Said("misses"), Skip, Said("level 4")],
         Stage,
         "If every key differs, nothing is ruled out. B compares 31 hashes and still needs all 16 keys. The tree pays only for nearly equal copies.",
     ),

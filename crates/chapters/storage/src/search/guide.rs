@@ -6,53 +6,54 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Marked, Seen};
-use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Do, From, Judged, Main, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
-use lab_kit::guide::Look::{Law, Stage};
+use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const ALL_WRITTEN: Go = Said("text 6 is written");
+const RANKED: Go = Said("ranks first");
 
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("menu"), Said("text 4 is written"), Skip, ALL_WRITTEN],
-        Stage,
+        Topic("index"),
         "Reading every text for each search is slow. So each word gets a posting list: the numbers of the texts \
          that have it. These lists are an inverted index.",
     ),
     Stop::new(
-        &[Said("text 3 is a hit")],
-        Stage,
+        &[Said("text 1 is not in the list"), Skip, Said("text 3 is a hit")],
+        Topic("query"),
         "The query Thai AND soup reads two sorted lists, and no text. The cursor on the smaller number moves on. \
          Both cursors meet at 3: a hit.",
     ),
     Stop::new(
-        &[From("phrase"), ALL_WRITTEN, Skip, Said("not as a phrase")],
-        Stage,
+        &[From("phrase"), Said("text 3 is a hit"), Skip, Said("not as a phrase")],
+        Topic("query"),
         "The lists also keep positions. For a phrase, soup must come right after Thai. Text 3 has them at 2 and 3. \
          Text 6 has them at 3 and 1: no hit.",
     ),
     Stop::new(
-        &[From("ranking"), Said("text 4 is a hit"), Skip, Rest],
-        Stage,
-        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so its weight, idf, is \
-         higher. Text 3 beats text 6 because it is shorter.",
+        &[From("ranking"), Said("text 6 is a hit"), Skip, RANKED],
+        Topic("scores"),
+        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so it adds more. \
+         Text 3 beats text 6 because it is shorter.",
     ),
     Stop::new(
-        &[From("stuffed"), Said("text 7 is a hit"), Skip, Rest],
-        Stage,
-        "For Thai AND soup, text 7 wins a plain count with soup 100 times. In BM25’s factor tf, each repeat adds \
-         less, and length counts against a text. Text 7 comes last.",
+        &[From("stuffed"), Said("text 7 is a hit"), Skip, RANKED],
+        Topic("scores"),
+        "Text 7 says soup 100 times, and wins a plain count. In BM25, each repeat adds less, and length counts \
+         against a text. Text 7 falls to the last place.",
     ),
     Stop::new(
-        &[From("segments"), Said("text 5 is written"), Skip, ALL_WRITTEN, Do("delete 3")],
-        Stage,
-        "An index is stored in segments whose lists never change. So deleting text 3 only sets a mark. New text 6 \
-         waits in a buffer, and is not found yet.",
+        &[From("segments"), Said("gets text 6"), Skip, ALL_WRITTEN, Do("delete 3")],
+        Topic("query"),
+        "An index is stored in segments whose lists never change. So new text 6 waits in a buffer, and is not \
+         found yet. Deleting text 3 only sets a mark.",
     ),
     Stop::new(
-        &[Said("drops text 3")],
-        Stage,
+        &[Said("text 6 is searchable"), Main, Said("drops text 3")],
+        Topic("query"),
         "A refresh makes the buffer a segment: text 6 is found. Then a merge copies two segments into one. Only \
          now does text 3 leave the lists.",
     ),

@@ -24,7 +24,7 @@ const CHANGING_LIVE: usize = 6;
 pub const IDS_MAX: usize = 99;
 
 /// The time for one word to reach its list.
-pub const WORD: Span = Span::millis(600);
+const WORD: Span = Span::millis(600);
 const LOOK: Span = Span::millis(1_300);
 const MERGE: Span = Span::millis(1_200);
 

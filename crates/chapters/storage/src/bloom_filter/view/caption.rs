@@ -22,6 +22,11 @@ pub fn invitation(state: &State) -> Caption {
     }
 }
 
+pub fn question(name: &str) -> Caption {
+    let why = "The filter will look at the bits of this name.".to_owned();
+    Caption { what: format!("Is {name} free?"), why, colour: Colour::Ink }
+}
+
 pub fn refusal() -> Caption {
     let why = format!("A name has at most {LETTERS_MAX} letters, and no tabs.");
     Caption { what: "This is no user name".to_owned(), why, colour: Colour::Lost }

@@ -19,7 +19,7 @@ pub struct Props {
     pub model: BloomFilter,
     pub state: State,
     pub step: u64,
-    pub is_about_size: bool,
+    pub topic: String,
     pub canvas: Canvas,
     pub act: Callback<String>,
 }
@@ -71,11 +71,11 @@ impl Component for Stage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { model, state, is_about_size, canvas, .. } = ctx.props();
+        let Props { model, state, topic, canvas, .. } = ctx.props();
         let typed = if self.has_focus { self.text.as_str() } else { "" };
         let reply = Name::read(typed).map(|name| model.reply(state, name).words());
         tag!(div, class: "bloom")
-            .child(picture::draw(model, state, typed, *is_about_size, *canvas))
+            .child(picture::draw(model, state, typed, topic, *canvas))
             .child(
                 self.field(ctx)
                     .child(tag!(span, class: "unseen", "aria-live": "polite").text(reply)),

@@ -28,11 +28,16 @@ impl View for BloomFilter {
     const POSTER: usize = 4;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        stage(frame, scene, false)
+        Self::topic(frame, scene, "")
     }
 
-    fn topic(frame: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
-        stage(frame, scene, true)
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let (model, state, canvas) = (*frame.model, frame.state.clone(), Canvas::of(scene.width));
+        if scene.is_thumb {
+            return picture::draw(&model, &state, "", topic, canvas).into();
+        }
+        let (step, topic, act) = (frame.step, topic.to_owned(), scene.hand.act.clone());
+        html!(<field::Stage {model} {state} {step} {topic} {canvas} {act} />)
     }
 
     fn below(_: &Frame<'_, Self>, _: &Scene) -> Option<Html> {
@@ -43,13 +48,4 @@ impl View for BloomFilter {
     fn real() -> Option<&'static Chunk<Real>> {
         Some(&REAL)
     }
-}
-
-fn stage(frame: &Frame<'_, BloomFilter>, scene: &Scene, is_about_size: bool) -> Html {
-    let (model, state, canvas) = (*frame.model, frame.state.clone(), Canvas::of(scene.width));
-    if scene.is_thumb {
-        return picture::draw(&model, &state, "", is_about_size, canvas).into();
-    }
-    let (step, act) = (frame.step, scene.hand.act.clone());
-    html!(<field::Stage {model} {state} {step} {is_about_size} {canvas} {act} />)
 }

@@ -18,22 +18,20 @@ use widgets::way::Way;
 /// A share of fewer free names says nothing.
 const SHARE_MIN: u64 = 20;
 
-/// `typed` is the text in the field. With `is_about_size`, the headline is about the filter and not about a name.
-pub fn draw(
-    model: &BloomFilter,
-    state: &State,
-    typed: &str,
-    is_about_size: bool,
-    canvas: Canvas,
-) -> Tag {
+/// `typed` is the text in the field. With the topic `size`, the headline is about the filter and not about a name.
+/// With `ask NAME`, that name stands unanswered until it is asked for, in place of the name before.
+pub fn draw(model: &BloomFilter, state: &State, typed: &str, topic: &str, canvas: Canvas) -> Tag {
     let name = Name::read(typed);
     let is_refused = name.is_none() && !typed.trim().is_empty();
     let (layout, subject) =
         (Layout::new(canvas), Subject::of(model, state, name).filter(|_| !is_refused));
+    let is_due = |name: &&str| subject.as_ref().is_none_or(|it| it.name.as_str() != *name);
+    let coming = topic.strip_prefix("ask ").filter(|name| typed.is_empty() && is_due(name));
+    let subject = subject.filter(|_| coming.is_none());
     let caption = match &subject {
         None if is_refused => caption::refusal(),
-        None => caption::invitation(state),
-        Some(subject) if is_about_size && !subject.is_preview => caption::size(subject),
+        None => coming.map_or_else(|| caption::invitation(state), caption::question),
+        Some(subject) if topic == "size" && !subject.is_preview => caption::size(subject),
         Some(subject) => caption::of(subject),
     };
     let (subject, is_near) = (subject.as_ref(), model.settings.slots() <= NEAR_MAX);
@@ -49,6 +47,7 @@ pub fn draw(
         .child(filter)
         .child(title(&model.settings, &layout))
         .maybe(subject.map(|subject| named(subject, name, &layout)))
+        .maybe(coming.map(|it| Tile::new(it).size(Size::Large).fill(Fill::Dashed).draw(name)))
         .child(tally(model, state, &layout))
 }
 

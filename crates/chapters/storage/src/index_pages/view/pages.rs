@@ -108,7 +108,11 @@ impl Plan<'_> {
             (if is_few { self.few(depth) } else { self.many(depth) }).key(height)
         };
         let steps = path.iter().enumerate().skip(1);
-        let step = |(depth, place): (usize, &usize)| tag!(path, class: "edge taken", d: self.edge(depth, *place));
+        // With the key of its page, a line follows that page, and never sweeps over to another.
+        let step = |(depth, place): (usize, &usize)| {
+            tag!(path, class: "edge taken", d: self.edge(depth, *place))
+                .key(u64::from(levels[depth][*place].id))
+        };
         tag!(g)
             .child(tag!(g).children((0..levels.len()).rev().map(level)))
             .child(tag!(g).children(steps.map(step)))
@@ -126,7 +130,8 @@ impl Plan<'_> {
                 false => self.inner(node, own, colour),
             };
             let edge = (depth > 0).then(|| tag!(path, class: "edge", d: self.edge(depth, place)));
-            tag!(g)
+            let is_new = self.shown.table.latest.0.new.contains(&node.id);
+            tag!(g, class: is_new.then_some("new"))
                 .key(u64::from(node.id))
                 .maybe(edge)
                 .child(glide(rect.at(0.0, 0.0)).children(page))

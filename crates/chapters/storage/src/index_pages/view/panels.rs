@@ -67,7 +67,7 @@ fn landing(plan: &Plan<'_>, canvas: Canvas) -> Option<Tag> {
             (Rect { width: plan.rect(depth, new).right() - left.x, ..left }, event)
         }
         Some((_, event)) => (own, event),
-        None => (own, (PATH, "its leaf has room".to_owned())),
+        None => (own, (PATH, "it fits into its leaf".to_owned())),
     };
     let words = |x: f64| {
         label(Place::new(x, rect.bottom() + 52.0), words.clone())
@@ -165,7 +165,7 @@ pub(super) fn four(trees: &[Shown<'_>; 4], canvas: Canvas) -> Tag {
             .child(at(0.0, 20.0, size).start().colour(room))
             .child(rows.start())
             .child(if read < 10_000 { reads.size(Size::Large) } else { reads })
-            .maybe(shown.event.clone().map(event))
+            .child(event(shown.event.clone().unwrap_or((Colour::Soft, "in all".to_owned()))))
     };
     tag!(g).children(trees.iter().enumerate().map(panel))
 }

@@ -1,6 +1,6 @@
 //! The query, above everything else. A press on a word or on the operator changes it.
 
-use super::sight::{COLOURS, Sight, button, width};
+use super::sight::{COLOURS, Sight, Topic, button, width};
 use crate::search::collection::Operator;
 use crate::search::model::Focus;
 use crate::search::query;
@@ -10,6 +10,7 @@ use lab_kit::view::pick::Hear;
 use text_index::{Ascii, Form};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
+use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, label};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -18,6 +19,11 @@ pub fn draw(sight: &Sight<'_>) -> Tag {
     let canvas = sight.canvas;
     let query = canvas.pick(Rect::new(66.0, 6.0, 470.0, 34.0), Rect::new(2.0, 3.0, 230.0, 30.0));
     let tools = canvas.pick(Rect::new(552.0, 6.0, 142.0, 34.0), Rect::new(238.0, 3.0, 100.0, 30.0));
+    if sight.topic == Topic::Index {
+        let at = Place::new(canvas.width / 2.0, query.centre().y);
+        let title = label(at, "Each word lists the texts that have it").bold();
+        return tag!(g).child(title.size(canvas.pick(Size::Large, Size::Normal)));
+    }
     let face = |text: &str, at| Tile::new(text).colour(Colour::Soft).fill(Fill::Outline).draw(at);
     let (typing, turning) = (tools.column(0, 2, 4.0), tools.column(1, 2, 4.0));
     let (other, action) = match sight.state.focus {
@@ -25,20 +31,22 @@ pub fn draw(sight: &Sight<'_>) -> Tag {
         _ => ("Index", Action::Browse),
     };
     let name = ["Show the ", &other.to_ascii_lowercase()].concat();
-    tag!(g)
-        .maybe(
-            canvas
-                .is_wide
-                .then(|| label(query.at(0.0, 0.5).moved(-60.0, 0.0), "Query").start().bold()),
-        )
-        .child(composer(sight, query).unwrap_or_else(|| plain(sight, query)))
-        .child(button(
-            face("Type", typing),
-            typing,
-            "Type a query".to_owned(),
-            Hear::new(|_| open_field()),
+    let title = label(query.at(0.0, 0.5).moved(-60.0, 0.0), "Query").start().bold();
+    let has_tools = sight.topic == Topic::All;
+    let query = if has_tools { query } else { Rect { width: tools.right() - query.x, ..query } };
+    let tools = has_tools.then(|| {
+        let (words, open) = ("Type a query".to_owned(), Hear::new(|_| open_field()));
+        tag!(g).child(button(face("Type", typing), typing, words, open)).child(sight.button(
+            face(other, turning),
+            turning,
+            name,
+            action.text(),
         ))
-        .child(sight.button(face(other, turning), turning, name, action.text()))
+    });
+    tag!(g)
+        .maybe(canvas.is_wide.then_some(title))
+        .child(composer(sight, query).unwrap_or_else(|| plain(sight, query)))
+        .maybe(tools)
 }
 
 fn element(selector: &str) -> Option<HtmlElement> {

@@ -11,7 +11,8 @@ const REPEATS: f64 = 10.0;
 
 /// Draws it for a text of average length, in units of the first match.
 pub fn draw(area: Rect, k1: f64) -> Tag {
-    let plot = Rect::new(area.x + 36.0, area.y + 30.0, area.width - 130.0, area.height - 50.0);
+    let plot = Rect::new(area.x + 36.0, area.y + 34.0, area.width - 130.0, area.height - 54.0);
+    let size = if area.width > 400.0 { Size::Normal } else { Size::Small };
     let (limit, top) = (k1 + 1.0, k1 + 2.2);
     let at = |repeats: f64, worth: f64| plot.at(repeats / REPEATS, 1.0 - worth / top);
     let bm25 = |repeats: f64| {
@@ -33,15 +34,16 @@ pub fn draw(area: Rect, k1: f64) -> Tag {
                 "What repeats add, in a text of average length",
             )
             .start()
-            .note(),
+            .size(size)
+            .bold(),
         )
         .child(line(at(0.0, 0.0), at(REPEATS, 0.0)).headless())
         .children([1, 5, 10].map(tick))
-        .child(beside(0.0, "matches".to_owned()).note())
+        .child(beside(0.0, "repeats".to_owned()).note())
         .child(line(at(0.0, limit), at(REPEATS, limit)).dashed().headless())
         .child(beside(limit, ["limit: ", &fixed(limit, 1), " ×"].concat()).note())
         .child(line(at(0.0, 0.0), at(top, top)))
-        .child(label(at(top, top).moved(8.0, 3.0), "count").start().note())
+        .child(label(at(top, top).moved(8.0, 3.0), "a count keeps rising").start().size(size))
         .child(arrow(curve).thick().headless())
-        .child(label(bm25(7.0).moved(0.0, 13.0), "BM25").size(Size::Small).bold().halo())
+        .child(label(bm25(7.0).moved(0.0, 16.0), "BM25 levels off").size(size).bold().halo())
 }

@@ -57,7 +57,9 @@ fn name(sight: &Sight<'_>, list: &List, at: Place, size: Size, room: f64) -> Tag
 /// The lists above the scores, and their lower edge.
 pub fn small(sight: &Sight<'_>) -> (Tag, f64) {
     let (panel, pitch) = (sight.panel(), sight.canvas.pick(32.0, 25.0));
-    let (words, strip) = (100.0, Strip::new(sight, 208.0, pitch - 6.0, 0));
+    let size = sight.canvas.pick(Size::Normal, Size::Small);
+    let (words, strip) =
+        (100.0, Strip::new(sight, sight.canvas.pick(224.0, 208.0), pitch - 6.0, 0));
     let texts = sight
         .state
         .index
@@ -79,7 +81,7 @@ pub fn small(sight: &Sight<'_>) -> (Tag, f64) {
             .child(
                 label(Place::new(panel.x + words + 4.0, y), format!("in {live} of {texts} texts"))
                     .start()
-                    .note(),
+                    .size(size),
             )
             .children(list.postings.iter().enumerate().map(tile))
     };

@@ -14,7 +14,7 @@ use kernel::Frame;
 use lab_kit::view::{Field, Scene, View};
 use lab_kit::web::real::Real;
 use lab_kit::{Chunk, Lab};
-use sight::{COLOURS, Sight};
+use sight::{COLOURS, Sight, Topic};
 use widgets::diagram::Colour;
 use widgets::tag;
 use yew::Html;
@@ -27,9 +27,14 @@ impl View for FullTextSearch {
     const FIELD: Option<Field> = Some(tools::QUERY);
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let sight = Sight::new(frame, scene);
+        Self::topic(frame, scene, "")
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let sight = Sight::new(frame, scene, Topic::read(topic));
         let cards = texts::cards(&sight);
         let panel = match (sight.state.focus, sight.look()) {
+            _ if sight.topic == Topic::Scores => scores::draw(&sight).key("scores"),
             (Focus::Index, _) => table::draw(&sight, &cards).key("index"),
             (_, Some(look)) => lists::walked(&sight, look).key("walk"),
             _ => scores::draw(&sight).key("scores"),

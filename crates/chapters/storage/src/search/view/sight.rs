@@ -1,11 +1,12 @@
 //! What all parts of the picture read off a frame, and the shapes that they share.
 
-use crate::search::model::{Focus, FullTextSearch, State, WORD};
+use crate::search::collection::Collection;
+use crate::search::model::{Focus, FullTextSearch, State};
 use crate::search::observer::{Difference, Reply};
 use crate::search::query::{self, TEXT_WORDS_MAX};
-use crate::search::steps::Fact;
+use crate::search::steps::{Event, Fact};
 use crate::search::walk::{Look, Walk};
-use kernel::Frame;
+use kernel::{Frame, Span};
 use lab_kit::view::Scene;
 use lab_kit::view::pick::{Hear, press};
 
@@ -20,19 +21,46 @@ use yew::Callback;
 pub const COLOURS: [Colour; 4] =
     [Colour::Owner(0), Colour::Owner(2), Colour::Owner(5), Colour::Owner(4)];
 
+/// A text's number travels to a word for so long, before that word's list gets it.
+const FLIGHT: Span = Span::millis(450);
+
+/// How much of the picture a stop of the story needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Topic {
+    /// No stop: everything, with all buttons.
+    All,
+    /// Texts and lists, without the query and its hits.
+    Index,
+    /// The query too.
+    Query,
+    /// The query and its hits with their scores, over the whole width.
+    Scores,
+}
+
+impl Topic {
+    pub fn read(name: &str) -> Topic {
+        match name {
+            "index" => Topic::Index,
+            "query" => Topic::Query,
+            "scores" => Topic::Scores,
+            _ => Topic::All,
+        }
+    }
+}
+
 /// A text whose words go into the lists.
 pub struct Arrival {
     pub id: DocId,
-
-    /// The terms that have been read.
+    /// The terms that have been read, or are being read.
     pub terms: Vec<String>,
-    /// How far the last of them is on its way, from 0 to 1.
-    pub flight: f64,
+    /// How far the text's number is on its way to the last of them, from 0 to 1, until it is there.
+    pub flight: Option<f64>,
 }
 
 /// One frame, as the picture sees it.
 pub struct Sight<'a> {
     pub canvas: Canvas,
+    pub topic: Topic,
     pub model: &'a FullTextSearch,
     pub state: &'a State,
     pub reply: &'a Reply,
@@ -44,36 +72,35 @@ pub struct Sight<'a> {
 }
 
 impl<'a> Sight<'a> {
-    pub fn new(frame: &Frame<'a, FullTextSearch>, scene: &'a Scene) -> Sight<'a> {
+    pub fn new(frame: &Frame<'a, FullTextSearch>, scene: &'a Scene, topic: Topic) -> Sight<'a> {
         let Frame { model, state, recent, .. } = *frame;
         let last = recent.back();
         let told = recent.iter().filter(|told| Some(told.step) == last.map(|last| last.step));
         let facts: Vec<_> = told.map(|told| &told.fact).collect();
-        let is_read = facts.iter().any(|fact| matches!(fact, Fact::Read { .. }));
-        let flight = match last {
-            Some(last) if is_read && !scene.is_still => {
-                scene.now.since(last.at).as_secs_f64() / WORD.as_secs_f64() / 0.8
-            }
-            _ => 1.0,
-        };
+        // The changing menu may delete a text instead of beginning one.
+        let will_read = state.script.words > 0 || model.settings.texts != Collection::Changing;
+        let next = frame.agenda.in_order().find(|booked| matches!(booked.event, Event::Script));
+        let flight = next
+            .filter(|_| will_read && !scene.is_still)
+            .and_then(|booked| frame.final_progress(booked, FLIGHT));
         let written = facts
             .iter()
             .find_map(|fact| if let Fact::Written(id) = fact { Some(*id) } else { None });
-        let text = match written {
+        let read = usize::from(state.script.words) + usize::from(flight.is_some());
+        let text = match written.filter(|_| flight.is_none()) {
             Some(id) => Some((id, state.texts[id as usize - 1].words.clone(), TEXT_WORDS_MAX)),
-            None if state.script.words == 0 => None,
-            None => model
-                .next_text(state)
-                .map(|words| (state.next_id(), words, state.script.words.into())),
+            None if read == 0 => None,
+            None => model.next_text(state).map(|words| (state.next_id(), words, read)),
         };
         let arrival = text.filter(|_| state.focus == Focus::Index).map(|(id, words, read)| {
             let mut terms = query::terms(&words, model.settings.analyzer());
             terms.truncate(read);
-            Arrival { id, terms, flight: flight.min(1.0) }
+            Arrival { id, terms, flight }
         });
         let (canvas, walk) = (Canvas::of(scene.width), model.walk(state));
         Sight {
             canvas,
+            topic,
             model,
             state,
             reply: &state.reply.0,
@@ -86,7 +113,9 @@ impl<'a> Sight<'a> {
 
     /// The area of the index, the lists and the scores.
     pub fn panel(&self) -> Rect {
-        self.canvas.pick(Rect::new(282.0, 54.0, 412.0, 412.0), Rect::new(4.0, 42.0, 332.0, 326.0))
+        let left = if self.topic == Topic::Scores { 6.0 } else { 282.0 };
+        self.canvas
+            .pick(Rect::new(left, 54.0, 694.0 - left, 412.0), Rect::new(4.0, 42.0, 332.0, 326.0))
     }
 
     /// The look at which the walk stands.
@@ -100,13 +129,15 @@ impl<'a> Sight<'a> {
         self.walk
             .lists
             .iter()
-            .position(|list| list.term == term)
+            .position(|list| list.term == term && self.topic != Topic::Index)
             .map(|nth| COLOURS[nth % COLOURS.len()])
     }
 
     /// Whether a text is a hit that the walk has reached.
     pub fn is_found(&self, id: DocId) -> bool {
-        self.reply.hit(id).is_some() && self.look().is_none_or(|look| id <= look.id)
+        self.topic != Topic::Index
+            && self.reply.hit(id).is_some()
+            && self.look().is_none_or(|look| id <= look.id)
     }
 
     pub fn difference(&self, id: DocId) -> Option<Difference> {
@@ -137,7 +168,7 @@ impl<'a> Sight<'a> {
             at.y += 16.0;
             note.within(panel.width + 8.0, 1)
         };
-        tag!(g).children(notes.into_iter().take(3).enumerate().map(note))
+        tag!(g, class: "notes").children(notes.into_iter().take(3).enumerate().map(note))
     }
 
     /// The observer's first complaint.

@@ -1,12 +1,13 @@
 //! The whole index: a row for each word, and a column for each segment and for the buffer.
 
-use super::sight::{Sight, entry, width};
+use super::sight::{Sight, Topic, entry, width};
 use super::texts::{Card, PHONE_CARD};
 use crate::search::observer::Difference;
 use crate::search::query;
 use crate::search::steps::{Fact, Merge, named};
 use text_index::{DocId, Segment};
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, glide, label};
+use widgets::circle::Place;
+use widgets::diagram::{Colour, Fill, Rect, Size, arrow, glide, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -234,7 +235,7 @@ pub fn draw(sight: &Sight<'_>, cards: &[Card]) -> Tag {
         .child(tag!(g).children(terms.iter().enumerate().map(word)))
         .maybe(more)
         .child(entries(sight, &columns, &terms, &grid))
-        .maybe(flights(sight, cards, &columns, &terms, &grid))
+        .maybe(flights(sight, cards, &terms, &grid))
         .child(sight.notes(notes(sight)))
 }
 
@@ -246,7 +247,7 @@ fn entries(sight: &Sight<'_>, columns: &[Column], terms: &[&str], grid: &Grid) -
             for (nth, it) in column.list(term).enumerate() {
                 let arrival = sight.arrival.as_ref().filter(|arrival| arrival.id == it.id);
                 let is_flying = arrival.is_some_and(|it| {
-                    it.flight < 1.0 && it.terms.last().is_some_and(|last| last == term)
+                    it.flight.is_some() && it.terms.last().is_some_and(|last| last == term)
                 });
                 let is_wrong = sight.has_lost_mark(it.id);
                 let colour =
@@ -276,17 +277,11 @@ fn gap(at: Rect) -> Tag {
     tag!(g).child(at.draw(Fill::Wash.class(Colour::Soft), 6.0)).maybe(word)
 }
 
-/// An arrow from the arriving text to each of its words, and the last word on its way.
-fn flights(
-    sight: &Sight<'_>,
-    cards: &[Card],
-    columns: &[Column],
-    terms: &[&str],
-    grid: &Grid,
-) -> Option<Tag> {
+/// An arrow from the arriving text to each of its words, and the text's number on its way to the last one.
+fn flights(sight: &Sight<'_>, cards: &[Card], terms: &[&str], grid: &Grid) -> Option<Tag> {
     let arrival = sight.arrival.as_ref()?;
     let card = cards.iter().find(|card| card.id == arrival.id)?;
-    let from = sight.canvas.pick(card.at.at(1.0, 0.5), card.at.centre());
+    let from = card.at.at(1.0, 0.5);
     let way = |row: usize| {
         Way::bent(from, (22.0, 0.0), grid.word(row).at(0.0, 0.5).moved(-4.0, 0.0), (-28.0, 0.0))
     };
@@ -296,25 +291,15 @@ fn flights(
         .filter(|(_, term)| sight.canvas.is_wide && is_arriving(sight, term));
     let arrows =
         rows.map(|(row, term)| arrow(way(row)).colour(sight.colour(term).unwrap_or_default()));
-    let flying = arrival.terms.last().filter(|_| arrival.flight < 1.0).and_then(|term| {
+    let flying = arrival.terms.last().zip(arrival.flight).and_then(|(term, flight)| {
         let row = terms.iter().position(|it| it == term)?;
-        let to = grid
-            .entry(columns.len() - 1, row, columns.last()?.list(term).count().checked_sub(1)?)
-            .centre();
-        let path = sight
-            .canvas
-            .pick(way(row).then(Way::straight(way(row).at(1.0).0, to)), Way::straight(from, to));
-        let at = Rect::around(
-            path.at(arrival.flight).0,
-            width(term, Size::Normal).min(120.0) + 12.0,
-            22.0,
-        );
-        Some(
-            Tile::new(term)
-                .colour(sight.colour(term).unwrap_or_default())
-                .fill(Fill::Solid)
-                .draw(at),
-        )
+        // The number stays in the gap beside the words, where it covers nothing.
+        let gap = grid.word(row).at(1.0, 0.5).moved(-2.0, 0.0);
+        let down = Way::straight(Place::new(gap.x, grid.area.y), gap);
+        let at = sight.canvas.pick(way(row), down).at(flight).0;
+        let x = sight.canvas.pick(at.x.max(from.x + 9.0).min(grid.area.x - 13.0), at.x);
+        let at = Rect::around(Place::new(x, at.y), 20.0, 20.0);
+        Some(entry(arrival.id, at, sight.colour(term).unwrap_or_default(), Fill::Solid, false))
     });
     Some(tag!(g, class: "flight").children(arrows).maybe(flying))
 }
@@ -329,10 +314,10 @@ fn notes(sight: &Sight<'_>) -> Vec<(Colour, String)> {
     let event = match (merge(sight), sight.facts.first(), &sight.arrival) {
         (Some(merge), ..) => Some(Fact::Merged(merge.clone()).said().text),
         (_, Some(fact @ Fact::Deleted { .. }), _) => Some(fact.said().text),
-        (_, Some(Fact::Refreshed { .. }), _) => {
+        (_, Some(Fact::Refreshed { .. }), None) => {
             Some(format!("a refresh makes a segment of {}", named(&refreshed)))
         }
-        (_, Some(Fact::Read { .. } | Fact::Written(_)), Some(arrival)) => {
+        (.., Some(arrival)) => {
             let lists = arrival
                 .terms
                 .iter()
@@ -370,5 +355,6 @@ fn notes(sight: &Sight<'_>) -> Vec<(Colour, String)> {
         )),
         _ => None,
     });
-    [event, sight.complaint().or(waiting).or(sources), Some(found)].into_iter().flatten().collect()
+    let found = (sight.topic != Topic::Index).then_some(found);
+    [event, sight.complaint().or(waiting).or(sources), found].into_iter().flatten().collect()
 }

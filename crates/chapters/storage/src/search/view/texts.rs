@@ -1,11 +1,12 @@
 //! The texts as cards, cut into their words. A phone shows the one text that matters now.
 
-use super::sight::{Sight, entry, strike, width};
+use super::sight::{Sight, Topic, entry, strike, width};
 use crate::search::index;
 use crate::search::model::Focus;
 use crate::search::observer::Difference;
 use crate::search::query;
 use crate::search::steps::{Action, Fact};
+use crate::search::walk::{Look, Verdict};
 use std::rc::Rc;
 use text_index::{Ascii, DocId, Form};
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, glide, label, spotlight};
@@ -30,6 +31,9 @@ pub struct Card {
 /// The live texts, and as many deleted ones of the index as there is room for.
 pub fn cards(sight: &Sight<'_>) -> Vec<Card> {
     let (state, at) = (sight.state, Rect::new(4.0, 42.0, 332.0, PHONE_CARD - 6.0));
+    if sight.topic == Topic::Scores {
+        return Vec::new();
+    }
     let mut stored = index::marked(&state.index.segments);
     stored.extend(
         sight
@@ -90,9 +94,7 @@ fn subject(sight: &Sight<'_>) -> Option<DocId> {
 }
 
 pub fn draw(sight: &Sight<'_>, cards: &[Card]) -> Tag {
-    let heading = sight
-        .canvas
-        .is_wide
+    let heading = (sight.canvas.is_wide && sight.topic != Topic::Scores)
         .then(|| label(widgets::circle::Place::new(6.0, 64.0), "Texts").start().bold());
     let card =
         |card: &Card| glide(card.at.at(0.0, 0.0)).key(card.id).child(self::card(sight, card));
@@ -103,7 +105,9 @@ fn card(sight: &Sight<'_>, card: &Card) -> Tag {
     let at = Rect { x: 0.0, y: 0.0, ..card.at };
     let is_wrong = sight.difference(card.id).is_some_and(|it| it != Difference::NotYet);
     let is_arriving = sight.arrival.as_ref().is_some_and(|it| it.id == card.id);
-    let is_current = is_arriving || sight.look().is_some_and(|look| look.id == card.id);
+    // A text that one list lacks is passed over unseen.
+    let is_met = |look: &Look| look.id == card.id && !matches!(look.verdict, Verdict::Lacks(_));
+    let is_current = is_arriving || sight.look().is_some_and(is_met);
     let (colour, fill, status) = match sight.is_found(card.id) {
         true => (if is_wrong { Colour::Lost } else { Colour::Ok }, Fill::Solid, "hit"),
         false if is_wrong => (Colour::Lost, Fill::Outline, "miss"),
@@ -122,7 +126,8 @@ fn card(sight: &Sight<'_>, card: &Card) -> Tag {
     let number =
         Rect::around(at.at(0.0, 0.5).moved(22.0, if has_status { -6.0 } else { 0.0 }), 26.0, 22.0);
     let close = Rect::around(at.at(1.0, 0.5).moved(-14.0, 0.0), 24.0, 26.0);
-    let delete = (!card.is_deleted && card.id < sight.state.next_id()).then(|| {
+    let is_live = !card.is_deleted && card.id < sight.state.next_id();
+    let delete = (is_live && sight.topic == Topic::All).then(|| {
         let (face, action) = (
             label(close.centre(), "×").size(Size::Large).colour(Colour::Soft),
             Action::Delete(card.id),
@@ -149,10 +154,11 @@ fn card(sight: &Sight<'_>, card: &Card) -> Tag {
 /// Whether the analyzer has not begun with a text.
 fn is_unread(sight: &Sight<'_>, card: &Card) -> bool {
     card.id >= sight.state.next_id() + DocId::from(sight.state.script.words > 0)
+        && sight.arrival.as_ref().is_none_or(|it| it.id != card.id)
 }
 
 /// The words of a text as they are written, each with its term. A long run of one word is counted.
-pub fn pieces(sight: &Sight<'_>, text: &str) -> Vec<(String, String)> {
+fn pieces(sight: &Sight<'_>, text: &str) -> Vec<(String, String)> {
     let (words, terms) = (
         query::terms(text, Ascii(Form::AsWritten)),
         query::terms(text, sight.model.settings.analyzer()),
@@ -163,6 +169,12 @@ pub fn pieces(sight: &Sight<'_>, text: &str) -> Vec<(String, String)> {
         _ => run.to_vec(),
     };
     pairs.chunk_by(|one, other| one == other).flat_map(run).collect()
+}
+
+/// The words of a hit that has no card. The room begins at the top of its group.
+pub fn of_hit(sight: &Sight<'_>, id: DocId, at: Rect) -> Tag {
+    let text = sight.state.texts[id as usize - 1].words.clone();
+    words(sight, &Card { id, at, words: text, is_deleted: false, is_waiting: false }, at)
 }
 
 /// Lays the words out in lines, in the larger size that fits.
