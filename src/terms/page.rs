@@ -59,11 +59,9 @@ impl Component for Terms {
         styles::adopt(STYLE);
         styles::adopt(filter::STYLE);
         let of_labs = finder::labs();
-        let labs: Vec<_> = TERMS.iter().map(|term| finder::lab_of(term, &of_labs)).collect();
-        let entry = |(term, lab): (&Term, &Option<&Listing>)| {
-            Entry::new(term.name, term.forms, &[term.meaning, lab.map_or("", |it| it.card.title)])
-        };
-        let entries = TERMS.iter().zip(&labs).map(entry).collect();
+        let labs = TERMS.iter().map(|term| finder::lab_of(term, &of_labs)).collect();
+        let entry = |term: &Term| Entry::new(term.name, term.forms, &[term.meaning]);
+        let entries = TERMS.iter().map(entry).collect();
         Terms { words: filter::read(WORDS), entries, labs }
     }
 

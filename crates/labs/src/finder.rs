@@ -16,9 +16,11 @@ const POINTS: [[usize; 3]; 3] = [[12, 6, 4], [5, 2, 2], [3, 1, 1]];
 
 /// The terms for which the search prefers a lab that only touches them, each with the lab that teaches it.
 const TAUGHT_BY: &[(&str, &str)] = &[
+    ("at least once", "chat"),
     ("backpressure", "blocking-queue"),
     ("clock skew", "blog"),
     ("lost update", "isolation"),
+    ("M/D/1", "id-schemes"),
     ("microservice", "architecture"),
     ("partition", "replicated-store"),
     ("round trip", "transport"),
