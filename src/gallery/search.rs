@@ -1,5 +1,6 @@
 //! The search of the front page. Ranking, terms and results are a chunk, which comes with the first letter.
 
+use crate::shell::route::Route;
 use crate::shell::styles;
 use crate::terms;
 use crate::ui::hear;
@@ -26,7 +27,7 @@ const TERMS_MAX: usize = 5;
 
 /// A page of the site that is no lab.
 struct Page {
-    address: &'static str,
+    route: Route,
     title: &'static str,
     about: &'static str,
     keywords: &'static str,
@@ -34,31 +35,31 @@ struct Page {
 
 static PAGES: [Page; 5] = [
     Page {
-        address: "#/interview",
+        route: Route::Interview,
         title: "Prepare for an interview",
         about: "A short path through the labs, in seven days.",
         keywords: "system design job week plan preparation",
     },
     Page {
-        address: "#/interview/cards",
+        route: Route::Cards,
         title: "Interview cards",
         about: "The cards of all labs on one page, ready to print.",
         keywords: "system design flashcards cheat sheet questions answers printable",
     },
     Page {
-        address: "#/teach",
+        route: Route::Teach,
         title: "Teach",
         about: "Embed a lab, set a task, judge the links, and work offline.",
         keywords: "teachers embed iframe task judge offline classroom course lecture students homework",
     },
     Page {
-        address: "#/terms",
+        route: Route::Terms,
         title: "Terms",
         about: "The words that the labs use, each in one sentence.",
         keywords: "glossary dictionary definitions",
     },
     Page {
-        address: "#/numbers",
+        route: Route::Numbers,
         title: "Check our numbers",
         about: "The labs beside published numbers and formulas.",
         keywords: "published formulas sources",
@@ -168,7 +169,7 @@ fn find(search: &str, card: Card<'_>) -> Found {
     styles::adopt(STYLE);
     let hits = Hits::of(search);
     let page = |page: &&Page| {
-        let link = tag!(a, href: page.address).text(page.title);
+        let link = tag!(a, href: page.route.write()).text(page.title);
         tag!(li).child(link).child(tag!(p).text(page.about))
     };
     let pages = tag!(ul).children(hits.pages.iter().map(page));
