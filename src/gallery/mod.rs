@@ -1,16 +1,17 @@
 //! The gallery: a search, three ways in, and every lab by chapters in the order of learning.
 
+mod search;
 mod thumb;
 
 use crate::shell::masthead::masthead;
 use crate::shell::offline::KeepAll;
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::Route;
-use crate::ui::hear;
 use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
 use labs::LABS;
-use labs::path::{LEVELS, Level, finds};
+use labs::path::{LEVELS, Level};
+use search::{Found, Search, SearchMsg};
 use std::rc::Rc;
 use thumb::{THUMB, ThumbProps};
 use widgets::tag;
@@ -21,14 +22,14 @@ use yew::prelude::*;
 /// The list of all labs. A card has a picture from the start. It plays under the pointer, so a long list loads
 /// no lab's program.
 pub struct Gallery {
-    search: String,
+    search: Search,
     pointed: &'static str,
 }
 
 /// What happens to the gallery.
 pub enum GalleryMsg {
-    /// The user searches for these words.
-    Search(String),
+    /// The user searches.
+    Search(SearchMsg),
     /// The pointer is on the card of this lab.
     Point(&'static str),
     /// Cards can play.
@@ -45,12 +46,14 @@ impl Component for Gallery {
             let _ = THUMB.load(|_| ()).await;
             GalleryMsg::Here
         });
-        Gallery { search: String::new(), pointed: "" }
+        Gallery { search: Search::default(), pointed: "" }
     }
 
-    fn update(&mut self, _ctx: &Context<Self>, msg: GalleryMsg) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: GalleryMsg) -> bool {
         match msg {
-            GalleryMsg::Search(search) => self.search = search,
+            GalleryMsg::Search(msg) => {
+                self.search.update(msg, ctx.link().callback(GalleryMsg::Search))
+            }
             GalleryMsg::Point(slug) => self.pointed = slug,
             GalleryMsg::Here => {}
         }
@@ -58,8 +61,14 @@ impl Component for Gallery {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let chapters =
-            (1..).zip(LEVELS).filter_map(|(number, level)| self.chapter(ctx, number, level));
+        let found = self.search.found(&|lab| self.pointable(ctx, lab));
+        let hero = self.hero(ctx, found.as_ref());
+        let path = found.is_none().then(path);
+        let chapters = (1..).zip(LEVELS).map(|(number, level)| self.chapter(ctx, number, level));
+        let list = match found {
+            Some(found) => found.results.unwrap_or_else(|| tag!(div)),
+            None => tag!(div, class: "chapters").children(chapters),
+        };
         let terms = link(&Route::Terms, "All terms, each in one sentence");
         let numbers = link(&Route::Numbers, "Check our numbers");
         let footer = tag!(div, class: "row onwards")
@@ -67,9 +76,9 @@ impl Component for Gallery {
             .child(numbers)
             .child(html! { <KeepAll /> });
         let main = tag!(main, class: "gallery", id: "main")
-            .child(self.hero(ctx))
-            .maybe(self.search.is_empty().then(path))
-            .child(tag!(div, class: "chapters").children(chapters))
+            .child(hero)
+            .maybe(path)
+            .child(list)
             .child(modes())
             .child(footer);
         let lists = vec![link(&Route::Terms, "Terms"), link(&Route::Numbers, "Numbers")];
@@ -80,48 +89,45 @@ impl Component for Gallery {
 impl Gallery {
     /// What this is, the search, the ways in, and the first lab whose story is still to be seen. Ways and lab
     /// give way to what a search finds.
-    fn hero(&self, ctx: &Context<Self>) -> Tag {
+    fn hero(&self, ctx: &Context<Self>, found: Option<&Found>) -> Tag {
         let lead = tag!(p, class: "lead").text(
             "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. \
              Follow its story, crash its servers, and search it for errors.",
         );
-        let search = tag!(input, "type": "search", "aria-label": "Search the labs", placeholder: "Search: quorum, B-tree, lock …")
-            .value(self.search.clone().into())
-            .typed(ctx.link().callback(|event: InputEvent| GalleryMsg::Search(hear::input(&event).value())));
-        let count = match LABS.iter().filter(|lab| finds(&self.search, lab)).count() {
-            0 => "No lab has these words. Try fewer.".to_owned(),
-            count if count == LABS.len() => format!("{count} labs, in the order of learning"),
-            count => format!("{count} of {} labs", LABS.len()),
+        let search = self.search.field(&ctx.link().callback(GalleryMsg::Search));
+        let count = match found {
+            Some(found) => found.status.clone(),
+            None => format!("{} labs, in the order of learning", LABS.len()),
         };
         let words = tag!(div, class: "hero-text")
             .child(tag!(h1).text("Play with a distributed system. Break it. Prove it."))
             .child(lead)
             .child(search)
             .child(tag!(p, class: "empty", role: "status").text(count))
-            .maybe(self.search.is_empty().then(ways));
+            .maybe(found.is_none().then(ways));
         let next = LABS.iter().position(|lab| !Progress::of(lab.card.slug).has(progress::STORY));
         let call = if next.unwrap_or(0) == 0 { "Start here" } else { "Go on here" };
-        let start =
-            self.search.is_empty().then(|| card(&LABS[next.unwrap_or(0)], true, Some(call)));
+        let start = found.is_none().then(|| card(&LABS[next.unwrap_or(0)], true, Some(call)));
         tag!(div, class: "hero").child(words).maybe(start)
     }
 
-    /// The labs of a chapter that the search finds, if it finds any.
-    fn chapter(&self, ctx: &Context<Self>, number: u32, level: &Level) -> Option<Tag> {
-        let card = |lab: &'static Listing| {
-            let point = ctx.link().callback(move |_| GalleryMsg::Point(lab.card.slug));
-            card(lab, self.pointed == lab.card.slug, None)
-                .on(Rc::new(onpointerenter::Wrapper::new(point)))
-        };
-        let cards: Vec<Tag> =
-            level.listed().filter(|lab| finds(&self.search, lab)).map(card).collect();
+    /// The card of a lab, which plays under the pointer.
+    fn pointable(&self, ctx: &Context<Self>, lab: &'static Listing) -> Tag {
+        let point = ctx.link().callback(move |_| GalleryMsg::Point(lab.card.slug));
+        card(lab, self.pointed == lab.card.slug, None)
+            .on(Rc::new(onpointerenter::Wrapper::new(point)))
+    }
+
+    /// The labs of a chapter.
+    fn chapter(&self, ctx: &Context<Self>, number: u32, level: &Level) -> Tag {
+        let cards = level.listed().map(|lab| self.pointable(ctx, lab));
         let head = tag!(div).child(tag!(h2).text(format!("{number}. {}", level.name))).child(
             tag!(p, class: "empty").text(["Afterwards you know ", level.afterwards, "."].concat()),
         );
         let chapter = tag!(section, class: "chapter", id: format!("chapter-{number}"))
             .key(level.name)
             .child(head);
-        (!cards.is_empty()).then(|| chapter.child(tag!(div, class: "cards").children(cards)))
+        chapter.child(tag!(div, class: "cards").children(cards))
     }
 }
 
