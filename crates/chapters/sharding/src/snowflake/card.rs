@@ -53,7 +53,7 @@ impl Lab for Snowflake {
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Clocks", &["stepped-back", "wait", "borrow", "slewed", "k-sorted"]),
+        ("Clocks", &["stepped-back", "wait", "borrow", "slewed", "two-clocks", "k-sorted"]),
         ("Duplicates", &["same-number", "reset", "forgotten", "waited-a-tick"]),
         ("Limits", &["exhausted", "runs-out", "field"]),
         ("Real layouts", &["prototype", "twitter", "sonyflake"]),

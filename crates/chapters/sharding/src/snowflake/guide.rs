@@ -3,60 +3,57 @@
 use super::laws::UNIQUE;
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
 
+const PROTOTYPE: &str = "layout=prototype&load=1&seed=3";
+/// The speed at which clocks are shown: a tick of 250 ms takes two seconds.
+const SLOW_MOTION: f64 = 0.125;
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[
-            From("layout=prototype&load=1&seed=3"),
-            Said("made"),
-            Do("ask:1"),
-            Do("ask:1"),
-            Skip,
-            Do("ask:1"),
-        ],
+        &[From(PROTOTYPE), Said("made"), Do("ask:1"), Do("ask:1"), Skip, Do("ask:1")],
         Look::Topic("bits"),
         "A server, the worker, builds a Snowflake id alone. Its clock gives 41 bits of time. Its \
          number takes 5 bits. Its counter gives 12 bits of sequence.",
     ),
     Stop::new(
-        &[Do("ask:1"), Do("ask:2"), Said("made")],
+        &[From(PROTOTYPE), Said("made"), Skip, Do("ask:0"), Do("ask:1"), Said("made")],
         Look::Topic("ids"),
         "Within one millisecond, the sequence or the number keeps two ids apart. The time comes \
          first, so a later id is greater.",
     ),
     Stop::new(
-        &[From("stepped-back"), Said("made 72")],
-        Look::Stage,
-        "From here on, number and sequence have only 2 bits each, and clocks count slow ticks. Three \
-         workers use tick 4. Their numbers, 0 to 2, keep the ids apart.",
+        &[From("two-clocks"), Said("clients request"), Skip, Said("worker B made")],
+        Look::Topic("numbers"),
+        "From here on, ids are short, and clocks count slow ticks. Workers A and B each make an id \
+         in tick 4. Their numbers keep the two ids apart.",
     ),
     Stop::new(
-        &[Said("made 117"), Skip, Said("behind an earlier id")],
-        Look::Stage,
-        "The clock of worker B runs fast. Worker B makes the id 148, and afterwards worker A makes \
-         the smaller 128. The order is only as good as the clocks.",
+        &[Clock(SLOW_MOTION), Said("behind an earlier id")],
+        Look::Topic("order"),
+        "The clock of worker B goes wrong: it is three ticks ahead. B makes the id 132. Later, A \
+         makes the smaller id 80. The order is only as good as the clocks.",
     ),
     Stop::new(
-        &[Said("made 260"), Skip, Said("refused")],
-        Look::Stage,
-        "The fast clock is corrected, so it jumps back to ticks that worker B has used. The \
-         worker remembers its last id, 292, and refuses the request.",
+        &[Clock(SLOW_MOTION), Said("stepped by NTP"), Main, Said("refused")],
+        Look::Topic("last-id"),
+        "The clock of B is corrected, so it goes back. B could now repeat an id. But it remembers \
+         its last id, 132, and refuses the next request.",
     ),
     Stop::new(
-        &[Said("made 265"), Skip, Said("worker B made")],
-        Look::Law(UNIQUE),
-        "The clock catches up, and worker B continues after 292. Four requests failed, but no id \
-         was made twice.",
+        &[Clock(SLOW_MOTION), Said("worker B made")],
+        Look::Topic("last-id"),
+        "The clock passes the tick of the last id, and B makes ids again. Two requests failed, but \
+         no id was made twice.",
     ),
     Stop::new(
-        &[From("same-number"), Said("made 137"), Skip, Judged(UNIQUE)],
-        Look::Law(UNIQUE),
-        "Workers must agree on one thing: their numbers. Here two workers have the same number by \
-         mistake. In tick 11 both make the id 176: a duplicate.",
+        &[From("workers=2&seed=3"), Do("number:1:0"), Do("ask:0"), Do("ask:1")],
+        Look::Topic("numbers"),
+        "Workers must agree on one thing: their numbers. By mistake, B gets the number of A. In the \
+         same tick, both make the id 64: a duplicate.",
     ),
 ];
 
@@ -228,6 +225,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["stepped-back", "reset", "forgotten", "waited-a-tick"],
+    paced: &["stepped-back", "two-clocks", "reset", "forgotten", "waited-a-tick"],
     ..lesson::GUIDE
 };

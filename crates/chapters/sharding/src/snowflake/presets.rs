@@ -18,6 +18,22 @@ lab_kit::presets! { super::knobs::KNOBS;
         "NTP does not set the clock back. It slows the clock down until it is right. So the clock \
          never goes back, and no request is refused.",
         &[(8, 300_000, "drift:1:400"), (29, 2_700_000, "slew:1")];
+    "two-clocks", "Two clocks, request by request", "workers=2&seed=3",
+        "Two workers get only a few requests. The clock of worker B is set ahead, so ids are out \
+         of order. Then NTP sets it back, and worker B refuses requests.",
+        &[
+            (1, 0, "load:0"),
+            (2, 60_000, "ask:0"),
+            (3, 130_000, "ask:1"),
+            (4, 140_000, "jump:1:3"),
+            (5, 340_000, "ask:1"),
+            (6, 420_000, "ask:0"),
+            (7, 430_000, "sync:1"),
+            (8, 620_000, "ask:1"),
+            (9, 870_000, "ask:1"),
+            (10, 1_370_000, "ask:1"),
+            (11, 1_500_000, "load:9"),
+        ];
     "reset", "The sequence is reset",
         "workers=2&worker-bits=1&sequence-bits=2&tick=1000&clock-bound=1000&load=8&room=1&\
          restart=remembers&policy=reset&seed=1&cues=FWX_FWX_A_FWlflsX_.lflsFWX",

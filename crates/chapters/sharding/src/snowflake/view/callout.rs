@@ -1,6 +1,5 @@
 //! What has just happened, said at the id or the worker that it happened to.
 
-use super::anatomy::NUMBER;
 use super::lanes::cell;
 use super::layout::Layout;
 use super::shown::{Id, Shown};
@@ -15,8 +14,6 @@ use widgets::way::Way;
 
 /// For so many ticks a duplicate is pointed out.
 const TWIN_TICKS: u64 = 3;
-/// Among so many first ids of a run, those that differ by the number alone are pointed out.
-const FIRST_IDS: usize = 8;
 
 /// A remark on an id.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,9 +55,6 @@ impl Callout {
         } else if made.late.is_some() {
             let greatest = before.iter().max_by_key(|other| other.id).copied();
             (greatest, Colour::Wait, "made later, but smaller")
-        } else if ids.len() <= FIRST_IDS {
-            let is_near = |it: &&Id| (it.at_us, it.parts.sequence) == (id.at_us, id.parts.sequence);
-            (Some(*before.iter().rfind(is_near)?), NUMBER, "same tick, another number")
         } else {
             return None;
         };
@@ -83,12 +77,7 @@ impl Callout {
             arrow(way).colour(self.colour).thick()
         };
         let y = own.centre().y.min(layout.strip(self.id.by).bottom() - 30.0);
-        let first = other.filter(|_| self.colour == Colour::Wait).map(|other| {
-            beside(layout, (other.x, other.right()), other.centre().y, "made first".to_owned())
-                .colour(self.colour)
-        });
         tag!(g, class: "callout")
-            .maybe(first)
             .child(ring(own))
             .maybe(other.map(ring))
             .maybe(other.filter(|_| self.id.half.is_none()).map(link))

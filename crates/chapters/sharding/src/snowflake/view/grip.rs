@@ -76,12 +76,13 @@ pub fn grip(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Tag 
     let jump = (lane.jump_us != 0 && !is_held).then(|| jump(layout, lane, reading_us, y));
     let size = layout.canvas.pick(Size::Normal, Size::Small);
     let said = words(lane, error_us, is_held);
+    // While a clock drifts, its error changes too fast to be read. Its place shows the error.
+    let said = said.rsplit(", ").next().unwrap_or_default();
     let said = match layout.canvas.is_wide {
-        _ if is_held => said,
+        _ if is_held => said.to_owned(),
         _ if lane.jump_us != 0 && error_us == 0 => "corrected".to_owned(),
-        true if said.contains(", ") => said,
-        true => ["clock ", &said].concat(),
-        false => said.split(", ").next().unwrap_or_default().to_owned(),
+        true if !matches!(lane.pace, Pace::Slewed { .. }) => ["clock ", said].concat(),
+        _ => said.to_owned(),
     };
     let words = |by: f64| label(Place::new(x + by, y), said.clone()).size(size);
     // The words keep clear of the arrow of a jump, and of the edges.
@@ -120,9 +121,8 @@ fn jump(layout: &Layout, lane: &Lane, reading_us: i64, y: f64) -> Tag {
         .maybe((long > words.width()).then_some(words))
 }
 
-/// The face: its hand goes round once a tick, and a stopped one shows two bars.
+/// The face. A stopped clock shows two bars.
 fn dial(shown: &Shown, lane: &Lane, (x, y): (f64, f64), reading_us: i64) -> Tag {
-    let turn = reading_us.rem_euclid(shown.tick_us) as f64 / shown.tick_us as f64 * TAU;
     let hand = match lane.pace {
         Pace::Frozen { .. } => path(&[
             ('M', &[x - 2.5, y - 4.0]),
@@ -134,11 +134,17 @@ fn dial(shown: &Shown, lane: &Lane, (x, y): (f64, f64), reading_us: i64) -> Tag 
         _ if shown.tick_us < 50_000 => {
             path(&[('M', &[x, y]), ('v', &[-6.0]), ('M', &[x, y]), ('h', &[4.0])])
         }
-        _ => path(&[('M', &[x, y]), ('L', &[x + 6.5 * turn.sin(), y - 6.5 * turn.cos()])]),
+        _ => hand(shown, Place::new(x, y), 6.5, reading_us),
     };
     tag!(g, class: "dial")
         .child(tag!(circle, class: "face", cx: x, cy: y, r: RADIUS))
         .child(tag!(path, class: "hand", d: hand))
+}
+
+/// The hand of a clock, as the data of a path. It goes round once a tick.
+pub fn hand(shown: &Shown, Place { x, y }: Place, length: f64, reading_us: i64) -> String {
+    let turn = reading_us.rem_euclid(shown.tick_us) as f64 / shown.tick_us as f64 * TAU;
+    path(&[('M', &[x, y]), ('L', &[x + length * turn.sin(), y - length * turn.cos()])])
 }
 
 /// How far a clock is off and how it runs: "120 ms ahead, 20 % fast".

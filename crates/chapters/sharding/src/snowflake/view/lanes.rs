@@ -48,8 +48,6 @@ pub fn ground(shown: &Shown, layout: &Layout) -> Tag {
         }
     }
     let strips = (0..shown.lanes.len()).map(|place| layout.strip(place).draw("vacant", 4.0));
-    let from_zero =
-        label(Place::new(12.0, area.y + 10.0), "numbers start at 0").start().note().colour(NUMBER);
     let (top, foot) = (area.at(0.5, 0.0), layout.strip(shown.lanes.len() - 1).bottom());
     let unit = layout.canvas.pick(format!("ticks of {} ms", shown.layout.tick_ms), "tick".into());
     tag!(g)
@@ -58,7 +56,6 @@ pub fn ground(shown: &Shown, layout: &Layout) -> Tag {
         .child(tag!(path, class: "truth", d: path(&[('M', &[top.x, top.y]), ('V', &[foot])])))
         .child(label(top.moved(0.0, -23.0), "true time ▾").note())
         .child(label(Place::new(12.0, area.y - 8.0), unit).start().size(Size::Small).colour(TIME))
-        .maybe(layout.canvas.is_wide.then_some(from_zero))
         .child(tag!(g).children(names))
 }
 

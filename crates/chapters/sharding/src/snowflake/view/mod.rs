@@ -3,6 +3,7 @@
 mod anatomy;
 mod bits;
 mod callout;
+mod clocks;
 mod dates;
 mod decoder;
 mod explorer;
@@ -10,6 +11,7 @@ mod grip;
 mod lanes;
 mod layout;
 mod menu;
+mod pair;
 mod shown;
 mod stage;
 #[cfg(test)]
@@ -24,6 +26,7 @@ use widgets::tag;
 use yew::{Html, html};
 
 use self::anatomy::{NUMBER, SEQUENCE, TIME};
+use self::clocks::Focus;
 use self::shown::Shown;
 use self::tools::{Tools, ToolsProps};
 use super::Snowflake;
@@ -47,8 +50,14 @@ impl View for Snowflake {
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
         let (shown, canvas) = (Shown::of(frame), Canvas::of(scene.width));
-        let draw = if topic == "bits" { topics::one_id } else { topics::latest_ids };
-        canvas.svg(shown.summary.clone()).child(draw(&shown, canvas)).into()
+        let picture = match topic {
+            "bits" => topics::one_id(&shown, canvas),
+            "ids" => topics::latest_ids(&shown, canvas),
+            "numbers" => pair::two_workers(&shown, canvas),
+            "order" => clocks::two_clocks(&shown, canvas, Focus::Order),
+            _ => clocks::two_clocks(&shown, canvas, Focus::LastId),
+        };
+        canvas.svg(shown.summary).child(picture).into()
     }
 
     fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {

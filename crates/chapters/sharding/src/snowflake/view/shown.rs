@@ -59,6 +59,8 @@ pub struct Lane {
     pub error_us: i64,
     /// How far its clock has just jumped.
     pub jump_us: i64,
+    /// What its clock read before that jump.
+    pub jumped_from_us: i64,
     /// How its clock runs.
     pub pace: Pace,
     /// The tick of the last id that it remembers.
@@ -135,6 +137,11 @@ impl Shown {
             summary: model.summary(state),
         }
     }
+
+    /// The tick of a reading, since the epoch.
+    pub fn tick(&self, reading_us: i64) -> u64 {
+        self.first_tick.saturating_add_signed(reading_us / self.tick_us)
+    }
 }
 
 fn micros(reading: Reading) -> i64 {
@@ -144,6 +151,7 @@ fn micros(reading: Reading) -> i64 {
 fn lane(frame: &Frame<'_, Snowflake>, place: u8, one: &Worker) -> Lane {
     let Frame { model, state, now, .. } = *frame;
     let (mut refused, mut made_us, mut jump_us, mut has_refused) = (Vec::new(), None, 0, false);
+    let mut jumped_from_us = 0;
     for told in frame.recent {
         match told.fact {
             Fact::Made(made) if made.worker == place => {
@@ -153,10 +161,11 @@ fn lane(frame: &Frame<'_, Snowflake>, place: u8, one: &Worker) -> Lane {
                 has_refused = true;
                 refused.extend(made_us.map(|at| at - (model.tick() * behind).as_micros() as i64));
             }
-            Fact::Touched { worker, touch: Touch::Jumped(by) | Touch::Stepped(by), .. }
+            Fact::Touched { worker, touch: Touch::Jumped(by) | Touch::Stepped(by), error_us }
                 if worker == place && now.since(told.at) < model.tick() * JUMP_TICKS =>
             {
                 jump_us = by;
+                jumped_from_us = micros(Reading(told.at + model.bound)) + error_us - by;
             }
             _ => {}
         }
@@ -170,6 +179,7 @@ fn lane(frame: &Frame<'_, Snowflake>, place: u8, one: &Worker) -> Lane {
         is_up: one.is_up,
         error_us: one.clock.error_us(now, model.bound),
         jump_us,
+        jumped_from_us,
         pace: one.clock.pace(),
         last_us: one.last.map(|last| micros(last.at)),
         status: status(frame, one, has_refused),

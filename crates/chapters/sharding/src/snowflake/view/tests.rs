@@ -1,12 +1,14 @@
 //! What the picture shows of a run, and how it is laid out.
 
 use super::anatomy::Part;
+use super::clocks::{Focus, headline};
 use super::layout::Layout;
 use super::shown::Shown;
 use crate::snowflake::Snowflake;
 use crate::snowflake::layout::{LAYOUTS, Parts, Role};
 use kernel::{Cue, Machine, Model, Recipe, Time, World};
 use lab_kit::Lab;
+use lab_kit::guide::Stop;
 use widgets::diagram::{Canvas, Colour};
 
 fn world(turned: &[(&str, i64)]) -> World<Snowflake> {
@@ -104,4 +106,22 @@ fn every_clock_is_in_sight() {
             assert_eq!(layout.x(clock_us), layout.within(clock_us));
         }
     }
+}
+
+/// What is shown at a stop of the story, counted from 1.
+fn stop(nth: usize) -> Shown {
+    let entry = lab_kit::testing::entry::<Snowflake>();
+    let (run, _) = Stop::reach(entry, &Snowflake::GUIDE.story[..nth]).unwrap();
+    Shown::of(&World::<Snowflake>::frame(run.machine(), run.playhead().at).unwrap())
+}
+
+#[test]
+fn the_pictures_say_what_the_story_says() {
+    let ids = |nth| Vec::from_iter(stop(nth).ids.iter().map(|id| id.id));
+    assert_eq!([ids(3), ids(7)], [[64, 68], [64, 64]]);
+    assert_eq!(headline(&stop(4), Focus::Order).0, "80 was made after 132, but is smaller");
+    assert_eq!([5, 6].map(|nth| headline(&stop(nth), Focus::LastId).1), [Colour::Lost, Colour::Ok]);
+    let set_back = stop(5);
+    assert_eq!(set_back.tick(set_back.lanes[1].jumped_from_us), 8);
+    assert_eq!(stop(6).lanes[1].refused.len(), 2);
 }
