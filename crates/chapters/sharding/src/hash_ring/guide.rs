@@ -5,7 +5,7 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Sabotage, Said, Tab};
+use lab_kit::guide::Go::{Do, From, Judged, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -16,7 +16,7 @@ const RING: Look = Look::Topic("ring");
 /// The seed gives a ring on which four shards stand apart from each other and from the named keys.
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("strategy=modulo&shards=3&lookups=0"), Do("lookup:amy"), Rest],
+        &[From("strategy=modulo&shards=3&lookups=0"), Do("lookup:amy"), Skip, Rest],
         Look::Stage,
         "Three servers, called shards, share the keys. A key is turned into a number, its hash. \
          In modulo hashing, the remainder of hash ÷ 3 picks the shard.",
@@ -28,7 +28,12 @@ const STORY: &[Stop] = &[
          must move to another shard.",
     ),
     Stop::new(
-        &[From("shards=3&virtual-nodes=1&points=seed&seed=4c49&lookups=0"), Do("lookup:amy"), Rest],
+        &[
+            From("shards=3&virtual-nodes=1&points=seed&seed=4c49&lookups=0"),
+            Do("lookup:amy"),
+            Skip,
+            Rest,
+        ],
         RING,
         "Consistent hashing puts shards and keys on a ring, each at its hash. A key belongs to \
          the next shard clockwise. For “amy”, that is s2.",
@@ -54,13 +59,16 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("shards=4&replicas=2&virtual-nodes=1&points=seed&seed=4c49&lookups=0"),
+            Do("lookup:amy"),
+            Rest,
+            Skip,
             Do("kill:4"),
             Do("lookup:amy"),
             Judged(STANDS_IN),
         ],
         RING,
         "Back to one point each. Keep a second copy of each key, a replica, on the next shard \
-         clockwise. When s4 crashes, s2 answers.",
+         clockwise. When s4 crashes, s2 answers with its copy of “amy”.",
     ),
 ];
 

@@ -77,11 +77,14 @@ impl<'a> Buckets<'a> {
     }
 
     fn columns(&self) -> (Tag, Areas) {
-        let Still { shown, canvas, .. } = self.still;
+        let Still { shown, news, canvas, .. } = self.still;
         let (mut columns, mut areas) = (tag!(g, class: "shards"), Vec::new());
         for id in self.ids.iter().map(|id| *id as NodeId) {
             let (column, index) = (self.column(id), shown.members().index(id));
-            let high = canvas.pick(42.0, 28.0);
+            // A column is drawn around its own axis, so that it glides aside for a new one.
+            let (axis, high) = (Place::new(column.centre().x, 0.0), canvas.pick(42.0, 28.0));
+            areas.extend(index.map(|_| (id, Rect { height: high, ..column })));
+            let column = Rect { x: -column.width / 2.0, ..column };
             let head = Rect { height: high, ..column };
             let rule = match (index, shown.model.places().kind()) {
                 (None, _) => String::new(),
@@ -92,12 +95,13 @@ impl<'a> Buckets<'a> {
             let size = if column.width >= 100.0 { Size::Normal } else { Size::Small };
             let rule = label(head.at(0.5, 1.0).moved(0.0, canvas.pick(15.0, 12.0)), rule);
             let paint = if index.is_some() { shown.colour(id) } else { Colour::Soft };
-            let bucket = tag!(g)
+            let bucket = glide(axis)
                 .child(column.draw(["bucket ", paint.class()].concat(), 6.0))
                 .child(shares::tile(self.still, id, head, ""))
                 .child(rule.size(size).colour(paint));
-            columns = columns.child(bucket);
-            areas.extend(index.map(|_| (id, head)));
+            let is_new = news.movement(shown).is_some_and(|it| it.change.adds(id));
+            let class = if is_new { "column new" } else { "column" };
+            columns = columns.child(tag!(g, class: class).key(u64::from(id)).child(bucket));
         }
         (columns, areas)
     }
@@ -125,7 +129,8 @@ impl<'a> Buckets<'a> {
             let from = cell(was);
             let way = Way::straight(from.edge(at.centre()), at.edge(from.centre()));
             let ghost = tile(was, Fill::Dashed).colour(Colour::Soft);
-            tag!(g).child(ghost.draw(from)).child(arrow(way).colour(colour(owner)))
+            let trail = tag!(g, class: "trail").child(ghost.draw(from));
+            trail.child(arrow(way).colour(colour(owner)))
         });
         let copies = key.list[1..].iter().filter(|id| Some(**id) != key.was);
         let copies = copies.map(|id| {
@@ -135,10 +140,18 @@ impl<'a> Buckets<'a> {
         let own = tile(owner, if is_strong { Fill::Solid } else { Fill::Outline });
         let own = if key.answers.is_some() { own } else { own.colour(Colour::Lost) };
         let local = Rect::around(Place::new(0.0, 0.0), at.width, at.height);
+        // A key first glides with its old column, and then crosses to its new one. Two groups take turns
+        // in crossing, so that a change can undo the last crossing at once while its own waits.
+        let start = cell(key.was.unwrap_or(owner)).centre();
+        let cross_over = |tile: Tag, turn: u32| {
+            let is_due = key.was.is_some() && self.still.shown.members().count() % 2 == turn;
+            let by = Place::new(if is_due { at.centre().x - start.x } else { 0.0 }, 0.0);
+            tag!(g, class: if is_due { "crossing" } else { "" }).child(glide(by).child(tile))
+        };
         tag!(g, class: if key.was.is_some() { "key moved" } else { "key" })
             .child(tag!(g).children(copies))
             .maybe(moved)
-            .child(glide(at.centre()).child(own.draw(local)))
+            .child(glide(start).child((0..2).fold(own.draw(local), cross_over)))
             .maybe(key.answers.is_none().then(|| cross(at.at(1.0, 0.5), 9.0)))
     }
 

@@ -4,7 +4,7 @@ use std::f64::consts::TAU;
 
 use kernel::order;
 use widgets::circle::{Circle, Place};
-use widgets::diagram::{Colour, Fill, Rect, Size, arrow, callout, cross, glide, label};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, callout, cross, glide, label};
 use widgets::path::path;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -90,6 +90,7 @@ impl<'a> Dial<'a> {
             .maybe((seating == Seating::Marks).then(|| self.marks(now)))
             .maybe((seating != Seating::Marks).then(|| self.handovers(now, &arcs, seating)))
             .maybe(keys.iter().find(|key| key.is_asked).map(|key| self.walk(key, seating)))
+            .maybe((!has_shares).then(|| self.copies(&keys)))
             .child(tiles)
             .child(self.keys(&keys, seating))
             .child(caption)
@@ -288,6 +289,24 @@ impl<'a> Dial<'a> {
             .child(arrow(way).thick().colour(ink))
             .maybe(words)
             .children(probes)
+    }
+
+    /// The copies of the key in focus, if it has several. Each hangs on the shard that holds it.
+    fn copies(&self, keys: &[Named]) -> Tag {
+        let Still { shown, canvas, .. } = self.still;
+        let focus = shown.model.key_name(&shown.focus());
+        let key = keys.iter().find(|key| key.name == focus && key.list.len() > 1);
+        let Some(key) = key else { return tag!(g) };
+        let copy = |(nth, id): (u32, &NodeId)| {
+            let (_, turn) = self.way_to(key.digest, *id)?;
+            let (at, paint) = (self.outside(-74.0, -56.0).at(turn), shown.colour(*id));
+            let rect = Rect::around(at, canvas.pick(60.0, 38.0), canvas.pick(38.0, 18.0));
+            let tile = Tile::new(focus.clone()).note(format!("copy {nth}")).colour(paint);
+            let stem = arrow(Way::straight(self.ring.at(turn), at)).headless().colour(paint);
+            let mark = shown.is_dead(*id).then(|| cross(rect.at(1.0, 0.0), canvas.pick(11.0, 8.0)));
+            Some(tag!(g).child(stem).child(tile.draw(rect)).maybe(mark))
+        };
+        tag!(g, class: "copies").children((1..).zip(&key.list).filter_map(copy))
     }
 
     /// The keys on the ring, with their names inside.
