@@ -27,8 +27,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Judged(IS_FULL)],
         Look::Stage,
-        "The producer is faster than the consumer. The queue is bounded: it has two slots, and now \
-         both are full.",
+        "The producer is faster than the consumer. The queue is bounded: it has two slots, and item \
+         a3 fills the second.",
     ),
     Stop::new(
         &[Said("fell asleep")],
@@ -43,7 +43,13 @@ const STORY: &[Stop] = &[
          side now runs at the slow side’s pace: backpressure.",
     ),
     Stop::new(
-        &[From("one-condition"), Said("took a3"), Skip, Said("was woken")],
+        &[
+            From("one-condition"),
+            Said("took a3"),
+            Said("producer 2 took the lock"),
+            Skip,
+            Said("was woken"),
+        ],
         Look::Stage,
         "A mistake: all threads share one waiting room. P2 puts an item, and its signal is meant \
          for C1. But it wakes P1, which cannot use an item.",
@@ -58,6 +64,7 @@ const STORY: &[Stop] = &[
         &[
             From("one-condition&conditions=two"),
             Said("took a3"),
+            Said("producer 2 took the lock"),
             Skip,
             Said("consumer 1 was woken"),
         ],

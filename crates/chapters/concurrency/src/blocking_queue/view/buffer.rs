@@ -28,7 +28,7 @@ pub fn stage(frame: &Frame<'_, BlockingQueue>, layout: &Layout, stage: u8) -> Ta
     let rule = label(row.holder.at, "one thread at a time").colour(Colour::Soft);
     tag!(g, class: "buffer")
         .child(row.monitor.draw(paint, 12.0))
-        .maybe(is_vacant.then_some(rule))
+        .maybe(is_vacant.then(|| tag!(g, class: "vacated").child(rule)))
         .child(lock(layout, row.lock, buffer.holder.is_some(), ["unlocked", "locked"]))
         .child(free_slots(row, taken))
         .maybe(layout.is_roomy.then(|| level(model, layout, buffer)))

@@ -23,7 +23,7 @@ const NEWS_STEPS: u64 = 4;
 pub struct Waking {
     pub thread: Thread,
     pub why: model::Waking,
-    /// The thread that sent the signal.
+    /// The thread that sent the signal, until it takes the lock again.
     pub sender: Option<Thread>,
     /// Whether the queue, as it is, has nothing for it.
     pub is_in_vain: bool,
@@ -38,7 +38,13 @@ pub fn wakings(frame: &Frame<'_, BlockingQueue>) -> Vec<Waking> {
         let What::Woke(_, why) = *past.find(is_mine)? else { return None };
         let stage = frame.state.thread(thread).at;
         let sender = past.find_map(|what| mover(frame.model, what).filter(|(_, at)| *at == stage));
-        let sender = sender.filter(|_| why == model::Waking::Notified).map(|(sender, _)| sender);
+        let has_moved_on = |sender: Thread| {
+            let past = frame.recent.iter().rev().map(|told| &told.fact.what);
+            past.take_while(|what| !is_mine(what))
+                .any(|what| matches!(what, What::Locked(of) if *of == sender))
+        };
+        let sender = sender.map(|(sender, _)| sender);
+        let sender = sender.filter(|it| why == model::Waking::Notified && !has_moved_on(*it));
         Some(Waking { thread, why, sender, is_in_vain: !can_continue(frame, thread) })
     };
     frame.state.all(Doing::Enter).chain(frame.state.all(Doing::Queue)).filter_map(waking).collect()
@@ -81,8 +87,13 @@ pub fn signals(frame: &Frame<'_, BlockingQueue>, layout: &Layout, wakings: &[Wak
             [0.0, layout.canvas.width]
         };
         let words = words(frame, layout, ends);
+        let way = rounded(&corners);
+        // The style sheet moves one round dash along this path.
+        let pulse = tag!(path, class: "pulse c-wait", d: way.draw(), pathLength: "1");
         tag!(g, class: "signal")
-            .child(arrow(rounded(&corners)).colour(Colour::Wait).thick())
+            .key(u64::from(waking.thread))
+            .child(arrow(way).colour(Colour::Wait).thick())
+            .child(pulse)
             .maybe((nth == 0 && layout.is_roomy).then_some(words))
     };
     tag!(g).children(sent.enumerate().map(signal))
@@ -193,6 +204,14 @@ mod tests {
         let woken = after("one-condition", &[Go::Said("took a3"), Go::Said("was woken")], wakings);
         let why = model::Waking::Notified;
         assert_eq!(woken, [Waking { thread: 0, why, sender: Some(1), is_in_vain: true }]);
+    }
+
+    #[test]
+    fn a_signal_does_not_follow_its_sender_back_to_the_lock() {
+        let way =
+            [Go::Said("took a3"), Go::Said("was woken"), Go::Said("producer 2 took the lock")];
+        let woken = after("one-condition", &way, wakings);
+        assert!(matches!(woken[..], [Waking { thread: 0, sender: None, .. }]), "{woken:?}");
     }
 
     #[test]

@@ -63,5 +63,7 @@ pub fn tile(name: String, rect: Rect, colour: Colour) -> Tag {
     let name = if needs <= rect.width && rect.height >= 14.0 { name } else { String::new() };
     let size = if rect.width >= 48.0 && rect.height >= 30.0 { Size::Large } else { Size::Normal };
     let tile = Tile::new(name).size(size).colour(colour).fill(Fill::Solid);
-    glide(rect.centre()).child(tile.draw(Rect::around(origin, rect.width, rect.height)))
+    let tile = tile.draw(Rect::around(origin, rect.width, rect.height));
+    glide(rect.centre())
+        .child(tag!(g, class: if size == Size::Large { "large" } else { "" }).child(tile))
 }

@@ -40,7 +40,8 @@ pub fn threads(
         let offer = offers.iter().position(|booked| match booked.event {
             Event::Step(of) | Event::Ready(of) | Event::TimeOut(of) => of == thread,
         });
-        let (words, colour) = caption(frame, thread, wakings.iter().find(|it| it.thread == thread));
+        let waking = wakings.iter().find(|it| it.thread == thread);
+        let (words, colour) = caption(frame, thread, waking);
         let button = offer.map(|nth| {
             let name =
                 [&thread_name(model, thread), ": ", &words, ". ", verb(model, offers[nth].event)];
@@ -51,7 +52,9 @@ pub fn threads(
         });
         let words = below(seat, words, colour, layout);
         let can = if offer.is_some() { " can" } else { "" };
-        let all = tag!(g, class: ["thread ", class(state, thread), can].concat())
+        let signalled =
+            if waking.is_some_and(|it| it.sender.is_some()) { " signalled" } else { "" };
+        let all = tag!(g, class: ["thread ", class(state, thread), can, signalled].concat())
             .child(disc(frame, thread, seat))
             .maybe(offer.and_then(|nth| progress(frame, offers[nth], seat.radius)))
             .maybe(words)
@@ -66,7 +69,7 @@ pub fn threads(
 /// The home of a thread, with its name while the thread is seated elsewhere.
 pub fn outline(name: String, home: Seat, seat: Seat) -> Tag {
     let is_away = seat.at != home.at && home.radius >= 16.0;
-    let name = is_away.then(|| label(home.at, name).note());
+    let name = is_away.then(|| tag!(g, class: "vacated").child(label(home.at, name).note()));
     tag!(g).child(circle(home.at, home.radius, "hairline".to_owned())).maybe(name)
 }
 
