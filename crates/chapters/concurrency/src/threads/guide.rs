@@ -3,32 +3,49 @@
 use super::laws::{NO_DEADLOCK, NO_UPDATE_IS_LOST, NONE_ABANDONED};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
 
+/// The speed at which the job is shown, so that its parts last as long as they are drawn.
+const SLOW_MOTION: f64 = 0.1;
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("four-on-four-cores&work=10&serial=20&uneven=0&quantum=20"), Said("t4 worked")],
+        &[
+            From("four-on-four-cores&work=10&serial=20&uneven=0&quantum=20"),
+            Clock(SLOW_MOTION),
+            Said("t4 worked"),
+        ],
         Look::Stage,
         "One thread needs 2 seconds for this job. The main thread must do the serial part alone. \
          Then it starts four threads, one for each core.",
     ),
     Stop::new(
-        &[Said("round is over")],
+        &[Clock(SLOW_MOTION), Said("round is over")],
         Look::Stage,
         "The four share the rest. The job is about twice as fast, not four times, because the \
          serial part did not shrink. This is Amdahl’s law.",
     ),
     Stop::new(
-        &[From("counter-without&threads=2&additions=1"), Judged(NO_UPDATE_IS_LOST)],
+        &[
+            From("counter-without&threads=2&additions=1"),
+            Said("round began"),
+            Skip,
+            Judged(NO_UPDATE_IS_LOST),
+        ],
         Look::Stage,
         "Threads also share memory. Both t1 and t2 add 1 to a counter. Both read 0, so both write \
          1. One update is lost: a race condition.",
     ),
     Stop::new(
-        &[From("counter-with-a-mutex&threads=2&additions=1"), Said("t2 released")],
+        &[
+            From("counter-with-a-mutex&threads=2&additions=1"),
+            Said("round began"),
+            Skip,
+            Said("t2 released"),
+        ],
         Look::Stage,
         "A lock, or mutex, lets in one thread at a time. Thread t2 waits until t1 has written, so \
          the counter reaches 2.",

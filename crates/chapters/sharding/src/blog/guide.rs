@@ -5,7 +5,7 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -17,11 +17,16 @@ const HOLE: Stop = Stop::new(
      application notices no hole.",
 );
 
+/// The speed at which messages are shown: one takes 1.2 seconds on its way.
+const SLOW_MOTION: f64 = 0.25;
+
 const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("by-hand&cues=&first-posts=0&tick=500&jitter=0&rows=3"),
             Do("post 0"),
+            Said("stores"),
+            Main,
             Said("acknowledged"),
         ],
         Look::Stage,
@@ -35,7 +40,7 @@ const STORY: &[Stop] = &[
          other, yet later posts have greater ids.",
     ),
     Stop::new(
-        &[Do("home 0"), Said("gets page 1")],
+        &[Do("home 0"), Clock(SLOW_MOTION), Said("gets page 1")],
         Look::Stage,
         "Ada reads her timeline. The application asks both shards and sorts their posts by id: \
          800, 272, 32. That is newest first.",
@@ -43,9 +48,11 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("by-hand&cues=&first-posts=0&jitter=0&rows=3&keys=auto-increment"),
+            Clock(SLOW_MOTION),
             Do("post 0"),
+            Said("acknowledged"),
             Do("post 1"),
-            Said("Bob’s post"),
+            Said("acknowledged"),
             Do("home 0"),
             Said("1 missing"),
         ],
@@ -54,19 +61,46 @@ const STORY: &[Stop] = &[
          takes them for one post, and Ada’s is missing.",
     ),
     Stop::new(
-        &[From("offset-repeats"), Judged(NO_REPEAT), Said("acknowledged")],
+        &[
+            From("offset-repeats&cues=&jitter=0"),
+            Do("home 0"),
+            Said("gets page 1"),
+            Skip,
+            Clock(SLOW_MOTION),
+            Do("post 0"),
+            Said("acknowledged"),
+            Do("next 0"),
+            Said("gets page 2"),
+        ],
         Look::Law(NO_REPEAT),
         "Back to ids by time. Page 2 is fetched by offset: “skip two rows”. A new post has pushed \
          all rows down, so Ada reads post 800 twice.",
     ),
     Stop::new(
-        &[From("cursor"), Said("gets page 2"), Said("acknowledged")],
+        &[
+            From("cursor&cues=&jitter=0"),
+            Do("home 0"),
+            Said("gets page 1"),
+            Skip,
+            Clock(SLOW_MOTION),
+            Do("post 0"),
+            Said("acknowledged"),
+            Do("next 0"),
+            Said("gets page 2"),
+        ],
         Look::Stage,
         "Fetch page 2 by cursor instead: “posts with ids below 800”. A new post cannot change \
          that answer, so no row comes twice.",
     ),
     Stop::new(
-        &[From("by-hand&jitter=0&rows=3"), Said("gets page 1"), Skip, Do("add"), Said("has moved")],
+        &[
+            From("by-hand&jitter=0&rows=3"),
+            Said("gets page 1"),
+            Skip,
+            Do("add"),
+            Clock(SLOW_MOTION),
+            Said("has moved"),
+        ],
         Look::Stage,
         "The blog grows, and shard 3 joins. Bob’s posts are copied to it, and only then are readers sent there. \
          The posts keep their ids.",

@@ -3,7 +3,7 @@
 use super::laws::{COUNTER, DATED, LEASES, RANDOM, SNOWFLAKE, STRIDE};
 use super::lesson;
 use lab_kit::guide::Evidence::Counted;
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Main, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -16,6 +16,9 @@ const FORGETS: Stop = Stop::new(
 
 /// No request comes by itself, and a round trip takes 600 ms.
 const BY_HAND: &str = "request-every=0&repair=0&network=270&seed=3";
+
+/// The speed at which waits are shown, so that equal waits take equally long.
+const SLOW_MOTION: f64 = 0.3;
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -37,25 +40,34 @@ const STORY: &[Stop] = &[
          id begin with the time. A server, the writer, makes them alone.",
     ),
     Stop::new(
-        &[Rest],
+        &[Rest, Skip],
         Look::Topic("sorted"),
         "A database index sorts rows by id. Random ids end up shuffled. Ids that begin with the \
          time keep the order of the requests.",
     ),
     Stop::new(
-        &[Do("set-back 2"), Do("request 2"), Said("Snowflake*after")],
+        &[Do("set-back 2"), Do("request 2"), Main, Said("Snowflake*after")],
         Look::Topic("sorted"),
         "That order depends on clocks. A writer’s clock is set back, so its next UUIDv7 sorts \
          before older ones. Its Snowflake id waits for the clock.",
     ),
     Stop::new(
-        &[From(BY_HAND), Do("request 1"), Rest, Do("request 1"), Rest, Do("request 1"), Rest],
+        &[
+            From(BY_HAND),
+            Clock(SLOW_MOTION),
+            Do("request 1"),
+            Rest,
+            Do("request 1"),
+            Rest,
+            Do("request 1"),
+            Rest,
+        ],
         Look::Topic("servers"),
         "Short numbers need a server. A central counter makes every request wait. With leased \
          ranges, writer 1 fetches five numbers at once, and waits only once.",
     ),
     Stop::new(
-        &[Do("add-shard in-a-hurry"), Do("request 2"), Judged(STRIDE)],
+        &[Do("add-shard in-a-hurry"), Do("request 2"), Clock(SLOW_MOTION), Judged(STRIDE)],
         Look::Topic("servers"),
         "Shards are databases that count with a stride: one odd, one even. A third \
          shard joins in a hurry, and gives the number 3 again.",
@@ -70,6 +82,7 @@ const STORY: &[Stop] = &[
             Skip,
             Do("crash centre"),
             Do("request 1"),
+            Clock(2.0 * SLOW_MOTION),
             Said("Central counter*no id"),
         ],
         Look::Named("Central counter"),

@@ -287,8 +287,9 @@ impl<'a> Round<'a> {
         let rule =
             arrow(Way::straight(Place::new(x, area.y), Place::new(x, area.bottom()))).headless();
         let now = label(Place::new(x + 4.0, area.y), "now").note().start();
-        let all =
-            tag!(g).child(rule).maybe((took.is_none() && x + 30.0 < area.right()).then_some(now));
+        // A heading stands above the beginning of the lanes.
+        let has_room = (area.x + 130.0..area.right() - 30.0).contains(&x);
+        let all = tag!(g).child(rule).maybe((took.is_none() && has_room).then_some(now));
         let (Some(alone), Some(took)) = (self.alone, took) else {
             return all.maybe(picture.verdict(y, self.mistake().or_else(|| self.speed_up())));
         };

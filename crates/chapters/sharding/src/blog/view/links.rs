@@ -78,8 +78,9 @@ fn stored(layout: &Layout, post: &Post, paint: Colour, at: Rect) -> Tag {
         }
         _ => (format!("{user}’s new post gets the id {id}"), paint),
     };
-    let middle = Place::new(layout.app.centre().x, at.centre().y * 0.75 + 100.0);
-    let words = say(layout, middle, 150.0, words, tone);
+    // No message passes below the last shard's middle.
+    let foot = Place::new(layout.app.centre().x, layout.window.bottom() - 44.0);
+    let words = say(layout, foot, 150.0, words, tone);
     tag!(g, class: "stored").child(spotlight(at.inset(0.0, 1.0), tone)).child(words)
 }
 

@@ -3,7 +3,7 @@
 use super::layout::Layout;
 use super::shown::{Mark, Number, Post, Shard};
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, cross, glide, label};
-use widgets::path::path;
+use widgets::path::{length, path};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -62,7 +62,7 @@ fn posts(layout: &Layout, shard: &Shard, rect: Rect, paint: Colour) -> Tag {
         };
         let title = format!("{}: {} ({})", post.user, post.text, post.id.say());
         let post_drawn = tag!(g, class: "post").child(tag!(title).text(title)).child(drawn);
-        glide(slot.at(0.0, 0.0)).key(post.key).child(post_drawn)
+        glide(slot.at(0.0, 0.0).moved(0.0, -rect.y)).key(post.key).child(post_drawn)
     };
     let rest = match count - shown {
         0 if count == 0 => Some("no posts".to_owned()),
@@ -70,7 +70,9 @@ fn posts(layout: &Layout, shard: &Shard, rect: Rect, paint: Colour) -> Tag {
         older => Some(format!("+{older}{}", if layout.has_lists() { " older" } else { "" })),
     };
     let rest = slots.get(shown).zip(rest).map(|(slot, rest)| label(slot.centre(), rest).note());
-    tag!(g).child(tag!(g).children(shard.posts[..shown].iter().zip(&slots).map(post))).maybe(rest)
+    // Posts glide within their shard, and stay in it when it makes room for another.
+    let list = tag!(g, class: "posts", transform: ["translate(0 ", &length(rect.y), ")"].concat());
+    tag!(g).child(list.children(shard.posts[..shown].iter().zip(&slots).map(post))).maybe(rest)
 }
 
 /// The tile with the id of a post.

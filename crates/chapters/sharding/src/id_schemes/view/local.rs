@@ -161,7 +161,7 @@ pub fn large(frame: &Frame<'_, IdSchemes>, rows: &[Row], is_sorted: bool, canvas
             let remark = remark
                 .filter(|_| scheme == Scheme::Snowflake)
                 .and_then(|it| beside(scheme, own, size, it));
-            tag!(g)
+            tag!(g, class: "id-row")
                 .key(u64::from(row.request))
                 .child(link(badge.at(1.0, 0.5), to.at(0.0, 0.5), order[nth] != nth && !is_aside))
                 .child(row.tile(badge).colour(colour).draw(badge))
