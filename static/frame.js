@@ -2,10 +2,14 @@
 // no secret, so any origin may receive it.
 if (parent !== window) {
   const root = document.documentElement;
-  new ResizeObserver(() => {
-    // Until there is a picture, the frame keeps the height that it was given.
-    if (!document.querySelector("#loading, #static-page, .stage-blank")) {
+  const send = () => {
+    // Until there is a picture, the frame keeps the height that it was given. The picture may then come
+    // without a change of the height.
+    if (document.querySelector("#loading, #static-page, .stage-blank")) {
+      setTimeout(send, 100);
+    } else {
       parent.postMessage({ faultlineHeight: Math.ceil(root.getBoundingClientRect().height) }, "*");
     }
-  }).observe(root);
+  };
+  new ResizeObserver(send).observe(root);
 }
