@@ -157,10 +157,11 @@ fn header(sight: &Sight<'_>, bars: &Bars, top: f64, is_by_count: bool) -> Tag {
 fn pressable(sight: &Sight<'_>, hit: &Hit, bars: &Bars, at: Place) -> Tag {
     let factors = factors(hit);
     let name = format!("Text {}: BM25 {}. {}", hit.id, number(hit.bm25.score), factors.join(". "));
-    let row = hit_row(sight, hit, bars).child(bars.whole.inset(-2.0, -2.0).draw("face", 6.0));
-    tag!(g, class: "button", role: "button", tabindex: "0", "aria-label": name)
+    let button = tag!(g, class: "button", role: "button", tabindex: "0", "aria-label": name)
+        .child(bars.whole.inset(-2.0, -2.0).draw("face", 6.0));
+    tag!(g)
         .key(hit.id)
-        .child(glide(at).child(row))
+        .child(glide(at).child(hit_row(sight, hit, bars)).child(button))
         .child(sight.notes(factors.into_iter().map(|line| (Colour::Ink, line)).collect()))
 }
 
