@@ -43,3 +43,15 @@ test("the mix changes the ranking, and goes into the link", async () => {
   assert.deepEqual(complaints, []);
   await close();
 });
+
+test("the story has no buttons at first, and counts the pages of the same orders in both trees", async () => {
+  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  await page.goto(`${site}#/lab/databases?story=1`);
+  await picture(page).getByText("a full scan").waitFor();
+  assert.equal(await picture(page).getByRole("button").count(), 0);
+  await page.goto(`${site}#/lab/databases?story=6`);
+  await picture(page).getByText("8 pages written for 64 new orders").waitFor();
+  const changed = await picture(page).getByText("pages changed for 64 new orders").textContent();
+  assert.ok(parseInt(changed, 10) > 32, changed);
+  await close();
+});

@@ -5,48 +5,48 @@ use super::lesson;
 use lab_kit::guide::Evidence::Counted;
 use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, Break, Keep};
-use lab_kit::guide::Look::Stage;
+use lab_kit::guide::Look::{Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("no-indexes"), Do("open-rows"), Skip, Do("ask-customer")],
-        Stage,
+        Topic("orders"),
         "A relational database keeps 512 orders as rows, on pages of a disk. Without an index, it reads all 47 \
          pages to find one customer’s orders: a full scan.",
     ),
     Stop::new(
         &[From("nine-stores&indexes=customer-and-time"), Do("open-rows"), Skip, Do("ask-customer")],
-        Stage,
+        Topic("orders"),
         "An index by customer says which pages have these orders. Now the same question reads 9 pages instead of 47.",
     ),
     Stop::new(
         &[From("no-indexes"), Do("open-columns"), Skip, Do("ask-sum")],
-        Stage,
+        Topic("orders"),
         "A sum needs every order, but only its price. A column store keeps all prices together. It reads 3 pages. \
          Without an index, the rows need 47.",
     ),
     Stop::new(
         &[From("no-indexes"), Do("open-documents"), Skip, Do("ask-order")],
-        Stage,
+        Topic("join"),
         "A document store, one kind of NoSQL, keeps each order together with its dishes: 1 page. The rows need \
          2, because they join two tables.",
     ),
     Stop::new(
         &[From("nine-stores"), Do("ask-hour")],
-        Stage,
+        Topic("layouts"),
         "Nine layouts hold the same orders. Each is cheap for what it keeps together. One hour’s sales lie together \
          in a time series, and in an index by time.",
     ),
     Stop::new(
-        &[From("two-trees"), Said("up to 384"), Skip, Said("up to 448")],
-        Stage,
-        "Writes count too. A B+ tree rewrites 8 pages for 8 orders. An LSM tree collects 64 orders for as many \
-         pages. With its merges, it writes a third as much.",
+        &[From("two-trees"), Said("up to 392"), Skip, Said("up to 448")],
+        Topic("trees"),
+        "Writes count too. For the same 64 orders, a B+ tree changes pages all over the disk. An LSM tree collects \
+         them in memory, and writes 8 pages. Merges add more later.",
     ),
     Stop::new(
         &[From("shop")],
-        Stage,
+        Topic("ranking"),
         "Your mix of requests decides. For this shop, rows and documents lead, because their indexes serve many \
          questions. Press + and − to set your own mix.",
     ),

@@ -26,6 +26,8 @@ pub struct Drawing<'a> {
     pub key: Option<u16>,
     /// Whether its files are named.
     pub is_large: bool,
+    /// The files that are left out.
+    pub hidden: &'static [Role],
     /// The file and number of a page that is looked into.
     pub focus: Option<(usize, u32)>,
     /// The place of that page, once it is drawn.
@@ -46,6 +48,7 @@ impl<'a> Drawing<'a> {
             asked: None,
             key: None,
             is_large,
+            hidden: &[],
             focus: None,
             focus_place: None,
             pages,
@@ -75,19 +78,21 @@ impl<'a> Drawing<'a> {
             return self.columns(store, area);
         }
         // The files that make the layout are on the left, and the others beside them.
-        let main = 1 + usize::from(store.find(Role::Dishes).is_some());
-        let (others, gap) = (store.files.len() - main, area.width / 30.0);
+        let files = store.files.iter().enumerate().filter(|it| !self.hidden.contains(&it.1.role));
+        let files: Vec<_> = files.collect();
+        let main = 1 + usize::from(files.iter().any(|it| it.1.role == Role::Dishes));
+        let (others, gap) = (files.len() - main, area.width / 30.0);
         let left = Rect { width: area.width * if others > 0 { 0.66 } else { 1.0 }, ..area };
         let right =
             Rect::new(left.right() + gap, area.y, area.width - left.width - gap, area.height);
-        for (nth, file) in store.files.iter().enumerate() {
-            let place = match (nth, main) {
+        for (at, (nth, file)) in files.into_iter().enumerate() {
+            let place = match (at, main) {
                 (0, 1) => left,
                 (0, _) => Rect { height: area.height * 0.66, ..left },
                 (1, 2) => {
                     Rect { y: area.y + area.height * 0.68, height: area.height * 0.32, ..left }
                 }
-                _ => right.row(nth - main, others, gap / 4.0),
+                _ => right.row(at - main, others, gap / 4.0),
             };
             let lit = file.pages().iter().filter(|page| self.light.is_on(nth, page.number)).count();
             let place = self.captioned(place, name(file.role), lit, file.pages().len());

@@ -1,4 +1,5 @@
 //! The pictures: nine layouts whose pages light up, one layout with a look into a page, the ranking, and two trees.
+//! The story has them with fewer parts.
 
 mod close_up;
 mod layouts;
@@ -6,6 +7,7 @@ mod pages;
 mod ranks;
 mod shapes;
 mod stores;
+mod story;
 mod two_trees;
 
 use super::file::Role;
@@ -32,6 +34,8 @@ struct Picture<'a> {
     settings: &'a Settings,
     state: &'a State,
     canvas: Canvas,
+    /// Whether a stop of the story shows it.
+    is_story: bool,
 }
 
 impl Picture<'_> {
@@ -99,6 +103,21 @@ fn chip(text: &str, is_chosen: bool, colour: Colour) -> Tile {
     Tile::new(text).size(Size::Small).fill(fill).colour(colour)
 }
 
+fn draw(frame: &Frame<'_, Databases>, scene: &Scene, topic: Option<&str>) -> Html {
+    let (settings, canvas) = (&frame.model.settings, Canvas::of(scene.width));
+    let is_story = topic.is_some();
+    let picture = Picture { frame, scene, settings, state: frame.state, canvas, is_story };
+    let body = match (&frame.state.disks.0, topic) {
+        (Disks::Trees(trees), _) => picture.trees(trees),
+        _ if settings.compare == Compare::Ranking => picture.ranking(),
+        (Disks::Shop(shop), Some(topic)) => picture.story(shop, topic),
+        (Disks::Shop(shop), None) => picture.stores(shop),
+    };
+    let navigation = (!is_story).then(|| picture.navigation());
+    let parts = tag!(g, class: "databases").child(body).maybe(navigation);
+    canvas.svg(frame.model.summary(frame.state)).child(parts).into()
+}
+
 impl View for Databases {
     const STYLE: &'static str = include_str!("../style.css");
     const COLOURS: &'static [(&'static str, Colour)] =
@@ -106,15 +125,11 @@ impl View for Databases {
     const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let (settings, canvas) = (&frame.model.settings, Canvas::of(scene.width));
-        let picture = Picture { frame, scene, settings, state: frame.state, canvas };
-        let body = match &frame.state.disks.0 {
-            Disks::Trees(trees) => picture.trees(trees),
-            Disks::Shop(_) if settings.compare == Compare::Ranking => picture.ranking(),
-            Disks::Shop(shop) => picture.stores(shop),
-        };
-        let parts = tag!(g, class: "databases").child(body).child(picture.navigation());
-        canvas.svg(frame.model.summary(frame.state)).child(parts).into()
+        draw(frame, scene, None)
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        draw(frame, scene, Some(topic))
     }
 
     fn below(frame: &Frame<'_, Self>, _: &Scene) -> Option<Html> {

@@ -58,7 +58,7 @@ impl Picture<'_> {
             )
             .child(tag!(g).children(Layout::ALL.iter().map(row)))
             .maybe(
-                (self.canvas.is_wide && self.settings.mix_similar > 0)
+                (self.canvas.is_wide && !self.is_story && self.settings.mix_similar > 0)
                     .then(|| label(Place::new(4.0, 505.0), note).start().note()),
             )
     }
@@ -159,9 +159,10 @@ impl Picture<'_> {
         tag!(g)
             .maybe(layout)
             .child(name.start().bold().size(self.canvas.pick(Size::Normal, Size::Small)))
-            .maybe(self.canvas.is_wide.then(|| {
+            .maybe((self.canvas.is_wide || self.is_story).then(|| {
                 let text = self.indexes(costs.layout).unwrap_or_else(|| self.strength(costs));
-                label(Place::new(74.0, second), text).start().note().colour(Colour::Ok)
+                let at = Place::new(self.canvas.pick(74.0, 0.0), second);
+                label(at, text).start().note().colour(Colour::Ok)
             }))
             .children(bars)
             .child(
@@ -169,7 +170,7 @@ impl Picture<'_> {
                     .start()
                     .bold(),
             )
-            .maybe((parts[worst] > 0.0).then_some(reason))
+            .maybe((parts[worst] > 0.0 && !self.is_story).then_some(reason))
     }
 }
 

@@ -1,5 +1,6 @@
 //! The latest request in all nine stores, or in one of them.
 
+use super::super::file::Role;
 use super::super::model::{Action, Fact};
 use super::super::order::{Field, Order};
 use super::super::question::{NEAREST, Topic};
@@ -10,7 +11,7 @@ use super::super::words;
 use super::close_up::CloseUp;
 use super::layouts::Drawing;
 use super::pages::{Light, READ, WRITTEN};
-use super::{Picture, REQUESTS, chip, plan_name};
+use super::{Picture, REQUESTS, chip, plan_name, story};
 use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Fill, Rect, Size, Tile, arrow, figure, label, spotlight};
@@ -40,18 +41,23 @@ impl Picture<'_> {
             label(self.canvas.pick(Place::new(4.0, 505.0), Place::new(2.0, 382.0)), verdict);
         let verdict =
             verdict.start().colour(colour).size(self.canvas.pick(Size::Normal, Size::Small));
+        let area = self
+            .canvas
+            .pick(Rect::new(4.0, 68.0, 692.0, 418.0), Rect::new(1.0, 78.0, 338.0, 294.0));
         tag!(g)
             .child(self.requests())
             .child(
                 label(at, title).start().bold().size(self.canvas.pick(Size::Large, Size::Normal)),
             )
             .child(
-                self.state.opened.map_or_else(|| self.all(shop), |layout| self.one(shop, layout)),
+                self.state
+                    .opened
+                    .map_or_else(|| self.all(shop, area), |layout| self.one(shop, layout)),
             )
             .child(verdict.within(self.canvas.pick(402.0, 338.0), 1))
     }
 
-    fn asked(&self) -> Option<&Asked> {
+    pub fn asked(&self) -> Option<&Asked> {
         if let Some(Fact::Asked(asked)) = &self.state.latest.0 { Some(asked) } else { None }
     }
 
@@ -106,7 +112,7 @@ impl Picture<'_> {
     }
 
     /// The pages of a store that the latest request has reached. A scan is seen on its way.
-    fn light(&self, layout: Layout) -> Light<'_> {
+    pub fn light(&self, layout: Layout) -> Light<'_> {
         let light = match &self.state.latest.0 {
             Some(Fact::Asked(asked)) => Light::all(&asked.reply(layout).trace, READ),
             Some(Fact::Written(it)) => return Light::all(&it.changed[layout as usize], WRITTEN),
@@ -138,10 +144,7 @@ impl Picture<'_> {
         }
     }
 
-    fn all(&self, shop: &Shop) -> Tag {
-        let area = self
-            .canvas
-            .pick(Rect::new(4.0, 68.0, 692.0, 418.0), Rect::new(1.0, 78.0, 338.0, 294.0));
+    pub fn all(&self, shop: &Shop, area: Rect) -> Tag {
         let (gap, margin) = self.canvas.pick((8.0, 5.0), (3.0, 2.0));
         let tile = |layout: &Layout| {
             let nth = *layout as usize;
@@ -166,20 +169,23 @@ impl Picture<'_> {
                 false => label(inner.at(0.0, 0.0).moved(0.0, top + 13.0), [sign, &count].concat())
                     .start(),
             };
+            let name = match self.canvas.is_wide && self.is_story {
+                true => story::name(shop, *layout),
+                false => layout.title().to_owned(),
+            };
             let content = tag!(g)
                 .maybe(standing.map(|_| place.draw(Fill::Outline.class(colour), 6.0)))
-                .child(
-                    label(inner.at(0.0, 0.0).moved(0.0, top), layout.title())
-                        .start()
-                        .bold()
-                        .size(size),
-                )
+                .child(label(inner.at(0.0, 0.0).moved(0.0, top), name).start().bold().size(size))
                 .maybe(light.trace.map(|_| count.bold().size(size).colour(colour)))
                 .child(drawing.finish())
                 .maybe(self.cause(*layout, inner));
-            self.action_button(Action::Open(Some(*layout)), place, content)
+            match self.is_story {
+                true => content,
+                false => self.action_button(Action::Open(Some(*layout)), place, content),
+            }
         };
-        let legend = label(Place::new(696.0, 51.0), "lit: pages read · ★ fewest").end().note();
+        let legend = area.at(1.0, 0.0).moved(0.0, -17.0);
+        let legend = label(legend, "lit: pages read · ★ fewest").end().note();
         tag!(g)
             .maybe((self.canvas.is_wide && self.asked().is_some()).then_some(legend))
             .children(Layout::ALL.iter().map(tile))
@@ -199,6 +205,25 @@ impl Picture<'_> {
     }
 
     fn one(&self, shop: &Shop, layout: Layout) -> Tag {
+        let (area, page) = self.canvas.pick(
+            (Rect::new(6.0, 72.0, 446.0, 360.0), Rect::new(468.0, 194.0, 228.0, 236.0)),
+            (Rect::new(5.0, 96.0, 332.0, 186.0), Rect::new(2.0, 287.0, 336.0, 85.0)),
+        );
+        tag!(g)
+            .child(self.store(shop, layout, &[], area, Some(page)))
+            .child(self.count(layout, self.light(layout)))
+            .maybe(self.canvas.is_wide.then(|| self.others(layout)))
+    }
+
+    /// A store without some of its files, and a look into one of its pages if that has a place.
+    pub fn store(
+        &self,
+        shop: &Shop,
+        layout: Layout,
+        hidden: &'static [Role],
+        area: Rect,
+        page: Option<Rect>,
+    ) -> Tag {
         let (store, light) = (&shop.stores[layout as usize], self.light(layout));
         let mut needed = vec![false; shop.orders.len() + 1];
         let orders = match &self.state.latest.0 {
@@ -215,33 +240,23 @@ impl Picture<'_> {
         let by_customer = self.asked().filter(|it| it.question.topic == Topic::Customer);
         drawing.key = by_customer.map(|it| it.question.about[Field::Customer]);
         drawing.focus = close_up.as_ref().map(|it| (it.file, it.page));
-        drawing.store(
-            store,
-            self.canvas
-                .pick(Rect::new(6.0, 72.0, 446.0, 360.0), Rect::new(5.0, 96.0, 332.0, 186.0)),
-        );
+        drawing.hidden = hidden;
+        drawing.store(store, area);
         let plan = self.asked().map(|asked| asked.reply(layout).plan);
         if let Some(Plan::Through(role)) = plan {
             drawing.pointers(store.find(role).unwrap_or_default());
         }
-        let place = self
-            .canvas
-            .pick(Rect::new(468.0, 194.0, 228.0, 236.0), Rect::new(2.0, 287.0, 336.0, 85.0));
-        if let Some(from) = drawing.focus_place {
-            let to = self
-                .canvas
-                .pick(place.at(0.0, 0.07), Place::new(from.centre().x.max(10.0), place.y));
+        if let Some((from, place)) = drawing.focus_place.zip(page) {
+            let to = match place.y < area.bottom() {
+                true => place.at(0.0, 0.07),
+                false => Place::new(from.centre().x.max(place.x + 8.0), place.y),
+            };
             let line =
                 arrow(Way::straight(from.inset(-2.0, -2.0).edge(to), to)).dashed().headless();
             drawing.marks.splice(0..0, [line.draw(), spotlight(from.inset(2.0, 2.0), Colour::Ink)]);
         }
-        let close_up = close_up.map(|it| self.close_up(&it, place, &is_needed));
-
-        tag!(g)
-            .child(drawing.finish())
-            .maybe(close_up)
-            .child(self.count(layout, light))
-            .maybe(self.canvas.is_wide.then(|| self.others(layout)))
+        let close_up = close_up.zip(page).map(|(it, place)| self.close_up(&it, place, &is_needed));
+        tag!(g).child(drawing.finish()).maybe(close_up)
     }
 
     /// The name of the open store, its pages, and its plan.
@@ -277,7 +292,8 @@ impl Picture<'_> {
 
     /// The entries of a page. A dot marks those that the request needs.
     fn close_up(&self, page: &CloseUp, place: Rect, is_needed: &dyn Fn(&Order) -> bool) -> Tag {
-        let (most, step) = self.canvas.pick((11, 16.5), (4, 13.0));
+        let (margins, step) = self.canvas.pick((54.0, 16.5), (33.0, 13.0));
+        let most = ((place.height - margins) / step) as usize;
         let (head, lines) = page.lines(most, is_needed);
         let top = place.at(0.0, 0.0).moved(8.0, self.canvas.pick(16.0, 10.0));
         let line = |nth: usize, text: String| {

@@ -1,5 +1,6 @@
 //! The B+ tree on the left, and the LSM tree on the right.
 
+use super::super::file::Trace;
 use super::super::measures::lsm_amplification;
 use super::super::model::Fact;
 use super::super::order::{Field, ORDERS_PER_PAGE};
@@ -11,32 +12,76 @@ use super::pages::{Grid, Light, Sketch, WRITTEN, lines};
 use kernel::decimal::fixed;
 use lab_kit::measure::numbers::counted;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Fill, Rect, Size, Tile, label};
+use widgets::diagram::{Colour, Fill, Rect, Size, Tile, figure, label};
 use widgets::tag;
 use widgets::tag::Tag;
 
+/// The orders that have arrived since the memtable was last empty, and the pages that they changed in each tree.
+#[derive(Default)]
+struct Round {
+    orders: usize,
+    changed: [Trace; 2],
+}
+
 impl Picture<'_> {
     pub fn trees(&self, trees: &Trees) -> Tag {
-        let batch =
-            if let Some(Fact::Batch(batch)) = &self.state.latest.0 { Some(&**batch) } else { None };
+        let batch = self.state.latest.0.as_ref().and_then(batch_of);
+        let round = self.round(trees);
         let key = if trees.key == Field::Id { "id" } else { "customer" };
-        let title =
-            format!("{} of {} orders, sorted by {key}", trees.orders.len(), self.settings.orders);
+        let title = match self.is_story {
+            true => format!("Both trees take the same {} new orders", round.orders),
+            false => {
+                format!(
+                    "{} of {} orders, sorted by {key}",
+                    trees.orders.len(),
+                    self.settings.orders
+                )
+            }
+        };
         let title = label(Place::new(self.canvas.width / 2.0, self.canvas.pick(14.0, 9.0)), title);
         let area = self
             .canvas
             .pick(Rect::new(8.0, 36.0, 684.0, 450.0), Rect::new(2.0, 22.0, 336.0, 368.0));
         let half = |tree| {
-            self.tree(trees, tree, batch, area.column(tree, 2, self.canvas.pick(36.0, 10.0)))
+            let place = area.column(tree, 2, self.canvas.pick(36.0, 10.0));
+            self.tree(trees, tree, batch, &round, place)
         };
         tag!(g)
             .child(title.bold().size(self.canvas.pick(Size::Large, Size::Normal)))
             .children([B_TREE, LSM_TREE].map(half))
     }
 
-    fn tree(&self, trees: &Trees, tree: usize, batch: Option<&Batch>, place: Rect) -> Tag {
+    /// Both trees light the pages of the same orders, so that their numbers can be compared.
+    fn round(&self, trees: &Trees) -> Round {
+        let (mut round, mut before) = (Round::default(), trees.orders.len());
+        let leaves = trees.stores[B_TREE].files[0].pages();
+        let batches = self.frame.recent.iter().rev().filter_map(|told| batch_of(&told.fact));
+        for (age, batch) in batches.enumerate() {
+            match age {
+                0 => round.changed[LSM_TREE] = batch.changed[LSM_TREE].clone(),
+                _ if batch.changed[LSM_TREE].count > 0 => break,
+                _ => {}
+            }
+            before = (batch.orders - 1) / ORDERS_PER_PAGE * ORDERS_PER_PAGE;
+            for leaf in
+                leaves.iter().filter(|it| batch.changed[B_TREE].turn(0, it.number).is_some())
+            {
+                round.changed[B_TREE].touch(0, leaf.number);
+            }
+        }
+        Round { orders: trees.orders.len() - before, ..round }
+    }
+
+    fn tree(
+        &self,
+        trees: &Trees,
+        tree: usize,
+        batch: Option<&Batch>,
+        round: &Round,
+        place: Rect,
+    ) -> Tag {
         let size = self.canvas.pick(Size::Normal, Size::Small);
-        let light = batch.map_or(Light::default(), |it| Light::all(&it.changed[tree], WRITTEN));
+        let light = Light::all(&round.changed[tree], WRITTEN);
         let mut drawing = Drawing::new(self.settings, light, true);
         drawing.key = batch.filter(|it| it.wrong.is_some()).map(|it| it.key);
         let area = Rect {
@@ -51,12 +96,17 @@ impl Picture<'_> {
             drawing.lsm(trees.lsm(), area, room * 3 / 2);
         }
         let event =
-            batch.map(|it| label(place.at(0.5, 0.0).moved(0.0, 27.0), event(trees, it, tree)));
+            batch.map(|it| label(place.at(0.5, 0.0).moved(0.0, 27.0), event(round, it, tree)));
+        let foot = Rect { y: area.bottom(), ..place };
+        let totals = match self.is_story {
+            true => self.pages_of_round(trees, tree, round, foot),
+            false => self.totals(trees, tree, batch, foot),
+        };
         tag!(g)
             .child(label(place.at(0.5, 0.0).moved(0.0, 8.0), NAMES[tree]).bold().size(Size::Large))
             .maybe(event.map(|it| it.bold().size(size).colour(WRITTEN).within(place.width, 2)))
             .child(drawing.finish())
-            .child(self.totals(trees, tree, batch, Rect { y: area.bottom(), ..place }))
+            .child(totals)
     }
 
     /// The leaves in the order of their keys, below the inner pages.
@@ -78,6 +128,19 @@ impl Picture<'_> {
         for (nth, page) in pages.iter().enumerate() {
             drawing.page(0, page.number, grid.cell(nth), Sketch::Values);
         }
+    }
+
+    /// The pages of the latest orders, and below them those of the whole run.
+    fn pages_of_round(&self, trees: &Trees, tree: usize, round: &Round, place: Rect) -> Tag {
+        let (top, count) = (place.at(0.5, 0.0), round.changed[tree].count);
+        let written = counted(trees.stores[tree].pages_written(), "page");
+        let merges = if tree == LSM_TREE { ", with merges" } else { "" };
+        let all = format!("All {} orders so far: {written} written{merges}", trees.orders.len());
+        let all = label(top.moved(0.0, 92.0), all).colour(Colour::Soft);
+        let words = ["pages changed", "pages written"][tree];
+        tag!(g).child(figure(top.moved(0.0, 26.0), count.to_string(), words, WRITTEN)).child(
+            all.size(self.canvas.pick(Size::Normal, Size::Small)).within(place.width.min(230.0), 3),
+        )
     }
 
     /// The write amplification with its closed form, and the pages of a read.
@@ -135,16 +198,18 @@ impl Picture<'_> {
     }
 }
 
-/// What the latest orders did to a tree.
-fn event(trees: &Trees, batch: &Batch, tree: usize) -> String {
-    let count = batch.changed[tree].count;
-    let pages = counted(count, "page");
-    let new = counted(((batch.orders - 1) % ORDERS_PER_PAGE + 1) as u64, "new order");
-    let flushed: usize = trees.lsm().runs.last().map_or(0, |run| run.pages().map(<[_]>::len).sum());
+fn batch_of(fact: &Fact) -> Option<&Batch> {
+    if let Fact::Batch(batch) = fact { Some(batch) } else { None }
+}
+
+/// What the orders of a round did to a tree.
+fn event(round: &Round, batch: &Batch, tree: usize) -> String {
+    let count = round.changed[tree].count;
+    let (pages, new) = (counted(count, "page"), counted(round.orders as u64, "new order"));
     match (tree, count, batch.merged) {
         (B_TREE, ..) => format!("{pages} changed for {new}"),
-        (_, 0, _) => "the latest orders go to the memtable".to_owned(),
-        (_, _, 0) => format!("{pages} written for {}", counted(flushed as u64, "new order")),
+        (_, 0, _) => format!("the memtable collects {new}"),
+        (_, _, 0) => format!("{pages} written for {new}"),
         (_, _, runs) => format!("the memtable is merged with {}", counted(runs as u64, "run")),
     }
 }
