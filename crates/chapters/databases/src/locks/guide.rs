@@ -3,7 +3,7 @@
 use super::laws::{ALL_COMMIT, ALONE, CLEAN, DEADLOCK, RESTARTS, SERIAL, VALID, WAITS};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{self, Do, From, Reaches, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, Events, From, Main, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, See};
 use lab_kit::guide::Look::{Figure, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
@@ -12,39 +12,46 @@ const END: Go = Said("all transactions have committed");
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("readers"), Said("Cleo shares the lock on y")],
-        Stage,
+        &[From("readers"), Said("Bob waits")],
+        Topic("one-row"),
         "A transaction locks each row before it uses it. The readers Ann and Cleo hold shared locks together. \
          The writer Bob needs an exclusive lock, so he waits.",
     ),
     Stop::new(
-        &[From("not-two-phase"), END],
-        Stage,
+        &[From("not-two-phase"), Said("Ann reads version 1 of y"), Main, END],
+        Topic("early-release"),
         "Can a transaction release a lock sooner? Ann releases x before she locks y. She reads x before Bob’s write, \
          and y after it. No serial order gives that.",
     ),
     Stop::new(
         &[From("not-two-phase&release=after-last-lock"), END],
-        Stage,
-        "Two-phase locking prevents that. A growing \
-                        phase takes all locks, and only then a shrinking phase releases them. Ann now reads both \
-                        rows before Bob writes them.",
+        Topic("two-phase"),
+        "Two-phase locking prevents that. A growing phase takes all locks, and only then a shrinking phase releases \
+         them. Ann now reads both rows before Bob writes them.",
     ),
     Stop::new(
-        &[From("deadlock"), Said("youngest in a deadlock")],
-        Stage,
+        &[From("deadlock"), Said("Bob waits"), Main, Said("youngest in a deadlock")],
+        Topic("deadlock"),
         "Strict locking holds every lock until the commit. Here Ann waits for Bob, and Bob for Ann: a deadlock. The \
          waits-for graph has a cycle, so Bob is aborted.",
     ),
     Stop::new(
-        &[From("livelock"), Reaches("aborts", 6.0)],
-        Stage,
+        &[From("livelock"), Clock(0.7), Reaches("aborts", 6.0), Said("Bob has rolled back")],
+        Topic("no-wait"),
         "With no-wait, a refused lock aborts the transaction. Both abort, start over at once, and collide again, for \
          ever. This is a livelock. A random back-off ends it.",
     ),
     Stop::new(
-        &[From("optimistic"), Said("Bob fails validation"), Said("Bob has rolled back")],
-        Stage,
+        &[
+            From("optimistic"),
+            Clock(0.7),
+            Said("Bob begins to validate"),
+            Events,
+            Said("Bob fails validation"),
+            Main,
+            Said("Bob has rolled back"),
+        ],
+        Topic("optimistic"),
         "Optimistic control takes no locks: read, compute, validate, write. Ann validates first, and writes. \
          The rows that Bob read have changed, so he must start over.",
     ),

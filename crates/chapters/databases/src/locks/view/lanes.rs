@@ -20,7 +20,21 @@ const SECONDS: (f64, f64) = (3.0, 10.0);
 /// The width that a bar has as soon as it begins.
 const STUB: f64 = 16.0;
 
-pub fn draw(frame: &Frame<'_, Locks>, scene: &Scene, canvas: Canvas, area: Rect) -> Tag {
+/// The lanes of a stop of the story. They cannot be pressed.
+#[derive(Clone, Copy)]
+pub struct Focus {
+    /// The seconds that the stop takes. The axis has room for them from the start, so no bar moves.
+    pub seconds: f64,
+    pub has_phases: bool,
+}
+
+pub fn draw(
+    frame: &Frame<'_, Locks>,
+    scene: &Scene,
+    canvas: Canvas,
+    area: Rect,
+    focus: Option<Focus>,
+) -> Tag {
     let (state, timeline) = (frame.state, &frame.state.timeline.0);
     let last = timeline.lanes.iter().filter_map(|it| it.back()).map(|it| it.0).max();
     let now =
@@ -28,7 +42,8 @@ pub fn draw(frame: &Frame<'_, Locks>, scene: &Scene, canvas: Canvas, area: Rect)
     let start = timeline.began.as_secs_f64().max(now - SECONDS.1);
     let (gutter, tail) = canvas.pick((72.0, 76.0), (50.0, 22.0));
     let time = Rect { x: area.x + gutter, width: area.width - gutter - tail, ..area };
-    let axis = TimeAxis::new(time, start..now.max(start + SECONDS.0));
+    let axis =
+        TimeAxis::new(time, start..now.max(start + focus.map_or(SECONDS.0, |it| it.seconds)));
     let lane = |who: Owner| {
         let rect = area.row(who.into(), state.clients.len(), canvas.pick(14.0, 8.0));
         let lane = Lane {
@@ -38,9 +53,11 @@ pub fn draw(frame: &Frame<'_, Locks>, scene: &Scene, canvas: Canvas, area: Rect)
             axis: &axis,
             times: (start, now),
             canvas,
+            focus,
         };
         let face = rect.inset(-3.0, -3.0).draw("face", 8.0);
-        let button = state.round.has_rounds().then(|| button(frame, scene, who).child(face));
+        let can_press = state.round.has_rounds() && focus.is_none();
+        let button = can_press.then(|| button(frame, scene, who).child(face));
         tag!(g).maybe(button).child(lane.draw(frame))
     };
     let foot = time.at(0.0, 1.0).moved(0.0, 9.0);
@@ -67,6 +84,7 @@ struct Lane<'a> {
     /// The first and the last instant that are shown, in seconds.
     times: (f64, f64),
     canvas: Canvas,
+    focus: Option<Focus>,
 }
 
 impl Lane<'_> {
@@ -75,7 +93,9 @@ impl Lane<'_> {
         let plan = facts.iter().rev().find_map(|it| {
             if let What::Began { plan, .. } = &it.1.what { Some(plan) } else { None }
         });
-        let tracks: Vec<(Row, String)> = match plan {
+        let coming =
+            self.focus.map(|_| self.settings.plan_of_round(frame.state.round, self.who, 0));
+        let tracks: Vec<(Row, String)> = match plan.or(coming.as_ref()) {
             Some(plan) => {
                 plan.iter().map(|it| (it.row, self.settings.operation_name(*it))).collect()
             }
@@ -95,6 +115,9 @@ impl Lane<'_> {
         let mut bars = bars(self.settings, facts);
         let outdated: Vec<_> = bars.iter_mut().filter_map(|it| split_outdated(frame, it)).collect();
         bars.extend(outdated);
+        if self.focus.is_some_and(|it| !it.has_phases) {
+            bars.retain(|it| !matches!(it.kind, Kind::Phase(_)));
+        }
         let is_shown = |bar: &&Bar| {
             bar.to.is_none_or(|to| {
                 (to > bar.from || matches!(bar.kind, Kind::Write))
@@ -132,6 +155,7 @@ impl Lane<'_> {
         let to = bar.to.map_or(self.times.1, Time::as_secs_f64);
         let mut rect = self.axis.span(bar.from.as_secs_f64()..to, track.y, track.height);
         rect.width += match bar.to {
+            None if self.canvas.is_wide && matches!(bar.kind, Kind::Rollback) => 4.0 * STUB,
             None => STUB,
             // A late write takes no time.
             Some(to) if to == bar.from => STUB + 6.0,
@@ -142,13 +166,11 @@ impl Lane<'_> {
         let own = colour(self.who);
         let (texts, colour, fill): (&[&str], _, _) = match &bar.kind {
             Kind::Lock(Mode::Shared) => {
-                (&["shared lock, reads ", "shared: ", "shared"], own, Fill::Tint)
+                (&["shared lock, reads ", "reads ", "shared"], own, Fill::Tint)
             }
-            Kind::Lock(Mode::Exclusive) => (
-                &["exclusive lock, writes ", "exclusive: ", "writes ", "exclusive", "excl."],
-                own,
-                Fill::Solid,
-            ),
+            Kind::Lock(Mode::Exclusive) => {
+                (&["exclusive lock, writes ", "writes ", "exclusive", "excl."], own, Fill::Solid)
+            }
             Kind::Wait(words) => (&[words, "waits"], Colour::Wait, Fill::Dashed),
             Kind::DirtyRead => (&["dirty read", "dirty"], Colour::Lost, Fill::Solid),
             Kind::Refused => (&["refused", "no"], Colour::Lost, Fill::Dashed),

@@ -1,19 +1,21 @@
 //! The picture: a lane for each transaction with its locks over time, and below them the waits-for graph.
+//! The story shows one part at a time.
 
 mod bars;
 mod chart;
 mod graph;
 mod lanes;
 mod load;
+mod one_row;
 mod paint;
+mod story;
 mod table;
 
 use super::fact::{Breach, Fact, What};
 use super::knobs::{Release, Workload};
 use super::model::Locks;
-use super::state::{Phase, deadlock};
+use super::state::{Phase, SITES, deadlock};
 use super::workload::NAMES;
-use crate::lock_table::Owner;
 use kernel::Frame;
 use lab_kit::Lab;
 use lab_kit::view::{Scene, View};
@@ -36,15 +38,20 @@ impl View for Locks {
         } else {
             small(frame, scene, canvas)
         };
-        canvas
-            .svg(frame.model.summary(frame.state))
-            .child(tag!(g, class: "locks").child(parts))
-            .into()
+        picture(frame, canvas, parts)
     }
 
-    fn topic(_: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
-        chart::draw(Canvas::of(scene.width))
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let canvas = Canvas::of(scene.width);
+        match topic {
+            "throughput" => chart::draw(canvas),
+            _ => picture(frame, canvas, story::draw(frame, scene, canvas, topic)),
+        }
     }
+}
+
+fn picture(frame: &Frame<'_, Locks>, canvas: Canvas, parts: Tag) -> Html {
+    canvas.svg(frame.model.summary(frame.state)).child(tag!(g, class: "locks").child(parts)).into()
 }
 
 /// The picture of two or three transactions.
@@ -70,7 +77,7 @@ fn small(frame: &Frame<'_, Locks>, scene: &Scene, canvas: Canvas) -> Tag {
     let (text, colour) = event(frame);
     tag!(g)
         .child(headline(canvas, &text, colour))
-        .child(lanes::draw(frame, scene, canvas, lanes))
+        .child(lanes::draw(frame, scene, canvas, lanes, None))
         .child(panels)
 }
 
@@ -125,13 +132,13 @@ fn event(frame: &Frame<'_, Locks>) -> (String, Colour) {
     };
     match lanes.iter().flatten().max_by_key(|(at, fact)| (*at, weight(fact))) {
         Some((_, fact)) => {
-            let is_waiting = |who: &Owner| {
-                *who != fact.who && matches!(state.client(*who).phase, Phase::Waiting(_))
-            };
-            let waiter = state
-                .owners()
-                .find(is_waiting)
-                .map(|who| [". ", &settings.name(who), " waits"].concat());
+            let waiter = state.owners().find_map(|who| match state.client(who).phase {
+                Phase::Waiting(item) if who != fact.who => {
+                    let row = settings.row_name(item / SITES);
+                    Some([". ", &settings.name(who), " still waits for ", &row].concat())
+                }
+                _ => None,
+            });
             (fact.words(settings) + &waiter.unwrap_or_default(), Colour::Ink)
         }
         None if state.round != settings.workload => (
