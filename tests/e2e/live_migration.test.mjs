@@ -22,3 +22,13 @@ test("a row and the steps are pressed, and clients that move before the copy mis
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
 });
+
+test("the steps stand in the order that the run takes, and the one that is too early says so", async (t) => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { page } = await open(browser, { reducedMotion: "reduce" });
+  await openLab(page, process.env.FAULTLINE_URL, "mistake=copy-first&seed=6&at=1.600000", "live-migration");
+  const first = page.locator(".migration [role=button]").first();
+  await page.locator(".migration").getByText("before step 1").waitFor();
+  assert.equal(await first.getAttribute("aria-label"), "Step 2: Copy the rows, running, begun before step 1");
+});

@@ -5,9 +5,9 @@ use super::laws::{ANSWERED, COMPLETE, HELD, KEPT, MONOTONIC, MOVED, STALE};
 use super::lesson;
 
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Main, Reaches, Sabotage, Said, Skip};
 use lab_kit::guide::Goal::{Avoid, Break, Keep, See};
-use lab_kit::guide::Look::{Figure, Law, Stage};
+use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Hazard, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
@@ -17,45 +17,61 @@ const DIVERGED: Go =
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("copy-first"), DIVERGED],
-        Stage,
+        Topic("copy"),
         "A copier moves a table to a new database while clients keep writing. Soup changes to v2 after it was copied. \
          The new database never gets that write.",
     ),
     Stop::new(
-        &[From("seven-steps"), Said("the copier drops")],
-        Stage,
+        &[From("seven-steps"), Said("step 1"), Skip, Said("the copier drops")],
+        Topic("capture"),
         "So change data capture starts first. It streams each write from the old database’s log. This time soup \
          v2 arrives, and the copier drops its older v1.",
     ),
     Stop::new(
-        &[Said("the proxy holds")],
+        &[Said("has caught up"), Skip, Said("the proxy holds")],
         Stage,
         "Clients get a new address one by one, but must switch at once. So they move to a proxy first. It holds \
          new writes until the stream is empty.",
     ),
     Stop::new(
-        &[Judged(MOVED), Said("writes*to the new database")],
+        &[
+            Said("the proxy switches"),
+            Main,
+            Clock(0.6),
+            Judged(MOVED),
+            Said("writes*to the new database"),
+        ],
         Stage,
         "The proxy switches, the clients go direct, and the proxy is removed. No write is lost. The stream runs \
          backwards, to keep a way back.",
     ),
     Stop::new(
-        &[From("dual-writes"), Said("client*overwrites")],
-        Stage,
+        &[
+            From("dual-writes&plan=by-hand&rows=1&writes=2&seed=66"),
+            Do("step-1"),
+            Do("step-2"),
+            Said("has caught up"),
+            Skip,
+            Said("client*overwrites"),
+        ],
+        Topic("dual-writes"),
         "Why not let each client write to both databases? These dual writes can arrive in different orders. Here \
          v2 overwrites v3 in the new database.",
     ),
     Stop::new(
-        &[From("strangler-by-request"), Judged(MONOTONIC)],
-        Stage,
+        &[
+            From("strangler-by-request&rows=1&writes=1&reads=5&apply-rate=1&seed=5"),
+            Judged(MONOTONIC),
+        ],
+        Topic("reads"),
         "A strangler fig migration moves a part first: 10 % of the reads. Routed by request, this user reads v2, \
          and then v1. Routing by user prevents that.",
     ),
     Stop::new(
-        &[From("cqrs"), Judged(STALE)],
-        Stage,
-        "CQRS, command query responsibility segregation, never switches. Here writes go to one store, and reads \
-         to another that follows the stream. So a read can be stale.",
+        &[From("cqrs&writes=1&reads=5&apply-rate=1&seed=9"), Judged(STALE)],
+        Topic("reads"),
+        "CQRS, command query responsibility segregation, never switches. Writes go to a table. The stream updates \
+         a ready-made page for reads. So a read can be stale.",
     ),
 ];
 

@@ -92,6 +92,8 @@ pub struct Totals {
     /// When the copier wrote its last row, and how long the stream then took to empty.
     pub copied_at: Time,
     pub catch_up: Option<Span>,
+    /// For each step that has begun too early, the first step that should have been done by then.
+    pub overtaken: [Option<Step>; 7],
 }
 
 /// How the two copies of a row stand to each other.

@@ -43,6 +43,14 @@ fn a_restart_repeats_changes_unless_the_position_was_saved_first() {
 }
 
 #[test]
+fn a_step_that_begins_too_early_names_the_step_that_it_overtook() {
+    let overtaken = |scene| state(&LAB.play(scene, &[Judged(MOVED)])).totals.0.overtaken;
+    assert_eq!(overtaken("seven-steps"), [None; 7]);
+    assert_eq!(overtaken("copy-first")[..3], [None, Some(Step::Capture), None]);
+    assert_eq!(overtaken("early-removal")[5..], [None, Some(Step::GoDirect)]);
+}
+
+#[test]
 fn a_write_between_copy_and_capture_never_arrives() {
     let run = LAB
         .play("rows=1&mistake=copy-first", &[Fire("step 2"), Fire("copier"), SOUP, Fire("step 1")]);

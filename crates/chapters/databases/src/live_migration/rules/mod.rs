@@ -10,6 +10,8 @@ use super::migration::Migration;
 use super::names::{Side, Step};
 use super::words::{Action, Event};
 use kernel::{Cx, Span};
+#[cfg(feature = "view")]
+pub use steps::planned_order;
 
 /// One event or action at work.
 pub struct Handler<'a, 'b> {

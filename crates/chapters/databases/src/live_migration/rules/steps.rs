@@ -13,15 +13,21 @@ pub const PAUSE: Span = Span::millis(600);
 /// The time for which the plan “way-back” stays on the new database.
 const TRIAL_PERIOD: Span = Span::secs(3);
 
-/// The steps that begin by themselves, in their order.
-fn order(lab: &LiveMigration, state: &Migration) -> &'static [Step] {
-    let all: &[Step] = match lab.mistake {
+/// The order in which a plan takes the seven steps.
+pub fn planned_order(lab: &LiveMigration) -> &'static [Step; 7] {
+    match lab.mistake {
+        _ if lab.plan == Plan::ByHand => &Step::ALL,
         Mistake::CopyFirst => &[Copy, Capture, AddProxy, UseProxy, Switch, GoDirect, RemoveProxy],
         Mistake::EarlyRemoval => {
             &[Capture, Copy, AddProxy, UseProxy, Switch, RemoveProxy, GoDirect]
         }
         _ => &Step::ALL,
-    };
+    }
+}
+
+/// The steps that begin by themselves, in their order.
+fn order(lab: &LiveMigration, state: &Migration) -> &'static [Step] {
+    let all = planned_order(lab);
     match lab.plan {
         _ if state.is_returning => &[AddProxy, UseProxy, Switch],
         Plan::SevenSteps => all,
@@ -54,6 +60,8 @@ impl Handler<'_, '_> {
 
     pub(super) fn begin(&mut self, step: Step) {
         self.cx.tell(Fact::Began(step));
+        let overtaken = Step::ALL.into_iter().find(|it| !self.state.is(*it, Progress::Done));
+        self.state.totals.0.overtaken[step as usize] = overtaken.filter(|it| *it < step);
         let lasts = matches!(step, Copy | UseProxy | Switch | GoDirect);
         self.state.progress[step as usize] = if lasts { Progress::Running } else { Progress::Done };
         match step {
@@ -111,6 +119,7 @@ impl Handler<'_, '_> {
         self.cx.cancel_where(|event| matches!(event, Event::Repoint(_)));
         state.is_returning = true;
         state.progress[AddProxy as usize..].fill(Progress::Waiting);
+        state.totals.0.overtaken[AddProxy as usize..].fill(None);
         if state.has_proxy {
             state.progress[AddProxy as usize] = Progress::Done;
         }

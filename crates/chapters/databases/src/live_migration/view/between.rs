@@ -17,7 +17,7 @@ use widgets::way::Way;
 pub fn draw(sheet: &Sheet) -> Tag {
     let group = tag!(g, class: "between");
     if sheet.lab.plan.has_users() {
-        group.child(replies(sheet)).child(users(sheet))
+        group.child(replies(sheet)).maybe(sheet.topic.is_none().then(|| users(sheet)))
     } else if sheet.lab.backlog > 0 {
         group.child(backlog(sheet))
     } else {
@@ -101,7 +101,11 @@ fn cursor(sheet: &Sheet) -> Option<Tag> {
 fn replies(sheet: &Sheet) -> Tag {
     let (observer, layout, reads) =
         (&sheet.state.observer, &sheet.layout, usize::from(sheet.lab.reads));
-    let columns = if reads > 10 { layout.canvas.pick(7, 4) } else { layout.canvas.pick(5, 4) };
+    let columns = match reads {
+        ..=6 => layout.canvas.pick(reads, 3),
+        7..=10 => layout.canvas.pick(5, 4),
+        _ => layout.canvas.pick(7, 4),
+    };
     let lines = reads.div_ceil(columns);
     let room = layout.middle.inset(layout.canvas.pick(16.0, 2.0), 0.0);
     let height = (40.0 * lines as f64).min(layout.canvas.pick(116.0, 98.0));

@@ -11,7 +11,11 @@ use widgets::tag::Tag;
 
 pub fn draw(sheet: &Sheet) -> Tag {
     let (layout, canvas) = (&sheet.layout, sheet.layout.canvas);
-    let told = sheet.facts().filter(|fact| !matches!(fact, Fact::Acknowledged { .. }));
+    let told = sheet.facts().filter(|fact| match fact {
+        Fact::Acknowledged { .. } => false,
+        Fact::Began(_) => sheet.topic.is_none(),
+        _ => true,
+    });
     let gravest = told
         .map(|it| it.say(sheet.lab))
         .reduce(|first, next| if next.tone > first.tone { next } else { first });
@@ -35,7 +39,9 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
         }
         _ => None,
     });
-    if let Some((value, seconds)) = waited.filter(|_| !sheet.frame.agenda.is_empty()) {
+    if let Some((value, seconds)) =
+        waited.filter(|_| sheet.topic.is_none() && !sheet.frame.agenda.is_empty())
+    {
         return Some((
             Colour::Soft,
             capital(&format!("{value} waited {} for its acknowledgement", stopwatch(seconds))),

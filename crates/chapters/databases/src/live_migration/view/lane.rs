@@ -22,14 +22,7 @@ pub fn draw(sheet: &Sheet) -> Tag {
     let from = Side::BOTH.into_iter().find(is_busy).unwrap_or(state.primary);
     let is_on = state.stream(from).is_on || is_busy(&from);
     let (layout, lane) = (&sheet.layout, sheet.layout.lane);
-    let foot = |side: Side| {
-        let outward = layout.canvas.pick(0.3, 0.15);
-        layout
-            .row(side, sheet.lab.rows - 1)
-            .at(if side == Side::Old { outward } else { 1.0 - outward }, 1.0)
-    };
-    let (start, end, y) =
-        (foot(from).moved(0.0, 3.0), foot(from.other()).moved(0.0, 3.0), lane.centre().y);
+    let (start, end, y) = (layout.foot(from), layout.foot(from.other()), lane.centre().y);
     let pipe = arrow(corners(&[start, Place::new(start.x, y), Place::new(end.x, y), end]));
     let title = match (is_on, from, sheet.lab.capture) {
         (false, Side::Old, _) => "No capture: writes are not forwarded".to_owned(),
@@ -120,12 +113,12 @@ fn arrivals(sheet: &Sheet) -> Tag {
             _ => None,
         })
     };
-    let title = sheet
-        .words(lane.centre(), layout.canvas.pick("Dual writes: no stream", "Dual writes"))
-        .colour(Colour::Soft);
+    let title =
+        sheet.words(lane.centre(), layout.canvas.pick("Dual writes: no stream", "Dual writes"));
+    let title = sheet.topic.is_none().then(|| title.colour(Colour::Soft));
     let Some(row) = sheet.state.diverged().next().or(latest_first().next().map(|it| it.2.row))
     else {
-        return tag!(g).child(title);
+        return tag!(g).maybe(title);
     };
     let list = |side: Side| {
         let room = Rect { y: lane.y, height: lane.height, ..layout.heads[side as usize] };
@@ -152,5 +145,5 @@ fn arrivals(sheet: &Sheet) -> Tag {
             .children(tiles)
             .maybe((got.len() == 2).then_some(then))
     };
-    tag!(g).children(Side::BOTH.map(list)).child(title)
+    tag!(g).children(Side::BOTH.map(list)).maybe(title)
 }

@@ -20,11 +20,14 @@ pub struct Layout {
     pub caption: Place,
     /// The size of ordinary words.
     pub size: Size,
+    /// The page that stands in the place of the second table, if that is a read store.
+    pub page: Option<Rect>,
+    rows: u8,
     row_step: f64,
 }
 
 impl Layout {
-    pub fn new(canvas: Canvas, rows: u8) -> Layout {
+    pub fn new(canvas: Canvas, rows: u8, has_page: bool) -> Layout {
         let centre = canvas.width / 2.0;
         let (width, top, head) = canvas.pick((196.0, 190.0, 38.0), (106.0, 152.0, 28.0));
         let margin = canvas.pick(8.0, 3.0);
@@ -45,13 +48,36 @@ impl Layout {
                 .pick(Rect::new(130.0, 438.0, 440.0, 36.0), Rect::new(38.0, 343.0, 264.0, 30.0)),
             caption: Place::new(centre, canvas.pick(492.0, 383.0)),
             size: canvas.pick(Size::Normal, Size::Small),
+            page: has_page.then_some(Rect { y: middle.y, height: middle.height - 3.0, ..heads[1] }),
+            rows,
             row_step: (middle.height / f64::from(rows)).min(canvas.pick(60.0, 46.0)),
         }
     }
 
+    /// A row of a table, or its card on the page.
     pub fn row(&self, side: Side, row: u8) -> Rect {
+        if let Some(page) = self.page_of(side) {
+            let (row, across) = (usize::from(row), self.canvas.pick(3, 2));
+            let cards = Rect { y: page.y + 26.0, height: page.height - 26.0, ..page };
+            let (gap, lines) =
+                (self.canvas.pick(7.0, 3.0), usize::from(self.rows).div_ceil(across));
+            let card = cards.inset(gap, gap).row(row / across, lines, gap);
+            let card = card.column(row % across, across, gap);
+            return card.inset(0.0, (card.height - 96.0).max(0.0) / 2.0);
+        }
         let y = self.middle.y + self.row_step * f64::from(row);
         Rect { y, height: self.row_step - 3.0, ..self.heads[side as usize] }
+    }
+
+    pub fn page_of(&self, side: Side) -> Option<Rect> {
+        self.page.filter(|_| side == Side::New)
+    }
+
+    /// The place where the stream leaves or reaches a database.
+    pub fn foot(&self, side: Side) -> Place {
+        let last = self.page_of(side).unwrap_or_else(|| self.row(side, self.rows - 1));
+        let outward = self.canvas.pick(0.3, 0.15);
+        last.at(if side == Side::Old { outward } else { 1.0 - outward }, 1.0).moved(0.0, 3.0)
     }
 
     /// The room between the two copies of a row.

@@ -10,7 +10,7 @@ mod services;
 mod sheet;
 mod tables;
 
-use super::knobs::LiveMigration;
+use super::knobs::{LiveMigration, Plan};
 use super::state::State;
 use kernel::Frame;
 use lab_kit::Lab;
@@ -33,21 +33,29 @@ impl View for LiveMigration {
     const POSTER: usize = 2;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let (lab, canvas) = (frame.model, Canvas::of(scene.width));
-        let parts = match frame.state {
-            State::Services(state) => services::draw(lab, state, canvas),
-            State::Migration(state) => {
-                let sheet =
-                    Sheet { lab, state, frame, scene, layout: Layout::new(canvas, lab.rows) };
-                tag!(g, class: "migration")
-                    .child(progress::draw(&sheet))
-                    .child(lane::draw(&sheet))
-                    .child(tables::draw(&sheet))
-                    .child(routes::draw(&sheet))
-                    .child(between::draw(&sheet))
-                    .child(caption::draw(&sheet))
-            }
-        };
-        canvas.svg(lab.summary(frame.state)).child(parts).into()
+        draw(frame, scene, None)
     }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        draw(frame, scene, Some(topic))
+    }
+}
+
+fn draw(frame: &Frame<'_, LiveMigration>, scene: &Scene, topic: Option<&str>) -> Html {
+    let (lab, canvas) = (frame.model, Canvas::of(scene.width));
+    let parts = match frame.state {
+        State::Services(state) => services::draw(lab, state, canvas),
+        State::Migration(state) => {
+            let layout = Layout::new(canvas, lab.rows, lab.plan == Plan::Cqrs);
+            let sheet = Sheet { lab, state, frame, scene, layout, topic };
+            tag!(g, class: "migration")
+                .child(progress::draw(&sheet))
+                .maybe((topic != Some("copy")).then(|| lane::draw(&sheet)))
+                .child(tables::draw(&sheet))
+                .child(routes::draw(&sheet))
+                .child(between::draw(&sheet))
+                .child(caption::draw(&sheet))
+        }
+    };
+    canvas.svg(lab.summary(frame.state)).child(parts).into()
 }

@@ -65,12 +65,19 @@ fn client(sheet: &Sheet, client: u8) -> Tag {
         .maybe(has_crashed.then(|| cross(square.centre(), square.width)))
 }
 
+/// The user, with the next read on its way.
 fn user(sheet: &Sheet) -> Tag {
-    let (name, route) = match sheet.lab.plan {
-        Plan::Cqrs => ("User: queries", arrow(sheet.layout.direct(1, Side::New)).colour(SIDES[1])),
-        _ => ("User: reads", arrow(sheet.layout.to_proxy(1))),
+    let (name, way, colour) = match sheet.lab.plan {
+        Plan::Cqrs => ("User: queries", sheet.layout.direct(1, Side::New), SIDES[1]),
+        _ => ("User: reads", sheet.layout.to_proxy(1), Colour::Ink),
     };
-    actor(sheet, 1, Icon::Client, name.to_owned()).child(route.thick())
+    let part = sheet.booked(Event::Read).and_then(|it| sheet.frame.final_progress(it, TRAVEL));
+    let read = part
+        .filter(|part| *part > 0.0)
+        .map(|part| message_dot(way.at(part).0, DOT, Fill::Outline, colour));
+    actor(sheet, 1, Icon::Client, name.to_owned())
+        .child(arrow(way).colour(colour).thick())
+        .maybe(read)
 }
 
 fn proxy(sheet: &Sheet) -> Tag {
@@ -179,11 +186,23 @@ fn second_writes(sheet: &Sheet) -> Tag {
         let (way, colour) =
             (sheet.layout.direct(write.client, first.other()), SIDES[first.other() as usize]);
         let at = way.at(0.2 + 0.72 * sheet.progress(Event::Finish(write.number))).0;
-        let rect = Rect::around(at, 68.0, 20.0);
+        // The two clients' writes keep to opposite sides of their routes, so one is seen to overtake the other.
+        let (right, up) = sheet.layout.canvas.pick((16.0, 6.0), (4.0, 5.0));
+        let outward = if write.client == first.other() as u8 { 1.0 } else { -1.0 };
+        let right = if first == Side::Old { right } else { -right };
+        let is_short = !sheet.layout.canvas.is_wide && sheet.lab.rows == 1;
+        let rect = Rect::around(
+            at.moved(right * outward, -up * outward),
+            if is_short { 28.0 } else { 68.0 },
+            sheet.layout.canvas.pick(20.0, 16.0),
+        );
         if tiles.iter().any(|(other, _)| other.covers(&rect)) {
             dots.push(message_dot(at, DOT, Fill::Solid, colour));
         } else {
-            let text = sheet.value(Value { row: write.row, version }, rect.width - 4.0);
+            let text = match is_short {
+                true => format!("v{version}"),
+                false => sheet.value(Value { row: write.row, version }, rect.width - 4.0),
+            };
             tiles.push((rect, Tile::new(text).size(Size::Small).colour(colour)));
         }
     }

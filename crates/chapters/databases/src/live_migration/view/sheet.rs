@@ -24,6 +24,8 @@ pub struct Sheet<'a> {
     pub frame: &'a Frame<'a, LiveMigration>,
     pub scene: &'a Scene,
     pub layout: Layout,
+    /// The topic of a stop of the story. It has a title instead of the steps, and no statistics.
+    pub topic: Option<&'a str>,
 }
 
 impl Sheet<'_> {

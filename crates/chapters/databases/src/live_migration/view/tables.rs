@@ -1,10 +1,10 @@
-//! The two tables, row beside row.
+//! The two tables, row beside row. A read store has the same values as cards on one page.
 
 use super::sheet::{SIDES, Sheet};
 use crate::live_migration::migration::{Difference, Stage};
 use crate::live_migration::names::{ROWS, Side, capital};
 use crate::live_migration::words::{Action, Fact};
-use widgets::diagram::{Colour, Fill, Icon, Size, icon, label, spotlight};
+use widgets::diagram::{Colour, Fill, Icon, Size, icon, label, spotlight, window};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -12,7 +12,10 @@ pub fn draw(sheet: &Sheet) -> Tag {
     // A press on either copy of a row writes it, wherever the clients point.
     let pair = |row: u8| {
         let gap = sheet.layout.gap(row);
-        let face = gap.inset(-sheet.layout.heads[0].width - 2.0, -1.5);
+        let face = match sheet.layout.page {
+            Some(_) => sheet.layout.row(Side::Old, row).inset(-2.0, -1.5),
+            None => gap.inset(-sheet.layout.heads[0].width - 2.0, -1.5),
+        };
         let action = Action::Write(row);
         tag!(g).children(Side::BOTH.map(|side| cell(sheet, side, row))).child(sheet.button(
             action,
@@ -31,6 +34,7 @@ pub fn draw(sheet: &Sheet) -> Tag {
     let ring = |(side, row)| spotlight(sheet.layout.row(side, row).inset(3.0, 3.0), Colour::Ink);
     tag!(g)
         .children(Side::BOTH.map(|side| head(sheet, side)))
+        .maybe(sheet.layout.page.map(|page| window(page, "Menu page", SIDES[1])))
         .children((0..sheet.lab.rows).map(pair))
         .child(tag!(g).children(touched.take(8).map(ring)))
 }
@@ -72,16 +76,26 @@ fn cell(sheet: &Sheet, side: Side, row: u8) -> Tag {
     };
     let is_wide = sheet.layout.canvas.is_wide;
     let pad = if is_wide { 12.0 } else { 4.0 };
-    let name = sheet.words(rect.at(0.0, 0.5).moved(pad, 0.0), ROWS[at]).start();
-    let value = version.map(|it| sheet.words(rect.at(1.0, 0.5).moved(-pad, 0.0), format!("v{it}")));
+    let value = version.map(|it| format!("v{it}"));
     let size = if is_wide && rect.height > 24.0 { Size::Large } else { sheet.layout.size };
-    let value = value.map(|it| it.size(size).end().bold());
-    // A phone has no room for the remark beside a long version.
-    let has_room = is_wide || version.max(Some(acknowledged)) < Some(10);
-    let remark = label(rect.at(if is_wide { 0.5 } else { 0.57 }, 0.5), remark).size(Size::Small);
+    let (name, value, remark_at, has_room) = if sheet.layout.page_of(side).is_some() {
+        let has_room = rect.height > 48.0;
+        let downs = if has_room { [0.2, 0.5, 0.8] } else { [0.26, 0.72, 1.0] };
+        let [top, middle, bottom] = downs.map(|down| rect.at(0.5, down));
+        (sheet.words(top, ROWS[at]), value.map(|it| label(middle, it)), bottom, has_room)
+    } else {
+        (
+            sheet.words(rect.at(0.0, 0.5).moved(pad, 0.0), ROWS[at]).start(),
+            value.map(|it| label(rect.at(1.0, 0.5).moved(-pad, 0.0), it).end()),
+            rect.at(if is_wide { 0.5 } else { 0.57 }, 0.5),
+            // A phone has no room for the remark beside a long version.
+            is_wide || version.max(Some(acknowledged)) < Some(10),
+        )
+    };
+    let remark = label(remark_at, remark).size(Size::Small);
     tag!(g, class: (fill == Fill::Solid).then_some("on-solid"))
         .child(rect.draw(fill.class(colour), 5.0))
         .child(name.colour(if version.is_some() { Colour::Ink } else { Colour::Soft }))
-        .maybe(value)
+        .maybe(value.map(|it| it.size(size).bold()))
         .maybe((has_room && remark.width() > 0.0).then_some(remark))
 }
