@@ -3,7 +3,7 @@
 use super::laws::{CACHED, COLLAPSED, LANGUAGE, NOT_TOO_OLD, ONE_FETCH, PRIVATE, PURGED};
 use super::lesson;
 use lab_kit::guide::Evidence::{Remembered, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, Events, From, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -15,33 +15,41 @@ const WRONG_COPY: Stop = Stop::new(
      Ada sees it after the purge.",
 );
 
+/// One time scale for the whole story, so that a hit is seen to be faster than a miss.
+const PACE: Go = Clock(0.04);
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("edges=2&requests=0&objects=1&seed=1"), Do("ask 4 1"), Said("Raj gets*273 ms")],
+        &[
+            From("edges=2&requests=0&objects=1&seed=1"),
+            PACE,
+            Do("ask 4 1"),
+            Said("Raj gets*273 ms"),
+        ],
         Look::Stage,
         "A CDN puts caches, its edges, near the visitors. Raj asks his edge for a picture. The edge \
          has no copy: a miss. The trip to the origin server takes 273 ms.",
     ),
     Stop::new(
-        &[Do("ask 3 1"), Said("Mei gets*32 ms")],
+        &[PACE, Do("ask 3 1"), Said("Mei gets*32 ms")],
         Look::Stage,
         "The edge has kept a copy. Mei asks for the same picture and gets it in 32 ms: a hit. \
-         Nothing crosses the ocean.",
+         That is eight times faster, because nothing crosses the ocean.",
     ),
     Stop::new(
-        &[Do("publish 1"), Do("ask 4 1"), Said("Raj gets*hit")],
+        &[Do("publish 1"), Do("ask 4 1"), PACE, Said("Raj gets*hit")],
         Look::Stage,
         "The origin publishes version 2. The edge may use its copy for 60 seconds without asking, \
          so Raj still gets version 1.",
     ),
     Stop::new(
-        &[Do("purge 1"), Said("has removed")],
+        &[PACE, Do("purge 1"), Said("has removed")],
         Look::Stage,
         "The site cannot wait that long. It sends a purge, which tells every edge to remove its \
          copy.",
     ),
     Stop::new(
-        &[Do("ask 4 1"), Do("ask 3 1"), Rest],
+        &[PACE, Do("ask 4 1"), Do("ask 3 1"), Rest],
         Look::Stage,
         "Raj and Mei ask at once, and both must wait. The edge fetches version 2 only once for \
          both, which protects the origin.",
@@ -49,9 +57,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("edges=2&requests=0&objects=12&mistake=authorization&seed=1"),
+            PACE,
             Do("ask 4 12"),
             Rest,
+            Events,
             Do("ask 3 12"),
+            PACE,
             Judged(PRIVATE),
         ],
         Look::Law(PRIVATE),
@@ -59,7 +70,7 @@ const STORY: &[Stop] = &[
          her own account and sees his.",
     ),
     Stop::new(
-        &[From("six-edges"), Reaches("loads", 120.0), Skip, Reaches("loads", 135.0)],
+        &[From("six-edges"), Reaches("loads", 126.0), Skip, PACE, Reaches("loads", 135.0)],
         Look::Stage,
         "A real CDN has edges all over the world, each with the popular objects. Most requests are \
          hits, and fast everywhere. Only misses travel to the origin.",

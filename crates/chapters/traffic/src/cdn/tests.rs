@@ -10,6 +10,7 @@ use super::message::{End, Event, Reply};
 use super::metrics::HIT_RATIO;
 use super::notes::{Notes, Served};
 use super::telling;
+use lab_kit::guide::{Schedule, Stop};
 use lab_kit::testing::{Driver, broken};
 
 const LAB: Driver<Cdn> = Driver::NEW;
@@ -251,4 +252,19 @@ fn a_confirmed_copy_is_still_the_account_of_its_first_reader() {
         let run = LAB.scripted(&scene, &[(&asks[0], 10_000), (&asks[1], 10_000)]);
         assert_eq!(broken(&run), laws, "{mistake}");
     }
+}
+
+#[test]
+fn the_story_plays_its_hit_eight_times_faster_than_its_miss() {
+    let entry = LAB.entry();
+    let [miss_ms, hit_ms] = [1, 2].map(|stop| {
+        let (mut run, directions) =
+            Stop::reach_directed(entry, &entry.guide.story[..stop]).expect("the stop is reached");
+        let last = run.playhead().step;
+        run.seek(directions.first).expect("a run replays");
+        let schedule = Schedule::new(&mut run, last, &directions);
+        let first = schedule.beat_after(directions.first).expect("the stop has a beat");
+        schedule.length_ms() - first.wait_ms
+    });
+    assert!((8.0..9.0).contains(&(miss_ms / hit_ms)), "{miss_ms} ms and {hit_ms} ms");
 }

@@ -146,13 +146,19 @@ fn shelf(cache: &Cache, site: SiteNo, rect: Rect, pick: &Pick) -> Tag {
         let cell =
             |nth: usize| area.row(nth / columns, rows, 2.0).column(nth % columns, columns, 2.0);
         let room = columns * rows;
-        let drawn = &copies[..if copies.len() > room { room - 1 } else { copies.len() }];
+        let fitting = if copies.len() > room { room - 1 } else { copies.len() };
+        // In the order of eviction, every hit would move the copies across each other.
+        let mut drawn: Vec<&Held> = Vec::new();
+        for copy in &copies[..fitting] {
+            let rank = |it: &Held| (it.content.object, written_in(it.content));
+            drawn.insert(drawn.partition_point(|it| rank(it) < rank(copy)), copy);
+        }
         let more = (drawn.len() < copies.len())
             .then(|| label(cell(room - 1).centre(), more_than(drawn.len(), copies.len())).note());
         let small = |(nth, copy)| small(cell(nth), (site, copy, nth), pick);
         tag!(g)
             .child(area.inset(-1.0, -1.0).draw("shelf", 4.0))
-            .child(rove(tag!(g)).children(drawn.iter().enumerate().map(small)))
+            .child(rove(tag!(g)).children(drawn.into_iter().enumerate().map(small)))
             .maybe(more)
     };
     tag!(g).children(cache.machines.iter().enumerate().map(machine))

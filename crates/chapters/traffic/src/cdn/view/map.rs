@@ -8,10 +8,11 @@ use super::signs;
 use lab_kit::view::pick::rove;
 use lab_kit::view::stage::draw::moved;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Size, arrow, label};
+use widgets::diagram::{Colour, Label, Size, arrow, label};
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
+use widgets::way::Way;
 use yew::{Html, Properties, component};
 
 #[derive(PartialEq, Properties)]
@@ -68,13 +69,23 @@ pub fn marks(shown: &Shown, layout: &Layout) -> Tag {
     tag!(g).children(shown.tokens.iter().map(mark))
 }
 
+/// The caption of a message, placed from its mark. It stays between the icons at the ends of its way.
+fn caption_of(text: String, way: &Way, part: f64) -> Label {
+    let [from, at, to] = [0.0, part, 1.0].map(|part| way.at(part).0.x);
+    let width = label(Place::new(0.0, 0.0), text.clone()).bold().width();
+    let (middle, room) = ((from + to) / 2.0, ((to - from).abs() - width).max(0.0) / 2.0);
+    // Ada’s name stands above the longest way.
+    let down = if way.length() > 300.0 { 20.0 } else { -18.0 };
+    label(Place::new(at.max(middle - room).min(middle + room) - at, down), text).bold().halo()
+}
+
 /// The captions and buttons of those messages.
 pub fn tokens(shown: &Shown, layout: &Layout, pick: &Pick, picked: Option<What>) -> Tag {
     let token = |(nth, token): (usize, &Token)| {
         let way = layout.way(token.from, token.to);
         // On the last mile there is no room for words.
         let caption = token.caption.clone().filter(|_| way.length() > 100.0);
-        let caption = caption.map(|text| label(Place::new(0.0, -18.0), text).bold().halo());
+        let caption = caption.map(|text| caption_of(text, &way, token.part));
         let what = What::Message(token.number);
         let button = tag!(circle, class: "press", role: "button", r: "12",
             tabindex: if nth == 0 { "0" } else { "-1" },
