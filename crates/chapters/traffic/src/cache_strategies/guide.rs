@@ -4,11 +4,15 @@ use super::knobs::CacheStrategies;
 use super::laws::{AGREES, COHERENT, FRESH, HIT, KEPT, ONE_FETCH, SHARED, WAITS};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, Fire, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, Fire, From, Reaches, Rest, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep};
 use lab_kit::guide::Look::{Law, Stage};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
+
+/// A problem and its cure play by the same clock, so that a slow step is seen to be slow.
+const RACE: Go = Clock(0.45);
+const TRAFFIC: Go = Clock(0.7);
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -18,19 +22,19 @@ const STORY: &[Stop] = &[
          stores a copy. The next read hits. This is cache-aside.",
     ),
     Stop::new(
-        &[From("race"), Said("gets the stale")],
+        &[From("race"), RACE, Said("gets the stale")],
         Stage,
         "A writer writes v2, then deletes the cached key. But a slow reader has already read v1, and stores it \
          after the delete. The cache stays stale.",
     ),
     Stop::new(
-        &[From("lease"), Said("refuses")],
+        &[From("lease"), RACE, Said("refuses")],
         Stage,
         "Now a miss gives the reader a lease: the right to store. The writer’s delete cancels the lease. The cache \
          refuses the old v1.",
     ),
     Stop::new(
-        &[From("write-through"), Said("hit"), Skip, Said("v2 is acknowledged")],
+        &[From("write-through"), Said("sends tea v2"), Skip, Said("v2 is acknowledged")],
         Stage,
         "With write-through, the writer talks only to the cache. The cache writes the database first, and then \
          acknowledges. Both now have v2.",
@@ -42,7 +46,14 @@ const STORY: &[Stop] = &[
          that. Three acknowledged writes are lost.",
     ),
     Stop::new(
-        &[From("stampede"), Reaches("answered", 110.0), Skip, Said("expired"), Said("31 at once")],
+        &[
+            From("stampede"),
+            Reaches("answered", 110.0),
+            Skip,
+            TRAFFIC,
+            Said("expired"),
+            Said("31 at once"),
+        ],
         Stage,
         "A time to live (TTL) limits staleness. But tea gets 10 reads a second, and a fetch takes 3 s. When tea \
          expires, 31 reads fetch it at once: a stampede.",
@@ -52,6 +63,7 @@ const STORY: &[Stop] = &[
             From("single-flight"),
             Reaches("answered", 350.0),
             Skip,
+            TRAFFIC,
             until!(CacheStrategies, |state| state.requests.len() == 31),
         ],
         Stage,

@@ -3,13 +3,18 @@
 use super::laws::{ANSWERED, BUSIEST, MOVED, ONCE, OUT, SAVED, STICKY, TURNS, UNSURE};
 use super::{LoadBalancing, lesson};
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, Events, From, Judged, Reaches, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
 use lab_kit::until;
 
 const FIRST: Look = Look::Named("server 1");
+
+/// Policies that are compared play at the same speed.
+const TIME_LAPSE: Go = Clock(3.0);
+const SLOW_MOTION: Go = Clock(0.5);
+const REFRESH: Go = Said("receives new counts");
 
 const STORY: &[Stop] = &[
     Stop::new(
@@ -19,15 +24,17 @@ const STORY: &[Stop] = &[
          This policy is called round robin.",
     ),
     Stop::new(
-        &[Said("sends GET 60 "), Skip, Said("GET 61 waits")],
+        &[TIME_LAPSE, Said("sends GET 61 "), Events, Said("GET 61 waits")],
         Look::Stage,
-        "Server 1 is slow, but it still gets every fourth request. After 60 requests, it has a long queue.",
+        "Server 1 is slow, but it still gets every fourth request. Watch its queue grow in this time-lapse of 60 \
+         requests.",
     ),
     Stop::new(
         &[
             From("slow&policy=least-connections"),
-            Said("sends GET 58 "),
-            Skip,
+            TIME_LAPSE,
+            Said("GET 59 waits"),
+            Events,
             Said("sends GET 60 "),
         ],
         Look::Stage,
@@ -35,30 +42,33 @@ const STORY: &[Stop] = &[
          The slow server gets less, and its queue stays short.",
     ),
     Stop::new(
-        &[From("fails-fast"), Reaches("failed", 29.0), Skip, Reaches("failed", 30.0)],
+        &[
+            From("fails-fast"),
+            Said("only errors"),
+            Skip,
+            TIME_LAPSE,
+            Said("sends GET 62 "),
+            Clock(0.2),
+            Reaches("failed", 30.0),
+        ],
         Look::Stage,
         "Counting has a trap. Here server 1 is broken and answers errors at once. It looks idle, so it gets \
          the most requests.",
     ),
     Stop::new(
-        &[From("fails-fast&probe=request"), Said("sends GET 24 "), Skip, Said("1 out")],
+        &[From("fails-fast&probe=request"), Said("only errors"), Skip, Clock(1.0), Said("1 out")],
         Look::Stage,
         "The cure is a health check that sends each server a real test request. After three failed checks, \
          server 1 is taken out. Until then, its requests failed.",
     ),
     Stop::new(
-        &[From("old-counts"), Reaches("longest", 22.0), Skip, Reaches("longest", 26.0)],
+        &[From("old-counts"), REFRESH, Skip, SLOW_MOTION, Reaches("longest", 26.0)],
         Look::Stage,
         "Another trap: with these ten servers, the counts refresh only every 5 seconds. Requests pile up at \
          a server that was the emptiest at the last refresh.",
     ),
     Stop::new(
-        &[
-            From("old-counts&policy=two-choices"),
-            Said("sends GET 80 "),
-            Skip,
-            Said("sends GET 84 "),
-        ],
+        &[From("old-counts&policy=two-choices"), REFRESH, Skip, SLOW_MOTION, Said("sends GET 84 ")],
         Look::Stage,
         "Now the balancer draws two servers at random and takes the emptier one. With old counts it is sometimes wrong, \
          but the requests spread out.",

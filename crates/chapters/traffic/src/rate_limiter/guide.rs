@@ -3,18 +3,14 @@
 use super::laws::{COUNTER, DELAYED, FIXED, LEAKY, LOG, REFUSED, TOKENS, TWICE};
 use super::{RateLimiter, lesson};
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{From, Reaches, Skip, Tab, Until};
+use lab_kit::guide::Go::{Clock, From, Reaches, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, AtMost, See};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[
-            From("one-burst&algorithm=token-bucket"),
-            Reaches("sent", 8.0),
-            Until(|run| run.now().as_secs_f64() > 2.0),
-        ],
+        &[From("one-burst&algorithm=token-bucket"), Reaches("sent", 8.0)],
         Stage,
         "The limit is 5 requests in 5 seconds. A token bucket holds 5 tokens, and gains one a second. Each request \
          takes a token. Of 8 at once, 5 pass and 3 are refused.",
@@ -38,13 +34,13 @@ const STORY: &[Stop] = &[
          Cloudflare is 50, so the next request is refused.",
     ),
     Stop::new(
-        &[From("edge"), Reaches("sent", 10.0), Skip, Reaches("sent", 15.0)],
+        &[From("edge"), Clock(1.25), Reaches("sent", 15.0)],
         Stage,
         "All five algorithms judge the same bursts. The sliding log stores the time of each pass, so only 5 pass in \
          any 5 seconds. Three others let 9 or 10 pass.",
     ),
     Stop::new(
-        &[From("alone"), Reaches("sent", 9.0), Skip, Reaches("sent", 18.0)],
+        &[From("alone"), Reaches("sent", 3.0), Skip, Reaches("sent", 15.0)],
         Stage,
         "Now three servers take turns, and each counts alone. Each server allows 5 requests, so 15 pass. \
          The servers need one shared count.",

@@ -6,6 +6,7 @@ use super::words::Fact;
 use crate::limits::{Algorithm, Decision, Limiter};
 use kernel::{Run, Span, Time, World, rng};
 use lab_kit::guide::Go::{Reaches, Sabotage, Said};
+use lab_kit::guide::Stop;
 use lab_kit::testing::{Driver, broken, times};
 
 const LAB: Driver<RateLimiter> = Driver::NEW;
@@ -167,4 +168,10 @@ fn a_law_breaks_exactly_when_the_whole_history_exceeds_its_bound() {
         (0..5).for_each(|nth| breaches[nth] += u32::from(expected[nth]));
     }
     assert!(breaches.iter().all(|count| *count >= 5), "{breaches:?}");
+}
+
+#[test]
+fn the_story_rests_at_the_last_refusal_of_the_token_bucket() {
+    let (run, _) = Stop::reach(LAB.entry(), &LAB.entry().guide.story[..1]).unwrap();
+    assert_eq!(times(&run, "request 8 is refused"), [run.playhead().at]);
 }

@@ -4,7 +4,7 @@ use super::laws::{AWAITED, BUDGETED, CLOSES, IN_TIME, OPEN, SAVED, STOPPED};
 use super::lesson;
 use kernel::Machine;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Said, Skip, Tab, Until};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Reaches, Said, Skip, Tab, Until};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -18,27 +18,31 @@ fn ms<const MS: u64>(machine: &dyn Machine) -> bool {
     machine.now().as_micros() >= MS * 1_000
 }
 
+const SLOW_MOTION: Go = Clock(0.5);
+const RESUMES: Go = Said("the server works again");
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("storm&arrivals=steady"), Until(ms::<3_900>)],
+        &[From("storm&arrivals=steady"), Until(ms::<1_000>), Skip, SLOW_MOTION, Until(ms::<3_900>)],
         Look::Stage,
         "Clients send 30 requests a second. The server can do 100. If an answer takes over 1 s, the client times \
          out and tries again, with up to three retries.",
     ),
     Stop::new(
-        &[Until(ms::<6_950>)],
+        &[SLOW_MOTION, Until(ms::<6_950>)],
         Look::Stage,
         "The server pauses for 3 s. Clients time out and send retries. Their old tries stay in the queue, but \
          nobody waits for them.",
     ),
     Stop::new(
-        &[Until(ms::<16_000>)],
+        // A longer queue is drawn with smaller squares, and would seem to shrink.
+        &[RESUMES, Skip, Clock(0.7), Until(ms::<11_500>)],
         Look::Stage,
         "The pause is over, but every answer comes too late. So each request makes four tries: 120 a second. The \
          queue only grows. This is a retry storm.",
     ),
     Stop::new(
-        &[From("recovers"), Until(ms::<7_000>), Skip, Said("caught up"), Until(ms::<24_000>)],
+        &[From("recovers"), RESUMES, Skip, Clock(2.0), Said("caught up"), Until(ms::<24_000>)],
         Look::Stage,
         "The same pause with 24 requests a second. Four tries each make 96, just below the capacity. The queue \
          shrinks slowly, and the server recovers.",
@@ -50,10 +54,16 @@ const STORY: &[Stop] = &[
          retries, the lower that limit.",
     ),
     Stop::new(
-        &[From("breaker&arrivals=steady"), Until(ms::<3_000>), Skip, Until(ms::<12_000>)],
+        &[
+            From("breaker&arrivals=steady"),
+            Until(ms::<3_500>),
+            Skip,
+            SLOW_MOTION,
+            Until(ms::<7_100>),
+        ],
         Look::Stage,
-        "At 70 % load, a circuit breaker helps. After ten failures in a row it opens, and no tries pass. The queue \
-         drains. One test try succeeds, and the breaker closes.",
+        "At 70 % load, a circuit breaker opens after ten failures in a row. No tries pass, so the queue stops \
+         growing. Later, one successful test try closes the breaker.",
     ),
     Stop::new(
         &[Skip],
@@ -205,7 +215,7 @@ pub const SCENARIO: Scenario =
     Scenario::new("load pause pause-at arrivals work random-work", &[Work::Count("answered")]);
 
 const fn shield(under: &'static str, say: &'static str) -> Shield {
-    const WAY: &[lab_kit::guide::Go] = &[From("storm&load=70"), Judged(AWAITED)];
+    const WAY: &[Go] = &[From("storm&load=70"), Judged(AWAITED)];
     let without = Stop::new(
         WAY,
         Look::Law(AWAITED),

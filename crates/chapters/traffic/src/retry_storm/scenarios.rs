@@ -5,8 +5,10 @@ use super::laws::{AWAITED, BUDGETED, IN_TIME, OPEN, concerns};
 use super::study::{self, CURE_LOADS, LOADS, RETRIES};
 use super::words::{Fact, Try};
 use super::{RetryStorm, history::History};
+use crate::retries::Breaker;
 use kernel::{Deed, Recipe, Run, Time, World, rng};
 use lab_kit::guide::Go::{Do, Rest, Said};
+use lab_kit::guide::Stop;
 use lab_kit::testing::{Driver, broken, times};
 
 const LAB: Driver<RetryStorm> = Driver::NEW;
@@ -250,4 +252,10 @@ fn is_all_waste_explained(model: &RetryStorm, log: &[(Time, Fact)]) -> bool {
             _ => false,
         })
     })
+}
+
+#[test]
+fn the_story_rests_while_the_breaker_is_open() {
+    let (run, _) = Stop::reach(LAB.entry(), &LAB.entry().guide.story[..6]).unwrap();
+    assert!(matches!(LAB.state(&run).tripped(), Some(Breaker::Open { .. })));
 }

@@ -82,11 +82,12 @@ fn hop(settings: &Settings, fact: &Fact) -> Option<Hop> {
 /// The arrow of a step that is to come, and the time for which it travels.
 fn coming(settings: &Settings, event: &Event) -> Option<(Hop, Span)> {
     let strategy = settings.strategy;
-    let is_cache_first = matches!(strategy, Strategy::WriteThrough | Strategy::WriteBack)
-        || strategy.deletes() && settings.mistake == Mistake::DeleteFirst;
+    let is_cached_write = matches!(strategy, Strategy::WriteThrough | Strategy::WriteBack);
+    let is_delete_first = strategy.deletes() && settings.mistake == Mistake::DeleteFirst;
     let (fact, words) = match *event {
         Event::Get { key } => (Fact::Miss { key }, Some("get")),
-        Event::Put { key } if is_cache_first => (Fact::Deleted { key }, Some("")),
+        Event::Put { key } if is_cached_write => (Fact::Deleted { key }, Some("write")),
+        Event::Put { key } if is_delete_first => (Fact::Deleted { key }, None),
         Event::Put { key } => (Fact::Wrote { key, version: 0 }, Some("write")),
         Event::Read { key, .. } => (Fact::Read { key, version: 0 }, Some("read")),
         Event::Fill { key, version, .. } => (Fact::Filled { key, version }, None),

@@ -221,7 +221,8 @@ fn of_step(frame: &Frame<'_, CacheStrategies>) -> (String, Colour) {
             Colour::Lost,
         );
     }
-    let Some(mut text) = latest(frame).next().map(Fact::words) else {
+    let fact = latest(frame).find(|fact| !matches!(fact, Fact::FirstBack { .. }));
+    let Some(mut text) = fact.map(Fact::words) else {
         return ("The cache is empty.".to_owned(), Colour::Soft);
     };
     text[..1].make_ascii_uppercase();

@@ -18,6 +18,9 @@ use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 
+/// So many passes are drawn on their way.
+const PASSES: usize = 10;
+
 struct Diagram<'a> {
     frame: &'a Frame<'a, RateLimiter>,
     lane: &'a Lane,
@@ -62,10 +65,6 @@ impl Diagram<'_> {
         let (api, side) =
             (Place::new(area.right() - canvas.pick(60.0, 36.0), client.y), canvas.pick(52.0, 36.0));
         let out = Way::straight(place.at(1.0, 0.5).moved(8.0, 0.0), api.moved(-side * 0.6, 0.0));
-        let flight = lane.observer.recent.back().and_then(|at| {
-            let part = frame.progress_since(*at, frame.model.tenths(1))?;
-            Some(message_dot(out.at(part).0, canvas.pick(12.0, 8.0), Fill::Solid, Colour::Ok))
-        });
         let totals = frame.state.record.0.totals[lane.algorithm as usize];
         let waiting =
             frame.agenda.iter().filter(|booked| booked.event == Event::Release).count() as u64;
@@ -83,7 +82,7 @@ impl Diagram<'_> {
         tag!(g)
             .child(arrow(Way::straight(client, place.at(0.0, 0.5).moved(-8.0, 0.0))))
             .child(arrow(out.clone()).colour(Colour::Ok))
-            .child(tag!(g).maybe(flight))
+            .child(self.passes(&out))
             .child(self.held_back(place, totals.refused, waiting))
             .child(gauge(limiter, &rule, frame.now, place))
             .child(name.size(canvas.pick(Size::Large, Size::Normal)).bold())
@@ -96,6 +95,18 @@ impl Diagram<'_> {
             .child(icon(Icon::Server, api, side))
             .child(label(api.moved(0.0, -side / 2.0 - 10.0), "API").bold())
             .child(tag!(g).children((0..).zip(sums.iter().filter(|sum| sum.0 > 0)).map(sum)))
+    }
+
+    /// The latest passes on their way to the API. Those of one instant travel in a row.
+    fn passes(&self, way: &Way) -> Tag {
+        let Diagram { frame, lane, canvas, .. } = *self;
+        let latest = || lane.observer.recent.iter().rev().take(PASSES);
+        tag!(g).children(latest().enumerate().filter_map(|(nth, at)| {
+            let behind = latest().take(nth).filter(|later| *later == at).count();
+            let part = frame.progress_since(*at, frame.model.tenths(1))? + 0.2 * behind as f64;
+            let side = canvas.pick(12.0, 8.0);
+            (part < 1.0).then(|| message_dot(way.at(part).0, side, Fill::Solid, Colour::Ok))
+        }))
     }
 
     /// The requests that did not get beyond a limiter at this place: refused in front of it, and waiting in it.
