@@ -3,7 +3,7 @@
 use super::laws::{MONOTONIC, NO_LOSS, OWN_WRITES, PASSED_ON};
 use super::lesson;
 use lab_kit::guide::Evidence::{Marked, Seen};
-use lab_kit::guide::Go::{self, Do, From, Judged, Reaches, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Reaches, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break};
 use lab_kit::guide::Look::{Figure, Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
@@ -12,53 +12,67 @@ use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task
 const SETTLED: Go = Reaches("answered", 400.0);
 const A_WHILE: Go = Reaches("answered", 440.0);
 const ANN_READS: Go = Said("Ann’s read*answered");
+const PACE: Go = Clock(0.4);
+
+/// The topic whose picture shows only the post that Ann likes.
+pub const ONE_POST: &str = "one-post";
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("full"), SETTLED, Skip, A_WHILE],
+        &[From("full"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
         "One database can serve 10 requests a second, but 20 arrive. About half are refused. A larger machine \
          helps: vertical scaling. But what if the largest is too small?",
     ),
     Stop::new(
-        &[From("replicas"), SETTLED, Skip, A_WHILE],
+        &[From("replicas"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
         "Copy the table to read replicas. Three machines share the reads. Writes go to the primary, \
          which streams each change to every replica.",
     ),
     Stop::new(
-        &[From("stale-read"), Judged(OWN_WRITES)],
-        Stage,
+        &[From("stale-read"), Said("Ann sends"), Skip, PACE, Judged(OWN_WRITES)],
+        Topic(ONE_POST),
         "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She \
          sees 3, because her like is still on its way.",
     ),
     Stop::new(
-        &[From("many-writes"), SETTLED, Skip, A_WHILE],
+        &[From("many-writes"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
         "Now 80 % of the requests write. Every copy must apply every write, so all three are overloaded. More \
          replicas would not cure that.",
     ),
     Stop::new(
-        &[From("shards"), SETTLED, Skip, A_WHILE],
+        &[From("shards"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
         "Shards share the writes too: each holds only some rows. The same load on the same three machines \
          overloads none of them.",
     ),
     Stop::new(
-        &[From("hot-shard"), SETTLED, Skip, Do("split"), A_WHILE],
+        &[
+            From("hot-shard"),
+            Reaches("answered", 380.0),
+            Skip,
+            Clock(0.5),
+            SETTLED,
+            Do("split"),
+            A_WHILE,
+        ],
         Stage,
         "Here shard 2 of two has the popular posts: a hot shard. It is split while writes go on: a copy of two \
          rows goes to shard 3, and their changes follow.",
     ),
     Stop::new(
         &[
+            Clock(4.0),
             Said("switches"),
             Reaches("answered", 720.0),
+            PACE,
             Do("search"),
             Said("Ann’s search*answered"),
         ],
         Stage,
-        "The split has ended the overload. But shards have a price. To find the most liked post, Ann’s query \
+        "The split ends, and so does the overload. But shards have a price. To find the most liked post, Ann’s query \
          must ask every shard: scatter-gather.",
     ),
 ];

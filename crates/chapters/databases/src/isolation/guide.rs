@@ -6,7 +6,7 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{self, From, Sabotage, Said, Tab};
+use lab_kit::guide::Go::{self, From, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{Break, Keep, See};
 use lab_kit::guide::Look::{Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
@@ -51,7 +51,7 @@ const STORY: &[Stop] = &[
          refuses Bob’s commit. One cook stays.",
     ),
     Stop::new(
-        &[From("write-skew"), END],
+        &[From("write-skew"), END, Skip],
         Topic("levels"),
         "Wrong results are called anomalies. Trying every order shows which level allows which. Beware: \
          PostgreSQL’s “repeatable read” is the snapshot level here.",

@@ -5,55 +5,59 @@ use super::laws::{
 };
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{self, Do, From, Sabotage, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Do, From, Main, Sabotage, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtLeast, Break, Keep, See};
-use lab_kit::guide::Look::{Law, Stage};
+use lab_kit::guide::Look::{self, Law, Stage, Topic};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const OPENS: Go = Said("the database opens");
 const CONFIRMED: Go = Said("confirmed");
 const STORED: Go = Said("fsync has stored");
+const CUT: Go = Said("the power fails");
+
+/// The picture that shows the write cache only while it is in use.
+const PLAIN: Look = Topic("plain");
 
 const STORY: &[Stop] = &[
     Stop::new(
         &[From("with-log&log=off"), STORED, Said("gives"), Do("cut-lose")],
-        Stage,
+        PLAIN,
         "Ann pays Bob 10. Each balance has its own page, and the disk stores one page at a time. The power \
          fails after Ann’s page: 10 are gone.",
     ),
     Stop::new(
         &[From("with-log"), Said("calls fsync")],
-        Stage,
+        PLAIN,
         "A write-ahead log prevents that. The database first logs both changes, then a commit record. \
-         The system call fsync forces these records from cache to disk.",
+         The system call fsync forces them from the write cache to the disk.",
     ),
     Stop::new(
         &[CONFIRMED],
-        Stage,
+        PLAIN,
         "When fsync returns, the database confirms the transfer. The pages on the disk are still old. \
          “Committed” means that the log has it.",
     ),
     Stop::new(
         &[Do("cut-lose"), Said("redo ends")],
-        Stage,
+        PLAIN,
         "The power fails, and the memory is lost. Recovery reads the old pages, and redoes the records. \
          The transfer is back: durability, the D of ACID.",
     ),
     Stop::new(
-        &[From("atomicity"), CONFIRMED, Skip, Said("undo takes")],
-        Stage,
+        &[From("atomicity"), CUT, Skip, Said("undo takes")],
+        PLAIN,
         "Here Ann’s page reached the disk in the middle of transfer 2, then the power failed. Recovery finds \
          no commit, and logs +10 to undo the −10: atomicity, the A.",
     ),
     Stop::new(
         &[From("with-log"), Said("transfer 2 is confirmed"), Skip, Said("the checkpoint ends")],
-        Stage,
+        PLAIN,
         "A long log makes recovery slow. So a checkpoint stores the changed pages. Recovery can then \
          skip all earlier records, and the log can drop them.",
     ),
     Stop::new(
-        &[From("fsync-later"), OPENS],
-        Stage,
+        &[From("fsync-later"), CUT, Main, OPENS],
+        PLAIN,
         "Each fsync takes time. This database confirms first, and syncs later. It is faster, but the \
          power cut loses two confirmed transfers.",
     ),

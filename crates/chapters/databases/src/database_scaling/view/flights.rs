@@ -38,7 +38,9 @@ pub fn wires(plan: &Plan<'_>) -> Tag {
         } else {
             ["changes", "stream"]
         };
-        fitted(table.at(0.5, 1.0).moved(-8.0, 14.0), &texts, Size::Normal, table.centre().x - 8.0)
+        // A laptop has room to keep it clear of the changes that set out here.
+        let end = table.at(0.5, 1.0).moved(plan.canvas.pick(-30.0, -8.0), 14.0);
+        fitted(end, &texts, Size::Normal, end.x)
     });
     tag!(g)
         .children(serving.map(|machine| line(machine.name)))

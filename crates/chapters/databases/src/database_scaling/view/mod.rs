@@ -8,6 +8,7 @@ mod plan;
 mod rows;
 mod users;
 
+use super::guide::ONE_POST;
 use super::knobs::DatabaseScaling;
 use kernel::Frame;
 use lab_kit::Lab;
@@ -23,19 +24,26 @@ impl View for DatabaseScaling {
     const POSTER: usize = 6;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        let plan = Plan::new(frame, Canvas::of(scene.width));
-        let machine = |it| tag!(g).child(machine::draw(&plan, it)).child(rows::draw(&plan, it));
-        plan.canvas
-            .svg(frame.model.summary(frame.state))
-            .child(flights::wires(&plan))
-            .child(users::draw(&plan))
-            .child(tag!(g).children(frame.state.machines.iter().map(machine)))
-            .child(flights::draw(&plan, frame))
-            .child(headline::draw(&plan))
-            .into()
+        draw(frame, &Plan::new(frame, Canvas::of(scene.width)))
     }
 
-    fn topic(_: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
-        costs::draw(Canvas::of(scene.width)).into()
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {
+        let canvas = Canvas::of(scene.width);
+        match topic {
+            ONE_POST => draw(frame, &Plan::new(frame, canvas).close_up()),
+            _ => costs::draw(canvas).into(),
+        }
     }
+}
+
+fn draw(frame: &Frame<'_, DatabaseScaling>, plan: &Plan<'_>) -> Html {
+    let machine = |it| tag!(g).child(machine::draw(plan, it)).child(rows::draw(plan, it));
+    plan.canvas
+        .svg(frame.model.summary(frame.state))
+        .child(flights::wires(plan))
+        .child(users::draw(plan))
+        .child(tag!(g).children(frame.state.machines.iter().map(machine)))
+        .child(flights::draw(plan, frame))
+        .child(headline::draw(plan))
+        .into()
 }

@@ -5,7 +5,7 @@ use crate::database_scaling::knobs::DatabaseScaling;
 use crate::database_scaling::observer::Answer;
 use crate::database_scaling::query::User;
 use crate::database_scaling::state::State;
-use crate::database_scaling::table::{Cell, Column, ROWS, is_kept};
+use crate::database_scaling::table::{Cell, Column, FAVOURITE, ROWS, is_kept};
 use crate::database_scaling::words::Fact;
 use kernel::Frame;
 use widgets::circle::Place;
@@ -26,6 +26,8 @@ pub struct Plan<'a> {
     pub canvas: Canvas,
     /// The ids of the rows that are shown.
     pub ids: Vec<u32>,
+    /// Whether only the likes of one post are shown.
+    is_close_up: bool,
     pub lost: Vec<Cell>,
     /// Ann's request that waits for replies.
     pub open: Option<&'a Answer>,
@@ -50,10 +52,31 @@ impl<'a> Plan<'a> {
             state,
             canvas,
             ids: (1..=ROWS).chain(latest.into_iter().rev()).collect(),
+            is_close_up: false,
             lost: lab.lost(state).collect(),
             open,
             answer: state.shown.0.answers[1].as_ref().filter(|_| is_recent && open.is_none()),
         }
+    }
+
+    /// The same with only the likes of the post that Ann likes.
+    pub fn close_up(self) -> Plan<'a> {
+        Plan { ids: vec![FAVOURITE], is_close_up: true, ..self }
+    }
+
+    /// The columns that are shown.
+    pub fn columns(&self) -> &'static [Column] {
+        if self.is_close_up { &[Column::Likes] } else { &Column::ALL }
+    }
+
+    /// The size of the text in a table.
+    pub fn cell_size(&self) -> Size {
+        if self.is_close_up { Size::Large } else { Size::Normal }
+    }
+
+    /// How far the machines stand below their usual place, and their tables end above it.
+    fn margins(&self) -> (f64, f64) {
+        if self.is_close_up { self.canvas.pick((110.0, 36.0), (90.0, 22.0)) } else { (0.0, 0.0) }
     }
 
     pub fn has_load(&self) -> bool {
@@ -69,14 +92,16 @@ impl<'a> Plan<'a> {
         let machines = &self.state.machines;
         let rank = |machine: &Machine| (machine.keys.start, machine.name.index());
         let nth = machines.iter().filter(|it| rank(it) < rank(&machines[name.index()])).count();
+        let (above, below) = self.margins();
         let top = self.canvas.pick(200.0, 156.0)
+            + above
             + if self.has_load() { self.canvas.pick(24.0, 18.0) } else { 0.0 };
         let margin = self.canvas.pick(12.0, 4.0);
         let area = Rect::new(
             margin,
             top,
             self.canvas.width - 2.0 * margin,
-            self.canvas.pick(446.0, 348.0) - top,
+            self.canvas.pick(446.0, 348.0) - below - top,
         );
         let gap = self.canvas.pick(100.0, 36.0) / machines.len() as f64;
         let slot = area.column(nth, machines.len(), gap);
@@ -85,7 +110,7 @@ impl<'a> Plan<'a> {
 
     /// The middle of a machine's icon.
     pub fn icon(&self, name: Name) -> Place {
-        Place::new(self.table(name).centre().x, self.canvas.pick(134.0, 108.0))
+        Place::new(self.table(name).centre().x, self.canvas.pick(134.0, 108.0) + self.margins().0)
     }
 
     pub fn icon_side(&self) -> f64 {

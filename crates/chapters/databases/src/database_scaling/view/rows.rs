@@ -16,7 +16,7 @@ pub fn draw(plan: &Plan<'_>, machine: &Machine) -> Tag {
         fitted(rect.centre(), &names, Size::Normal, rect.width + 6.0)
             .map(|it| it.colour(Colour::Soft))
     };
-    let columns = Column::ALL.into_iter().filter(|column| machine.name.holds(*column));
+    let columns = plan.columns().iter().copied().filter(|column| machine.name.holds(*column));
     tag!(g)
         .maybe(heading(
             id_cell(plan, line(0)),
@@ -41,7 +41,11 @@ fn id_cell(plan: &Plan<'_>, row: Rect) -> Rect {
 
 fn value_cell(plan: &Plan<'_>, row: Rect, column: Column) -> Rect {
     let skip = id_cell(plan, row).width + 2.0;
-    Rect { x: row.x + skip, width: row.width - skip, ..row }.column(column as usize, 2, 2.0)
+    Rect { x: row.x + skip, width: row.width - skip, ..row }.column(
+        column as usize,
+        plan.columns().len(),
+        2.0,
+    )
 }
 
 fn row(plan: &Plan<'_>, machine: &Machine, id: u32, rect: Rect) -> Tag {
@@ -59,14 +63,14 @@ fn row(plan: &Plan<'_>, machine: &Machine, id: u32, rect: Rect) -> Tag {
     let has_row = Column::ALL.into_iter().any(|column| machine.table.get(id, column).is_some());
     let (name, head) = (id.to_string(), id_cell(plan, rect));
     let hashed = if shows_hashes(plan, rect) { format!("{id} → {key}") } else { name.clone() };
-    let cells = Column::ALL.map(|column| {
+    let cells = plan.columns().iter().map(|&column| {
         let rect = value_cell(plan, rect, column);
         match machine.name.holds(column) {
             true => cell(plan, machine, (id, column), rect, (paint, tone)),
             false => rect.draw("hairline", 3.0),
         }
     });
-    let words = fitted(head.centre(), &[&hashed, &name, "…"], Size::Normal, head.width + 2.0);
+    let words = fitted(head.centre(), &[&hashed, &name, "…"], plan.cell_size(), head.width + 2.0);
     tag!(g)
         .child(head.draw(if has_row { paint } else { Fill::Dashed }.class(tone), 3.0))
         .maybe(words.map(|it| it.bold().colour(tone)))
@@ -107,7 +111,7 @@ fn cell(
         _ => (plain.0, plain.1, number.clone()),
     };
     let short = if value.is_some() { &number } else { "×" };
-    let words = fitted(rect.centre(), &[&long, short, "…"], Size::Normal, rect.width)
+    let words = fitted(rect.centre(), &[&long, short, "…"], plan.cell_size(), rect.width)
         .filter(|_| !long.is_empty());
     // Where the word “stale” has no room, the value is struck through.
     let is_struck =

@@ -8,7 +8,7 @@ use crate::isolation::sql::{Sql, list};
 use crate::isolation::step::{Anomaly, Refusal, Reply, Step, Touched};
 use kernel::{Frame, Model};
 use lab_kit::view::pick::{Hear, press};
-use widgets::diagram::{Colour, Fill, Icon, Rect, Size, arrow, icon, label};
+use widgets::diagram::{Colour, Fill, Icon, Rect, Size, arrow, glide, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -250,7 +250,8 @@ impl Entry {
     }
 
     fn draw(&self, layout: &Layout) -> Tag {
-        let Entry { rect, colour, fill, .. } = *self;
+        let Entry { colour, fill, .. } = *self;
+        let rect = Rect { x: 0.0, y: 0.0, ..self.rect };
         let result = &self.result;
         let fits =
             |size, line: &String| width(line, size) + width(result, size) <= rect.width - 14.0;
@@ -288,13 +289,14 @@ impl Entry {
         } else {
             note(0.0).start()
         };
-        tag!(g, class: (fill == Fill::Solid).then_some("on-solid"))
+        let statement = tag!(g, class: (fill == Fill::Solid).then_some("on-solid"))
             .maybe((!self.lines.is_empty()).then(|| rect.draw(fill.class(colour), 5.0)))
             .children(self.lines.iter().enumerate().map(line))
             .maybe(
                 (!result.is_empty())
                     .then(|| label(at(1.0, beside), result).end().mono().bold().size(size)),
             )
-            .maybe((!self.note.is_empty()).then(|| note.colour(colour)))
+            .maybe((!self.note.is_empty()).then(|| note.colour(colour)));
+        glide(self.rect.at(0.0, 0.0)).child(statement)
     }
 }

@@ -65,6 +65,38 @@ impl<'a> Picture<'a> {
         self.state.history.0.before.as_deref()
     }
 
+    /// Whether the write cache holds a write, or has lost one in a power cut.
+    fn is_cache_in_use(&self) -> bool {
+        let disk = &self.state.disk;
+        let has_lost = |Before { cache, log, .. }: &Before| {
+            log.written > log.stored
+                || cache.iter().any(|(account, page)| *page != disk.pages[usize::from(*account)])
+        };
+        self.state.memory.syncing.is_some()
+            || !disk.cache.is_empty()
+            || disk.log.written > disk.log.stored
+            || self.before().is_some_and(has_lost)
+    }
+
+    fn draw(&self, shows_cache: bool) -> Html {
+        let part = |layer: Layer, shape: Tag| {
+            let is_shown = shows_cache || layer != Layer::Cache;
+            tag!(g, class: if is_shown { "layer" } else { "layer unused" }).child(shape)
+        };
+        let parts = tag!(g, class: "write-ahead-log")
+            .child(self.clients())
+            .child(self.plug())
+            .child(self.headline())
+            .children(LAYERS.map(|it| part(it, self.layer(it))))
+            .child(self.replay_arrows())
+            .children(LAYERS.map(|it| part(it, self.title(it))))
+            .child(tag!(g).children(LAYERS.into_iter().filter_map(|it| self.sum(it))))
+            .child(self.pages())
+            .child(self.records())
+            .maybe(self.fsync());
+        self.layout.canvas.svg(self.frame.model.summary(self.state)).child(parts).into()
+    }
+
     /// A group that does an action when it is pressed.
     fn button(&self, action: Action, face: Rect) -> Tag {
         let ((text, name), act) = (action.words(), self.scene.hand.act.clone());
@@ -87,19 +119,12 @@ impl View for WriteAheadLog {
     const POSTER: usize = 5;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
+        Picture::new(frame, scene).draw(true)
+    }
+
+    fn topic(frame: &Frame<'_, Self>, scene: &Scene, _: &str) -> Html {
         let picture = Picture::new(frame, scene);
-        let parts = tag!(g, class: "write-ahead-log")
-            .child(picture.clients())
-            .child(picture.plug())
-            .child(picture.headline())
-            .children(LAYERS.map(|it| picture.layer(it)))
-            .child(picture.replay_arrows())
-            .children(LAYERS.map(|it| picture.title(it)))
-            .child(tag!(g).children(LAYERS.into_iter().filter_map(|it| picture.sum(it))))
-            .child(picture.pages())
-            .child(picture.records())
-            .maybe(picture.fsync());
-        picture.layout.canvas.svg(frame.model.summary(frame.state)).child(parts).into()
+        picture.draw(picture.is_cache_in_use())
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
