@@ -33,8 +33,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[PACE, Do("ask 3 1"), Said("Mei gets*32 ms")],
         Look::Stage,
-        "The edge has kept a copy. Mei asks for the same picture and gets it in 32 ms: a hit. \
-         That is eight times faster, because nothing crosses the ocean.",
+        "The edge has kept a copy. So Mei gets the same picture in 32 ms: a hit, eight times \
+         faster than the miss.",
     ),
     Stop::new(
         &[Do("publish 1"), Do("ask 4 1"), PACE, Said("Raj gets*hit")],
