@@ -102,7 +102,7 @@ fn replies(sheet: &Sheet) -> Tag {
     let (observer, layout, reads) =
         (&sheet.state.observer, &sheet.layout, usize::from(sheet.lab.reads));
     let columns = match reads {
-        ..=6 => layout.canvas.pick(reads, 3),
+        ..=6 => layout.canvas.pick(reads, 2),
         7..=10 => layout.canvas.pick(5, 4),
         _ => layout.canvas.pick(7, 4),
     };

@@ -155,7 +155,10 @@ impl Lane<'_> {
         let to = bar.to.map_or(self.times.1, Time::as_secs_f64);
         let mut rect = self.axis.span(bar.from.as_secs_f64()..to, track.y, track.height);
         rect.width += match bar.to {
-            None if self.canvas.is_wide && matches!(bar.kind, Kind::Rollback) => 4.0 * STUB,
+            // A stop can rest on an abort, so its word needs room at once.
+            None if self.focus.is_some() && matches!(bar.kind, Kind::Rollback) => {
+                STUB.max(self.canvas.pick(60.0, 0.0) - rect.width)
+            }
             None => STUB,
             // A late write takes no time.
             Some(to) if to == bar.from => STUB + 6.0,
