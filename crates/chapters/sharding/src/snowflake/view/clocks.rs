@@ -112,7 +112,7 @@ impl Ruler<'_> {
             let at = self.cell(place, *at_us).at(0.5, 0.3);
             let words = label(at.moved(0.0, canvas.pick(26.0, 20.0)), "request refused");
             let words = words.size(canvas.pick(Size::Normal, Size::Small)).within(56.0, 2);
-            tag!(g, class: "flake-drops")
+            tag!(g)
                 .child(icon(Icon::Client, at.moved(-10.0, 0.0), canvas.pick(26.0, 18.0)))
                 .child(cross(at.moved(canvas.pick(16.0, 11.0), 0.0), canvas.pick(14.0, 10.0)))
                 .child(words.colour(Colour::Lost))
@@ -143,7 +143,7 @@ impl Ruler<'_> {
         };
         let tile = Tile::new(id.id.to_string()).note(note).colour(colour).fill(fill);
         let tile = tile.size(self.canvas.pick(Size::Huge, Size::Large));
-        tag!(g, class: "flake-drops").child(tile.draw(self.cell(id.by, id.at_us)))
+        tile.draw(self.cell(id.by, id.at_us))
     }
 
     /// A clock that points at its tick. It travels with true time, and glides when it is set.
