@@ -27,7 +27,7 @@ const STORY: &[Stop] = &[
             Do("replay stolen"),
             Said("shows the album to Mallory"),
             Main,
-            Clock(4.0),
+            Clock(5.0),
             Said("would have expired"),
             Events,
             Do("replay stolen"),

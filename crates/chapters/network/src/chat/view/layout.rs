@@ -7,6 +7,9 @@ use widgets::circle::Place;
 use widgets::diagram::{Canvas, Rect};
 use widgets::way::Way;
 
+/// The width above which a window has room for large letters.
+const LARGE: f64 = 280.0;
+
 /// The measures of the picture.
 pub struct Layout {
     pub canvas: Canvas,
@@ -16,6 +19,8 @@ pub struct Layout {
     pub servers: Vec<Rect>,
     /// The rows of the log.
     pub log: Rect,
+    /// Whether a message on its way has its text beside its name.
+    pub has_long_captions: bool,
 }
 
 impl Layout {
@@ -32,21 +37,23 @@ impl Layout {
         };
         Layout {
             canvas,
+            has_long_captions: top.column(0, people, gap).width > LARGE,
             windows: (0..people).map(|nth| top.column(nth, people, gap)).collect(),
             servers: (0..chat.servers).map(server).collect(),
             log: Rect { y: canvas.pick(444.0, 356.0), height: canvas.pick(48.0, 42.0), ..all },
         }
     }
 
-    /// Makes the windows as low as two messages, which gives the wires their room.
-    pub fn lengthen_wires(&mut self) {
+    /// Makes room on the wires: windows are as low as two messages, and captions are short.
+    pub fn clear_wires(&mut self) {
+        self.has_long_captions = false;
         let height = self.canvas.pick(150.0, 124.0);
         self.windows.iter_mut().for_each(|window| window.height = height);
     }
 
     /// Whether the windows have room for large letters.
     pub fn is_large(&self) -> bool {
-        self.windows[0].width > 280.0
+        self.windows[0].width > LARGE
     }
 
     /// The connection from a person's window to a server.

@@ -66,7 +66,7 @@ impl View for Chat {
         let Frame { model, state, .. } = *frame;
         let mut layout = Layout::of(model, Canvas::of(scene.width));
         if topic == RACE {
-            layout.lengthen_wires();
+            layout.clear_wires();
         }
         let mut shown = wires::shown(frame, &layout);
         let mut racing = Vec::new();

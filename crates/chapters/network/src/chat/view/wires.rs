@@ -34,7 +34,7 @@ pub fn shown(frame: &Frame<'_, Chat>, layout: &Layout) -> Shown {
             let id = numbered(frame, name, Some(number));
             message.text = if matches!(event, Some(Event::Up(..))) && is_resent(frame, name) {
                 id + " resent"
-            } else if layout.is_large() && message.from != store {
+            } else if layout.has_long_captions && message.from != store {
                 [&id, " ", text(name)].concat()
             } else {
                 id

@@ -67,7 +67,7 @@ impl Piece {
             Origin::Forged => ("changed token", colour(Person::Mallory)),
             Origin::Issued { is_old: true, .. } => ("expired token", Colour::Soft),
             Origin::Issued { audience: Audience::Forum, .. } => {
-                ("token for the forum", Colour::Owner(5))
+                ("token for the forum", Colour::Owner(6))
             }
             Origin::Issued { .. } => ("token for Photos", colour(Person::Alice)),
         };

@@ -188,7 +188,7 @@ impl Reader<'_> {
 
     /// The secrets that Photos makes for Alice's login.
     fn open(&mut self) {
-        let mut pieces = vec![words("keeps", Ink)];
+        let mut pieces = vec![words("Photos keeps", Ink)];
         pieces.extend(self.shows_state.then(|| STATE.of(Some(Alice))));
         if self.lab.has_pkce() {
             let how = if self.lab.pkce == Pkce::Plain { "=" } else { "→ hash →" };
@@ -225,7 +225,7 @@ impl Reader<'_> {
             }
             _ if !self.lab.state => (Wait, vec![words("no state is checked", Wait)]),
             _ if browser == Mallory && self.lab.has_pkce() => {
-                (Soft, vec![words("her own login has", Ink), VERIFIER.of(Some(Mallory))])
+                (Soft, vec![words("for her login, Photos keeps", Ink), VERIFIER.of(Some(Mallory))])
             }
             _ => return,
         };

@@ -57,12 +57,12 @@ fn lifetime(frame: &Frame<'_, Login>, canvas: Canvas) -> Option<Tag> {
         None if frame.state.bearer.has_cookie => (token, "has expired".into(), 0.0),
         None => return None,
     };
-    let bar = Rect::new(canvas.width * 0.64, 9.0, canvas.width * 0.33, 8.0);
-    let (line, _) = piece::line(&[Piece::of(origin), words(text, Colour::Ink)], canvas);
+    let bar = Rect::new(canvas.width * 0.68, 9.0, canvas.width * 0.3, 8.0);
+    let (line, width) = piece::line(&[Piece::of(origin), words(text, Colour::Ink)], canvas);
     let left = Rect { width: bar.width * part, ..bar };
     Some(
         tag!(g)
-            .child(placed(Place::new(canvas.pick(210.0, 6.0), 13.0), line))
+            .child(placed(Place::new(bar.x - width - 6.0, 13.0), line))
             .child(bar.draw("vacant", 4.0))
             .child(left.draw(Fill::Solid.class(colour(Person::Alice)), 4.0)),
     )
@@ -121,12 +121,14 @@ impl Diagram<'_> {
                 let (from, to) = (self.x(from), self.x(to));
                 let tip = from + (to - from) * part;
                 let ahead = arrow(way(tip, to)).headless().dashed().colour(row.colour);
-                let served = label(Place::new(to + 6.0, level - 4.0), "✓ sees the album");
+                let at = carried(from, to, part);
+                let served =
+                    label(Place::new(to.max(at.x + width) + 6.0, level - 4.0), "✓ sees the album");
                 tag!(g)
                     .maybe((part < 1.0).then(|| tag!(g, class: "login-ahead").child(ahead)))
                     .child(message_dot(Place::new(from, level), 6.0, Fill::Solid, row.colour))
                     .maybe((part > 0.0).then(|| arrow(way(from, tip)).colour(row.colour)))
-                    .child(placed(carried(from, to, part), line))
+                    .child(placed(at, line))
                     .maybe(is_served.then(|| served.note().colour(Colour::Ok).start().halo()))
             }
             Form::Leak(party) => {
@@ -142,6 +144,12 @@ impl Diagram<'_> {
                 let rect = boxed(party, width + 2.0 * margin);
                 tag!(g)
                     .child(rect.draw(Fill::Outline.class(row.colour), 6.0))
+                    .child(message_dot(
+                        Place::new(self.x(party), rect.y),
+                        7.0,
+                        Fill::Solid,
+                        row.colour,
+                    ))
                     .child(placed(rect.at(0.0, 0.5).moved(margin, 0.0), line))
             }
             Form::Breach(party) => {

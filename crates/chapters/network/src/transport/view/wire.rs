@@ -118,12 +118,12 @@ fn ack(panel: &Panel<'_>, (next, room): (u32, u32), track: Rect, down: f64) -> T
     let column = panel.cell(track, part);
     let (up, kind) = if column.width > 70.0 { ("↑ ", "ACK: ") } else { ("", "") };
     let text = if room == 0 { [up, "no room"].concat() } else { format!("{up}{kind}next {next}") };
-    // It starts above the mark of a loss.
+    // It keeps above and beside the mark of a loss, which is not about it.
     let place = panel.transfer.history.0.tracks[0].place(part);
     let has_mark = place.losses > 0 || place.was_refused;
     let column = Rect { height: column.height - if has_mark { 34.0 } else { 0.0 }, ..column };
     let width = label(Place::new(0.0, 0.0), &text).size(Size::Small).bold().width() + 6.0;
-    let at = column.at(0.5, down);
+    let at = column.at(if has_mark { 1.0 } else { 0.5 }, down);
     let rect = Rect::around(Place::new(at.x.min(track.right() - width / 2.0), at.y), width, 16.0);
     Tile::new(text).size(Size::Small).colour(Colour::Ok).fill(Fill::Outline).draw(rect)
 }
