@@ -53,7 +53,7 @@ pub(super) const STORY: &[Stop] = &[
             Judged(IGNORED),
         ],
         ONE_KEY,
-        "Both workers have ann 1 again, but this database stores the message’s id with the charge. It ignores the \
+        "Again both workers have ann 1, but this database stores the message’s id with the charge. It ignores the \
          duplicate, so ann pays once. The consumer is idempotent.",
     ),
     Stop::new(

@@ -100,11 +100,11 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
         .maybe(fleet.map(|top| line(|it| it.servers.into(), top, colour(Part::Server))))
         .maybe(scales)
         .child(events(reading, &plot, layout.canvas.is_wide))
-        .maybe(names(&plot, top, fleet))
+        .maybe(names(&plot, top, fleet, layout.canvas.pick(LINE + 2.0, 0.0)))
 }
 
-/// The names of the series, at their ends and apart from each other.
-fn names(plot: &Plot<'_>, top: f64, fleet: Option<f64>) -> Option<Tag> {
+/// The names of the series, at their ends and apart from each other. A margin above is left for the events.
+fn names(plot: &Plot<'_>, top: f64, fleet: Option<f64>, margin: f64) -> Option<Tag> {
     let last = plot.points.last()?;
     let layers = [
         ("answered", last.answered, 0, Colour::Ok),
@@ -124,7 +124,7 @@ fn names(plot: &Plot<'_>, top: f64, fleet: Option<f64>) -> Option<Tag> {
     let (x, mut lowest, count) =
         (plot.x(last.nth.into()) + 5.0, plot.rect.bottom() - 5.0, names.len());
     Some(tag!(g).children(names.into_iter().enumerate().map(|(nth, (y, name, colour))| {
-        let y = y.max(plot.rect.y + LINE * (count - 1 - nth) as f64).min(lowest);
+        let y = y.max(plot.rect.y + margin + LINE * (count - 1 - nth) as f64).min(lowest);
         lowest = y - LINE;
         label(Place::new(x, y), name).start().size(Size::Small).colour(colour)
     })))

@@ -134,9 +134,9 @@ fn on_line(reading: &Reading<'_>, layout: &Layout, part: Part) -> Tag {
     tag!(g).children((0..count).map(machine)).child(named(layout, spot, colour(part), note))
 }
 
-/// A word on the upper edge of a part.
-pub fn sign(layout: &Layout, part: Rect, words: &str, colour: Colour) -> Tag {
-    let at = part.at(0.5, 0.0).moved(0.0, -2.0);
+/// A word that stands on an edge.
+pub fn sign(layout: &Layout, edge: Place, words: &str, colour: Colour) -> Tag {
+    let at = edge.moved(0.0, -2.0);
     let width = label(at, words).size(Size::Small).bold().width() + 10.0;
     let rect = Rect::around(at, width, layout.canvas.pick(17.0, 14.0));
     Tile::new(words).size(Size::Small).colour(colour).fill(Fill::Solid).draw(rect)
@@ -178,7 +178,7 @@ fn boxed(reading: &Reading<'_>, layout: &Layout, part: Part, is_story: bool) -> 
         .maybe(load)
         .child(machines::draw(reading, part, area))
         .child(tag!(g).children(notes))
-        .maybe(words.map(|words| sign(layout, rect, words, tone)))
+        .maybe(words.map(|words| sign(layout, rect.at(0.5, 0.0), words, tone)))
 }
 
 /// The lines at the foot of a box: its size, and what has happened to its machines. A low box has the latter only.

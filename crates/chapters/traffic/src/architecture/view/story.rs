@@ -1,7 +1,7 @@
 //! What a stop of the story adds to the diagram: a sign on each new part, and the figures of each phase side by side.
 
 use super::heading::{self, Shown};
-use super::layout::{FRONT, Layout};
+use super::layout::Layout;
 use super::places::sign;
 use super::reading::Reading;
 use crate::architecture::gauges::Tally;
@@ -46,7 +46,7 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout, change: Change) -> Tag {
     let count = if canvas.is_wide && reading.design.replicas > 0 { 3 } else { 2 };
     // A phone has room for the latest two phases.
     let first = (ended.len() + 1).saturating_sub(count);
-    let row = canvas.pick(Rect::new(4.0, 2.0, 690.0, 88.0), Rect::new(1.0, 1.0, 338.0, 58.0));
+    let row = canvas.pick(Rect::new(4.0, 1.0, 690.0, 94.0), Rect::new(1.0, 1.0, 338.0, 59.0));
     let gap = canvas.pick(24.0, 12.0);
     let mut group = tag!(g);
     for nth in first..=ended.len() {
@@ -56,9 +56,15 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout, change: Change) -> Tag {
         group = group.child(card.maybe((nth > first).then(|| arrow(way))));
     }
     for (part, words) in change.signs {
-        let lift = if FRONT.contains(part) { canvas.pick(6.0, 0.0) } else { 0.0 };
-        let rect = layout.of(*part);
-        group = group.child(sign(layout, Rect { y: rect.y - lift, ..rect }, words, Colour::Ok));
+        // A sign stands close to a name, and beside a wire.
+        let (right, down) = match part {
+            Part::Cdn => (0.0, canvas.pick(12.0, 0.0)),
+            Part::Balancer => (0.0, canvas.pick(-4.0, 0.0)),
+            Part::Queue => (34.0, 0.0),
+            _ => (0.0, 0.0),
+        };
+        let at = layout.of(*part).at(0.5, 0.0).moved(right, down);
+        group = group.child(sign(layout, at, words, Colour::Ok));
     }
     group.maybe(canvas.is_wide.then(|| heading::load(reading, layout, false)))
 }
@@ -73,13 +79,16 @@ fn phase(reading: &Reading<'_>, layout: &Layout, change: Change, nth: usize, rec
         0 => change.title,
         _ if is_doubled => "The users double",
         1 => "A machine dies",
-        _ => "Its replica takes over",
+        _ => "Replica takes over",
     };
     let mut size = [&large(users), " users"].concat();
     if nth == 0 && canvas.is_wide {
         size += &[", $", &rounded(design.cost(design.servers.into())), " a month"].concat();
     }
+    // The first readings after a failover still hold the failures before it.
+    let is_early = nth == 2 && tally.failed > 0;
     let colour = match nth {
+        _ if is_early => Colour::Wait,
         _ if tally.failed > 0 => Colour::Lost,
         1 => Colour::Wait,
         _ => Colour::Ok,
@@ -93,15 +102,16 @@ fn phase(reading: &Reading<'_>, layout: &Layout, change: Change, nth: usize, rec
         }
     };
     let figure = |right, shown| {
-        heading::figure(layout, Rect::around(rect.at(right, 0.735), 0.0, rect.height * 0.47), shown)
+        let place = Rect::around(rect.at(right, 0.75), 0.0, rect.height * 0.45);
+        (!is_early).then(|| heading::figure(layout, place, shown))
     };
-    let title = label(rect.at(0.5, 0.16), title).bold().colour(colour);
+    let title = label(rect.at(0.5, 0.15), title).bold().colour(colour);
     tag!(g, class: "arch-phase")
         .child(rect.draw(Fill::Outline.class(colour), 8.0))
         .child(title.size(canvas.pick(Size::Large, Size::Small)))
-        .child(label(rect.at(0.5, 0.37), size).size(Size::Small))
-        .child(figure(0.23, heading::answered_lately(tally)))
-        .child(figure(0.7, detail))
+        .child(label(rect.at(0.5, 0.35), size).size(Size::Small))
+        .maybe(figure(0.23, heading::answered_lately(tally)))
+        .maybe(figure(0.7, detail))
 }
 
 /// The utilisation of a part.

@@ -18,9 +18,10 @@ pub fn draw(board: &Board<'_>, layout: &Layout, tiles: &mut Tiles) -> Tag {
 /// The arrow from a key's old lane to its new one. A single arrow is named there, while the messages leave room.
 fn moved(board: &Board<'_>, layout: &Layout, key: Key, [from, to]: [usize; 2]) -> Tag {
     // The arrow passes between the names of the lanes and their messages.
-    let x = layout.canvas.pick(86.0, 70.0) + layout.canvas.pick(14.0, 5.0) * f64::from(key.0);
+    let x = layout.canvas.pick(82.0, 70.0) + layout.canvas.pick(14.0, 5.0) * f64::from(key.0);
     let place = |nth| layout.lane(nth, board.lanes.len()).at(0.0, 0.62).moved(x, 0.0);
-    let has_room = board.moves.len() == 1 && board.queue.lanes()[to].len() <= 1;
+    let used = board.queue.lanes()[to].len() as f64 * (layout.tile + 4.0);
+    let has_room = board.moves.len() == 1 && x + used < layout.queue.width;
     let words = has_room.then(|| {
         let words = label(place(to).moved(-8.0, -6.0), format!("key {key} moves")).end().bold();
         words.size(Size::Small).colour(colour(key)).within(x - 9.0, 2)

@@ -79,8 +79,9 @@ fn draw(frame: &Frame<'_, MessageQueue>, layout: &Layout) -> Tag {
 
 /// The latest fault or wait, while it is recent. Otherwise the latest event.
 fn headline(frame: &Frame<'_, MessageQueue>) -> Note {
+    let words = |fact: &Fact| notable(frame, fact).unwrap_or_else(|| plain(fact));
     news::headline(frame, Lasts::For(LINGER), |told| notable(frame, &told.fact))
-        .or_else(|| frame.recent.back().map(|told| plain(&told.fact)))
+        .or_else(|| frame.recent.back().map(|told| words(&told.fact)))
         .unwrap_or_default()
 }
 
