@@ -13,22 +13,22 @@ test("the leader's tab closes, the next one leads, and the third does not wake",
   const context = await fresh(browser, { reducedMotion: "reduce" });
   const first = await context.newPage();
   await first.goto(`${process.env.FAULTLINE_URL}#/lab/coordination?real=join`);
-  await says(first, "has n-1 and leads");
+  await says(first, "has #1 and leads");
   const another = async (text) => {
     const opened = context.waitForEvent("page");
     await first.getByRole("link", { name: "Open another tab" }).click();
     await says(await opened, text);
     return opened;
   };
-  const second = await another("has n-2 and watches n-1");
-  const third = await another("has n-3 and watches n-2");
+  const second = await another("has #2 and watches #1");
+  const third = await another("has #3 and watches #2");
 
   await first.close();
-  await says(second, "has n-2 and leads. Wake-ups: 1.");
-  await third.getByRole("img", { name: "n-2: another tab, ★ leads" }).waitFor();
-  await says(third, "watches n-2. Wake-ups: 0.");
+  await says(second, "has #2 and leads. Wake-ups: 1.");
+  await third.getByRole("img", { name: "#2: another tab, ★ leads" }).waitFor();
+  await says(third, "watches #2. Wake-ups: 0.");
 
   await second.getByRole("button", { name: "Leave the line" }).click();
-  await says(third, "has n-3 and leads");
+  await says(third, "has #3 and leads");
   assert.deepEqual(await violations(third), []);
 });

@@ -26,7 +26,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("broker 3 follows*epoch 2")],
         Topic("sessions"),
-        "The session expires. Node n-1 is ephemeral, so ZooKeeper deletes it with the session. Broker 2 watched n-1, is now first, and takes over.",
+        "The session expires. Node #1 is ephemeral, so ZooKeeper deletes it with the session. Broker 2 watched node #1, is now first, and takes over.",
     ),
     Stop::new(
         &[Said("broker 3 obeys")],

@@ -3,20 +3,27 @@
 use super::laws::{DEPOSED, DISCARDED, KEPT, ONE, SPLIT, SURVIVED, TWO};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Reaches, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Do, From, Hold, Judged, Reaches, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Stage};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From("steady"), Said("took write C")],
+        &[
+            From("steady"),
+            Said("took write A"),
+            Hold("copy A: s1 to s3", 40),
+            Said("took write B"),
+            Hold("copy B: s1 to s3", 40),
+            Said("acknowledged write B"),
+        ],
         Stage,
-        "In Raft, one server leads. The leader s1 adds each write to its log and copies it to the followers. A write is saved once a majority has it.",
+        "In Raft, the leader s1 adds each write to its log and copies it to the followers. A write is saved once a majority has it: 2 of 3. The slow s3 gets it later.",
     ),
     Stop::new(
-        &[Do("crash 1")],
+        &[Said("took write C"), Do("crash 1")],
         Stage,
-        "The leader crashes before C is copied, and writes fail. The followers notice only silence. Each waits for a random time, its election time-out.",
+        "The leader takes write C, and crashes before C is copied. The followers notice only silence. Each waits for a random time, its election time-out.",
     ),
     Stop::new(
         &[Said("started an election")],

@@ -3,16 +3,20 @@
 use super::model::{ACCURATE, CLEARED, KNOWN, SPREAD};
 use super::{FailureDetector, lesson};
 use lab_kit::guide::Evidence::{Marked, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::Goal::{AtMost, Break, Keep, See};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
 use lab_kit::guide::{Challenge, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 use lab_kit::until;
 
+/// The silence grows at one speed in the first three stops, so that it can be compared.
+const SLOWLY: Go = Clock(0.5);
+
 const STORY: &[Stop] = &[
     Stop::new(
         &[
             From("heartbeats"),
+            SLOWLY,
             Said("heartbeat"),
             Said("heartbeat"),
             Said("heartbeat"),
@@ -22,14 +26,14 @@ const STORY: &[Stop] = &[
         "Every second, server s1 sends the others a heartbeat: “I am alive.” Each of them has a failure detector, which measures the silence between heartbeats.",
     ),
     Stop::new(
-        &[Do("freeze"), until!(FailureDetector, |state| state.servers[1].waited >= 17)],
+        &[Do("freeze"), SLOWLY, until!(FailureDetector, |state| state.servers[1].waited >= 17)],
         Stage,
-        "Now s1 freezes, as in a long garbage collection. No heartbeat comes, and the silence runs towards the time-out of three seconds.",
+        "Now s1 freezes, as in a long garbage collection. Its heartbeats stop, and the silence runs towards the time-out of three seconds.",
     ),
     Stop::new(
-        &[Judged(ACCURATE)],
+        &[SLOWLY, Judged(ACCURATE)],
         Stage,
-        "The time-out is over, and all declare s1 dead. But s1 is alive. From outside, slow and dead look the same.",
+        "When the time-out is over, all declare s1 dead. But s1 is alive. From outside, slow and dead look the same.",
     ),
     Stop::new(
         &[From("swim&fault=pauses&timeout=5000"), Said("suspects s1")],
@@ -42,12 +46,12 @@ const STORY: &[Stop] = &[
         "The suspicion spreads by gossip. In each round, every server that knows tells one random server. Their number nearly doubles.",
     ),
     Stop::new(
-        &[Said("refutes"), until!(FailureDetector, |state| state.counts.alive >= 400)],
+        &[Clock(0.25), Said("refutes"), until!(FailureDetector, |state| state.counts.alive >= 400)],
         Stage,
         "But s1 was only paused. It answers “alive” with a higher version, its incarnation number. This newer rumour spreads too, and replaces the suspicion.",
     ),
     Stop::new(
-        &[Judged(CLEARED), Do("crash"), Judged(KNOWN)],
+        &[Judged(CLEARED), Skip, Do("crash"), Clock(1.0), Judged(KNOWN)],
         Stage,
         "Now s1 really crashes, and cannot answer. After five seconds of suspicion it is declared dead. That wait is the price of surviving pauses.",
     ),

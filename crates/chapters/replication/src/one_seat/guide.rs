@@ -4,7 +4,7 @@ use super::laws::{ENDS, ONCE, OWN, SOLD_OUT, TWO};
 use super::lesson;
 use super::rules::{OneSeat, Phase};
 use lab_kit::guide::Evidence::{Counted, Marked, Seen};
-use lab_kit::guide::Go::{self, Do, From, Judged, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Do, From, Judged, Main, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Figure, Law, Named, Stage};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
@@ -24,12 +24,12 @@ const STORY: &[Stop] = &[
         "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its lifetime of 10 seconds.",
     ),
     Stop::new(
-        &[Said("sold to buyer B"), ANSWERED],
+        &[Said("sold to buyer B"), Main, ANSWERED],
         Stage,
         "Buyer B gets the lock, reads that the seat is free, and buys it. B has done nothing wrong.",
     ),
     Stop::new(
-        &[Judged(ONCE), ANSWERED],
+        &[Judged(ONCE), Main, ANSWERED],
         Stage,
         "Buyer A resumes, still believes that it holds the lock, and writes. The seat is sold twice.",
     ),
@@ -40,18 +40,26 @@ const STORY: &[Stop] = &[
             Said("free"),
             Skip,
             Said("rejects"),
+            Main,
             ANSWERED,
         ],
         Stage,
         "Again, but each lock comes with a growing number, a fencing token. B writes with token 2, so the database rejects the late token 1 of A.",
     ),
     Stop::new(
-        &[From("tokens"), Said("expires"), Skip, Judged(ONCE), ANSWERED],
+        &[From("tokens"), Said("expires"), Skip, Judged(ONCE), Main, ANSWERED],
         Stage,
         "With a shorter pause, A writes while B still pays. Token 1 arrives before token 2, so both pass: sold twice again. No token was checked when B read the seat.",
     ),
     Stop::new(
-        &[From("tokens&guard=only-if-free"), Said("B reads"), Skip, Said("rejects"), ANSWERED],
+        &[
+            From("tokens&guard=only-if-free"),
+            Said("B reads"),
+            Skip,
+            Said("rejects"),
+            Main,
+            ANSWERED,
+        ],
         Stage,
         "The cure: the database sells a seat only if it is still free, in one step. Buyer A gets the seat, and B gets a refund.",
     ),

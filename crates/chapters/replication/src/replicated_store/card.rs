@@ -19,9 +19,9 @@ lab_kit::presets! { ReplicatedStore::KNOBS;
     "quorums", "Two of three", "seed=1",
         "Each write adds a letter and waits for two replicas. Each read asks two, so one of them has that letter.";
     "cart", "The cart", "r=3&w=1&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202_Sread%201_4.t73Smerge%201",
-        "CAR becomes CART at s2 and CARM at s3. A read finds both, and the client merges them.";
+        "One write adds item T at s2, and another adds M at s3. A read finds both carts, and the client merges them.";
     "last-wins", "The last write wins", "r=3&w=1&conflicts=last-write-wins&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202",
-        "The same writes, with timestamps. CARM is later and replaces CART, so the T is lost.";
+        "The same writes, with timestamps. The cart with M is later and replaces the other, so T is lost.";
     "available", "Partition: both sides answer", "r=1&w=1&rounds=5&pause=50&seed=1&cues=Spartition%201",
         "With R = W = 1, every request is answered. Reads miss what the other side wrote.";
     "consistent", "Partition: one side refuses", "rounds=5&pause=50&seed=1&cues=Spartition%201",

@@ -3,7 +3,7 @@
 use super::laws::{FRESH, KEPT, MONOTONIC, READABLE, SIBLINGS, WRITABLE};
 use super::lesson;
 use lab_kit::guide::Evidence::Seen;
-use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Do, From, Hold, Judged, Lose, Main, Rest, Said, Skip, Tab};
 use lab_kit::guide::Look::{Law, Named, Stage, Topic};
 use lab_kit::guide::{Challenge, Goal, Guess, Guide, Play, Scenario, Shield, Stop, Task, Work};
 
@@ -13,28 +13,30 @@ const STORY: &[Stop] = &[
             From("quorums&rounds=0&repair=none"),
             Do("write 1"),
             Rest,
-            Skip,
             Do("write 1"),
+            Hold("s1 to s3", 30),
+            Skip,
+            Said("s2 stored"),
             Lose("s1 to s3"),
             Rest,
         ],
         Topic("quorums"),
-        "N = 3 replicas hold a shopping cart, one letter for each item. A write adds T and waits for W = 2 replicas, its quorum. The copy for s3 is lost.",
+        "N = 3 replicas hold a shopping cart. Each letter is one item. A write adds item T and waits for W = 2 replicas, its quorum. The copy for s3 is lost.",
     ),
     Stop::new(
         &[Do("read 3"), Hold("s3 to s1", 100), Said("read returned")],
         Topic("quorums"),
-        "A read waits for R = 2 replicas and takes the newest reply. Because R + W > N, the two quorums must overlap. Here s2 is in both, so the read finds CART.",
+        "A read waits for R = 2 replicas and takes the newest reply. Because R + W > N, the two quorums must overlap. Here s2 is in both, so the read finds T.",
     ),
     Stop::new(
         &[
             From("quorums&rounds=0&repair=none&r=1"),
             Do("write 1"),
             Rest,
-            Skip,
             Do("write 1"),
             Lose("s1 to s3"),
             Rest,
+            Skip,
             Do("read 3"),
         ],
         Topic("quorums"),
@@ -45,9 +47,9 @@ const STORY: &[Stop] = &[
             From("quorums&rounds=0"),
             Do("write 1"),
             Rest,
-            Skip,
             Do("partition 3"),
             Do("write 2"),
+            Skip,
             Rest,
             Do("read 3"),
         ],
@@ -75,9 +77,9 @@ const STORY: &[Stop] = &[
         "The partition ends. A version’s vector clock counts its writes at each server. Each clock has a write that the other lacks, so the replicas keep both.",
     ),
     Stop::new(
-        &[Do("merge 1"), Rest],
+        &[Do("merge 1"), Main, Rest],
         Topic("versions"),
-        "The client merges the two carts and writes CARTM. Its vector clock includes both older clocks, so it replaces both versions. No item is lost.",
+        "The client writes one merged cart, with T and M. Its vector clock includes both older clocks, so it replaces both versions. No item is lost.",
     ),
 ];
 
@@ -97,7 +99,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("last-wins"), Said("took the write CARM"), Skip, Judged(KEPT)],
         Topic("versions"),
-        "Timestamps replace the vector clocks, so the last write wins. Watch CARM replace CART: the T is lost \
+        "Timestamps replace the vector clocks, so the last write wins. Watch the later cart win: item T is lost \
          without an error.",
     ),
     Stop::new(
@@ -113,7 +115,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("goes-back"), Judged(MONOTONIC)],
         Law(MONOTONIC),
-        "R = W = 2, but there is no blocking read repair. Watch one read return CART, and the next only CAR.",
+        "R = W = 2, but there is no blocking read repair. Watch one read find item T, and the next miss it.",
     ),
     Stop::new(
         &[

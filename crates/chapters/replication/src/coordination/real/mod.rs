@@ -139,9 +139,9 @@ impl Component for Panel {
             Role::Outside => "This tab is not in the line. Join, open two more tabs, and then close the leader.".to_owned(),
             Role::Joining => "This tab takes a number.".to_owned(),
             Role::Watches(ahead) => {
-                format!("This tab has n-{own} and watches n-{ahead}. Wake-ups: {wakeups}.")
+                format!("This tab has #{own} and watches #{ahead}. Wake-ups: {wakeups}.")
             }
-            Role::Leads => format!("This tab has n-{own} and leads. Wake-ups: {wakeups}."),
+            Role::Leads => format!("This tab has #{own} and leads. Wake-ups: {wakeups}."),
             Role::Refused => {
                 "The browser gives this page no Web Locks. They need HTTPS or localhost, and site data must be allowed.".to_owned()
             }

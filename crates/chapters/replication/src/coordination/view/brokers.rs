@@ -3,7 +3,7 @@
 use super::{Detail, Layout, colour_of, fitting};
 use crate::coordination::model::{Broker, Coordination, State};
 use crate::coordination::tree::Session;
-use crate::coordination::words::{Fact, KEEPER};
+use crate::coordination::words::{Event, Fact, KEEPER};
 use kernel::{Frame, Place, Standing};
 use widgets::diagram::{Colour, Fill, Icon, Label, Rect, Size, Tile, arrow, cross, icon, label};
 use widgets::{tag, tag::Tag};
@@ -143,12 +143,12 @@ fn heartbeats(frame: &Frame<'_, Coordination>, layout: &Layout, broker: u8) -> T
     tag!(g).child(line.colour(colour)).maybe(has_words.then_some(words))
 }
 
-/// Arrows from the newest controller to the brokers that follow it.
-pub fn commands(state: &State, layout: &Layout, old: &[OldCommand]) -> Tag {
+/// Arrows from the newest controller to the brokers that follow it. Their word gives way to a command that travels.
+pub fn commands(frame: &Frame<'_, Coordination>, layout: &Layout, old: &[OldCommand]) -> Tag {
+    let state = frame.state;
     let Some(from) = state.controller() else {
         let blocked = blocked(state).filter(|_| old.is_empty());
-        let text =
-            blocked.map(|number| format!("All wait behind n-{number}, which no broker uses"));
+        let text = blocked.map(|number| format!("All wait behind #{number}, which no broker uses"));
         return tag!(g).maybe(text.map(|text| verdict(layout, text, Colour::Lost)));
     };
     let epoch = state.brokers[usize::from(from) - 1].leads;
@@ -159,7 +159,10 @@ pub fn commands(state: &State, layout: &Layout, old: &[OldCommand]) -> Tag {
     let ways: Vec<_> =
         state.running().filter(follows).map(|(to, _)| layout.link(from, to)).collect();
     let lowest = ways.iter().map(|way| way.at(0.5).0).reduce(|a, b| if b.y > a.y { b } else { a });
-    let words = lowest.filter(|_| old.is_empty()).map(|at| label(at.moved(0.0, 12.0), "commands"));
+    let is_busy = frame.agenda.iter().any(|it| matches!(it.event, Event::Command { .. }));
+    let words = lowest
+        .filter(|_| old.is_empty() && !is_busy)
+        .map(|at| label(at.moved(0.0, 12.0), "commands"));
     tag!(g)
         .children(ways.into_iter().map(|way| arrow(way).colour(colour_of(from))))
         .maybe(words.map(|words| words.colour(colour_of(from))))

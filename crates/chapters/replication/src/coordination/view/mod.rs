@@ -45,8 +45,13 @@ impl View for Coordination {
         let layout = Layout::of(Canvas::of(scene.width), model.brokers, detail);
         let mut shown = Shown::of(frame);
         shown.nodes[usize::from(KEEPER)].status.1 = "the tree of names".to_owned();
-        for message in shown.messages.iter_mut().filter(|_| detail < Detail::All) {
-            message.is_quiet = matches!(&*message.text, "members" | "set leaders");
+        for message in &mut shown.messages {
+            // The name n-1 would read as a subtraction.
+            if let Some(rest) = message.text.strip_prefix("n-") {
+                message.text = ["#", rest].concat();
+            }
+            message.is_quiet =
+                detail < Detail::All && matches!(&*message.text, "members" | "set leaders");
             if detail < Detail::Epochs && message.text.starts_with("epoch") {
                 message.text = "command".to_owned();
             }
@@ -60,7 +65,7 @@ impl View for Coordination {
             shown.nodes[usize::from(broker)].status = (Tone::Plain, status.long);
         }
         let picture = picture
-            .child(brokers::commands(state, &layout, &old))
+            .child(brokers::commands(frame, &layout, &old))
             .child(brokers::fates(&layout, &old));
         draw::over(picture, shown, layout.places(), model.summary(state), &scene.hand)
     }

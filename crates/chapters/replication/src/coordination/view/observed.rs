@@ -22,7 +22,7 @@ pub fn draw(line: &[u64], own: Option<u64>, watched: Option<u64>, mut canvas: Ca
         let names: &[&str] =
             if Some(*number) == own { &["this tab", "this"] } else { &["another tab", "other"] };
         let name = tab.moved(0.0, side / 2.0 + 14.0);
-        let node = format!("n-{number}");
+        let node = format!("#{number}");
         let drawn =
             tag!(g, role: "img", "aria-label": [&node, ": ", names[0], ", ", role].concat())
                 .child(

@@ -35,7 +35,7 @@ impl View for Failover {
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
         let Frame { model, state, .. } = *frame;
         let layout = Layout::of(Canvas::of(scene.width), state);
-        let (mut shown, mut places) = (shown(frame), layout.places());
+        let (mut shown, mut places) = (shown(frame, &layout), layout.places());
         let copies = route_copies(frame, &layout, &mut shown, &mut places);
         let word = layout.canvas.pick("entry ", "");
         let mut picture = tag!(g)
@@ -63,11 +63,12 @@ impl View for Failover {
 }
 
 /// Menus, links and messages. Time-outs are bars of the picture, not clocks.
-fn shown(frame: &Frame<'_, Failover>) -> Shown {
+fn shown(frame: &Frame<'_, Failover>, layout: &Layout) -> Shown {
     let mut shown = Shown::of(frame);
     shown.timers.clear();
     for message in &mut shown.messages {
-        message.is_quiet = message.text == "heartbeat" || message.text.starts_with("has");
+        let is_reply = message.text.starts_with("has");
+        message.is_quiet = message.text == "heartbeat" || is_reply && !layout.is_roomy();
     }
     for (at, it) in (1..).zip(&frame.state.servers) {
         shown.nodes[usize::from(at)].status =
@@ -262,6 +263,7 @@ fn remark(state: &State, layout: &Layout, at: u8, note: Note) -> Tag {
 }
 
 /// A vote on its link: one that is given reaches the candidate, one that is refused ends halfway.
+/// A blind vote gets its badge when the “yes” has passed.
 fn ballot(
     frame: &Frame<'_, Failover>,
     layout: &Layout,
@@ -269,17 +271,21 @@ fn ballot(
     Vote { candidate, refusal }: Vote,
 ) -> Tag {
     let way = layout.link(voter, candidate);
+    let is_yes = |event: &Event| matches!(event, Event::Arrive { message: Message::Vote, .. });
     let (colour, texts, line) = match refusal {
         None if notes::is_blind(frame, candidate) => {
-            (Colour::Lost, ("blind vote", "✓"), arrow(way.clone()))
+            let has_passed = !frame.agenda.iter().any(|it| is_yes(&it.event));
+            (Colour::Lost, has_passed.then_some(("blind vote", "✓")), arrow(way.clone()))
         }
-        None => (Colour::Ok, ("✓ vote", "✓"), arrow(way.clone())),
-        Some(_) => (Colour::Ink, ("✕ no vote", "✕"), arrow(way.between(0.0, 0.5)).headless()),
+        None => (Colour::Ok, None, arrow(way.clone())),
+        Some(_) => (Colour::Ink, Some(("✕ no vote", "✕")), arrow(way.between(0.0, 0.5)).headless()),
     };
-    let has_words = layout.canvas.is_wide && layout.is_roomy();
-    let (text, width) = if has_words { (texts.0, 84.0) } else { (texts.1, 22.0) };
-    let mut middle = way.at(0.5).0;
-    middle.x = middle.x.max(width / 2.0 + 4.0);
-    let badge = Tile::new(text).colour(colour).fill(Fill::Solid);
-    tag!(g).child(line.colour(colour).thick()).child(badge.draw(Rect::around(middle, width, 22.0)))
+    let badge = texts.map(|(words, sign)| {
+        let has_words = layout.canvas.is_wide && layout.is_roomy();
+        let (text, width) = if has_words { (words, 84.0) } else { (sign, 22.0) };
+        let mut middle = way.at(0.5).0;
+        middle.x = middle.x.max(width / 2.0 + 4.0);
+        Tile::new(text).colour(colour).fill(Fill::Solid).draw(Rect::around(middle, width, 22.0))
+    });
+    tag!(g).child(line.colour(colour).thick()).maybe(badge)
 }

@@ -62,7 +62,7 @@ pub fn is_blind(frame: &Frame<'_, Failover>, candidate: u8) -> bool {
 
 /// The weightiest thing that is true of a server now.
 pub fn note(frame: &Frame<'_, Failover>, at: u8, vote: Option<Vote>) -> Option<Note> {
-    harm(frame, at).or_else(|| refusal(frame, at, vote?)).or_else(|| role(frame, at))
+    harm(frame, at).or_else(|| answer(frame, at, vote?)).or_else(|| role(frame, at))
 }
 
 /// An entry that is overwritten, lost, or acknowledged too early.
@@ -96,10 +96,17 @@ fn harm(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
     Some(Note { text, colour, about, lacking: state.leader().filter(|_| about == lost) })
 }
 
-fn refusal(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
+/// A vote, or why it was refused.
+fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
     let (state, candidate) = (frame.state, vote.candidate);
+    let Some(refusal) = vote.refusal else {
+        let colour = if is_blind(frame, candidate) { Colour::Lost } else { Colour::Ok };
+        let note =
+            Note { text: format!("voted for s{candidate}"), colour, about: None, lacking: None };
+        return state.server(at).is_connected.then_some(note);
+    };
     let (own, theirs) = (state.server(at).log, state.server(candidate).log);
-    let is_behind = vote.refusal?.contains("older");
+    let is_behind = refusal.contains("older");
     let about = is_behind.then_some(own).filter(|own| !state.writes.has(theirs, *own));
     let text = match about {
         Some(write) => format!("no vote for s{candidate}, which lacks {write}"),
@@ -130,8 +137,13 @@ fn role(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
         _ if news(frame).any(is_elected) => (format!("took over in term {}", it.term), Colour::Ok),
         _ => {
             let write = state.writes.back(it.log).next()?;
-            let text = format!("{} of {all} have {write}", copies(frame, write));
-            match state.writes.get(write).fate {
+            let (count, entry) = (copies(frame, write), state.writes.get(write));
+            let verb = if count == 1 { "has" } else { "have" };
+            let text = format!("{count} of {all} {verb} {write}");
+            match entry.fate {
+                Fate::Open if count >= needed && entry.term == it.term => {
+                    (text + ": waits for a reply", Colour::Soft)
+                }
                 Fate::Open => (text, Colour::Soft),
                 _ => (text + ": saved", Colour::Ok),
             }
@@ -149,7 +161,7 @@ fn copies(frame: &Frame<'_, Failover>, write: Write) -> usize {
 mod tests {
     use super::*;
     use kernel::{Run, World};
-    use lab_kit::guide::Go::Said;
+    use lab_kit::guide::{Go::Said, Stop};
     use lab_kit::testing::Driver;
 
     const LAB: Driver<Failover> = Driver::NEW;
@@ -165,6 +177,19 @@ mod tests {
         assert_eq!(said(&run, 2).unwrap(), "no vote for s3, which lacks A");
         let run = LAB.play("blind-vote&mistake=none", &[Said("s2 timed out")]);
         assert_eq!(said(&run, 2).unwrap(), "has 1 of the 2 votes that it needs");
+    }
+
+    #[test]
+    fn the_story_saves_a_write_that_one_follower_still_lacks() {
+        let entry = lab_kit::testing::entry::<Failover>();
+        let (run, _) = Stop::reach(entry, &entry.guide.story[..1]).unwrap();
+        assert_eq!(said(&run, 1).unwrap(), "2 of 3 have B: saved");
+    }
+
+    #[test]
+    fn a_write_that_a_majority_has_waits_only_for_a_reply() {
+        let run = LAB.play("steady", &[Said("s2 copied")]);
+        assert_eq!(said(&run, 1).unwrap(), "2 of 3 have A: waits for a reply");
     }
 
     #[test]

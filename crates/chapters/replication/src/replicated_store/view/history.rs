@@ -43,10 +43,24 @@ fn lead(version: &Version, other: &Version) -> Option<Node> {
     (0..6).find(|at| version.clock[*at] > other.clock[*at]).map(|at| Node(at as u8))
 }
 
-/// A version's cart. Where there is room, its letters stand apart, so that they read as items and not as a word.
+/// A text with commas between the letters of each cart, so that they read as items and not as a word.
+pub fn listed(text: &str, comma: &str) -> String {
+    let mut list = String::new();
+    for letter in text.chars() {
+        if letter.is_ascii_uppercase() && list.ends_with(|last: char| last.is_ascii_uppercase()) {
+            list += comma;
+        }
+        list.push(letter);
+    }
+    list
+}
+
+/// A version's cart, as a list where a tile of this width has room for one.
 pub fn items(version: &Version, width: f64) -> String {
-    let letters: Vec<_> = version.cart.to_string().chars().map(String::from).collect();
-    letters.join(if width >= 120.0 { " " } else { "" })
+    let cart = version.cart.to_string();
+    let texts: [&str; 3] = [&listed(&cart, ", "), &listed(&cart, ","), &cart];
+    let size = if width >= 120.0 { Size::Large } else { Size::Small };
+    size.fitting(&texts, width - 4.0).unwrap_or(&cart).to_owned()
 }
 
 /// A version's clock. Where names have no room, it is the counts alone, in the order of the servers.
@@ -102,8 +116,7 @@ pub fn draw(frame: &Frame<'_, ReplicatedStore>, canvas: Canvas, area: Rect) -> T
         let rival = rival.filter(|_| is_head(&nth) && it.generation == last && last < 2);
         let why = rival.and_then(|other| {
             let (other, at) = (&all[other].version, rect.at(1.0, 0.5).moved(10.0, -8.0));
-            let text =
-                format!("has a write at {} that {} lacks", lead(&it.version, other)?, other.cart);
+            let text = format!("has a write at {} that the other lacks", lead(&it.version, other)?);
             let words = label(at, text).start().bold().colour(colour).within(rect.width - 20.0, 2);
             (canvas.is_wide && rect.height > 40.0).then_some(words)
         });
@@ -146,6 +159,11 @@ fn verdict(
 mod tests {
     use super::*;
     use crate::replicated_store::version::Cart;
+
+    #[test]
+    fn only_the_letters_of_a_cart_get_commas() {
+        assert_eq!(listed("CART + CARM for s2", ","), "C,A,R,T + C,A,R,M for s2");
+    }
 
     #[test]
     fn a_merge_descends_from_both_sides_of_a_fork() {

@@ -150,6 +150,9 @@ fn shown(frame: &Frame<'_, ReplicatedStore>) -> Shown {
     let Frame { model: store, state, .. } = *frame;
     let mut shown = Shown::of(frame);
     shown.timers.retain(|timer| timer.node != CLIENT);
+    for message in &mut shown.messages {
+        message.text = history::listed(&message.text, ",");
+    }
     let (first, last) = (u8::from(store.coordinator != Coordinator::Client), shown.nodes.len());
     let pairs = (first..last as u8).flat_map(|b| (first..b).map(move |a| (a, b)));
     shown.wired(pairs.filter(|(a, b)| !store.is_cut(state, Node(*a), Node(*b))))
@@ -242,7 +245,7 @@ fn server<'a>(store: &ReplicatedStore, state: &'a State, at: Node) -> Holding<'a
         None if copy.0.is_empty() => (Colour::Soft, "empty".to_owned()),
         None => (Colour::Ok, "up to date".to_owned()),
     };
-    Holding { versions: &copy.0, colour, status }
+    Holding { versions: &copy.0, colour, status: history::listed(&status, ",") }
 }
 
 /// A node: its icon, its name, its versions one below the other, and how it stands.
