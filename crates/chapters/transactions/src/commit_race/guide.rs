@@ -3,7 +3,7 @@
 use super::laws::{SAGA_IS_WHOLE, SAGA_UNDOES, THREE_IS_WHOLE, TWO_IS_WHOLE};
 use super::lesson;
 use lab_kit::guide::Evidence::{Counted, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{self, Clock, Do, From, Judged, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -19,9 +19,12 @@ const TWO: Look = Look::Part(".lane:nth-child(1)");
 const THREE: Look = Look::Part(".lane:nth-child(2)");
 const SAGA: Look = Look::Part(".lane:nth-child(3)");
 
+/// The lanes grow along a time axis, at the same even speed in each stop.
+const EVENLY: Go = Clock(0.05);
+
 const STORY: &[Stop] = &[
     Stop::new(
-        &[From(one_order!()), Said("3PC*has committed"), Said("3PC*has committed")],
+        &[From(one_order!()), EVENLY, Said("3PC*has committed"), Said("3PC*has committed")],
         Look::Stage,
         "Three shops get the same order. Two-phase and three-phase commit lock dish and rider until \
          all agree. The saga takes one after the other.",
@@ -33,7 +36,7 @@ const STORY: &[Stop] = &[
          14, and three-phase commit 18.",
     ),
     Stop::new(
-        &[From(one_order!("riders=0")), Said("2PC: Coordinator decides"), Skip, Rest],
+        &[From(one_order!("riders=0")), EVENLY, Rest],
         SAGA,
         "You want no order to be seen half done? Locks win. No rider is free here. Only the saga \
          takes a dish, and must put it back.",
@@ -44,6 +47,7 @@ const STORY: &[Stop] = &[
             Said("3PC: Delivery*votes yes"),
             Skip,
             Do("crash 0"),
+            EVENLY,
             Said("2PC: Delivery*is in doubt"),
         ],
         TWO,
@@ -51,7 +55,7 @@ const STORY: &[Stop] = &[
          the services are in doubt, and their locks stay held.",
     ),
     Stop::new(
-        &[Said("3PC*becomes the backup"), Skip, Said("3PC: Delivery*has aborted")],
+        &[EVENLY, Said("3PC: Delivery*has aborted")],
         THREE,
         "You want a decision without the coordinator? Three-phase commit wins. Its services agree \
          to abort, and release their locks.",
@@ -63,6 +67,7 @@ const STORY: &[Stop] = &[
             Do("isolate 2"),
             Said("3PC: Coordinator decides"),
             Skip,
+            EVENLY,
             Judged(THREE_IS_WHOLE),
         ],
         Look::Law(THREE_IS_WHOLE),
@@ -70,7 +75,7 @@ const STORY: &[Stop] = &[
          crash. One side commits, and the other aborts.",
     ),
     Stop::new(
-        &[Do("rejoin 2"), Said("2PC: Delivery*has committed")],
+        &[Do("rejoin 2"), EVENLY, Said("2PC: Delivery*has committed")],
         TWO,
         "You want locks and agreement on any network? Two-phase commit wins. Its service has \
          waited, and commits when the link is healed.",

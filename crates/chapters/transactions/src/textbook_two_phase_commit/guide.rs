@@ -14,20 +14,20 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(TWO), Do("prepare:1"), Do("prepare:2")],
         Look::Stage,
-        "Two databases, the resource managers, must both commit or both abort. First each one \
-         prepares: it votes for the commit with a message.",
+        "This is two-phase commit as it is specified in the language TLA+. The two services are \
+         called resource managers. Each prepares: it votes yes with a message.",
     ),
     Stop::new(
         &[Do("hear:1"), Do("hear:2"), Do("tm-commit")],
         Look::Stage,
-        "The transaction manager decides for both. It has one rule: it may commit only after every \
-         manager has said “prepared”.",
+        "The coordinator is called the transaction manager. It has one rule: it may commit only \
+         after it has received “prepared” from every manager.",
     ),
     Stop::new(
         &[Do("commit:1"), Do("commit:2")],
         Look::Law(CONSISTENT),
-        "Both managers receive the decision and commit. These are the two phases. The lab follows their \
-         specification in the language TLA+.",
+        "Both managers receive the decision and commit. The specification has no clocks and no \
+         disks, only states and the steps between them.",
     ),
     Stop::new(
         &[

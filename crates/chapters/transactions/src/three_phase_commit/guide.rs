@@ -36,7 +36,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("all-uncertain"), Said("yes to order 1 arrived"), Skip, Rest],
         Look::Stage,
-        "Now the crash comes before any pre-commit. Both services are uncertain, so no server can \
+        "Now the crash comes before a pre-commit is sent. Both services are uncertain, so no server can \
          have committed. They abort and release their locks.",
     ),
     Stop::new(

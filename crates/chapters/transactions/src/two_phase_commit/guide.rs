@@ -3,7 +3,7 @@
 use super::laws::{ALL_AGREE, BLOCKED, COMMITTED, DECISIONS_STAY, EVERY_YES, NO_LOCK_STAYS};
 use super::lesson;
 use lab_kit::guide::Evidence::{self, Seen};
-use lab_kit::guide::Go::{Do, From, Judged, Lose, Rest, Said, Skip, Tab};
+use lab_kit::guide::Go::{Clock, Do, From, Judged, Lose, Rest, Said, Skip, Tab};
 use lab_kit::guide::{
     Challenge, Goal, Guess, Guide, Look, Play, Scenario, Shield, Stop, Task, Work,
 };
@@ -35,10 +35,10 @@ const STORY: &[Stop] = &[
          on disk. Then it votes yes, which is a promise.",
     ),
     Stop::new(
-        &[Said("has committed"), Said("has committed"), Rest],
+        &[Said("Coordinator has*commit” on disk"), Clock(0.035), Rest],
         Look::Stage,
-        "Phase two: all voted yes, so the coordinator writes “commit” to its log. That one write \
-         decides. Both services receive it and do their part.",
+        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That \
+         one write decides. Then both services do their part.",
     ),
     Stop::new(
         &[
@@ -54,7 +54,7 @@ const STORY: &[Stop] = &[
     ),
     Stop::new(
         &[
-            From(ONE_ORDER),
+            From("one-order&refusals=0&patience=600"),
             Said("votes yes"),
             Said("votes yes"),
             Skip,
@@ -70,7 +70,7 @@ const STORY: &[Stop] = &[
         &[Do("restart 0"), Rest],
         Look::Law(ALL_AGREE),
         "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both \
-         services release their locks. They waited, but they agree.",
+         services release their locks. The customer asks again, and is refused.",
     ),
 ];
 

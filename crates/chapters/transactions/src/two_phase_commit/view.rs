@@ -77,6 +77,9 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
     if let Some(deal) = desk(state).and_then(|desk| desk.deal(order)) {
         let (heard, all) = (deal.heard.len(), rules.shop.services);
         match deal.phase {
+            Phase::Working if board.is_uncoordinated => {
+                board.parts[0].status.1 = "asks each service".to_owned();
+            }
             Phase::Working => board.parts[0].status.1 = "asks for the locks".to_owned(),
             Phase::Voting => board.parts[0].status.1 = format!("has {heard} of {all} votes"),
             _ => {}

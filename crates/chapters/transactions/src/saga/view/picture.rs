@@ -86,6 +86,8 @@ impl Layout {
         let mut sheets = vec![self.coordinator];
         sheets.extend((0..self.services).map(|nth| sheet(self.icon(nth))));
         sheets.extend([sheet(self.customer), self.ticket, Rect::new(0.0, y, width, height - y)]);
+        // Messages keep clear of the customers' name.
+        sheets.push(Rect::around(self.customer.at(0.5, 0.0).moved(0.0, -11.0), 84.0, 16.0));
         let mut places = Places::new((width, height), is_wide, sheets);
         places.routes = shown.links.iter().map(|it| (it.a, it.b, self.way(it.a, it.b))).collect();
         places

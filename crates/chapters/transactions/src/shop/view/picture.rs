@@ -3,7 +3,7 @@
 use super::board::{Board, Part, Record, colour, colour_of, is_up};
 use super::layout::Layout;
 use super::parts::{ground, name, rack, remark, status, ticket, timer_names, verdict};
-use super::shown::{Carries, Link, Server, Shown, Wait};
+use super::shown::{Carries, Link, Message, Server, Shown, Wait};
 use super::stage::over;
 use super::things::{self, Marks};
 use crate::cluster::Node;
@@ -31,9 +31,14 @@ const LONG: Span = Span::millis(250);
 pub(crate) fn draw(board: &Board, shown: Shown, scene: &Scene) -> Html {
     let layout = Layout::of(&shown, Canvas::of(scene.width));
     let (servers, mut places) = (servers(board, &shown, &layout), layout.places(&shown));
-    // Messages keep clear of what services say.
+    // Messages keep clear of what services say and think.
     let said = |(node, _): &(Node, Rect)| bubble(board, &shown, &layout, *node);
     places.sheets.extend(layout.columns.iter().filter_map(said).map(|(rect, ..)| rect));
+    let thinks = |(node, column): &(Node, Rect)| {
+        suspicion(&board.parts[usize::from(*node)])?;
+        thought_area(&layout, *node, *column)
+    };
+    places.sheets.extend(layout.columns.iter().filter_map(thinks));
     let has_room = |node: usize| node == 0 || suspicion(&board.parts[node]).is_none();
     let servers = servers.child(timer_names(&shown, &places, layout.canvas, &has_room));
     over(servers, shown, places, scene)
@@ -62,7 +67,10 @@ pub(super) fn servers(board: &Board, shown: &Shown, layout: &Layout) -> Tag {
         .filter(|wait| wait.is_in_doubt && wait.on == COORDINATOR && is_long(wait));
     let wait = |wait: &Wait| {
         let link = shown.links.iter().find(|link| (link.a, link.b) == (wait.on, wait.from))?;
-        Some(waiting(layout.way(link).reversed().between(0.04, 0.94), wait.is_vain))
+        let line = waiting(layout.way(link).reversed().between(0.04, 0.94), wait.is_vain);
+        let (words, colour) =
+            if wait.is_vain { ("waits in vain", Colour::Lost) } else { ("waits", Colour::Wait) };
+        Some(tag!(g).child(line).maybe(caption(shown, layout, link, words, colour)))
     };
     ground(canvas)
         .child(phases(board, layout))
@@ -87,15 +95,31 @@ fn handed_on(board: &Board, shown: &Shown, layout: &Layout, link: &Link) -> Opti
     };
     let has_followed = matches!(to.vote, Some((Colour::Ok, _))) && to.outcome == from.outcome;
     let outcome = to.outcome.filter(|_| leads && has_followed && link.is_open())?;
-    let (way, colour) = (layout.way(link), colour_of(outcome));
-    let (middle, (x, _)) = way.at(0.55);
-    let words = label(
-        middle.moved(if link.a == COORDINATOR { 26.0 * x } else { -40.0 }, -14.0),
-        outcome.word(),
-    );
-    let has_room = layout.columns[0].1.width > 300.0 && shown.messages.is_empty();
-    let words = has_room.then(|| words.bold().colour(colour));
-    Some(tag!(g).child(arrow(way).thick().colour(colour)).maybe(words))
+    let colour = colour_of(outcome);
+    let words = caption(shown, layout, link, outcome.word(), colour);
+    Some(tag!(g).child(arrow(layout.way(link)).thick().colour(colour)).maybe(words))
+}
+
+/// Words beside an arrow on a link, where there is room. They give way to a message that passes, and to a cut.
+fn caption(
+    shown: &Shown,
+    layout: &Layout,
+    link: &Link,
+    words: &str,
+    colour: Colour,
+) -> Option<Label> {
+    let passes = |it: &Message| {
+        let part = if it.from == link.a { it.part } else { 1.0 - it.part };
+        (it.from.min(it.to), it.from.max(it.to)) == (link.a, link.b) && part < 0.95
+    };
+    let (middle, (x, _)) = layout.way(link).at(0.55);
+    let words = match link.a {
+        COORDINATOR if x < 0.0 => label(middle.moved(-4.0, -12.0), words).end(),
+        COORDINATOR => label(middle.moved(4.0, -12.0), words).start(),
+        _ => label(middle.moved(-40.0, -14.0), words),
+    };
+    let is_free = link.is_open() && !shown.messages.iter().any(passes);
+    (is_free && layout.columns[0].1.width > 300.0).then(|| words.bold().colour(colour))
 }
 
 /// An arrow to the server that is waited for.
@@ -114,12 +138,14 @@ fn phases(board: &Board, layout: &Layout) -> Tag {
     let one = |nth: usize| {
         let (word, colour) = match (board.phases.get(nth), decision) {
             (Some(word), _) => (*word, if nth == 0 { Colour::Lock } else { colour(word) }),
-            (None, Some(_)) if board.is_split => ("split", Colour::Lost),
+            (None, Some(_)) if board.is_split => {
+                (layout.canvas.pick("Servers disagree", "disagree"), Colour::Lost)
+            }
             (None, Some(outcome)) => (outcome.word(), colour_of(outcome)),
             (None, None) => ("decide", Colour::Soft),
         };
         let words = match nth {
-            0 => word.to_owned(),
+            _ if nth == 0 || nth == last && board.is_split => word.to_owned(),
             _ => format!("{}{nth}: {word}", layout.canvas.pick("Phase ", "")),
         };
         let (colour, fill) = match present {
@@ -189,7 +215,7 @@ fn service(board: &Board, shown: &Shown, layout: &Layout, node: Node, column: Re
         .child(rack(server, place.centre(), place.width, status.0))
         .child(tag!(g, class: "status").maybe(said))
         .maybe(bubble(board, shown, layout, node).map(speech))
-        .maybe(thought(part, place, column).filter(|_| canvas.is_wide && column.width >= 200.0))
+        .maybe(thought(part, layout, node, column))
         .child(things::shelf(things::service(node), &server.shelves, marks, things))
         .child(log(part, server, slots, records.inset(spare.max(canvas.pick(5.0, 1.0)), 0.0)))
 }
@@ -223,13 +249,20 @@ fn suspicion(part: &Part) -> Option<String> {
     Some(["thinks ", who, " crashed"].concat())
 }
 
-/// A service's suspicion, at its right.
-fn thought(part: &Part, icon: Rect, column: Rect) -> Option<Label> {
-    let room = column.right() - icon.right() - 22.0;
-    let at = Place::new(column.right() - room / 2.0, icon.y + 6.0);
+/// The room for a service's suspicion, at its right.
+fn thought_area(layout: &Layout, node: Node, column: Rect) -> Option<Rect> {
+    let icon = layout.icons[usize::from(node)];
+    let x = icon.right() + 22.0;
+    let area = Rect::new(x, icon.y - 2.0, column.right() - x, icon.height + 2.0);
+    (layout.canvas.is_wide && column.width >= 200.0).then_some(area)
+}
+
+fn thought(part: &Part, layout: &Layout, node: Node, column: Rect) -> Option<Label> {
+    let area = thought_area(layout, node, column)?;
+    let at = area.at(0.5, 0.0).moved(0.0, 8.0);
     let size = if column.width > 300.0 { Size::Normal } else { Size::Small };
     let words = label(at, suspicion(part)?).size(size).bold().colour(Colour::Lost);
-    Some(words.within(room + 6.0, 3).halo())
+    Some(words.within(area.width + 6.0, 3).halo())
 }
 
 /// What a service says, at its left: its vote, or that it takes over from a coordinator that it cannot reach.
