@@ -68,9 +68,8 @@ pub(super) fn servers(board: &Board, shown: &Shown, layout: &Layout) -> Tag {
     let wait = |wait: &Wait| {
         let link = shown.links.iter().find(|link| (link.a, link.b) == (wait.on, wait.from))?;
         let line = waiting(layout.way(link).reversed().between(0.04, 0.94), wait.is_vain);
-        let (words, colour) =
-            if wait.is_vain { ("waits in vain", Colour::Lost) } else { ("waits", Colour::Wait) };
-        Some(tag!(g).child(line).maybe(caption(shown, layout, link, words, colour)))
+        let colour = if wait.is_vain { Colour::Lost } else { Colour::Wait };
+        Some(tag!(g).child(line).maybe(caption(shown, layout, link, "waits", colour)))
     };
     ground(canvas)
         .child(phases(board, layout))
