@@ -28,7 +28,7 @@ fn draw((): ()) -> Html {
         _ => ("Prepare for an interview", plan::plan()),
     };
     gloo::utils::document().set_title(&[title, " · Faultline"].concat());
-    let main = tag!(main, class: "way", id: "main").child(tag!(h1).text(title)).child(content);
+    let main = tag!(main, class: "way-in", id: "main").child(tag!(h1).text(title)).child(content);
     tag!(div).key(title).child(masthead(None, vec![])).child(main).into()
 }
 

@@ -56,7 +56,7 @@ function enlarge(card, hasWords) {
   words.append(
     document.querySelector(".brand").cloneNode(true),
     part(card.querySelector(":scope > b").textContent, "margin: 56px 0 24px; font-size: 40px; font-weight: 650"),
-    part(card.querySelector(":scope > span").textContent, "color: var(--soft); font-size: 23px"),
+    part(card.querySelector(":scope > span").firstChild.textContent, "color: var(--soft); font-size: 23px"),
   );
   const picture = card.querySelector(".thumb").cloneNode(true);
   picture.style = "flex: 1; aspect-ratio: auto; border: 0; border-radius: 0";
