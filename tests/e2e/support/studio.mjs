@@ -5,7 +5,7 @@ const TICK_MS = 50;
 // A stop that has not ended by then is filmed no further.
 const FILM_MS_MAX = 60_000;
 // Transitions go on for so long after a stop's last step.
-const SETTLE_MS = 1000;
+const SETTLE_MS = 1600;
 
 // Runs in the page: its frames and its CSS transitions go on only in `nextFrame`.
 function takeOverTime() {

@@ -16,6 +16,7 @@ pub struct History {
 
 /// A message or a decision. `origin` is that of the secret in a request for the album.
 #[derive(Clone, Copy, Debug)]
+#[cfg_attr(not(feature = "view"), expect(dead_code, reason = "the picture reads it"))]
 pub enum Line {
     /// A message, and whether Photos has answered it with the album.
     Sent { cause: Person, message: Message, origin: Option<Origin>, is_served: bool },

@@ -1,7 +1,8 @@
 //! What has just happened, and how the run stands.
 
 use super::sheet::Sheet;
-use crate::live_migration::names::{Side, capital};
+use crate::live_migration::migration::{Progress, Stage};
+use crate::live_migration::names::{Side, Step, capital};
 use crate::live_migration::words::Fact;
 use kernel::{Span, Tone};
 use lab_kit::measure::numbers::stopwatch;
@@ -46,6 +47,12 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
             Colour::Soft,
             capital(&format!("{value} waited {} for its acknowledgement", stopwatch(seconds))),
         ));
+    }
+    if state.writes.iter().any(|write| write.stage == Stage::Held) {
+        return Some((Colour::Soft, "The switch waits for the last changes".to_owned()));
+    }
+    if state.is(Step::RemoveProxy, Progress::Done) && !sheet.frame.agenda.is_empty() {
+        return Some((Colour::Ok, "Moved, and no write is lost".to_owned()));
     }
     let outcome = match state.table(Side::Old) == state.table(Side::New) {
         _ if state.is_old_removed => (Tone::Plain, "The end: only the new database is left"),

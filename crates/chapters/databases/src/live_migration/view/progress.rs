@@ -17,7 +17,7 @@ const NAMES: [&str; 7] =
 pub fn draw(sheet: &Sheet) -> Tag {
     let (lab, layout) = (sheet.lab, &sheet.layout);
     let title = match (lab.plan, sheet.topic) {
-        (Plan::Cqrs, _) => "CQRS: a table for writes, a ready-made page for reads".to_owned(),
+        (Plan::Cqrs, _) => "CQRS never switches: a table for writes, a page for reads".to_owned(),
         (Plan::Strangler, _) => {
             format!("Strangler fig: {} %, routed by {}", lab.share, lab.routing.name())
         }

@@ -40,16 +40,18 @@ fn panel(canvas: Canvas, area: Rect, cpus: u8, curves: &Curves) -> Tag {
     let tick =
         |nth: usize| label(plot.at(nth, 0).moved(0.0, 11.0), AT_ONCE[nth].to_string()).note();
     let (cause, place) = match (cpus, RESTARTS) {
-        (0, _) => (format!("At 200, {WAITED} % wait for a lock."), rect.at(0.05, 0.06)),
+        (0, _) => (format!("With locks, {WAITED} % wait at 200."), rect.at(0.05, 0.06)),
         (_, [locks, optimistic]) => (
-            format!("Restarts per 100 commits at 25: locks {locks}, optimistic {optimistic}."),
+            format!(
+                "Restarts waste the CPU. At 25, optimistic has {optimistic} per 100 commits, locks {locks}."
+            ),
             rect.at(0.05, 0.72),
         ),
     };
     let cause = label(place, cause).size(canvas.pick(Size::Normal, Size::Small)).start();
     let top = peak(&curves[best]) / 10 / 5 * 5;
     tag!(g)
-        .child(cause.within(rect.width * if cpus == 0 { 0.6 } else { 0.95 }, 3))
+        .child(cause.within(rect.width * if cpus == 0 { 0.6 } else { 0.95 }, 4))
         .child(label(plot.at(0, top * 10).moved(-5.0, 0.0), top.to_string()).note().end())
         .child(head.size(canvas.pick(Size::Large, Size::Normal)))
         .child(verdict.size(canvas.pick(Size::Normal, Size::Small)))

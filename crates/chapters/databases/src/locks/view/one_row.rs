@@ -24,7 +24,7 @@ pub fn draw(settings: &Settings, state: &State, canvas: Canvas) -> Tag {
         let is_granted = requests.iter().find(|it| it.owner == who).map(|it| it.is_granted);
         let is_write = settings.plan_of_round(state.round, who, 0)[0].is_write();
         let (x, words, tone) = match is_granted {
-            None => (side * 1.3, ["wants to read", "wants to write"], Colour::Soft),
+            None => (side * 1.8, ["wants to read", "wants to write"], Colour::Soft),
             Some(true) => (inside.at(0.2, 0.0).x, ["reads", "writes"], Colour::Ink),
             Some(false) => (
                 fence.x - canvas.pick(110.0, 70.0),

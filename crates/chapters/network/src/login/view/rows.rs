@@ -106,10 +106,14 @@ impl Reader<'_> {
         let state = |owner: Option<Person>| secret(STATE, owner.filter(|_| self.shows_state));
         let say = |text: &str| Some(words(text, Soft));
         let how = match message {
-            Message::Phish(_) | Message::Lure(_) => say("link"),
+            Message::Phish(_) => say("link"),
+            Message::Lure(_) => say("link into her account"),
             Message::Redirect(_) | Message::Respond(_) => say("redirect"),
             Message::Authorize { user, .. } => secret(PASSWORD, Some(user)),
             Message::AskToken { with_password: true, .. } => secret(PASSWORD, Some(Alice)),
+            Message::AskToken { audience: Audience::Forum, .. } => {
+                say("logged in already: forum token?")
+            }
             Message::Grant { outcome: Ok(owner), .. } => secret(TOKEN, Some(owner)),
             Message::Grant { .. } | Message::Page { outcome: Err(_), .. } => {
                 Some(words("✕ refused", Lost))
@@ -221,7 +225,8 @@ impl Reader<'_> {
             }
             Err(why) => (Lost, refused(why)),
             _ if self.shows_state => {
-                (Colour::Ok, vec![state(browser), words("fits her own login ✓", Colour::Ok)])
+                let colour = if browser == Alice { Colour::Ok } else { Wait };
+                (colour, vec![state(browser), words("fits the login she began", colour)])
             }
             _ if !self.lab.state => (Wait, vec![words("no state is checked", Wait)]),
             _ if browser == Mallory && self.lab.has_pkce() => {

@@ -67,9 +67,9 @@ pub fn headline(shown: &Shown, focus: Focus) -> (String, Colour) {
         (Some((id, earlier)), _) => {
             (format!("{} was made after {}, but is smaller", id.id, earlier.id), Colour::Wait)
         }
-        _ if is_behind => ("The clock is behind the last id: no new ids".to_owned(), Colour::Lost),
+        _ if is_behind => ("Clock behind the last id: ids could repeat".to_owned(), Colour::Lost),
         (_, Some(callout)) if callout.colour == Colour::Ok => {
-            ("The clock is past the last id: new ids again".to_owned(), Colour::Ok)
+            ("Clock past the last id: no id can repeat".to_owned(), Colour::Ok)
         }
         _ => (String::new(), Colour::Ink),
     }

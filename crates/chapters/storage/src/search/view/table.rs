@@ -317,6 +317,9 @@ fn notes(sight: &Sight<'_>) -> Vec<(Colour, String)> {
         (_, Some(Fact::Refreshed { .. }), None) => {
             Some(format!("a refresh makes a segment of {}", named(&refreshed)))
         }
+        (.., Some(arrival)) if sight.model.settings.is_buffered() => {
+            Some(format!("segments never change: text {} is buffered", arrival.id))
+        }
         (.., Some(arrival)) => {
             let lists = arrival
                 .terms

@@ -209,12 +209,12 @@ fn notes(reading: &Reading<'_>, layout: &Layout, part: Part, foot: Place) -> Vec
         Part::Server
             if design.queues == 0 && design.has_writes() && design.job_work() > Span::ZERO =>
         {
-            Some(format!("with {} jobs", duration(design.job_work().as_secs_f64())))
+            Some(format!("+{} a write", duration(design.job_work().as_secs_f64())))
         }
         Part::Database if design.replicas > 0 && design.shards > 1 => {
             Some(format!("{} shards, {} copies", design.shards, design.copies()))
         }
-        Part::Database if design.shards > 1 => Some(counted(design.shards, "shard")),
+        Part::Database if design.shards > 1 => Some(format!("split in {} shards", design.shards)),
         _ => None,
     };
     let news = match [Status::Dead, Status::Starting].map(|status| reading.count(part, status)) {

@@ -74,7 +74,7 @@ pub enum Activity {
     Idle,
     /// With the part of the work that is done.
     Working(Receipt, f64),
-    Deleting(Message),
+    Deleting,
     /// With the word for its end, and the message that it had then.
     Down(&'static str, Option<Message>),
 }

@@ -196,7 +196,7 @@ fn desk(frame: &Frame<'_, MessageQueue>, worker: u8, state: &Worker) -> Desk {
     let activity = match *state {
         Worker::Idle => Activity::Idle,
         Worker::Down => Activity::Down("crashed", last_held(frame, worker)),
-        Worker::Deleting { receipt } => Activity::Deleting(receipt.message),
+        Worker::Deleting { .. } => Activity::Deleting,
         Worker::Working { receipt, .. } => {
             let finish = frame.agenda.iter().find(|it| it.event == Event::Finish { worker });
             Activity::Working(receipt, finish.map_or(1.0, |booked| frame.progress(booked)))
