@@ -85,7 +85,11 @@ pub fn bar(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Ht
         (Some(task), _) => ("task", of_task(lab, task, is_embed)),
         (None, Mode::Free) => ("free", of_run(lab, shown, is_embed, on)),
         (None, Mode::Story(nth)) if nth == guide.story.len() => ("end", of_end(lab, is_embed, on)),
-        (None, Mode::Story(nth)) => ("story", of_story(lab, nth, shown, &Explainer::of_lab())),
+        (None, Mode::Story(nth)) => {
+            let mut parts = of_story(lab, nth, shown, &Explainer::of_lab());
+            parts.exits.extend(is_embed.then(|| ask("Watch again", Ask::Again)));
+            ("story", parts)
+        }
         (None, mode) => ("try", of_try(lab, mode, shown)),
     };
     layout(lab, shown, (kind, parts), is_embed, on)
@@ -129,9 +133,9 @@ fn layout(
     let title = tag!(h2, hidden: parts.title.is_empty())
         .child(tag!(span, "aria-hidden": "true").text(dots))
         .text(parts.title);
+    let has_playback = kind == "story";
     // A frame has the whole player.
-    let has_playback = kind == "story" && !is_embed;
-    let playback = has_playback.then(|| playback_button(shown.playback, on));
+    let playback = (has_playback && !is_embed).then(|| playback_button(shown.playback, on));
     let is_underway = matches!(shown.playback, Playback::Playing | Playback::Paused);
     tag!(div, class: "guide", role: "group", "aria-label": "Guide", "data-kind": kind, "data-look": look,
         "data-underway": has_playback && is_underway, "data-by-events": shown.caption.is_by_events,

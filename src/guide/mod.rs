@@ -165,7 +165,8 @@ impl Guide {
     /// Shows the way to the stop again, without the time to read. A user with reduced motion has asked for it.
     pub fn again(&mut self, session: &mut Session) {
         self.plays_on = false;
-        if self.is_in_story() && session.run().playhead().step == self.last {
+        if self.is_in_story() {
+            session.apply(Msg::SeekStep(self.last));
             let mut directions = self.directions.clone();
             directions.reading_ms = 0.0;
             session.replay(&directions);
@@ -404,11 +405,15 @@ impl Guide {
         if let Mode::Story(nth) = mode {
             self.reached = nth;
         }
-        let Ok((run, directions)) = Stop::reach_directed(self.entry, self.stops()) else {
+        let Ok((run, mut directions)) = Stop::reach_directed(self.entry, self.stops()) else {
             // Only a lab without a story has no way to a stop.
             self.leave();
             return session.follow("");
         };
+        if !self.is_in_story() {
+            // Only a story has the bar that explains a wait.
+            directions.reading_ms = 0.0;
+        }
         self.last = run.playhead().step;
         let is_end = matches!(mode, Mode::Story(_)) && !self.is_in_story();
         session.show(run, (!is_end).then_some(&directions));

@@ -57,7 +57,7 @@ impl LabPage {
         .text("Open in Faultline");
         let has_caption = options.has("caption") || !ctx.props().guide.is_empty();
         let task = self.show.guided.task.as_ref();
-        let scenery = tag!(div, class: "scenery")
+        let scenery = tag!(div, class: "scenery", style: self.walked(session))
             .maybe(has_caption.then(|| self.guide_bar(ctx)))
             .child(self.stage(ctx, session))
             .child(self.transport(ctx, session, options.has("break")));
@@ -93,14 +93,16 @@ impl LabPage {
         };
         // A new column starts at its top.
         let task = if self.show.guided.task.is_some() { " task" } else { "" };
-        // The guide is drawn only when its words change. Its bar fills by this.
-        let walked = (self.show.tab == Tab::Story)
-            .then(|| ["--walked:", &fixed(session.walked(), 3)].concat());
         Some(
-            tag!(div, class: "side", style: walked)
+            tag!(div, class: "side", style: self.walked(session))
                 .key([self.show.tab.key(), task].concat())
                 .children(parts),
         )
+    }
+
+    /// The style by which the bar of a stop fills. The guide itself is drawn only when its words change.
+    fn walked(&self, session: &Session) -> Option<String> {
+        self.guide.is_in_story().then(|| ["--walked:", &fixed(session.walked(), 3)].concat())
     }
 
     /// The parts of that on the tabs other than *Story*.

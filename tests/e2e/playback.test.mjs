@@ -51,6 +51,16 @@ test("with reduced motion a stop stands at its end, and plays only when that is 
   await close();
 });
 
+test("a story in a frame has the bar, and is watched again", async () => {
+  const { page, close } = await open(browser, { reducedMotion: "reduce", viewport: { width: 390, height: 844 } });
+  await openLab(page, site, "embed&story=3", LAB);
+  await page.getByRole("button", { name: "To the start" }).click();
+  await page.getByRole("button", { name: "Watch again" }).click();
+  await page.locator(".guide[data-underway] .story-progress").waitFor();
+  assert.ok((await walked(page)) < 1);
+  await close();
+});
+
 test("a film has the stop's sentence and different frames, at the same instants each time", async () => {
   const page = await openStudio(browser, site, { width: 1280, height: 800 });
   const [film, again] = [await filmStop(page, LAB, 3, 4), await filmStop(page, LAB, 3, 4)];
