@@ -4,20 +4,20 @@
     2, // snowflake
     2, // id-schemes
     2, // blog
-    2, // load-balancing
-    3, // retry-storm
+    3, // load-balancing
+    2, // retry-storm
     3, // cache-strategies
     2, // cdn
     3, // rate-limiter
     3, // message-queue
     3, // transport
     3, // websocket
-    2, // chat
+    3, // chat
     3, // login
     2, // threads
     2, // blocking-queue
     2, // index-pages
-    2, // bloom-filter
+    3, // bloom-filter
     2, // search
     2, // merkle
     2, // databases
@@ -30,9 +30,9 @@
     2, // textbook-two-phase-commit
     2, // three-phase-commit
     2, // saga
-    3, // commit-race
+    2, // commit-race
     2, // replicated-store
-    3, // failure-detector
+    2, // failure-detector
     2, // failover
     2, // one-seat
     2, // coordination
