@@ -45,7 +45,7 @@ fn panel(canvas: Canvas, area: Rect, cpus: u8, curves: &Curves) -> Tag {
             format!(
                 "Restarts waste the CPU. At 25, optimistic has {optimistic} per 100 commits, locks {locks}."
             ),
-            rect.at(0.05, 0.72),
+            rect.at(0.05, canvas.pick(0.72, 0.64)),
         ),
     };
     let cause = label(place, cause).size(canvas.pick(Size::Normal, Size::Small)).start();

@@ -107,7 +107,7 @@ impl Reader<'_> {
         let say = |text: &str| Some(words(text, Soft));
         let how = match message {
             Message::Phish(_) => say("link"),
-            Message::Lure(_) => say("link into her account"),
+            Message::Lure(_) => say("link into Mallory’s account"),
             Message::Redirect(_) | Message::Respond(_) => say("redirect"),
             Message::Authorize { user, .. } => secret(PASSWORD, Some(user)),
             Message::AskToken { with_password: true, .. } => secret(PASSWORD, Some(Alice)),
