@@ -97,7 +97,8 @@ test("the plan counts stories and briefs, and leads to the first that is not don
   await link(page, INTERVIEW).click();
   await link(page, "Go on: Load balancing").waitFor();
   await page.getByRole("link", { name: "A ticket sale" }).click();
-  await page.locator(".guide", { hasText: "Design a ticket sale" }).waitFor();
+  await page.locator(".guide", { hasText: /Guess first.*All orders update one row/ }).waitFor();
+  assert.match(page.url(), /task=ticket-sale/);
   assert.deepEqual(complaints, []);
   await close();
 });

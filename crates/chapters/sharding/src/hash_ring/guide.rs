@@ -67,8 +67,8 @@ const STORY: &[Stop] = &[
             Judged(STANDS_IN),
         ],
         RING,
-        "Back to one point each. Keep a second copy of each key, a replica, on the next shard \
-         clockwise. When s4 crashes, s2 answers with its copy of “amy”.",
+        "Back to one point each. Keep a second copy of each key, a replica, on the shard after \
+         its owner. When s4 crashes, s2 answers with its copy of “amy”.",
     ),
 ];
 

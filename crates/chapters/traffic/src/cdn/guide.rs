@@ -28,7 +28,7 @@ const STORY: &[Stop] = &[
         ],
         Look::Stage,
         "A CDN puts caches, its edges, near the visitors. Raj asks his edge for a picture. The edge \
-         has no copy: a miss. The trip to the origin server takes 273 ms.",
+         has no copy: a miss. With the trip to the origin, it takes 273 ms.",
     ),
     Stop::new(
         &[PACE, Do("ask 3 1"), Said("Mei gets*32 ms")],

@@ -63,7 +63,7 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price: the coordinator crashes after the votes. The services are in doubt: they may \
+        "The price: the coordinator crashes once both voted. The services are in doubt: they may \
          not decide alone. They are blocked, and both locks stay held.",
     ),
     Stop::new(
