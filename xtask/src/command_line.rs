@@ -153,7 +153,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
     while let Some(arg) = parser.next()? {
         match arg {
             Long("std-from") => std_from = parser.value()?.string()?.parse()?,
-            Long(flag @ ("tests" | "list" | "labs")) => flags.push(flag.to_owned()),
+            Long(flag @ ("tests" | "list" | "labs" | "phone")) => flags.push(flag.to_owned()),
             Long("help") | Short('h') => return Ok(Task::Help),
             Value(word) => words.push(word.string()?),
             other => return Err(other.unexpected().into()),
@@ -229,11 +229,19 @@ mod tests {
     }
 
     #[test]
+    fn a_film_gets_its_labs_and_its_width() {
+        let arguments = ["cdn:2", "chat", "--phone"].map(str::to_owned).to_vec();
+        let expected = Task::Film { arguments, std_from: StdFrom::default() };
+        assert_eq!(parsed("film cdn:2 --phone chat").unwrap(), expected);
+    }
+
+    #[test]
     fn what_is_no_command_is_an_error() {
         for line in [
             "serv",
             "serve twice",
             "film",
+            "build --phone",
             "serve --list",
             "test --quick",
             "build --labs",
