@@ -5,6 +5,7 @@
 
 mod aside;
 mod caption;
+mod message;
 mod notice;
 mod opening;
 mod pace;
@@ -15,6 +16,7 @@ mod walk;
 
 pub use aside::SetAside;
 pub use caption::Caption;
+pub use message::{Handling, Msg};
 pub use notice::{Notice, Weight};
 pub use opening::Outdated;
 pub use pace::{BY_EVENTS, Pacing, SPEEDS, speed_label};
@@ -38,93 +40,6 @@ const FRAME_MS_MAX: f64 = 100.0;
 const DELAY_FACTOR: u64 = 2;
 /// A delayed message comes at least this much later.
 const DELAY_LEAST: Span = Span::millis(10);
-
-/// What a person asks of a session.
-#[derive(Clone)]
-pub enum Msg {
-    /// Plays where it is paused, and pauses where it plays.
-    Toggle,
-    /// Plays the same run from its start.
-    Again,
-    /// Takes one step.
-    Step,
-    /// Goes back one step.
-    Back,
-    /// Goes to the start.
-    ToStart,
-    /// Goes to an instant; beyond what has been played it plays there as fast as it can.
-    Seek(Time),
-    /// Goes to a step that has been played.
-    SeekStep(u64),
-    /// Goes to the nearest mark before the playhead.
-    MarkBefore,
-    /// Goes to the nearest mark after the playhead.
-    MarkAfter,
-    /// Plays at another speed: an index among [`SPEEDS`], or [`BY_EVENTS`].
-    Speed(usize),
-    /// Plays slower.
-    Slower,
-    /// Plays faster.
-    Faster,
-    /// Gives a knob, by its index, a value.
-    Turn(usize, i64),
-    /// Starts again from another seed.
-    Reseed(u64),
-    /// Starts the preset again that was chosen last.
-    Reset,
-    /// Does an action, in the lab's text form.
-    Act(String),
-    /// Does a deed, by its index among the present offers.
-    Deed(Deed),
-    /// Does something with a booked event, by its booking number.
-    Event(u64, Handling),
-    /// Does what the lab has for its first sabotage.
-    Break,
-    /// Makes a ghost the present branch.
-    Revive(usize),
-    /// Forgets a ghost.
-    Dismiss(usize),
-    /// Starts a preset.
-    Preset(usize),
-    /// Uses data that a person loaded.
-    Load(Data),
-    /// Goes back to the lab's own data.
-    Unload,
-    /// Goes to the run of a link.
-    Follow(String),
-    /// Says at which address the release that made a link still stands.
-    Archived(String),
-    /// Watches a way that a search has found.
-    Watch(Watch),
-    /// Takes a notice away, by its number.
-    Hush(u64),
-    /// Asks something of the guide beside the session.
-    Guide(crate::guide::Ask),
-}
-
-impl Msg {
-    /// The message for a text from a lab's view: `key=value` of a knob, or else an action.
-    pub fn of_view(entry: &Entry, text: String) -> Msg {
-        let turn = text.split_once('=').and_then(|(key, value)| {
-            let nth = entry.knobs.iter().position(|knob| knob.key == key)?;
-            Some(Msg::Turn(nth, entry.knobs[nth].read(value).ok()?))
-        });
-        turn.unwrap_or(Msg::Act(text))
-    }
-}
-
-/// What may be done with a booked event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Handling {
-    /// It happens now.
-    Fire,
-    /// It is lost.
-    Drop,
-    /// It comes twice.
-    Copy,
-    /// It comes later.
-    Delay,
-}
 
 /// Which runs play without a press on *Play*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
