@@ -4,10 +4,14 @@ on:
   push:
     branches: [main]
   pull_request:
+  # A release waits for these tests.
+  workflow_call:
 
 permissions:
   contents: read
 
+# The group must differ from that of publish.yml, which calls this workflow. Each tag has its own
+# group, so a push to main cancels no release.
 concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: true
@@ -27,29 +31,21 @@ jobs:
         # Stages that share a build share a job.
         include:
           - job: lints
-            stages: tidy fmt javascript notices licences advisories clippy clippy-wasm32 doc api
+            stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc
           - job: native
-            stages: unit loom
+            stages: unit servers loom views
           - job: page
-            stages: browser pure-wasm install trunk
+            stages: browser pure-wasm trunk
           - job: site
             stages: size e2e
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           # The rule about golden traces compares with the history of the main branch.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
-        with:
-          node-version: 20
-      - name: Trust the checkout, and get micromamba for MySQL and the tools
-        run: |
-          git config --global --add safe.directory '*'
-          curl --fail --location --silent --show-error --output /usr/local/bin/micromamba \
-            https://github.com/mamba-org/micromamba-releases/releases/latest/download/micromamba-linux-64
-          chmod +x /usr/local/bin/micromamba
-      - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+      - uses: ./.github/actions/setup
+      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: |
             ~/.cache/faultline
