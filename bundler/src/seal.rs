@@ -155,12 +155,14 @@ mod tests {
 
     #[test]
     fn a_page_without_a_place_for_the_policy_is_an_error() {
-        assert!(seal("<head></head>", None).is_err());
+        let error = seal("<head></head>", None).unwrap_err().to_string();
+        assert!(error.starts_with(&format!("index.html has no {ANCHOR}")), "{error}");
     }
 
     #[test]
     fn a_script_without_an_end_is_an_error() {
-        assert!(seal(&format!("{ANCHOR}<script>let a = 1;"), None).is_err());
+        let error = seal(&format!("{ANCHOR}<script>let a = 1;"), None).unwrap_err();
+        assert_eq!(error.to_string(), "a page lacks a </script>");
     }
 
     #[test]
@@ -183,7 +185,8 @@ mod tests {
         for address in
             ["example.org", "/faultline/", "https://", "https://a/\"><script>", "ftp://a"]
         {
-            assert!(checked(address).is_err(), "{address}");
+            let error = checked(address).unwrap_err().to_string();
+            assert!(error.starts_with(&format!("{SITE_URL} is `{address}`; it takes")), "{error}");
         }
     }
 }

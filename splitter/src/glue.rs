@@ -83,6 +83,7 @@ mod tests {
 
     #[test]
     fn a_glue_without_an_import_is_an_error() {
-        assert!(with_loader("let wasm;\n", &needs()).is_err());
+        let error = with_loader("let wasm;\n", &needs()).unwrap_err().to_string();
+        assert!(error.starts_with("the glue does not import `./chunks.js`"), "{error}");
     }
 }

@@ -131,22 +131,30 @@ fn a_link_to_data_waits_for_them() {
 fn a_turned_knob_starts_again_and_a_refused_one_leaves_everything() {
     each_lab(|mut session| {
         play(&mut session, 3);
+        let mut taken = 0;
         for (nth, knob) in session.entry().knobs.iter().enumerate() {
             let (low, high) = knob.range.bounds();
             let seed = session.run().recipe().seed;
             let before = session.run().playhead();
             session.apply(Msg::Turn(nth, high + 1));
             assert_eq!(session.run().playhead(), before, "{} is refused beyond its end", knob.key);
-            let value = if session.run().recipe().knobs[nth] == low { low + 1 } else { low };
-            session.apply(Msg::Turn(nth, value));
+            let old = session.run().recipe().clone();
+            let mut new = old.clone();
+            new.knobs[nth] = if old.knobs[nth] == low { low + 1 } else { low };
+            session.apply(Msg::Turn(nth, new.knobs[nth]));
             let recipe = session.run().recipe();
-            if recipe.knobs[nth] == value {
-                assert_eq!(session.run().playhead().step, 0, "{}", knob.key);
-                assert_eq!(recipe.seed, seed);
-            }
+            let what = format!("{}: {}", session.entry().card.slug, knob.key);
+            // A model may refuse a value that does not go with its other knobs.
+            let is_taken = session.entry().machine(&new, None).is_ok();
+            let (expected, step) = if is_taken { (&new, 0) } else { (&old, before.step) };
+            assert_eq!((&recipe.knobs, recipe.seed), (&expected.knobs, seed), "{what}");
+            assert_eq!(session.run().playhead().step, step, "{what}");
+            taken += usize::from(is_taken);
             session.apply(Msg::Reset);
             assert!(session.reading().preset.is_some());
+            play(&mut session, 1);
         }
+        assert!(taken > 0, "{} takes no knob", session.entry().card.slug);
     });
 }
 

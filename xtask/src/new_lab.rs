@@ -123,9 +123,11 @@ mod tests {
 
     #[test]
     fn what_is_no_slug_is_refused() {
-        for slug in ["", "Hash-ring", "hash_ring", "-ring", "ring-", "a--b", "2pc", "loop", "é"] {
-            assert!(Names::of(slug).is_err(), "{slug}");
+        let error = |slug| Names::of(slug).unwrap_err().to_string();
+        for slug in ["", "Hash-ring", "hash_ring", "-ring", "ring-", "a--b", "2pc", "é"] {
+            assert!(error(slug).starts_with(&format!("`{slug}` cannot name a lab")), "{slug}");
         }
+        assert!(error("loop").starts_with("`loop` has a meaning in Rust"));
     }
 
     #[test]
@@ -138,7 +140,9 @@ mod tests {
 
     #[test]
     fn a_list_of_another_shape_is_an_error() {
-        assert!(listed("pub mod lab;\n", &Names::of("cdn").unwrap()).is_err());
+        let error = |root| listed(root, &Names::of("cdn").unwrap()).unwrap_err().to_string();
+        assert_eq!(error("pub mod lab;\n"), "the chapter has no `lab_kit::chapter!`");
+        assert_eq!(error("mod lab;\nlab_kit::chapter! {}\n"), "the chapter's list has no end");
     }
 
     #[test]

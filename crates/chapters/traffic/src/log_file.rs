@@ -142,6 +142,11 @@ mod tests {
     #[test]
     fn a_packed_file_that_ends_early_is_an_error() {
         let file = packed("a\nb\n");
-        assert!(requests(&file[..file.len() - 3], 1_000).is_err());
+        assert_eq!(requests(&file, 1_000).ok(), Some(2));
+        // The last eight bytes are the checksum and the length.
+        for lost in 1..=8 {
+            let error = requests(&file[..file.len() - lost], 1_000).unwrap_err();
+            assert!(error.to_string().contains("checksum"), "without {lost} bytes: {error}");
+        }
     }
 }

@@ -14,14 +14,15 @@ tests! {
 
 const SEEDS: u64 = 6;
 
-/// Designs that both labs can express, which together have every part.
-const DESIGNS: [&str; 6] = [
-    "test-system",
-    "users=5000000&balancers=0&cores=8&caches=0&seed=1",
-    "small&policy=random",
-    "small&policy=round-robin&replicas=1&hits=50",
-    "small&policy=random&queues=1&workers=2&job=20",
-    "small&policy=random&queues=2&queued-writes=on",
+/// Designs that both labs can express, which together have every part. Each has the widest margin that its means
+/// may have, as a share of the mean: with enough noise, any two means would agree. Queues vary most at a high load.
+const DESIGNS: [(&str, f64); 6] = [
+    ("test-system", 0.1),
+    ("users=5000000&balancers=0&cores=8&caches=0&seed=1", 0.02),
+    ("small&policy=random", 0.02),
+    ("small&policy=round-robin&replicas=1&hits=50", 0.02),
+    ("small&policy=random&queues=1&workers=2&job=20", 0.02),
+    ("small&policy=random&queues=2&queued-writes=on", 0.02),
 ];
 
 fn labs() -> (&'static Entry, &'static Entry) {
@@ -43,16 +44,19 @@ fn mean(entry: &'static Entry, scene: &str, metric: &str) -> (f64, f64) {
 
 fn a_carried_design_has_the_same_means() -> Vec<Result<(), String>> {
     let (fixed, board) = labs();
-    let compare = |scene: &str, metric: &str| {
+    let compare = |(scene, widest): (&str, f64), metric: &str| {
         let there = carried(&fixed.begin(scene)?.knobs)?;
         let (one, other) = (mean(fixed, scene, metric), mean(board, &there, metric));
         let both = format!("{scene}: {metric} is {one:.3?}, and {other:.3?} on the whiteboard");
         note!("{both}");
+        if [one, other].iter().any(|(mean, margin)| *margin > widest * mean) {
+            return Err(format!("{both}: the intervals are too wide to compare"));
+        }
         if (one.0 - other.0).abs() <= one.1 + other.1 { Ok(()) } else { Err(both) }
     };
     DESIGNS
         .iter()
-        .flat_map(|scene| ["mean_latency", "utilisation"].map(|it| compare(scene, it)))
+        .flat_map(|scene| ["mean_latency", "utilisation"].map(|it| compare(*scene, it)))
         .collect()
 }
 

@@ -216,7 +216,8 @@ fn set_zones(shards: &mut [Shard], zones: &[String], table: &Table) -> &'static 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use proptest::proptest;
+    use proptest::prelude::*;
+    use proptest::sample::Index;
 
     #[test]
     fn weight_and_zone_may_be_left_out() {
@@ -307,10 +308,36 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever the bytes, the reader ends.
+        /// No shard goes missing without a word.
         #[test]
-        fn any_bytes_are_read_or_refused(bytes: Vec<u8>) {
-            let _ = read(&bytes);
+        fn damage_to_one_line_is_refused_or_leaves_the_other_shards(
+            place: Index,
+            damage in prop::collection::vec(any::<u8>(), 0..6),
+            noise: Vec<u8>,
+        ) {
+            let mut line = b"damaged,2,1".to_vec();
+            let place = place.index(line.len());
+            line.splice(place..=place, damage);
+            for line in [line, noise] {
+                let file = [b"name,weight,zone\nfirst,1,1\n", &*line, b"\nlast,3,2\n"].concat();
+                match read(&file) {
+                    Ok(members) => {
+                        let (first, last) = (&members.shards()[0], members.shards().last().unwrap());
+                        prop_assert_eq!((&*first.name, &*last.name), ("first", "last"));
+                        prop_assert!(first.weight <= last.weight);
+                    }
+                    Err(
+                        BadShards::Cells { line, .. }
+                        | BadShards::Number { line, .. }
+                        | BadShards::Name { line },
+                    ) => {
+                        // Line 1 stands for a file that is no text.
+                        let is_text = Text::read("", &file, FILE_BYTES_MAX).is_ok();
+                        prop_assert!(if is_text { line >= 3 } else { line == 1 }, "line {line}");
+                    }
+                    Err(why) => prop_assert!(matches!(why, BadShards::Cannot(_)), "{why}"),
+                }
+            }
         }
     }
 }

@@ -96,6 +96,9 @@ seconds = 2
     #[test]
     fn a_task_that_was_cut_short_is_refused() {
         let code = task().code;
-        assert!(Assignment::read(&LAB, &code[..code.len() - 24]).is_err());
+        for lost in [24, 25, 26, 27, code.len() / 2] {
+            let why = Assignment::read(&LAB, &code[..code.len() - lost]).err().unwrap();
+            assert!(why.starts_with("the task is damaged"), "without {lost} characters: {why}");
+        }
     }
 }

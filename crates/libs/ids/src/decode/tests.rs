@@ -208,22 +208,64 @@ fn an_id_is_laid_beside_every_layout() {
     assert_eq!(keys, ["prototype", "twitter", "discord", "instagram", "sonyflake"]);
 }
 
+/// Whether the text spells the id in the form that the decoder names.
+fn spells(text: &str, Reading { id, form, .. }: Reading) -> bool {
+    match form {
+        Form::Decimal | Form::Link | Form::Mention => text.contains(&id.to_string()),
+        Form::Hexadecimal => text.to_lowercase().contains(&format!("{id:x}")),
+        Form::Base64Url => text.contains(&URL_SAFE_NO_PAD.encode(id.to_be_bytes())),
+    }
+}
+
+/// The decoder invents no id, and each refusal has words.
+fn reads_only_what_is_written(text: &str) -> Result<(), TestCaseError> {
+    match read(text) {
+        Ok(Pasted::Ids { ids, .. }) => {
+            prop_assert!(!ids.is_empty());
+            for reading in ids {
+                prop_assert!(spells(text, reading), "“{text}” was read as {reading:?}");
+            }
+        }
+        Ok(Pasted::Uuid { uuid, .. }) => {
+            let digits = format!("{uuid:032x}");
+            prop_assert!(text.replace('-', "").to_lowercase().contains(&digits));
+        }
+        Err(why) => prop_assert!(!why.to_string().is_empty()),
+    }
+    Ok(())
+}
+
 proptest! {
     #[test]
-    fn nothing_that_is_pasted_panics(text in ".{0,80}", bytes in prop::collection::vec(any::<u8>(), 0..80)) {
-        for text in [text, String::from_utf8_lossy(&bytes).into_owned()] {
-            if let Ok(Pasted::Ids { ids, .. }) = read(&text) {
-                prop_assert!(!ids.is_empty());
-            }
+    fn a_damaged_id_is_refused_or_read_as_it_stands(
+        id in any::<u64>(),
+        place in any::<prop::sample::Index>(),
+        lost in 0..3_usize,
+        put in "[0-9a-fA-Fx_./:#?> -]{0,2}|.{1,2}",
+    ) {
+        for mut text in [
+            id.to_string(),
+            format!("{id:#x}"),
+            URL_SAFE_NO_PAD.encode(id.to_be_bytes()),
+            format!("<@{id}>"),
+            format!("https://x.com/jack/status/{id}?s=20"),
+            format!("https://discord.com/channels/{EXAMPLE}/{id}"),
+        ] {
+            prop_assert!(read(&text).is_ok(), "{text}");
+            let start = place.index(text.len());
+            text.replace_range(start..text.len().min(start + lost), &put);
+            reads_only_what_is_written(&text)?;
         }
     }
 
     #[test]
-    fn what_looks_like_a_link_or_a_number_panics_neither(
-        text in "(https?://|<[@#:a/]|\\{|0x|-)?([a-z.]{0,9}/|x\\.com/|status/|channels/)?[0-9a-fA-F_\\-./:#?>}éß]{0,45}"
+    fn any_text_is_refused_or_read_as_it_stands(
+        text in ".{0,80}",
+        bytes in prop::collection::vec(any::<u8>(), 0..80),
+        like_an_id in "(https?://|<[@#:a/]|\\{|0x|-)?([a-z.]{0,9}/|x\\.com/|status/|channels/)?[0-9a-fA-F_\\-./:#?>}éß]{0,45}",
     ) {
-        if let Err(why) = read(&text) {
-            prop_assert!(!why.to_string().is_empty());
+        for text in [text, String::from_utf8_lossy(&bytes).into_owned(), like_an_id] {
+            reads_only_what_is_written(&text)?;
         }
     }
 

@@ -1,5 +1,6 @@
 use super::*;
-use proptest::prelude::{prop_assert_eq, proptest};
+use proptest::prelude::*;
+use proptest::sample::Index;
 
 fn why(line: &str) -> String {
     let loaded = read(format!("{{\"user\":\"a\",\"text\":\"b\"}}\n{line}\n").as_bytes());
@@ -127,9 +128,32 @@ proptest! {
         prop_assert_eq!(loaded.content.posts.len() + loaded.bad_count, 2);
     }
 
+    /// In both formats, a damaged post leaves the post before it, and no report blames that line.
     #[test]
-    fn any_bytes_are_read_or_refused(bytes: Vec<u8>) {
-        let _ = read(&bytes);
-        let _ = read(&[b"user,text\n", &*bytes].concat());
+    fn damage_to_one_post_leaves_the_post_before_it(
+        place: Index,
+        damage in prop::collection::vec(any::<u8>(), 0..6),
+        noise: Vec<u8>,
+    ) {
+        for (start, post) in [
+            ("user,text\nAda,first\n", "Bob,\"second, quoted\""),
+            ("\n{\"user\":\"Ada\",\"text\":\"first\"}\n", r#"{"user":"Bob","text":"second"}"#),
+        ] {
+            let mut damaged = post.as_bytes().to_vec();
+            let place = place.index(damaged.len());
+            damaged.splice(place..=place, damage.clone());
+            for rest in [&damaged, &noise] {
+                let file = [start.as_bytes(), rest].concat();
+                if Text::read("", &file, FILE_BYTES_MAX as u64).is_err() {
+                    let no_text = BadLine { line: 1, why: Why::NotUtf8 };
+                    prop_assert_eq!(read(&file).err(), Some(BadFile::NoPosts(Some(no_text))));
+                    continue;
+                }
+                let loaded = read(&file).map_err(|why| TestCaseError::fail(why.to_string()))?;
+                let Content { users, posts } = &loaded.content;
+                prop_assert_eq!((&*users[0], &*posts[0].text), ("Ada", "first"));
+                prop_assert!(loaded.bad.iter().all(|bad| bad.line >= 3), "{:?}", loaded.bad);
+            }
+        }
     }
 }
