@@ -1,7 +1,7 @@
 //! Whatever a stranger sends: the parsers that see it, under bytes that nobody chose.
 //!
-//! Each is an ordinary test, which tries some thousand inputs, and a target for fuzzers, which go on
-//! for as long as they may: CONTRIBUTING.md says how. A parser that is private to the companion has
+//! Each is an ordinary test, which replays its corpus, and a target of `cargo xtask fuzz`.
+//! A parser that is private to the companion has
 //! its target beside it.
 
 use std::io::Cursor;

@@ -66,8 +66,7 @@ impl Replay {
         } else {
             print(&printable(&replayed.text()?))?;
         }
-        let differs = |notice: &Notice| !matches!(notice, Notice::Unsealed);
-        Ok(if replayed.notices.iter().any(differs) { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+        Ok(if replayed.differs() { ExitCode::FAILURE } else { ExitCode::SUCCESS })
     }
 
     fn replay(&self) -> anyhow::Result<Replayed> {
@@ -93,6 +92,11 @@ impl Replay {
 }
 
 impl Replayed {
+    /// Whether the run does not end as the link says.
+    fn differs(&self) -> bool {
+        self.notices.iter().any(|notice| !matches!(notice, Notice::Unsealed))
+    }
+
     fn text(&self) -> anyhow::Result<String> {
         let Replayed { entry, run, trace, playhead, notices } = self;
         let mut text = trace.text(entry.card.slug);
@@ -139,3 +143,6 @@ impl Replayed {
 fn fact_json(line: &Line) -> Value {
     json!({ "step": line.step, "at_us": line.at.as_micros(), "text": line.text })
 }
+
+#[cfg(test)]
+mod released;

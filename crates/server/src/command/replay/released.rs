@@ -1,0 +1,80 @@
+//! Released links, design files and scripts show the same runs. They are a thousand replays, so they share a process.
+
+use std::fs;
+use std::path::PathBuf;
+
+use super::Replay;
+
+const RELEASES: [&str; 4] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03"];
+
+fn sample(path: &str) -> String {
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path);
+    fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
+}
+
+/// The rows of a sample, without its header.
+fn rows(path: &str) -> Vec<Vec<String>> {
+    let row = |line: &str| line.split('\t').map(str::to_owned).collect();
+    sample(path).lines().skip(1).map(row).collect()
+}
+
+fn assert_digest(what: &str, link: &str, digest: &str) {
+    let command = Replay { link: link.to_owned(), lab: None, data: None, facts: 20, json: true };
+    let replayed = command.replay().unwrap_or_else(|why| panic!("{what}: {why}: {link}"));
+    let json = replayed.json();
+    assert_eq!(json["digest"], digest, "{what}: {link}");
+    assert!(!replayed.differs(), "{what}: {link}: {}", json["notices"]);
+}
+
+/// Replays the links of the wanted labs, and returns their number.
+fn replay_links(is_wanted: fn(&str) -> bool) -> usize {
+    let mut links = RELEASES.map(|release| rows(&format!("{release}/links.tsv"))).concat();
+    links.retain(|row| is_wanted(&row[0]));
+    for row in &links {
+        let [_, preset, link, digest] = &row[..] else { panic!("{row:?}") };
+        assert_digest(preset, link, digest);
+        // As it looks once the model's version has been raised. A link that a person wrote has no version.
+        if let Some((head, tail)) = link.split_once("&v=") {
+            let older = format!("{head}&v=0{}", tail.trim_start_matches(char::is_numeric));
+            assert_digest(preset, &older, digest);
+        }
+    }
+    links.len()
+}
+
+/// Replays the files of format 1 in a folder, and returns their number.
+fn replay_files(folder: &str) -> usize {
+    let mut runs = rows("cbc77f03/runs.tsv");
+    runs.retain(|row| row[0].starts_with(folder));
+    for row in &runs {
+        let [file, link, digest] = &row[..] else { panic!("{row:?}") };
+        let packed = lab_kit::document::pack(&sample(&format!("cbc77f03/{file}")));
+        assert_digest(file, &link.replace("TEXT", &packed), digest);
+    }
+    runs.len()
+}
+
+#[test]
+fn links_show_the_same_runs() {
+    assert_eq!(replay_links(|lab| lab != "own-protocol"), 444);
+}
+
+#[test]
+fn designs_of_format_1_run_as_they_did() {
+    assert_eq!(replay_files("designs/"), 57);
+}
+
+/// These need the engine.
+mod scripts {
+    use super::*;
+
+    #[test]
+    fn links_show_the_same_runs() {
+        assert_eq!(replay_links(|lab| lab == "own-protocol"), 13);
+    }
+
+    #[test]
+    fn scripts_of_format_1_run_as_they_did() {
+        assert_eq!(replay_files("scripts/"), 51);
+    }
+}

@@ -1,0 +1,17 @@
+// Keeps the greatest total, whichever server sent it.
+function start(node) {
+  node.state = { value: 0 };
+}
+
+function request(node, req) {
+  if (req.type === "read")
+    return node.reply(req, { value: node.state.value });
+  node.state.value += req.delta;
+  for (const to of node.peers)
+    node.send(to, node.state.value);
+  node.reply(req, {});
+}
+
+function message(node, from, msg) {
+  node.state.value = Math.max(node.state.value, msg);
+}

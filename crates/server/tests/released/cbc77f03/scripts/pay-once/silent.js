@@ -1,0 +1,5 @@
+// Answers only reads.
+function request(node, req) {
+  if (req.type === "read")
+    node.reply(req, { charged: 0 });
+}

@@ -1,0 +1,32 @@
+function start(node) {
+  node.disk.seen ??= new Set();
+  node.disk.unacked ??= new Map();
+  timer(node);
+}
+
+function request(node, req) {
+  const { seen, unacked } = node.disk;
+  if (req.type === "read")
+    return node.reply(req, { messages: [...seen] });
+  seen.add(req.message);
+  unacked.set(req.message, new Set(node.peers));
+  timer(node);
+  node.reply(req, {});
+}
+
+function message(node, from, msg) {
+  const { seen, unacked } = node.disk;
+  if (msg.ack)
+    return unacked.get(msg.ack)?.delete(from);
+  seen.add(msg.value);
+  node.send(from, { ack: msg.value });
+}
+
+function timer(node) {
+  const { unacked } = node.disk;
+  for (const [value, peers] of unacked)
+    for (const to of peers) {
+      node.send(to, { value });
+      node.setTimer("resend", 500);
+    }
+}

@@ -1,0 +1,9 @@
+// All servers count the same numbers.
+function start(node) {
+  node.disk.count ??= 0;
+}
+
+function request(node, req) {
+  node.disk.count += 1;
+  node.reply(req, { id: node.disk.count });
+}

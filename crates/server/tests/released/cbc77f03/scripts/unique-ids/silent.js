@@ -1,0 +1,2 @@
+// Never replies.
+function request(node, req) {}
