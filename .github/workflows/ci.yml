@@ -31,9 +31,9 @@ jobs:
         # Stages that share a build share a job.
         include:
           - job: lints
-            stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc
+            stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc api
           - job: native
-            stages: unit servers loom views
+            stages: compile unit loom views examples servers
           - job: page
             stages: browser pure-wasm trunk
           - job: site
@@ -45,7 +45,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
         with:
           path: |
             ~/.cache/faultline

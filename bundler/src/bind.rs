@@ -45,6 +45,8 @@ fn bindgen(program: &Path, site: &Path, is_split: bool) -> Result<()> {
         .web(true)?
         .typescript(false)
         .remove_name_section(true)
+        // That would take seconds, for names that are removed.
+        .demangle(false)
         .keep_lld_exports(is_split)
         .out_name(NAME)
         .input_path(program)

@@ -12,7 +12,7 @@ use crate::page;
 pub const LAB: &str = "own-protocol";
 pub const COLUMN: &str = "page_tools_own_protocol";
 
-const PACKAGE: &str = "prism-code-editor";
+const PACKAGE: &str = npm_packages::EDITOR;
 
 /// Our module, in `static` and in the editor's folder of the site.
 const MODULE: &str = "editor.mjs";

@@ -12,6 +12,8 @@ mod edge_worker;
 #[cfg(feature = "bind")]
 mod editor;
 #[cfg(feature = "bind")]
+mod forward;
+#[cfg(feature = "bind")]
 mod lab_page;
 #[cfg(feature = "bind")]
 mod offline;

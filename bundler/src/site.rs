@@ -8,13 +8,13 @@ use sha2::{Digest, Sha256};
 
 use crate::lab_page::{self, Lab};
 use crate::seal::Published;
-use crate::{Build, Programs, bind, edge_worker, editor, offline, page, seal};
+use crate::{Build, Programs, bind, edge_worker, editor, forward, offline, page, seal};
 
 /// The picture of a preview, where a page has none of its own.
 const PREVIEW: &str = "preview.jpg";
 
 /// Makes the site in an empty folder, of what cargo has left below its target folder. With `labs`, a file
-/// with what the program `lab_pages` prints, each lab gets a static page.
+/// with what the program `lab_pages` prints, each lab gets a static page. Without, its address leads on to the app.
 ///
 /// # Errors
 /// When something that `index.html` names is missing, or the programs are not what the compiler makes.
@@ -46,6 +46,9 @@ pub fn bundle(
         write_page(&lab.page(&html, needs, site)?, &lab.folder(), picture, site)?;
         needs.push(lab.folder());
     }
+    if labs.is_empty() {
+        forward::write_all(root, site)?;
+    }
     let front = if labs.is_empty() { html } else { lab_page::listed(&html, &labs)? };
     write_page(&front, "", PREVIEW, site)?;
     if let Some(address) = address {
@@ -68,8 +71,8 @@ fn write_page(html: &str, folder: &str, picture: &str, site: &Path) -> Result<()
     Ok(fs::write(site.join(folder).join(page::FILE), seal::seal(html, published.as_ref())?)?)
 }
 
-/// Does to a site that Trunk has made what Trunk cannot: it gets the edge worker and the editor, and the page of a
-/// release its content security policy.
+/// Does to a site that Trunk has made what Trunk cannot: it gets the edge worker, the editor and the labs'
+/// addresses, and the page of a release its content security policy.
 ///
 /// # Errors
 /// When the folder holds no site of Trunk's.
@@ -81,6 +84,7 @@ pub fn finish_trunk(root: &Path, target: &Path, is_release: bool, site: &Path) -
         write_page(&html, "", PREVIEW, site)?;
     }
     editor::copy(root, target, site)?;
+    forward::write_all(root, site)?;
     fs::copy(Programs::in_target(target, Build::Whole).edge_worker, site.join(edge_worker::NAME))?;
     edge_worker::name(site)
 }

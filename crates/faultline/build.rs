@@ -17,9 +17,6 @@ use flate2::write::GzEncoder;
 /// Names the folder of a built site.
 const PACK: &str = "FAULTLINE_PACK";
 
-/// Names a target folder in which the page is compiled already.
-const COMPILED_PAGE: &str = "FAULTLINE_COMPILED_PAGE";
-
 /// What the site is made of.
 const INPUTS: [&str; 17] = [
     "Cargo.lock",
@@ -66,10 +63,7 @@ fn main() -> Result<()> {
 fn make(root: &Path, out: &Path) -> Result<PathBuf> {
     let is_release = env::var("PROFILE").as_deref() == Ok("release");
     let build = if is_release { Build::Whole } else { Build::Quick };
-    let target = match env::var_os(COMPILED_PAGE) {
-        Some(folder) => PathBuf::from(folder),
-        None => compile(root, out, build)?,
-    };
+    let target = compile(root, out, build)?;
     let site = out.join("site");
     if site.exists() {
         fs::remove_dir_all(&site)?;

@@ -33,11 +33,12 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   const browser = await launch();
   t.after(() => browser.close());
   const { page, complaints, close } = await open(browser, WITH_WORKER);
-  await page.goto(`${url}#/lab/hash-ring`);
-  await started(page);
+  await page.goto(`${url}lab/hash-ring/`);
   await page.locator(".stage .fit svg").first().waitFor();
+  await started(page);
+  assert.match(page.url(), /#\/lab\/hash-ring/);
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
-  // The engine and the editor come from npm, and a build without them succeeds too.
+  // The engine and the editor come from npm.
   await page.goto(`${url}#/lab/own-protocol?story=off`);
   await page.locator(".prism-code-editor textarea").waitFor();
   await page.locator(".stage .fit svg").first().waitFor();

@@ -5,8 +5,7 @@ import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
 
-import { WITH_WORKER, launch, open } from "../e2e/support/chromium.mjs";
-import { openLab } from "../e2e/support/lab.mjs";
+import { WITH_WORKER, launch, open, started } from "../e2e/support/chromium.mjs";
 import { answer } from "../e2e/support/searches.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -34,7 +33,12 @@ test("trunk serve builds a page that shows a lab and checks it in a worker", { t
   const browser = await launch();
   t.after(() => browser.close());
   const { page, complaints } = await open(browser, WITH_WORKER);
-  await openLab(page, site, "", "textbook-two-phase-commit");
+  // This site has no static pages, and the address of one leads on to its lab.
+  await page.goto(`${site}lab/hash-ring/#/lab/hash-ring?shards=5&seed=2a`);
+  await page.waitForFunction(() => document.querySelector(".seed input")?.value === "2a");
+  await page.goto(`${site}lab/textbook-two-phase-commit/`);
+  await page.getByRole("heading", { level: 1, name: /two-phase commit/i }).waitFor();
+  await started(page);
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
   await page.getByRole("tab", { name: "Check" }).click();
   assert.match(await answer(page), /^No, /);

@@ -1,18 +1,22 @@
 //! What may be typed behind `cargo xtask`.
 
 use std::ffi::OsString;
+use std::num::NonZero;
 
 use anyhow::{Result, bail};
 use lexopt::prelude::*;
 
-use crate::setup::{Purpose, StdFrom};
+use crate::setup::StdFrom;
 
 /// The answer to `cargo xtask help`.
 pub const HELP: &str = "\
 cargo xtask serve             build the site and serve it on http://127.0.0.1:3000/
-cargo xtask test [STAGE…]     run all checks, or only these stages; --list names them
-cargo xtask test lab SLUG     run all native tests of one lab
+cargo xtask test              run the tests that need Rust alone: no root, browser or server
+cargo xtask test all          run all the other checks: lints, real databases, views, browsers
+cargo xtask test STAGE…       run only these stages; --list names them
+cargo xtask test lab SLUG     run one lab's unit tests, golden traces and the tests of every lab
 cargo xtask test quick        run what answers within two minutes, while you change something
+cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --seconds 60; --keep renews the corpus
 cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
 cargo xtask dev               serve the page on http://127.0.0.1:8080/ and rebuild it on each change
 cargo xtask build             build the site for a web server, into the folder dist
@@ -29,7 +33,7 @@ cargo xtask new-lab SLUG CH   create a new lab in the chapter CH, a folder of cr
 cargo xtask notices           update the licence notices of third-party packages
 cargo xtask pictures          update the pictures in the documentation and in link previews
 cargo xtask film SLUG…        lay the frames of each stop of a story on one sheet; --phone for that width
-cargo xtask setup [--tests]   only install what is missing (with --tests, browsers too)
+cargo xtask setup [--tests]   only install what is missing (with --tests, for `test all` too)
 cargo xtask help              print this help
 
 --std-from rustup|debian      where to get Rust's standard library for wasm32, if it is missing
@@ -42,8 +46,8 @@ pub enum Task {
     Help,
     /// Gets the tools.
     Setup {
-        /// What for.
-        purpose: Purpose,
+        /// Whether those of all tests are wanted too.
+        with_tests: bool,
         /// Where the standard library comes from.
         std_from: StdFrom,
     },
@@ -117,7 +121,16 @@ pub enum Task {
         /// The folder of its chapter.
         chapter: Option<String>,
     },
-    /// Runs the native tests of one lab.
+    /// Fuzzes parsers.
+    Fuzz {
+        /// Parts of the targets' names; none means all.
+        names: Vec<String>,
+        /// How long each target runs.
+        seconds: u32,
+        /// Whether the committed corpus is written again.
+        keep: bool,
+    },
+    /// Runs the tests of one lab that need no companion.
     TestLab {
         /// Its name in kebab-case.
         slug: String,
@@ -130,7 +143,7 @@ pub enum Task {
     ListStages,
     /// Runs tests.
     Test {
-        /// The stages to run; none means all.
+        /// The stages to run; none means those that need Rust alone.
         stages: Vec<String>,
         /// Where the standard library comes from.
         std_from: StdFrom,
@@ -150,10 +163,16 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
     let mut words = Vec::new();
     let mut std_from = StdFrom::default();
     let mut flags = Vec::new();
+    let mut seconds = None;
     while let Some(arg) = parser.next()? {
         match arg {
             Long("std-from") => std_from = parser.value()?.string()?.parse()?,
-            Long(flag @ ("tests" | "list" | "labs" | "phone")) => flags.push(flag.to_owned()),
+            Long("seconds") if words.first().is_some_and(|word| word == "fuzz") => {
+                seconds = Some(parser.value()?.parse::<NonZero<u32>>()?.get());
+            }
+            Long(flag @ ("keep" | "tests" | "list" | "labs" | "phone")) => {
+                flags.push(flag.to_owned())
+            }
             Long("help") | Short('h') => return Ok(Task::Help),
             Value(word) => words.push(word.string()?),
             other => return Err(other.unexpected().into()),
@@ -163,8 +182,8 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match (&words[..], &flags[..]) {
         ([] | ["help"], []) => Ok(Task::Help),
-        (["setup"], []) => Ok(Task::Setup { purpose: Purpose::Site, std_from }),
-        (["setup"], ["tests"]) => Ok(Task::Setup { purpose: Purpose::Tests, std_from }),
+        (["setup"], []) => Ok(Task::Setup { with_tests: false, std_from }),
+        (["setup"], ["tests"]) => Ok(Task::Setup { with_tests: true, std_from }),
         (["build"], []) => Ok(Task::Build { std_from }),
         (["package"], []) => Ok(Task::Package { std_from }),
         (["serve"], []) => Ok(Task::Serve { std_from }),
@@ -187,6 +206,11 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
             chapter: chapter.first().map(|chapter| (*chapter).to_owned()),
         }),
         (["test", "lab", slug], []) => Ok(Task::TestLab { slug: (*slug).to_owned() }),
+        (["fuzz", names @ ..], [] | ["keep"]) => Ok(Task::Fuzz {
+            names: names.iter().map(|name| (*name).to_owned()).collect(),
+            seconds: seconds.unwrap_or(60),
+            keep: !flags.is_empty(),
+        }),
         (["notices"], []) => Ok(Task::Notices),
         (["test"], ["list"]) => Ok(Task::ListStages),
         (["test", stages @ ..], []) => Ok(Task::Test {
@@ -243,6 +267,8 @@ mod tests {
             "film",
             "build --phone",
             "serve --list",
+            "serve --seconds 3",
+            "fuzz --seconds 0",
             "test --quick",
             "build --labs",
             "setup --std-from x",

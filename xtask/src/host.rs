@@ -94,10 +94,11 @@ fn answer(site: &Path, request: Request) {
 /// The file that an address means, with its type.
 fn file(site: &Path, address: &str) -> Option<(File, Option<&'static str>)> {
     let path = address.split(['?', '#']).next()?.trim_start_matches('/');
-    let path = Path::new(if path.is_empty() { "index.html" } else { path });
+    let page = if path.is_empty() || path.ends_with('/') { "index.html" } else { "" };
+    let path = PathBuf::from([path, page].concat());
     // Nothing leads out of the site, and what begins with a dot is the build's own.
     let is_name = |part: Component<'_>| matches!(part, Component::Normal(name) if !name.as_encoded_bytes().starts_with(b"."));
-    let path = path.components().all(is_name).then(|| site.join(path))?;
+    let path = path.components().all(is_name).then(|| site.join(&path))?;
     let ending = path.extension()?.to_str()?;
     let kind = TYPES.iter().find(|(known, _)| *known == ending).map(|(_, kind)| *kind);
     Some((File::open(path).ok()?, kind))
@@ -121,7 +122,8 @@ mod tests {
     fn files_are_served_as_the_page_needs_them_and_nothing_else_is() {
         let folder = tempfile::tempdir().unwrap();
         let site = folder.path().join("site");
-        std::fs::create_dir(&site).unwrap();
+        std::fs::create_dir_all(site.join("lab/cdn")).unwrap();
+        std::fs::write(site.join("lab/cdn/index.html"), "<p>lab").unwrap();
         std::fs::write(site.join("index.html"), "<p>here").unwrap();
         std::fs::write(site.join(".inputs"), "own").unwrap();
         std::fs::write(folder.path().join("secret.txt"), "no").unwrap();
@@ -130,6 +132,7 @@ mod tests {
         let page = get(port, "/?a=b");
         assert!(page.starts_with("HTTP/1.1 200") && page.ends_with("<p>here"), "{page}");
         assert!(page.contains("Cross-Origin-Embedder-Policy: require-corp"), "{page}");
+        assert!(get(port, "/lab/cdn/").ends_with("<p>lab"));
         for path in ["/healthz", "/.inputs", "/../secret.txt", "/edge/about"] {
             assert!(get(port, path).starts_with("HTTP/1.1 404"), "{path}");
         }

@@ -4,6 +4,7 @@ mod bench;
 mod chapters;
 mod command_line;
 mod companion;
+mod fuzz;
 mod host;
 mod new_lab;
 mod notices;
@@ -21,10 +22,11 @@ mod test;
 mod tidy;
 
 use std::process::ExitCode;
+use std::sync::LazyLock;
 
 use anyhow::Result;
 use command_line::Task;
-use setup::Purpose;
+use setup::{Need, Packages};
 
 fn main() -> ExitCode {
     match work() {
@@ -37,69 +39,75 @@ fn main() -> ExitCode {
 }
 
 fn work() -> Result<ExitCode> {
+    LazyLock::force(&parts::START);
     let project = project::Project::locate()?;
     match command_line::parse(std::env::args_os().skip(1))? {
         Task::Help => print!("{}", command_line::HELP),
-        Task::Setup { purpose, std_from } => {
-            setup::ensure(&project, purpose, std_from)?;
+        Task::Setup { with_tests, std_from } => {
+            let needs = if with_tests { test::all_needs() } else { Need::SITE.to_vec() };
+            setup::ensure(&project, &needs, std_from)?;
             println!("Everything is set up.");
         }
         Task::Build { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Site, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE, std_from)?;
             site::for_host(&project, &tools)?;
         }
         Task::Package { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Package, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             package::package(&project, &tools)?;
         }
         Task::Serve { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Play, std_from)?;
+            // The first page does not wait for npm to be installed.
+            let tools = setup::ensure(&project, &[Need::WasmStd], std_from)?;
             serve::serve(&project, &tools)?;
         }
         Task::Optimise => {
-            let tools = setup::ensure(&project, Purpose::Optimise, setup::StdFrom::default())?;
+            let needs = [Need::WasmStd, Need::Node(Packages::Shipped)];
+            let tools = setup::ensure(&project, &needs, setup::StdFrom::default())?;
             serve::optimise(&project, &tools)?;
         }
         Task::Dev { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Trunk, std_from)?;
+            let tools = setup::ensure(&project, &Need::with_page_tool(Need::Trunk), std_from)?;
             serve::dev(&project, &tools)?;
         }
         Task::Tool { name, mut arguments } => {
-            let purpose = if name == "trunk" { Purpose::Trunk } else { Purpose::WasmPack };
-            if purpose == Purpose::WasmPack {
+            let tool = if name == "trunk" { Need::Trunk } else { Need::WasmPack };
+            if tool == Need::WasmPack {
                 setup::ensure_drivers(&project, &mut arguments)?;
             }
-            let tools = setup::ensure(&project, purpose, setup::StdFrom::default())?;
+            let tools =
+                setup::ensure(&project, &Need::with_page_tool(tool), setup::StdFrom::default())?;
             // Trunk would read the usual value of this as a malformed flag.
             run::run(tools.web_command(name).args(arguments).env_remove("NO_COLOR"))?;
         }
         Task::Size { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Site, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE, std_from)?;
             site::release(&project, &tools)?;
             size::check_with_brotli(&project)?;
         }
         Task::Pictures { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Tests, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             pictures::take(&project, &tools)?;
         }
         Task::Film { arguments, std_from } => {
-            let tools = setup::ensure(&project, Purpose::Tests, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             pictures::film(&project, &tools, &arguments)?;
         }
         Task::Bench { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Site, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE, std_from)?;
             bench::bench(&project, &tools)?;
         }
         Task::BenchPage { std_from } => {
-            let tools = setup::ensure(&project, Purpose::Tests, std_from)?;
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             pictures::time_first(&project, &tools)?;
         }
         Task::BenchChat => bench::chat(&project)?,
         Task::CacheTests { suite } => companion::judge_cache(&project, &suite)?,
         Task::BenchEdge => bench::edge(&project)?,
         Task::NewLab { slug, chapter } => new_lab::new_lab(&project, &slug, chapter.as_deref())?,
+        Task::Fuzz { names, seconds, keep } => fuzz::fuzz(&project, &names, seconds, keep)?,
         Task::Notices => notices::write(&project)?,
-        Task::ListStages => test::list(),
+        Task::ListStages => test::list(&project)?,
         Task::TestLab { slug } => {
             if !test::one_lab(&project, &slug)? {
                 return Ok(ExitCode::FAILURE);

@@ -1,26 +1,28 @@
 //! `cargo xtask package`: what a release offers, below the target folder. One archive has the program with
 //! the site inside, one the site for a host, and a list has their digests.
 //!
-//! Before that the program is installed as the README says, which is too slow for each run of the tests.
+//! Before that the program is installed by `cargo install`, which is too slow for each run of the tests.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use flate2::Compression;
+use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
 use sha2::{Digest, Sha256};
 
 use crate::parts::{self, part};
-use crate::project::Project;
+use crate::project::{self, Project};
 use crate::setup::Toolbox;
-use crate::{run, site, test};
+use crate::test::{self, Counts};
+use crate::{run, site};
 
 /// The package whose program contains the site.
 pub const MANIFEST: &str = "crates/faultline/Cargo.toml";
 
 /// By this its build learns where the site is.
-const PACK: &str = "FAULTLINE_PACK";
+pub const PACK: &str = "FAULTLINE_PACK";
 
 /// What stands beside the program, by its name there.
 const BESIDE: [(&str, &str); 4] = [
@@ -33,25 +35,33 @@ const BESIDE: [(&str, &str); 4] = [
 /// The digests, as `sha256sum --check` reads them.
 const DIGESTS: &str = "SHA256SUMS";
 
+/// The target folder of the program with the site inside.
+pub fn target(project: &Project) -> PathBuf {
+    project.target.join("package")
+}
+
 /// Makes the archives.
 pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
-    let target = project.target.join("package");
-    let installed =
-        part("install the program as the README says", "about 10 min the first time", || {
-            install(project, tools, &target)
-        })?;
-    must_work(project, tools, &installed)?;
+    must_work("the installed program", &test::try_installing(project, tools)?)?;
     site::for_host(project, tools)?;
     let program = part("compile the program with the released site inside", "about 2 min", || {
-        program(project, tools, &target)
+        program(project, tools, &target(project))
     })?;
-    must_work(project, tools, &program)?;
-    let folder = project.target.join("archives");
-    if folder.exists() {
-        fs::remove_dir_all(&folder)?;
+    let (folder, unpacked) = (project.target.join("archives"), target(project).join("unpacked"));
+    for folder in [&folder, &unpacked] {
+        if folder.exists() {
+            fs::remove_dir_all(folder)?;
+        }
+        fs::create_dir_all(folder)?;
     }
-    fs::create_dir_all(&folder)?;
-    let (_, mut digests) = with_program(project, &program, &folder)?;
+    let name = format!("faultline-{}-{}", env!("CARGO_PKG_VERSION"), project::host()?);
+    let file = program.file_name().context("a program has a name")?;
+    let mut files = vec![(program.clone(), PathBuf::from(file))];
+    files.extend(BESIDE.map(|(name, from)| (project.root.join(from), PathBuf::from(name))));
+    let (packed, mut digests) = archive(&folder, &name, &files)?;
+    tar::Archive::new(GzDecoder::new(File::open(packed)?)).unpack(&unpacked)?;
+    let tried = test::try_program(project, tools, &unpacked.join(name).join(file))?;
+    must_work("the program of the archive", &tried)?;
 
     let site = project.site();
     let files: Vec<(PathBuf, PathBuf)> = site::files(&site)?
@@ -68,29 +78,9 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
     Ok(())
 }
 
-/// Packs a program with its licences; returns the archive, and the line with its digest.
-pub fn with_program(project: &Project, program: &Path, folder: &Path) -> Result<(PathBuf, String)> {
-    let name = format!("faultline-{}-{}", env!("CARGO_PKG_VERSION"), host()?);
-    let file = program.file_name().context("a program has a name")?;
-    let mut files = vec![(program.to_owned(), PathBuf::from(file))];
-    files.extend(BESIDE.map(|(name, from)| (project.root.join(from), PathBuf::from(name))));
-    archive(folder, &name, &files)
-}
-
-/// Has cargo install the program, which compiles its own page, into a target folder of its own.
-fn install(project: &Project, tools: &Toolbox, target: &Path) -> Result<PathBuf> {
-    let root = target.join("installed");
-    let folder = project.root.join(MANIFEST).with_file_name("");
-    let mut cargo = tools.web_command("cargo");
-    cargo.args(["install", "--locked", "--path"]).arg(folder).arg("--root").arg(&root);
-    run::run(cargo.env("CARGO_TARGET_DIR", target).env_remove(PACK))?;
-    Ok(root.join("bin").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
-}
-
-fn must_work(project: &Project, tools: &Toolbox, program: &Path) -> Result<()> {
-    let counts = test::try_program(project, tools, program)?;
-    ensure!(counts.failed == 0, "{} does not work: {counts}", program.display());
-    ensure!(counts.skipped == 0, "a program that was not tried is not released");
+fn must_work(what: &str, counts: &Counts) -> Result<()> {
+    ensure!(counts.failed == 0, "{what} does not work: {counts}");
+    ensure!(counts.skipped == 0, "{what} was not tried, so it is not released");
     Ok(())
 }
 
@@ -125,13 +115,6 @@ fn archive(folder: &Path, name: &str, files: &[(PathBuf, PathBuf)]) -> Result<(P
     Ok((path, format!("{digest}  {file}\n")))
 }
 
-/// The platform for which this machine's compiler compiles.
-fn host() -> Result<String> {
-    let told = run::read(std::process::Command::new("rustc").arg("-vV"))?;
-    let host = told.lines().find_map(|line| line.strip_prefix("host: "));
-    Ok(host.context("rustc does not name its host")?.to_owned())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -146,7 +129,7 @@ mod tests {
         let packed = fs::read(folder.path().join("thing-1.tar.gz")).unwrap();
         let digest: String = Sha256::digest(&packed).iter().map(|b| format!("{b:02x}")).collect();
         assert_eq!(line, format!("{digest}  thing-1.tar.gz\n"));
-        let mut archive = tar::Archive::new(flate2::read::GzDecoder::new(&packed[..]));
+        let mut archive = tar::Archive::new(GzDecoder::new(&packed[..]));
         let paths = archive.entries().unwrap().map(|entry| entry.unwrap().path().unwrap().into());
         assert_eq!(paths.collect::<Vec<PathBuf>>(), [Path::new("thing-1/to/there.txt")]);
     }

@@ -2,7 +2,9 @@
 //! the times stand at the end.
 
 use std::env;
-use std::sync::{Mutex, PoisonError};
+use std::sync::mpsc::{self, RecvTimeoutError, Sender};
+use std::sync::{LazyLock, Mutex, PoisonError};
+use std::thread::Scope;
 use std::time::{Duration, Instant};
 
 /// By this the program that compiled this one tells how many milliseconds that took.
@@ -10,6 +12,47 @@ const COMPILED_MS: &str = "FAULTLINE_COMPILED_MS";
 
 /// What is done, with how long it took.
 static DONE: Mutex<Vec<(String, Duration)>> = Mutex::new(Vec::new());
+
+/// When this program began. `main` asks for it first.
+pub static START: LazyLock<Instant> = LazyLock::new(Instant::now);
+
+/// How long it took to compile this program, if it was compiled for the first time.
+fn compiled() -> Option<Duration> {
+    env::var(COMPILED_MS).ok()?.parse().ok().map(Duration::from_millis)
+}
+
+/// The time since the command was typed.
+pub fn elapsed() -> Duration {
+    START.elapsed() + compiled().unwrap_or_default()
+}
+
+/// Says at intervals how long a command has worked, beside how long it usually takes. It ends with this value.
+pub struct Progress {
+    _end: Sender<()>,
+}
+
+impl Progress {
+    const INTERVAL: Duration = Duration::from_secs(15);
+
+    pub fn start<'scope>(scope: &'scope Scope<'scope, '_>, usual_seconds: u64) -> Self {
+        let (_end, ended) = mpsc::channel();
+        scope.spawn(move || {
+            while ended.recv_timeout(Self::INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                // The return writes over cargo's own bar, which is drawn again below.
+                println!("\r{:<79}", progress_line(elapsed().as_secs(), usual_seconds));
+            }
+        });
+        Self { _end }
+    }
+}
+
+fn progress_line(seconds: u64, usual: u64) -> String {
+    if seconds >= usual {
+        return format!("== Still at work after {seconds} s. Two idle cores need about {usual} s.");
+    }
+    let bar = "#".repeat((20 * seconds / usual) as usize);
+    format!("== [{bar:.<20}] {seconds} s of about {usual} s in a fresh clone")
+}
 
 /// Does a part. `usual` is how long it takes on two idle cores, as in `about 2 min`.
 pub fn part<T>(what: &str, usual: &str, work: impl FnOnce() -> T) -> T {
@@ -28,10 +71,26 @@ pub fn timed<T>(what: &str, work: impl FnOnce() -> T) -> T {
 
 /// A line for each part that took time, those before this program among them.
 pub fn table() -> String {
-    let compiled = env::var(COMPILED_MS).ok().and_then(|ms| ms.parse().ok());
-    let compiled =
-        compiled.map(|ms| ("compile these commands".to_owned(), Duration::from_millis(ms)));
+    let compiled = compiled().map(|took| ("compile these commands".to_owned(), took));
     let done = DONE.lock().unwrap_or_else(PoisonError::into_inner);
     let parts = compiled.iter().chain(done.iter()).filter(|(_, took)| took.as_millis() >= 100);
     parts.map(|(what, took)| format!("{:>7.1} s  {what}\n", took.as_secs_f64())).collect()
+}
+
+/// A time as exactly as it can be foretold.
+pub fn rounded(seconds: u64) -> String {
+    if seconds < 90 { format!("{seconds} s") } else { format!("{} min", (seconds + 30) / 60) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn progress_promises_nothing_once_the_usual_time_has_passed() {
+        assert!(
+            progress_line(45, 180).starts_with("== [#####...............] 45 s of about 180 s")
+        );
+        assert!(progress_line(180, 180).starts_with("== Still at work after 180 s."));
+    }
 }

@@ -7,6 +7,9 @@ use std::process::Command;
 
 use anyhow::{Context, Result};
 
+/// The version of Rust that the lints are written for. Each later one has new warnings.
+pub const PINNED_RUST: &str = env!("CARGO_PKG_RUST_VERSION");
+
 /// The folders that the commands work in.
 #[derive(Debug, Clone)]
 pub struct Project {
@@ -66,6 +69,13 @@ pub fn behind_others(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(nice);
     command.args(["-n", "19"]).arg(program);
     command
+}
+
+/// The platform for which this machine's compiler compiles.
+pub fn host() -> Result<String> {
+    let told = crate::run::read(Command::new("rustc").arg("-vV"))?;
+    let host = told.lines().find_map(|line| line.strip_prefix("host: "));
+    Ok(host.context("rustc does not name its host")?.to_owned())
 }
 
 /// The folder in which this platform keeps caches.

@@ -1,11 +1,14 @@
 //! Running other programs: said before it is done, bounded where it might hang, and with an
 //! error that names the program and how it ended.
 
+use std::cell::Cell;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader, Read, Write};
+use std::num::NonZero;
 use std::process::{Child, Command, Stdio};
-use std::thread;
+use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
+use std::{iter, thread};
 
 use anyhow::{Context, Result, bail};
 
@@ -25,8 +28,23 @@ fn quoted(word: &OsStr) -> String {
     }
 }
 
+thread_local! {
+    static IS_QUIET: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Does work in the background. What its commands print is shown only in their errors.
+pub fn quietly<T>(work: impl FnOnce() -> T) -> T {
+    IS_QUIET.set(true);
+    let outcome = work();
+    IS_QUIET.set(false);
+    outcome
+}
+
 /// Shows the command, runs it and asks for success.
 pub fn run(command: &mut Command) -> Result<()> {
+    if IS_QUIET.get() {
+        return read(command).map(drop);
+    }
     println!("  $ {}", display(command));
     let status =
         command.status().with_context(|| format!("could not start `{}`", display(command)))?;
@@ -65,7 +83,11 @@ pub fn succeeds(command: &mut Command) -> bool {
 
 /// Runs with a time limit; a program that is still busy then is ended and counts as failed.
 pub fn run_within(command: &mut Command, limit: Duration) -> Result<()> {
-    println!("  $ {}", display(command));
+    if IS_QUIET.get() {
+        command.stdout(Stdio::null()).stderr(Stdio::null());
+    } else {
+        println!("  $ {}", display(command));
+    }
     let mut child = command
         .stdin(Stdio::null())
         .spawn()
@@ -131,4 +153,24 @@ fn echo(from: impl Read, mut to: impl Write) -> String {
         line.clear();
     }
     text
+}
+
+/// The number of cores.
+pub fn cores() -> usize {
+    thread::available_parallelism().map_or(1, NonZero::get)
+}
+
+/// Does the jobs in their order, so many at once.
+pub fn side_by_side<J: Sync, T: Send>(
+    jobs: &[J],
+    at_once: usize,
+    work: impl Fn(&J) -> T + Sync,
+) -> Vec<T> {
+    let left = Mutex::new(jobs.iter());
+    let next = || left.lock().unwrap_or_else(PoisonError::into_inner).next();
+    thread::scope(|scope| {
+        let work = || iter::from_fn(next).map(&work).collect::<Vec<_>>();
+        let workers: Vec<_> = (0..at_once).map(|_| scope.spawn(work)).collect();
+        workers.into_iter().flat_map(|worker| worker.join().expect("no job panics")).collect()
+    })
 }

@@ -10,14 +10,18 @@ use anyhow::{Context, Result, bail};
 
 use crate::companion::{self, Profile, Running};
 use crate::host::Host;
-use crate::parts::{self, timed};
+use crate::parts::{self, Progress, timed};
 use crate::project::{self, Project};
 use crate::setup::Toolbox;
 use crate::{run, site};
 
+/// From the command to the first page, in a fresh clone on two idle cores. `start` says it before this is compiled.
+const FIRST_PAGE_SECONDS: u64 = 180;
+
 /// Builds what has changed, then becomes the companion. The page is there as soon as it is built.
 pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {
     let (site, program) = thread::scope(|scope| {
+        let progress = Progress::start(scope, FIRST_PAGE_SECONDS);
         let (ready, bundler) = mpsc::channel();
         let companion = scope.spawn(move || {
             // The receiver may have given up.
@@ -28,13 +32,16 @@ pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {
         });
         let bundler = || bundler.recv().context("the bundler could not be compiled")?;
         let site = site::for_here(project, tools, bundler)?;
+        drop(progress);
         let _host = if companion.is_finished() { None } else { host_meanwhile(&site) };
         anyhow::Ok((site, companion.join().expect("a build does not panic")?))
     })?;
     print!("{}", parts::table());
     println!("Faultline is at http://{}/ (stop with Ctrl-C).", companion::ADDRESS);
     if site != project.site() {
-        println!("== A faster page is being built in the background: about 4 minutes.");
+        // Putting it together takes one more.
+        let minutes = site::RELEASE_MINUTES + 1;
+        println!("== A faster page is being built in the background: about {minutes} min.");
         let mut optimise = project::behind_others(env::current_exe()?);
         optimise
             .arg("optimise")
@@ -56,7 +63,8 @@ pub fn optimise(project: &Project, tools: &Toolbox) -> Result<()> {
 /// Shows the page while the companion is compiled; where that cannot be, it comes with the companion.
 fn host_meanwhile(site: &Path) -> Option<Host> {
     let host = Host::start(site.to_owned(), companion::PORT).ok()?;
-    println!("== The page is ready at http://{}/.", companion::ADDRESS);
+    let seconds = parts::elapsed().as_secs();
+    println!("== The page is ready at http://{}/, after {seconds} s.", companion::ADDRESS);
     println!("== Chat, edge, echo and clock follow: about 100 s the first time.");
     Some(host)
 }

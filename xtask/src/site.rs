@@ -45,6 +45,9 @@ const INPUTS: [&str; 21] = [
     "xtask/src/site.rs",
 ];
 
+/// How long the released page takes to compile on two idle cores.
+pub const RELEASE_MINUTES: u64 = 5;
+
 /// The package that makes the site, and its program.
 const BUNDLER: &str = "bundler";
 
@@ -204,31 +207,41 @@ fn make(
         println!("The site is up to date.");
         return Ok(());
     }
-    let usual = if build == Build::Quick { "about 2 min" } else { "about 7 min" };
+    let mut compile = tools.web_command("cargo");
+    compile.args(build.arguments());
+    let usual = if build == Build::Quick {
+        // Caches for later edits would make the first page wait longer.
+        compile.env("CARGO_INCREMENTAL", env::var_os("CARGO_INCREMENTAL").unwrap_or("0".into()));
+        "about 2 min".to_owned()
+    } else {
+        format!("about {RELEASE_MINUTES} min")
+    };
     let labs = thread::scope(|scope| {
         // Linking the page keeps one core busy, and leaves the others to the labs.
         let labs = build_lab_pages.map(|cargo| scope.spawn(|| lab_pages(project, cargo)));
-        part("compile the page", usual, || {
-            run::run(tools.web_command("cargo").args(build.arguments()))
-        })?;
+        part("compile the page", &usual, || run::run(&mut compile))?;
         timed("wait for the pages of the labs", || {
             labs.map(|labs| labs.join().expect("a build does not panic")).transpose()
         })
     })?;
     let bundler = timed("wait for the bundler", bundler)?;
-    part("put the site together", "up to a minute", || {
-        let fresh = site.with_extension("new");
-        if fresh.exists() {
-            fs::remove_dir_all(&fresh)?;
-        }
-        let how = format!("{build:?}").to_lowercase();
-        run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh).args(labs))?;
-        fs::write(fresh.join(RECORD), record)?;
-        if site.exists() {
-            fs::remove_dir_all(site)?;
-        }
-        fs::rename(fresh, site).context("could not move the new site to its place")
-    })
+    part(
+        "put the site together",
+        if build == Build::Quick { "about 15 s" } else { "about a minute" },
+        || {
+            let fresh = site.with_extension("new");
+            if fresh.exists() {
+                fs::remove_dir_all(&fresh)?;
+            }
+            let how = format!("{build:?}").to_lowercase();
+            run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh).args(labs))?;
+            fs::write(fresh.join(RECORD), record)?;
+            if site.exists() {
+                fs::remove_dir_all(site)?;
+            }
+            fs::rename(fresh, site).context("could not move the new site to its place")
+        },
+    )
 }
 
 /// How the site is built, and a digest over the names and contents of all inputs, the compiler's version,

@@ -1,15 +1,14 @@
 //! How much a first visit loads, and what a lab's page adds, compared with the project's budget.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::num::NonZero;
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
-use std::{fs, iter, slice, thread};
+use std::{fs, slice};
 
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
 
 use crate::project::Project;
+use crate::run::{cores, side_by_side};
 use crate::{site, split};
 
 /// Below the workspace root.
@@ -69,25 +68,15 @@ struct Weights {
 }
 
 impl Weights {
-    /// Compresses each file once. Each core takes the next file that is left.
+    /// Compresses each file once.
     fn of(site: &Path, names: BTreeSet<&String>, with_brotli: bool) -> Result<Self> {
-        let left = Mutex::new(names.into_iter());
-        let next = || left.lock().unwrap_or_else(PoisonError::into_inner).next();
-        let weigh = |name: &String| {
+        let weigh = |&name: &&String| {
             let file = site.join(name);
             let raw = fs::read(&file).with_context(|| format!("the site has no {name}"))?;
             Ok((name.clone(), Weight::of(&raw, site::is_compressible(&file), with_brotli)?))
         };
-        let work = || iter::from_fn(next).map(weigh).collect::<Result<Vec<_>>>();
-        let cores = thread::available_parallelism().map_or(1, NonZero::get);
-        thread::scope(|scope| {
-            let jobs: Vec<_> = (0..cores).map(|_| scope.spawn(work)).collect();
-            let mut files = BTreeMap::new();
-            for job in jobs {
-                files.extend(job.join().expect("no compressor panics")?);
-            }
-            Ok(Self { files, with_brotli })
-        })
+        let files = side_by_side(&Vec::from_iter(names), cores(), weigh);
+        Ok(Self { files: files.into_iter().collect::<Result<_>>()?, with_brotli })
     }
 
     fn sum(&self, names: &[String]) -> Weight {

@@ -3,8 +3,15 @@
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a build is no model")]
 
 use std::fs;
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+/// The package with the engine of scripts.
+pub const ENGINE: &str = "quickjs-wasi";
+
+/// The package with the editor of scripts.
+pub const EDITOR: &str = "prism-code-editor";
 
 /// The arguments with which npm installs these packages alone. Without a network it gives up soon.
 pub const INSTALL: [&str; 7] = [
@@ -40,7 +47,10 @@ pub fn folder(root: &Path, scratch: &Path, name: &str) -> Result<PathBuf, String
         .args(INSTALL)
         .current_dir(scratch)
         .output()
-        .map_err(failed)?;
+        .map_err(|why| match why.kind() {
+            ErrorKind::NotFound => "npm is not installed".to_owned(),
+            _ => failed(why),
+        })?;
     installed(scratch).filter(|_| output.status.success()).ok_or_else(|| {
         let said = String::from_utf8_lossy(&output.stderr);
         format!("npm could not install {name}: {}", said.lines().next().unwrap_or_default())

@@ -27,7 +27,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../../..");
     let out = PathBuf::from(env::var("OUT_DIR")?);
     println!("cargo::rerun-if-changed=../../../package-lock.json");
-    let engine = match npm_packages::folder(&root, &out.join("npm"), "quickjs-wasi") {
+    let engine = match npm_packages::folder(&root, &out.join("npm"), npm_packages::ENGINE) {
         Ok(folder) => with_counters(&fs::read(folder.join("quickjs.wasm"))?)?,
         Err(why) => {
             println!("cargo::warning=the lab own-protocol gets no engine: {why}");

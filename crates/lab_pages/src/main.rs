@@ -4,6 +4,8 @@
 
 mod lesson;
 mod opening;
+#[cfg(test)]
+mod pictures;
 mod render;
 
 use std::process::ExitCode;

@@ -54,12 +54,12 @@ const STEPS: u64 = 5_000;
 /// How many facts of it stand in the golden file in words.
 const LINES: usize = 40;
 
-/// All labs, or the one that the variable `LAB` names.
-fn entries() -> Vec<&'static Entry> {
-    match std::env::var("LAB") {
-        Ok(slug) => vec![labs::find(&slug).expect("LAB names a lab")],
-        Err(_) => labs::entries().collect(),
-    }
+/// The labs with scripts or those without, and of these only the one that the variable `LAB` names.
+fn entries(with_scripts: bool) -> impl Iterator<Item = &'static Entry> {
+    let only = std::env::var("LAB").ok().map(|slug| labs::find(&slug).expect("LAB names a lab"));
+    labs::entries()
+        .filter(move |entry| only.is_none_or(|only| only.card.slug == entry.card.slug))
+        .filter(move |entry| (entry.document == Some("script")) == with_scripts)
 }
 
 /// The preset whose runs are pinned: the opening one, unless the files were written of another. A
@@ -74,7 +74,11 @@ fn pinned(entry: &Entry) -> &Preset {
 /// model's version and let `UPDATE_TRACES=1 cargo test --package labs --test golden` write it.
 #[test]
 fn opening_runs_are_as_they_were() {
-    for entry in entries() {
+    compare_openings(false);
+}
+
+fn compare_openings(with_scripts: bool) {
+    for entry in entries(with_scripts) {
         let preset = pinned(entry);
         let recipe = entry.recipe(preset);
         let machine = entry.machine(&recipe, None).expect("an opening builds");
@@ -94,7 +98,11 @@ const MEASURED: u64 = 500;
 /// write: the same bytes natively and in wasm.
 #[test]
 fn measured_runs_are_as_they_were() {
-    for entry in entries() {
+    compare_measurements(false);
+}
+
+fn compare_measurements(with_scripts: bool) {
+    for entry in entries(with_scripts) {
         let recipe = entry.recipe(pinned(entry));
         let plan = Plan::new(recipe, Length::steps(MEASURED), Vec::new(), SEEDS, true)
             .expect("the plan is sound");
@@ -109,6 +117,22 @@ fn measured_runs_are_as_they_were() {
         let text = sheet.per_seed() + "\n" + &sheet.summary();
         let file = format!("{}/measured.csv", entry.card.slug.replace('-', "_"));
         assert_eq!(text, files::golden(&file, &text), "{file}");
+    }
+}
+
+/// These need the engine.
+mod scripts {
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn opening_runs_are_as_they_were() {
+        super::compare_openings(true);
+    }
+
+    #[test]
+    fn measured_runs_are_as_they_were() {
+        super::compare_measurements(true);
     }
 }
 

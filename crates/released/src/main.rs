@@ -3,7 +3,7 @@
 //!
 //! | list | holds | written by |
 //! | --- | --- | --- |
-//! | `released.txt` | what was public at commit d0872f40 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
+//! | `released.txt` | what was public at commit cbc77f03 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
 //! | `added.txt` | what is public beyond that, so that it shows in a diff | `UPDATE_API=1 cargo xtask test api` |
 //!
 //! Items under `#[doc(hidden)]` count as public: released paths and exported macros lead to them. An item may move

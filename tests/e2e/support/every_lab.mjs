@@ -1,4 +1,4 @@
-// One visit of each lab at one width: its story, its picture, its layout, and axe.
+// One visit of each lab, on a wide screen and then on a phone: its story, its picture, its layout, and axe.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
@@ -48,7 +48,6 @@ function firstScreen() {
 
 // At every stop, sentence, picture and Next are in view, in the same places. Returns the worst of each measure.
 async function followStory(page, slug, { share, label }) {
-  await loadAnew(page, site, `#/lab/${slug}`);
   const at = (stop) => page.locator(".guide[data-look] > h2", { hasText: `${stop} of` });
   const stops = Number((await at(1).textContent()).match(/\d+$/));
   assert.ok(stops >= 3, `${stops} stops, and axe runs at the third`);
@@ -75,12 +74,19 @@ async function followStory(page, slug, { share, label }) {
   return `${slug}: ${worst("controls", Math.max)} controls, picture ${percent} %, labels ${worst("smallest", Math.min).toFixed(1)} px`;
 }
 
+// Shows a route as on a first visit, but in the same document.
+async function follow(page, route) {
+  await page.evaluate(() => void (location.hash = "#/nowhere"));
+  await page.waitForFunction(() => !document.querySelector(".stage"));
+  await page.evaluate((route) => {
+    [localStorage, sessionStorage].forEach((storage) => storage.clear());
+    location.hash = route;
+  }, route);
+}
+
 // Opens the first preset. Under reduced motion it waits at its start.
 async function openRun(page, slug) {
-  const follow = (route) => page.evaluate((route) => void (location.hash = route), route);
-  await follow("#/nowhere");
-  await page.waitForFunction(() => !document.querySelector(".stage"));
-  await follow(`#/lab/${slug}?story=off`);
+  await follow(page, `#/lab/${slug}?story=off`);
   await page.locator(".stage .fit svg").first().waitFor();
   await playerButton(page, "Play").waitFor();
 }
@@ -113,7 +119,7 @@ async function stepThrough(page, slug, canvas) {
 }
 
 // No control moves once the run plays.
-export async function playWide(page) {
+async function playWide(page) {
   const more = ", .actions > .row button, .settings button";
   await page.setViewportSize({ width: 1366, height: 1600 });
   await page.locator("#knobs-title").hover();
@@ -127,7 +133,7 @@ export async function playWide(page) {
 }
 
 // The picture and its player are in view together, and Break it says what it did.
-export async function breakOnPhone(page) {
+async function breakOnPhone(page) {
   const controls = ["Copy link", "Menu", "Play", "Break it"].map((name) => button(page, name));
   for (const part of [...controls, page.locator(".stage .fit")]) {
     const { x, y, width, height } = await part.boundingBox();
@@ -139,27 +145,39 @@ export async function breakOnPhone(page) {
   assert.deepEqual(await places(page), before);
 }
 
-// Defines a test for each lab. A picture has the `canvas`, and at least a `share` of the window and a size of `label`.
+// A picture has the `canvas`, and at least a `share` of the window and a size of `label`.
 // `play` gets the page at the start of the first preset.
-export function visitEveryLab(options, picture, play) {
+const SCREENS = [
+  { width: 1280, height: 800, colorScheme: "light", canvas: "0 0 700 520", share: 0.55, label: 14, play: playWide },
+  { width: 390, height: 844, colorScheme: "dark", canvas: "0 0 340 420", share: 0.5, label: 12, play: breakOnPhone },
+];
+
+// Defines the tests of one half of the labs. Each half has a file, so that they run side by side.
+export function visitLabs(half) {
   let [browser, page, complaints] = [];
   // Each lab gets a new document and empty storage in the same tab, which has compiled the app and axe already.
   before(async () => {
     browser = await launch();
-    ({ page, complaints } = await open(browser, { ...options, reducedMotion: "reduce" }));
+    ({ page, complaints } = await open(browser, { reducedMotion: "reduce" }));
     await page.addInitScript(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
   });
   after(() => browser?.close());
-  for (const slug of slugs()) {
-    test(`${slug} at ${options.viewport.width} pixels: story, stage, controls, axe`, async (t) => {
-      complaints.length = 0;
-      await page.mouse.move(0, 0);
-      await page.setViewportSize(options.viewport);
-      t.diagnostic(await followStory(page, slug, picture));
-      await stepThrough(page, slug, picture.canvas);
-      await openRun(page, slug);
-      await play(page);
-      assert.deepEqual(complaints, []);
-    });
+  for (const [nth, slug] of slugs().filter((_, at) => at % 2 === half).entries()) {
+    // The screens share the lab's document, and take turns to load it.
+    for (const [turn, screen] of (nth % 2 ? SCREENS.toReversed() : SCREENS).entries()) {
+      const { width, height, colorScheme, canvas, play } = screen;
+      test(`${slug} at ${width} pixels: story, stage, controls, axe`, async (t) => {
+        complaints.length = 0;
+        await page.mouse.move(0, 0);
+        await page.setViewportSize({ width, height });
+        await page.emulateMedia({ colorScheme });
+        await (turn === 0 ? loadAnew(page, site, `#/lab/${slug}`) : follow(page, `#/lab/${slug}`));
+        t.diagnostic(await followStory(page, slug, screen));
+        await stepThrough(page, slug, canvas);
+        await openRun(page, slug);
+        await play(page);
+        assert.deepEqual(complaints, []);
+      });
+    }
   }
 }

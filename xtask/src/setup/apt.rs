@@ -19,7 +19,8 @@ pub fn missing(what: &str, packages: &[&'static str]) -> Option<Missing<'static>
         return None;
     }
     Some(Missing {
-        plan: format!("{what}, from Debian's packages {}.", packages.join(", ")),
+        plan: format!("{what}, from Debian's packages {}, as root.", packages.join(", ")),
+        as_root: packages.clone(),
         install: Box::new(move || install(&packages)),
         optional: true,
     })

@@ -5,13 +5,16 @@ use std::path::PathBuf;
 
 use super::{Missing, apt};
 
-const DEBIAN_PACKAGES: [&str; 4] =
-    ["chromium", "chromium-driver", "chromium-headless-shell", "firefox-esr"];
+/// The step that installs Chromium, where that is possible and needed.
+pub fn missing_chromium() -> Option<Missing<'static>> {
+    let packages = ["chromium", "chromium-driver", "chromium-headless-shell"];
+    let is_here = chromium().is_some() && chromedriver().is_some();
+    if is_here { None } else { apt::missing("Chromium", &packages) }
+}
 
-/// The step that installs the browsers, where that is possible and needed.
-pub fn missing() -> Option<Missing<'static>> {
-    let here = chromium().is_some() && chromedriver().is_some() && firefox().is_some();
-    if here { None } else { apt::missing("Browsers for the tests", &DEBIAN_PACKAGES) }
+/// The same for Firefox.
+pub fn missing_firefox() -> Option<Missing<'static>> {
+    if firefox().is_some() { None } else { apt::missing("Firefox", &["firefox-esr"]) }
 }
 
 /// Chromium or Chrome.

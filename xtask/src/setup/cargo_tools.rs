@@ -11,7 +11,7 @@ use serde::Deserialize;
 
 use super::conda::Client;
 use super::{Missing, browsers};
-use crate::project::Project;
+use crate::project::{self, Project};
 use crate::run;
 
 /// A program that others make.
@@ -34,9 +34,11 @@ pub struct Tool {
 enum How {
     /// Without optimisation, by its own lock file: half the time, and as fast in this use.
     Quickly,
-    /// With optimisation, because it has much to compute. Its lock file names a version that the registry
+    /// With a little optimisation, because it has much to compute. Its lock file names a version that the registry
     /// does not offer.
     Optimised,
+    /// It is not written in Rust.
+    Never,
 }
 
 impl Tool {
@@ -55,9 +57,9 @@ impl Tool {
         Self::new("cargo-deny", "cargo-deny", "0.19.0", "4 min")
     }
 
-    /// Runs each native test in a process of its own, and tells its time.
-    pub fn nextest() -> Self {
-        Self::new("cargo-nextest", "cargo-nextest", "0.9.132", "4 min")
+    /// Finds mistakes in GitHub's workflows.
+    pub fn actionlint() -> Self {
+        Self { how: How::Never, ..Self::new("actionlint", "actionlint", "1.7.12", "") }
     }
 
     fn geckodriver() -> Self {
@@ -111,7 +113,7 @@ impl Tool {
         if self.is_in_cache(project) || self.is_on_path() {
             return None;
         }
-        let way = Way::of(&self);
+        let way = Way::of(&self)?;
         let how = match &way {
             Way::Binstall => "prebuilt by cargo binstall, in seconds".to_owned(),
             Way::Conda(client) => {
@@ -121,6 +123,7 @@ impl Tool {
         };
         Some(Missing {
             plan: format!("{} {}, {how}.", self.package, self.version),
+            as_root: Vec::new(),
             install: Box::new(move || self.install(project, &way)),
             optional: is_optional,
         })
@@ -136,6 +139,9 @@ impl Tool {
             Way::Compile => return run::run(self.compile(&root).current_dir(&project.cache)),
         };
         run::run(ready_made.current_dir(&project.cache)).or_else(|why| {
+            if self.how == How::Never {
+                return Err(why);
+            }
             println!("      not prebuilt: {why:#}. Compiling it instead: about {}", self.usual);
             if root.exists() {
                 fs::remove_dir_all(&root)?;
@@ -152,10 +158,12 @@ impl Tool {
     }
 
     fn compile(&self, root: &Path) -> Command {
-        let mut cargo = Command::new("cargo");
+        let mut cargo = project::behind_others("cargo");
         cargo.args(["install", "--root"]).arg(root);
         if self.how == How::Quickly {
             cargo.args(["--debug", "--locked"]).env("CARGO_PROFILE_DEV_DEBUG", "0");
+        } else {
+            cargo.env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1");
         }
         cargo.arg(format!("{}@{}", self.package, self.version));
         cargo
@@ -170,14 +178,13 @@ enum Way {
 }
 
 impl Way {
-    fn of(tool: &Tool) -> Self {
-        if which::which("cargo-binstall").is_ok() {
-            return Self::Binstall;
+    fn of(tool: &Tool) -> Option<Self> {
+        let is_crate = tool.how != How::Never;
+        if is_crate && which::which("cargo-binstall").is_ok() {
+            return Some(Self::Binstall);
         }
-        match Client::here().filter(|_| tool.is_in_conda) {
-            Some(client) => Self::Conda(client),
-            None => Self::Compile,
-        }
+        let conda = Client::here().filter(|_| tool.is_in_conda).map(Self::Conda);
+        conda.or(is_crate.then_some(Self::Compile))
     }
 }
 
@@ -211,7 +218,7 @@ pub fn folders(project: &Project) -> Result<Vec<PathBuf>> {
         Tool::wasm_bindgen(project)?,
         Tool::wasm_pack(),
         Tool::cargo_deny(),
-        Tool::nextest(),
+        Tool::actionlint(),
         Tool::geckodriver(),
     ];
     let tools = tools.iter().filter(|tool| tool.is_in_cache(project));

@@ -6,26 +6,19 @@ use std::time::Duration;
 use super::Missing;
 use crate::run;
 
-/// Each component with the subcommand of cargo that it brings.
-const COMPONENTS: [(&str, &str); 2] = [("rustfmt", "fmt"), ("clippy", "clippy")];
-
 /// A machine that cannot reach rustup's server must not wait long to learn it.
 const LIMIT: Duration = Duration::from_secs(180);
 
-/// The step that gets them, where one is missing and rustup is here to ask.
-pub fn missing() -> Option<Missing<'static>> {
-    let absent: Vec<&str> = COMPONENTS
-        .iter()
-        .filter(|(_, subcommand)| !cargo_brings(subcommand))
-        .map(|(component, _)| *component)
-        .collect();
-    if absent.is_empty() || which::which("rustup").is_err() {
+/// The step that gets a component, where cargo lacks its subcommand and rustup is here to ask.
+pub fn missing(component: &'static str, subcommand: &str) -> Option<Missing<'static>> {
+    if cargo_brings(subcommand) || which::which("rustup").is_err() {
         return None;
     }
     Some(Missing {
-        plan: format!("{}, by `rustup component add`.", absent.join(" and ")),
+        plan: format!("{component}, by `rustup component add`."),
+        as_root: Vec::new(),
         install: Box::new(move || {
-            run::run_within(Command::new("rustup").args(["component", "add"]).args(&absent), LIMIT)
+            run::run_within(Command::new("rustup").args(["component", "add", component]), LIMIT)
         }),
         optional: true,
     })

@@ -1,9 +1,10 @@
 //! The set-up: finds out what is missing, says what it will do, and does it.
 //!
-//! Nothing outside the workspace and the cache of tools is touched, save in the Debian way of
-//! getting a standard library (`wasm_std`), which says so first.
+//! Only Debian's packages and rustup's parts go outside the workspace and the cache of tools. Whatever needs root is
+//! listed before the first step.
 
 mod apt;
+mod background;
 mod browsers;
 mod cargo_tools;
 mod components;
@@ -19,6 +20,7 @@ use anyhow::Result;
 
 use cargo_tools::Tool;
 
+pub use background::Background;
 pub use components::cargo_brings;
 pub use drivers::ensure as ensure_drivers;
 pub use node::Packages;
@@ -30,23 +32,59 @@ pub use wasm_std::{StdFrom, TARGET as WASM_TARGET};
 use crate::parts::timed;
 use crate::project::Project;
 
-/// What the tools are wanted for.
+/// What a command or a stage needs beside Rust.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Purpose {
-    /// To play on this machine.
-    Play,
-    /// To build the faster page, while the first one is played.
-    Optimise,
-    /// To build the site for a host.
-    Site,
-    /// To make a release, and try its program in a browser.
-    Package,
-    /// To run Trunk.
+pub enum Need {
+    /// Rust's standard library for wasm32.
+    WasmStd,
+    /// Node, with these of the packages of `package.json`.
+    Node(Packages),
+    WasmBindgen,
     Trunk,
-    /// To run wasm-pack.
     WasmPack,
-    /// To run every test: browsers and their drivers, Node and its packages, and the tools above.
-    Tests,
+    CargoDeny,
+    Actionlint,
+    Rustfmt,
+    Clippy,
+    /// Chromium with its driver.
+    Chromium,
+    /// Firefox with its driver.
+    Firefox,
+    /// The databases and proxies that the companion's tests start.
+    Servers,
+}
+
+impl Need {
+    /// To build the site for a host.
+    pub const SITE: &[Need] = &[Need::WasmStd, Need::Node(Packages::All)];
+
+    /// To build the site, and drive it.
+    pub const SITE_IN_CHROMIUM: &[Need] =
+        &[Need::WasmStd, Need::Node(Packages::All), Need::Chromium];
+
+    /// To run Trunk or wasm-pack.
+    pub const fn with_page_tool(tool: Need) -> [Need; 4] {
+        [Need::WasmStd, Need::Node(Packages::All), Need::WasmBindgen, tool]
+    }
+
+    /// The steps that get it; none where it is here.
+    fn missing(self, project: &Project, std_from: StdFrom) -> Result<Vec<Missing<'_>>> {
+        let steps = match self {
+            Need::WasmStd => [wasm_std::missing(project, std_from), None],
+            Need::Node(packages) => return node::missing(project, packages),
+            Need::WasmBindgen => [Tool::wasm_bindgen(project)?.missing(project, false), None],
+            Need::Trunk => [Tool::trunk().missing(project, false), None],
+            Need::WasmPack => [Tool::wasm_pack().missing(project, false), None],
+            Need::CargoDeny => [Tool::cargo_deny().missing(project, true), None],
+            Need::Actionlint => [Tool::actionlint().missing(project, true), None],
+            Need::Rustfmt => [components::missing("rustfmt", "fmt"), None],
+            Need::Clippy => [components::missing("clippy", "clippy"), None],
+            Need::Chromium => [browsers::missing_chromium(), None],
+            Need::Firefox => [browsers::missing_firefox(), cargo_tools::geckodriver(project)],
+            Need::Servers => [servers::missing(), servers::mysql(project)],
+        };
+        Ok(steps.into_iter().flatten().collect())
+    }
 }
 
 /// One thing that is missing, and how to get it.
@@ -54,67 +92,36 @@ struct Missing<'a> {
     /// What is missing and where it comes from, for the person who waits. The name ends at the first
     /// comma.
     plan: String,
+    /// The packages of Debian's that it may install as root.
+    as_root: Vec<&'static str>,
     /// Gets it.
-    install: Box<dyn Fn() -> Result<()> + 'a>,
+    install: Box<dyn Fn() -> Result<()> + Send + 'a>,
     /// Whether the work can go on without it; stages that need it are then skipped by name.
     optional: bool,
 }
 
-/// Makes sure that the tools are there and returns them. Prints nothing where nothing is missing.
-pub fn ensure(project: &Project, purpose: Purpose, std_from: StdFrom) -> Result<Toolbox> {
-    let missing = find_missing(project, purpose, std_from)?;
-    if !missing.is_empty() {
-        install(&missing)?;
+impl Missing<'_> {
+    fn name(&self) -> &str {
+        // A version has dots.
+        self.plan.split(',').next().unwrap_or_default().trim_end_matches('.')
     }
+}
+
+/// Makes sure that the tools are there and returns them. Prints nothing where nothing is missing.
+pub fn ensure(project: &Project, needs: &[Need], std_from: StdFrom) -> Result<Toolbox> {
+    let mut missing = Vec::new();
+    for need in needs {
+        missing.extend(need.missing(project, std_from)?);
+    }
+    install(&missing)?;
     Toolbox::gather(project, std_from)
 }
 
-fn find_missing(
-    project: &Project,
-    purpose: Purpose,
-    std_from: StdFrom,
-) -> Result<Vec<Missing<'_>>> {
-    let mut missing = Vec::new();
-    missing.extend(wasm_std::missing(project, std_from));
-    match purpose {
-        // The first page does not wait for npm to be installed.
-        Purpose::Play => return Ok(missing),
-        Purpose::Optimise => missing.extend(node::missing(project, Packages::Shipped)?),
-        _ => missing.extend(node::missing(project, Packages::All)?),
-    }
-    if !matches!(purpose, Purpose::Optimise | Purpose::Site | Purpose::Package) {
-        missing.extend(Tool::wasm_bindgen(project)?.missing(project, false));
-    }
-    match purpose {
-        Purpose::Play | Purpose::Optimise | Purpose::Site => {}
-        Purpose::Package => missing.extend(browsers::missing()),
-        Purpose::Trunk => missing.extend(Tool::trunk().missing(project, false)),
-        Purpose::WasmPack => missing.extend(Tool::wasm_pack().missing(project, false)),
-        Purpose::Tests => {
-            missing.extend(Tool::trunk().missing(project, true));
-            missing.extend(Tool::wasm_pack().missing(project, true));
-            missing.extend(Tool::cargo_deny().missing(project, true));
-            missing.extend(Tool::nextest().missing(project, true));
-            missing.extend(components::missing());
-            missing.extend(browsers::missing());
-            missing.extend(servers::missing());
-            missing.extend(servers::mysql(project));
-            missing.extend(cargo_tools::geckodriver(project));
-        }
-    }
-    Ok(missing)
-}
-
 fn install(missing: &[Missing<'_>]) -> Result<()> {
-    println!("Set-up: {} missing.", count(missing.len(), "thing is", "things are"));
-    for (index, step) in missing.iter().enumerate() {
-        println!("  {}. {}", index + 1, step.plan);
-    }
+    print!("{}", announcement(missing, apt::is_root()));
     for (index, step) in missing.iter().enumerate() {
         println!("[{}/{}] {}", index + 1, missing.len(), step.plan);
-        // What stands before the first comma is its name; a version has dots.
-        let name = step.plan.split(',').next().unwrap_or_default().trim_end_matches('.');
-        match timed(name, &step.install) {
+        match timed(step.name(), &step.install) {
             Ok(()) => {}
             Err(error) if step.optional => println!("      not installed: {error:#}"),
             Err(error) => return Err(error),
@@ -123,6 +130,48 @@ fn install(missing: &[Missing<'_>]) -> Result<()> {
     Ok(())
 }
 
-fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
+/// The list of steps, and of all that they install as root.
+fn announcement<'a>(missing: impl IntoIterator<Item = &'a Missing<'a>>, is_root: bool) -> String {
+    let (mut lines, mut as_root) = (Vec::new(), Vec::new());
+    for (index, step) in missing.into_iter().enumerate() {
+        lines.push(format!("  {}. {}\n", index + 1, step.plan));
+        as_root.extend_from_slice(&step.as_root);
+    }
+    if lines.is_empty() {
+        return String::new();
+    }
+    let as_root = match (as_root.join(" "), is_root) {
+        (packages, _) if packages.is_empty() => packages,
+        (packages, true) => format!("As root, apt-get may install: {packages}\n"),
+        (packages, false) => format!(
+            "Nothing is installed as root. To get Debian's packages, run:\n    \
+             sudo apt-get install --no-install-recommends {packages}\n"
+        ),
+    };
+    format!("Set-up: these are missing.\n{}{as_root}", lines.concat())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_that_needs_root_is_listed_with_the_steps() {
+        let step = |plan: &str, as_root: &[&'static str]| Missing {
+            plan: plan.to_owned(),
+            as_root: as_root.to_vec(),
+            install: Box::new(|| Ok(())),
+            optional: true,
+        };
+        let steps = [step("A.", &["chromium"]), step("B.", &[]), step("C.", &["redis-server"])];
+        assert_eq!(
+            announcement(&steps, true),
+            "Set-up: these are missing.\n  1. A.\n  2. B.\n  3. C.\n\
+             As root, apt-get may install: chromium redis-server\n"
+        );
+        let command = "sudo apt-get install --no-install-recommends chromium redis-server\n";
+        assert!(announcement(&steps, false).ends_with(command));
+        assert!(!announcement(&steps[1..2], true).contains("root"));
+        assert_eq!(announcement(&[], true), "");
+    }
 }

@@ -85,6 +85,7 @@ pub fn missing(project: &Project, packages: Packages) -> Result<Vec<Missing<'_>>
     };
     let step = Missing {
         plan: "Node's packages, by `npm ci` into node_modules, in seconds.".to_owned(),
+        as_root: Vec::new(),
         install: Box::new(install),
         optional: true,
     };
@@ -106,6 +107,7 @@ fn missing_npm(project: &Project) -> Option<Missing<'_>> {
     };
     Some(Missing {
         plan: format!("Node {VERSION} with npm, prebuilt from conda-forge."),
+        as_root: Vec::new(),
         install: Box::new(install),
         optional: true,
     })

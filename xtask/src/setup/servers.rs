@@ -20,7 +20,7 @@ pub fn missing() -> Option<Missing<'static>> {
     let nginx = which::which("nginx").is_err().then_some("nginx-light");
     let others = ["libfaketime", "mariadb-server", "pgbouncer", "postgresql"];
     let packages: Vec<_> = redis.into_iter().chain(nginx).chain(others).collect();
-    apt::missing("What the companion's tests need", &packages)
+    apt::missing("Servers for the companion's tests", &packages)
 }
 
 /// The step that installs MySQL, against which `faultline isolation` is tested too. Debian has only
@@ -44,6 +44,7 @@ pub fn mysql(project: &Project) -> Option<Missing<'_>> {
     };
     Some(Missing {
         plan: format!("MySQL {MYSQL_VERSION}, prebuilt from conda-forge, for tests."),
+        as_root: Vec::new(),
         install: Box::new(install),
         optional: true,
     })

@@ -21,10 +21,9 @@ pub struct Toolbox {
 }
 
 impl Toolbox {
-    /// Gathers what is here; the standard library for wasm32 must be.
+    /// Gathers what is here.
     pub fn gather(project: &Project, std_from: StdFrom) -> Result<Self> {
-        let toolchain = wasm_std::present(std_from)
-            .context("no toolchain here compiles for wasm32; `cargo xtask setup` installs one")?;
+        let toolchain = wasm_std::present(std_from).flatten();
         let mut folders = cargo_tools::folders(project)?;
         folders.push(project.node_bin());
         folders.extend(node::folder(project));
@@ -69,6 +68,11 @@ impl Toolbox {
     /// Where a program is, in the cache or on the PATH.
     pub fn find(&self, program: impl AsRef<OsStr>) -> Option<PathBuf> {
         which::which_in(program, Some(&self.path), &self.root).ok()
+    }
+
+    /// The version of Rust that the lints of the page are written for.
+    pub fn pinned_for_web(&self) -> &'static str {
+        if self.toolchain.is_some() { wasm_std::DEBIAN_VERSION } else { project::PINNED_RUST }
     }
 
     /// Whether clippy is there for the compiler of the page.

@@ -27,6 +27,9 @@ const DEBIAN_PREFIX: &str = "/usr";
 const DEBIAN_PACKAGES: [&str; 6] =
     ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "rust-web-clippy", "lld-22"];
 
+/// The version of that compiler under which the lints are known to pass.
+pub const DEBIAN_VERSION: &str = "1.96";
+
 /// A machine that cannot reach rustup's server must not wait long to learn it.
 const RUSTUP_LIMIT: Duration = Duration::from_secs(180);
 
@@ -85,7 +88,9 @@ pub fn missing(project: &Project, std_from: StdFrom) -> Option<Missing<'_>> {
         StdFrom::Any if apt::is_here() => format!("{rustup} or, if that fails, {debian}"),
         StdFrom::Any => rustup.to_owned(),
     };
+    let may_use_debian = std_from != StdFrom::Rustup && apt::is_here();
     Some(Missing {
+        as_root: if may_use_debian { apt::absent(&DEBIAN_PACKAGES) } else { Vec::new() },
         plan: format!("Rust's standard library for {TARGET}, {way}."),
         install: Box::new(move || install(project, std_from)),
         optional: false,
@@ -142,6 +147,10 @@ fn from_debian(project: &Project) -> Result<()> {
     }
     apt::install(&apt::absent(&DEBIAN_PACKAGES))?;
     run::run(Command::new("rustup").args(["toolchain", "link", LINKED, DEBIAN_PREFIX]))?;
+    // Another user of this machine may have built it.
+    if has_std(Some(LINKED)) {
+        return Ok(());
+    }
     let built = build_std(project)?;
     put_into_sysroot(&built)?;
     if !has_std(Some(LINKED)) {

@@ -1,13 +1,15 @@
-//! The public items of the library crates, compared with those of the release. `crates/released` has the rules
-//! and the lists.
+//! The documentation, and the public items of the library crates compared with those of the release. One run of
+//! rustdoc serves both. `crates/released` has the rules and the lists.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
 use anyhow::{Result, ensure};
+use cargo_metadata::MetadataCommand;
 
-use super::{Context, Outcome, one_case};
+use super::count::Counts;
+use super::{Context, Outcome, is_ci, lints, native, one_case};
 use crate::run;
 
 /// The variable that has the list of additions written anew.
@@ -17,48 +19,71 @@ const UPDATE: &str = "UPDATE_API";
 const RELEASE: &str = "API_RELEASE";
 
 /// The commit that is released.
-const COMMIT: &str = "d0872f40";
+const COMMIT: &str = "cbc77f03";
+
+/// rustdoc has no warning about any crate.
+pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
+    if let Some(skipped) = lints::on_other_rust(context)? {
+        return Ok(skipped);
+    }
+    describe_workspace(context)?;
+    Ok(Outcome::Counted(Counts::PASSED))
+}
 
 /// Nothing that is released has changed, and what is public beyond it is listed.
 pub fn api(context: &Context<'_>) -> Result<Outcome> {
+    if let Some(skipped) = lints::on_other_rust(context)? {
+        return Ok(skipped);
+    }
     let project = context.project;
-    let (task, root, target) = match env::var_os(RELEASE) {
-        Some(checkout) => {
-            let root = project.root.join(checkout);
-            let head =
-                run::read(Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&root))?;
-            ensure!(head.starts_with(COMMIT), "{RELEASE} must name a checkout of {COMMIT}");
-            ("release", root.clone(), root.join("target"))
-        }
-        None => {
-            let task = if env::var_os(UPDATE).is_some() { "update" } else { "check" };
-            (task, project.root.clone(), project.target.clone())
-        }
-    };
+    let (checkout, is_update) = (env::var_os(RELEASE), env::var_os(UPDATE).is_some());
     ensure!(
-        task == "check" || env::var_os("CI").is_none(),
+        !is_ci() || (checkout.is_none() && !is_update),
         "CI compares the lists, and writes none"
     );
-    run::run(context.tools.command("cargo").args(["build", "--package", "released"]))?;
-
-    let json = target.join("doc");
-    remove_json(&json)?;
-    run::run(describe(context).current_dir(root).env("CARGO_TARGET_DIR", target))?;
-
-    let lists = project.root.join("crates/released");
+    let (task, target) = if let Some(checkout) = checkout {
+        let root = project.root.join(checkout);
+        let head = run::read(Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&root))?;
+        ensure!(head.starts_with(COMMIT), "{RELEASE} must name a checkout of {COMMIT}");
+        let target = root.join("target");
+        describe(context, &root, &target)?;
+        ("release", target)
+    } else {
+        describe_workspace(context)?;
+        (if is_update { "update" } else { "check" }, project.target.clone())
+    };
+    let (json, lists) = (target.join("doc"), project.root.join("crates/released"));
     one_case(Command::new(program(context, "released")).arg(task).arg(json).arg(lists))
 }
 
-/// Has rustdoc describe the libraries in JSON. Packages and targets are those of the stage `doc`, so that cargo
-/// has checked all that they depend on.
-fn describe(context: &Context<'_>) -> Command {
+fn describe_workspace(context: &Context<'_>) -> Result<()> {
+    let describe = || describe(context, &context.project.root, &context.project.target);
+    let end = context.rustdoc.get_or_init(|| describe().map_err(|error| format!("{error:#}")));
+    end.clone().map_err(anyhow::Error::msg)
+}
+
+/// Has rustdoc describe all crates in JSON, with warnings as errors. With the examples, other people's packages have
+/// the features under which clippy has checked them.
+fn describe(context: &Context<'_>, root: &Path, target: &Path) -> Result<()> {
+    let mut programs = native::program(native::with_views(context, "build"), "released");
+    run::run(programs.args(["--bin", "rustdoc_json"]))?;
+    remove_json(&target.join("doc"))?;
     let mut cargo = context.tools.command("cargo");
+    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--examples"]);
+    let metadata = MetadataCommand::new().current_dir(root).no_deps().exec()?;
+    let targets = || metadata.packages.iter().flat_map(|package| &package.targets);
+    for program in targets().filter(|target| target.is_bin()) {
+        // Cargo would give a program of the same name the library's place.
+        if !targets().any(|target| target.is_lib() && target.name == program.name) {
+            cargo.args(["--bin", &program.name]);
+        }
+    }
+    lints::reuse_clippy(context, &mut cargo)?;
     cargo
-        .args(["doc", "--workspace", "--no-deps", "--lib", "--examples"])
         .env("RUSTDOC", program(context, "rustdoc_json"))
-        // With the flags of the stage `doc`, cargo would take its pages for this work, and run no rustdoc.
-        .env("RUSTDOCFLAGS", "--cap-lints allow");
-    cargo
+        // With the usual flags, cargo would take the pages of a `cargo doc` for this work, and run no rustdoc.
+        .env("RUSTDOCFLAGS", "--deny warnings --cap-lints deny");
+    run::run(cargo.current_dir(root).env("CARGO_TARGET_DIR", target))
 }
 
 /// A program of the package `released`.

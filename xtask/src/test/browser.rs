@@ -1,7 +1,6 @@
 //! Tests in real browsers: the page's own, and the built site driven from outside.
 
 use std::net::TcpListener;
-use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::Command;
 use std::thread;
@@ -37,8 +36,8 @@ pub fn page(context: &Context<'_>) -> Result<Outcome> {
     let mut counts = Counts::default();
     for (name, flag) in [("Chromium", &chromium), ("Firefox", &firefox)] {
         if flag.is_none() {
-            println!("the page's tests in {name}: SKIPPED, it is not here with its driver");
-            counts += Counts::SKIPPED;
+            counts +=
+                Counts::skipped(&format!("the tests in {name}: it is not here with its driver"));
         }
     }
     let results = thread::scope(|scope| {
@@ -88,7 +87,9 @@ pub fn trunk(context: &Context<'_>) -> Result<Outcome> {
 
 /// Builds the site that is released, unless it stands already.
 pub fn released_site(context: &Context<'_>) -> Result<()> {
-    site::release_with(context.project, context.tools, |name| native::program(context, name))
+    site::release_with(context.project, context.tools, |name| {
+        native::program(native::with_views(context, "build"), name)
+    })
 }
 
 /// The built site, served by the companion and as plain files, driven by Node.
@@ -102,11 +103,11 @@ pub fn end_to_end(context: &Context<'_>) -> Result<Outcome> {
         return Ok(Outcome::Skipped("no chromium to drive".to_owned()));
     };
     released_site(context)?;
-    run::run(&mut native::program(context, "faultline"))?;
+    run::run(&mut native::program(native::models(context, "build"), "faultline"))?;
     let program = companion::program(context.project)?;
     let companion = Running::on_free_port(&context.project.site(), program.clone())?;
     // One file more than there are cores, because each waits at times.
-    let at_once = thread::available_parallelism().map_or(1, NonZero::get) + 1;
+    let at_once = run::cores() + 1;
     let mut node = context.tools.command("node");
     node.args(["--test", "--test-reporter=spec"])
         .arg(format!("--test-concurrency={at_once}"))

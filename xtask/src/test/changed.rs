@@ -21,8 +21,8 @@ const LONG: [&str; 7] = [
     "frees_eight_more",
 ];
 
-/// Tests what has files that are not committed yet, or else that the last commit changed. A lab gets all its
-/// native tests, and any other package its unit tests.
+/// Tests what has files that are not committed yet, or else that the last commit changed. A lab gets those of
+/// `cargo xtask test lab`, and any other package its unit tests.
 pub fn changed(context: &Context<'_>) -> Result<Outcome> {
     let root = &context.project.root;
     let git = |arguments: &[&str]| run::read(context.tools.command("git").args(arguments));

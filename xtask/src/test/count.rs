@@ -16,7 +16,9 @@ pub struct Counts {
     pub skipped: u64,
     /// The names of those that failed, where the runner tells them.
     pub failures: Vec<String>,
-    /// How long each case that passed took, with its name, where the runner tells it.
+    /// What else the summary says, such as which cases were skipped.
+    pub notes: Vec<String>,
+    /// How long each case that passed took, with its name. Where the runner does not tell that, the whole program's time.
     pub times: Vec<(Duration, String)>,
 }
 
@@ -31,12 +33,17 @@ impl Counts {
     pub const SKIPPED: Self = Self::of(0, 0, 1);
 
     const fn of(passed: u64, failed: u64, skipped: u64) -> Self {
-        Self { passed, failed, skipped, failures: Vec::new(), times: Vec::new() }
+        Self { passed, failed, skipped, failures: Vec::new(), notes: Vec::new(), times: Vec::new() }
     }
 
     /// One case that did not hold, by its name.
     pub fn failed(name: &str) -> Self {
         Self { failures: vec![name.to_owned()], ..Self::FAILED }
+    }
+
+    /// One case that did not run, by its name and the reason.
+    pub fn skipped(what: &str) -> Self {
+        Self { notes: vec![format!("skipped: {what}")], ..Self::SKIPPED }
     }
 
     /// A line for each of the slowest cases.
@@ -60,6 +67,7 @@ impl AddAssign for Counts {
         self.failed += other.failed;
         self.skipped += other.skipped;
         self.failures.extend(other.failures);
+        self.notes.extend(other.notes);
         self.times.extend(other.times);
     }
 }
@@ -83,33 +91,6 @@ pub fn in_cargo_output(text: &str) -> Counts {
         } else if let Some((name, verdict)) =
             line.strip_prefix("test ").and_then(|case| case.split_once(" ... "))
             && verdict.starts_with("FAIL")
-        {
-            counts.failures.push(name.to_owned());
-        }
-    }
-    counts
-}
-
-/// Reads the line `Summary [ 9.1s] 12 tests run: 10 passed (1 slow), 2 failed, 1 skipped`, and takes the names
-/// from the lines `FAIL [ 0.1s] (3/12) crate module::case`, of which each stands there twice.
-pub fn in_nextest_output(text: &str) -> Counts {
-    let mut counts = Counts::default();
-    for line in text.lines() {
-        let line = line.trim_start();
-        if line.starts_with("Summary [") {
-            counts.passed = number_before(line, " passed");
-            counts.failed = number_before(line, " failed") + number_before(line, " timed out");
-            counts.skipped = number_before(line, " skipped");
-        } else if let Some((time, case)) =
-            line.strip_prefix("PASS [").and_then(|rest| rest.split_once("s] "))
-        {
-            let name = case.split_once(") ").map_or(case, |(_, name)| name);
-            counts.note_time(time.trim().parse().ok(), name);
-        } else if ["FAIL [", "TIMEOUT [", "SIGABRT [", "SIGSEGV ["]
-            .iter()
-            .any(|s| line.starts_with(s))
-            && let Some((_, name)) = line.rsplit_once(") ")
-            && !counts.failures.iter().any(|known| known == name)
         {
             counts.failures.push(name.to_owned());
         }
@@ -173,19 +154,8 @@ mod tests {
             test page::opens ... FAIL\n\
             test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 filtered out; finished in 0.10s\n";
         let failures = vec!["room::loses_nothing".to_owned(), "page::opens".to_owned()];
-        let expected = Counts { passed: 15, failed: 2, skipped: 1, failures, times: Vec::new() };
+        let expected = Counts { passed: 15, failed: 2, skipped: 1, failures, ..Counts::default() };
         assert_eq!(in_cargo_output(text), expected);
-    }
-
-    #[test]
-    fn a_summary_of_nextest_is_read_and_failures_named_once() {
-        let text = "\
-            \x20       FAIL [   0.008s] (   2/1395) labs hash_ring::tests::a_law\n\
-            \x20    Summary [  74.201s] 1395 tests run: 1394 passed (1 slow), 1 failed, 2 skipped\n\
-            \x20       FAIL [   0.008s] (   2/1395) labs hash_ring::tests::a_law\n";
-        let failures = vec!["labs hash_ring::tests::a_law".to_owned()];
-        let expected = Counts { passed: 1394, failed: 1, skipped: 2, failures, times: Vec::new() };
-        assert_eq!(in_nextest_output(text), expected);
     }
 
     #[test]
@@ -210,15 +180,13 @@ mod tests {
             ✖ opens (a lab) (1.5ms)\n\
               'test failed'\n";
         let failures = vec!["tests/e2e/lab.test.mjs:12:3 opens (a lab)".to_owned()];
-        let expected = Counts { passed: 4, failed: 1, skipped: 0, failures, times: Vec::new() };
+        let expected = Counts { passed: 4, failed: 1, skipped: 0, failures, ..Counts::default() };
         assert_eq!(in_node_output(text), expected);
     }
 
     #[test]
-    fn the_slowest_cases_of_both_runners_are_named() {
-        let mut counts = in_nextest_output(
-            "  PASS [   0.100s] (1/2) kernel quick\n  PASS [  12.300s] (2/2) server slow\n",
-        );
+    fn the_slowest_cases_are_named() {
+        let mut counts = in_node_output("  ✔ quick (100ms)\n  ✔ server slow (12300ms)\n");
         counts += in_node_output("  ✔ opens (a lab) (2500.5ms)\n");
         assert_eq!(counts.slowest(2), "   12.3 s  server slow\n    2.5 s  opens (a lab)\n");
     }

@@ -1,4 +1,4 @@
-//! `cargo xtask test lab SLUG`: all native tests of one lab.
+//! `cargo xtask test lab SLUG`: the tests of one lab that need no companion.
 
 use std::process::Command;
 use std::time::Instant;

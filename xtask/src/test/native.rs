@@ -1,98 +1,214 @@
-//! Tests that run on this machine.
+//! Tests that run on this machine. They come from two builds, and each test runs in one of them.
+//!
+//! | build | has | stages |
+//! | --- | --- | --- |
+//! | models | the labs optimised and without views, and the companion | `compile`, `unit`, `loom`, `servers` |
+//! | views | the labs unoptimised and with views, the page, and the tools | `views` |
+//!
+//! Other packages, features or settings in one of these commands would compile all labs again.
 
-use std::num::NonZero;
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::env;
 use std::process::Command;
-use std::thread;
-use std::{env, fs};
 
 use anyhow::Result;
 
 use super::count::Counts;
+use super::programs::{self, Program};
 use super::{Context, Outcome, cases, count};
 use crate::parts::timed;
-use crate::run;
 
-/// The one build for this machine: every crate, of the page only what needs no browser. The labs have their
-/// views, whose measures need none. Other features or settings would compile all labs again.
-const BUILD: [&str; 5] =
-    ["--workspace", "--features", "labs/view", "--config", "xtask/optimised.toml"];
+/// The build of the models has all packages but these.
+const NO_MODELS: [&str; 11] = [
+    "benches",
+    "bundler",
+    "faultline-app",
+    "lab_pages",
+    "lab_template",
+    "npm_packages",
+    "released",
+    "splitter",
+    "start",
+    "widgets",
+    "xtask",
+];
 
-/// The program with the tests that every lab must pass.
-const LABS: &str = "labs";
+/// The build of the views has these, and the packages that the other lacks.
+const WITH_VIEWS: [&str; 3] = ["lab_kit", "labs", "labs_*"];
 
-/// The variable that names the file of skipped tests.
-const SKIPS: &str = "FAULTLINE_SKIPPED_TESTS";
+/// Their folders.
+const FOLDERS_WITH_VIEWS: [&str; 3] = ["crates/lab_kit/", "crates/labs/", "crates/chapters/"];
 
-fn tests(context: &Context<'_>) -> Command {
+/// Parts of the names of those of the companion's tests that start a server of others, or set a clock.
+const NEED_SERVERS: [&str; 13] = [
+    "a_clock_that_jumps",
+    "a_delayed_restart",
+    "a_history_in_a_redis",
+    "backplane::",
+    "failover::",
+    "isolation::harm::",
+    "isolation::login::",
+    "isolation::on_servers::",
+    "isolation::random_programs::",
+    "limit_req::",
+    "nginx::",
+    "one_seat::no_process_outlives",
+    "one_seat::real_sales",
+];
+
+/// The modules whose tests run scripts.
+const NEED_ENGINE: [&str; 4] = ["own_protocol", "own-protocol", "script", "scripts"];
+
+/// The parts of the product by their folders, for the summary. The first that fits counts.
+const PARTS: [(&str, &str); 10] = [
+    ("crates/kernel/", "kernel"),
+    ("crates/libs/", "libraries"),
+    ("crates/chapters/", "the labs' own tests"),
+    ("crates/labs/tests/golden", "golden traces"),
+    ("crates/lab", "the kit, and the tests that every lab must pass"),
+    ("crates/server/tests/serve/", "companion: site, chat and edge"),
+    ("crates/companion/", "companion: site, chat and edge"),
+    ("crates/edge_worker/", "companion: site, chat and edge"),
+    ("crates/server/", "command line, and released links"),
+    ("src/", "the page"),
+];
+
+/// Cargo with the build of the models.
+pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
-    cargo.args(["test", "--no-fail-fast"]).args(BUILD);
-    cargo
-}
-
-/// Cargo that makes a program of what the tests have compiled. The examples bring the tests' features.
-pub fn program(context: &Context<'_>, name: &str) -> Command {
-    let mut cargo = context.tools.command("cargo");
-    cargo.arg("build").args(BUILD).args(["--examples", "--bin", name]);
-    cargo
-}
-
-/// All tests but those of `interleavings`.
-pub fn unit(context: &Context<'_>) -> Result<Outcome> {
-    if context.tools.find("cargo-nextest").is_none() {
-        return Ok(Outcome::Skipped("cargo-nextest is not installed".to_owned()));
-    }
-    let mut compile = tests(context);
+    cargo.args([subcommand, "--config", "xtask/optimised.toml", "--workspace"]);
+    cargo.args(NO_MODELS.iter().flat_map(|package| ["--exclude", package]));
     if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
-        compile.env("RUSTC_WRAPPER", context.project.root.join("xtask/unit-tests-rustc"));
+        cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/unit-tests-rustc"));
     }
-    timed("compile the native tests", || run::run(compile.arg("--no-run")))?;
-    let skips = context.project.target.join("skipped-tests");
-    fs::write(&skips, "")?;
-    // The companion's tests wait much, and those of the labs only compute.
-    let (labs, others) = thread::scope(|scope| {
-        let labs = scope.spawn(|| in_one_process(context));
-        let others = in_own_processes(context, &skips);
-        (labs.join().expect("a run does not panic"), others)
-    });
-    let mut counts = labs?;
-    counts += others?;
-    for line in fs::read_to_string(&skips)?.lines() {
-        println!("SKIPPED {line}; `cargo xtask setup --tests` installs it");
-        counts.passed = counts.passed.saturating_sub(1);
-        counts.skipped += 1;
+    cargo
+}
+
+/// Cargo with the build of the views.
+pub fn with_views(context: &Context<'_>, subcommand: &str) -> Command {
+    let mut cargo = context.tools.command("cargo");
+    cargo.args([subcommand, "--features", "labs/view"]);
+    let packages = NO_MODELS.iter().filter(|package| **package != "benches").chain(&WITH_VIEWS);
+    cargo.args(packages.flat_map(|package| ["--package", package]));
+    cargo
+}
+
+/// Cargo that makes a program of what a build's tests have compiled. The examples bring the tests' features.
+pub fn program(mut build: Command, name: &str) -> Command {
+    build.args(["--examples", "--bin", name]);
+    build
+}
+
+fn of_models(context: &Context<'_>) -> Result<Vec<Program>> {
+    programs::compile(context.project, &mut models(context, "test"))
+}
+
+/// Compiles the tests of the next stage, so that the two times are told apart.
+pub fn compile(context: &Context<'_>) -> Result<Outcome> {
+    of_models(context)?;
+    Ok(Outcome::Counted(Counts::PASSED))
+}
+
+fn needs_server(program: &Program, test: &str) -> bool {
+    program.waits() && NEED_SERVERS.iter().any(|part| test.contains(part))
+}
+
+/// The tests of the models' build that need no other server.
+pub fn unit(context: &Context<'_>) -> Result<Outcome> {
+    run_chosen(context, of_models(context)?, |program, test| !needs_server(program, test))
+}
+
+/// The rest of that build's tests.
+pub fn servers(context: &Context<'_>) -> Result<Outcome> {
+    run_chosen(context, of_models(context)?, needs_server)
+}
+
+/// The tests that the models' build does not have.
+pub fn views(context: &Context<'_>) -> Result<Outcome> {
+    if let Some(why) = lack_of_engine(context) {
+        return Ok(Outcome::Skipped(format!("the page's tests open every lab, and {why}")));
     }
+    let mut known = BTreeMap::new();
+    for program in of_models(context)? {
+        known.insert(program.source.clone(), program.tests()?);
+    }
+    let compile = || programs::compile(context.project, &mut with_views(context, "test"));
+    run_chosen(context, timed("compile the views and their tests", compile)?, |program, test| {
+        known.get(&program.source).is_none_or(|tests| !tests.iter().any(|known| known == test))
+    })
+}
+
+/// Why the labs are built without the engine of scripts, if they are.
+fn lack_of_engine(context: &Context<'_>) -> Option<String> {
+    let scratch = context.project.target.join("npm");
+    npm_packages::folder(&context.project.root, &scratch, npm_packages::ENGINE).err()
+}
+
+fn run_chosen(
+    context: &Context<'_>,
+    programs: Vec<Program>,
+    is_chosen: impl Fn(&Program, &str) -> bool,
+) -> Result<Outcome> {
+    let (lack, mut counts, mut jobs) = (lack_of_engine(context), Counts::default(), Vec::new());
+    for program in programs {
+        let mut tests = program.tests()?;
+        tests.retain(|test| is_chosen(&program, test));
+        if let Some(why) = &lack {
+            let needs_engine =
+                |test: &mut String| test.split("::").any(|it| NEED_ENGINE.contains(&it));
+            for test in tests.extract_if(.., needs_engine) {
+                println!("SKIPPED {test}: it needs the engine of scripts, and {why}");
+                counts += Counts::SKIPPED;
+            }
+        }
+        if !tests.is_empty() {
+            jobs.push((program, tests));
+        }
+    }
+    if let Some(why) = lack.filter(|_| counts.skipped > 0) {
+        let skipped = counts.skipped;
+        counts
+            .notes
+            .push(format!("skipped: {skipped} tests of scripts, named above, because {why}"));
+    }
+    // One program computes on all cores while another waits. The longest of each kind begins.
+    jobs.sort_by_key(|(program, tests)| (!program.waits(), usize::MAX - tests.len()));
+    if let Some(first) = jobs.iter().position(|(program, _)| !program.waits()) {
+        jobs[..=first].rotate_right(1);
+    }
+    let run = |(program, tests): &(Program, Vec<String>)| {
+        anyhow::Ok((part_of(program), programs::run(program, tests)?))
+    };
+    let mut parts = BTreeMap::<&str, u64>::new();
+    for result in crate::run::side_by_side(&jobs, 2, run) {
+        let (part, found) = result?;
+        *parts.entry(part).or_default() += found.passed;
+        counts += found;
+    }
+    counts.notes.splice(0..0, parts.iter().map(|(part, passed)| format!("{passed:>5}  {part}")));
+    anyhow::ensure!(counts.passed + counts.failed > 0, "no test ran, which proves nothing");
     Ok(Outcome::Counted(counts))
 }
 
-/// The tests of all labs, which share what they have computed, and the examples in the documentation, which
-/// nextest cannot run.
-fn in_one_process(context: &Context<'_>) -> Result<Counts> {
-    let mut counts = Counts::default();
-    for targets in [&["--test", LABS][..], &["--doc"]] {
-        // Tests with time-outs run beside these.
-        let mut cargo = context.tools.command_behind_others("cargo");
-        cargo.args(["test", "--no-fail-fast"]).args(BUILD).args(targets);
-        counts += cases(&mut cargo, count::in_cargo_output)?;
-    }
-    Ok(counts)
+fn part_of(program: &Program) -> &'static str {
+    let part = PARTS.iter().find(|(folder, _)| program.source.starts_with(folder));
+    part.map_or("widgets and tools", |(_, name)| name)
 }
 
-/// The others, each in a process, so that a slow one holds up no other. A test that lacks a server passes,
-/// because libtest cannot skip at run time. It writes a line to `skips`.
-fn in_own_processes(context: &Context<'_>, skips: &Path) -> Result<Counts> {
-    let mut nextest = context.tools.command("cargo");
-    nextest.args(["nextest", "run", "--no-fail-fast"]).args(BUILD).env(SKIPS, skips);
-    // More at once than there are cores, because many wait.
-    let at_once = thread::available_parallelism().map_or(1, NonZero::get) + 2;
-    nextest.args(["--config-file", "xtask/nextest.toml", "--test-threads", &at_once.to_string()]);
-    nextest.arg("--filterset").arg(format!("not binary_id(labs::{LABS})"));
-    cases(&mut nextest, count::in_nextest_output)
+/// The examples in the documentation. Those of a crate with views run in the build that has them.
+pub fn examples(context: &Context<'_>) -> Result<Outcome> {
+    let mut without = models(context, "test");
+    without.args(["--no-fail-fast", "--doc", "--"]);
+    without.args(FOLDERS_WITH_VIEWS.iter().flat_map(|folder| ["--skip", folder]));
+    let mut counts = cases(&mut without, count::in_cargo_output)?;
+    let mut with = with_views(context, "test");
+    counts += cases(with.args(["--no-fail-fast", "--doc"]), count::in_cargo_output)?;
+    Ok(Outcome::Counted(counts))
 }
 
 /// The proofs of what threads share, whose test targets are left out of the others.
 pub fn interleavings(context: &Context<'_>) -> Result<Outcome> {
-    let mut proofs = tests(context);
-    proofs.args(["--test", "loom", "--test", "loom_ring", "--test", "loom_id"]);
+    let mut proofs = models(context, "test");
+    proofs.args(["--no-fail-fast", "--test", "loom", "--test", "loom_ring", "--test", "loom_id"]);
     Ok(Outcome::Counted(cases(&mut proofs, count::in_cargo_output)?))
 }

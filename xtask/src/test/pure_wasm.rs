@@ -37,9 +37,8 @@ pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
         }
         counts += Counts::PASSED;
     }
-    if context.tools.find("node").is_none() {
-        println!("golden traces in wasm: SKIPPED, Node is not installed");
-        counts += Counts::SKIPPED;
+    if !context.tools.has_node_packages() {
+        counts += Counts::skipped("golden traces in wasm: they need Node and its packages");
         return Ok(Outcome::Counted(counts));
     }
     // With the page they are the very build that its tests run.

@@ -1,13 +1,11 @@
-//! What is judged without running the product: form, lints, documentation.
+//! What is judged without running the product: the rules of the house, licences, sizes.
 
 use std::process::Command;
 
 use anyhow::{Context as _, Result, bail, ensure};
-use cargo_metadata::MetadataCommand;
 
 use super::count::Counts;
 use super::{Context, Outcome, one_case};
-use crate::setup::WASM_TARGET;
 use crate::tidy::{self, Verdict};
 use crate::{notices, package, run, setup, size};
 
@@ -30,74 +28,11 @@ pub fn tidy(context: &Context<'_>) -> Result<Outcome> {
             }
             Verdict::Skipped(reason) => {
                 println!("  SKIPPED  {}: {reason}", rule.name);
-                counts += Counts::SKIPPED;
+                counts += Counts::skipped(&format!("{}: {reason}", rule.name));
             }
         }
     }
     Ok(Outcome::Counted(counts))
-}
-
-/// Formatting of all crates.
-pub fn format(context: &Context<'_>) -> Result<Outcome> {
-    if !setup::cargo_brings("fmt") {
-        return Ok(Outcome::Skipped("this toolchain has no rustfmt".to_owned()));
-    }
-    let check = || {
-        let mut cargo = context.tools.command("cargo");
-        cargo.args(["fmt", "--check"]);
-        cargo
-    };
-    run::run(check().arg("--all"))?;
-    one_case(check().args(["--manifest-path", package::MANIFEST]))
-}
-
-/// Clippy for this machine; the page compiles here too, so nothing is left out.
-pub fn clippy_native(context: &Context<'_>) -> Result<Outcome> {
-    if !setup::cargo_brings("clippy") {
-        return Ok(Outcome::Skipped("this toolchain has no clippy".to_owned()));
-    }
-    let clippy = |what: &[&str]| {
-        let mut cargo = context.tools.command("cargo");
-        cargo.arg("clippy").args(what).args(["--", "--deny", "warnings"]);
-        cargo
-    };
-    run::run(&mut clippy(&["--workspace", "--all-targets"]))?;
-    // Without their views the labs are models. What they depend on in the workspace is judged with them.
-    let mut models = clippy(&["--package", "labs", "--lib", "--features", "serde"]);
-    one_case(models.env("CLIPPY_CONF_DIR", context.project.root.join("xtask/models")))
-}
-
-/// Clippy for the crates that run in a browser, as they are compiled for it.
-pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
-    if !context.tools.has_web_clippy() {
-        let reason = "the toolchain that compiles for wasm32 has no clippy";
-        return Ok(Outcome::Skipped(reason.to_owned()));
-    }
-    one_case(
-        context
-            .tools
-            .web_command("cargo")
-            .args(["clippy", "--target", WASM_TARGET])
-            .args(["--package", "faultline-app", "--package", "widgets"])
-            .args(["--package", "labs", "--package", "kernel"])
-            .args(["--lib", "--bins", "--", "--deny", "warnings"]),
-    )
-}
-
-/// The documentation of all crates. With the examples, other people's packages have the features under which
-/// clippy has checked them.
-pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
-    let mut cargo = context.tools.command("cargo");
-    cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--examples"]);
-    let metadata = MetadataCommand::new().current_dir(&context.project.root).no_deps().exec()?;
-    let targets = || metadata.packages.iter().flat_map(|package| &package.targets);
-    for program in targets().filter(|target| target.is_bin()) {
-        // A program of the same name would overwrite a library's pages.
-        if !targets().any(|target| target.is_lib() && target.name == program.name) {
-            cargo.args(["--bin", &program.name]);
-        }
-    }
-    one_case(cargo.env("RUSTDOCFLAGS", "--deny warnings"))
 }
 
 /// What follows from the lock file: the notices of what is passed on, and the installed program's own lock file.
@@ -129,7 +64,7 @@ pub fn advisories(context: &Context<'_>) -> Result<Outcome> {
     if !told.success && told.text.contains(NO_DATABASE) {
         return Ok(Outcome::Skipped("the database of advisories cannot be reached".to_owned()));
     }
-    ensure!(told.success, "a package has a published security advisory");
+    ensure!(told.success, "cargo-deny names an advisory, or could not judge");
     Ok(Outcome::Counted(Counts::PASSED))
 }
 
@@ -145,6 +80,15 @@ fn deny(context: &Context<'_>) -> Option<Command> {
 
 fn no_deny() -> Outcome {
     Outcome::Skipped("cargo-deny is not installed".to_owned())
+}
+
+/// GitHub's workflows. Their scripts are judged too where shellcheck is installed.
+pub fn workflows(context: &Context<'_>) -> Result<Outcome> {
+    if context.tools.find("actionlint").is_none() {
+        return Ok(Outcome::Skipped("no actionlint, and no conda client to get it".to_owned()));
+    }
+    let files = crate::site::files(&context.project.root.join(".github/workflows"))?;
+    one_case(context.tools.command("actionlint").args(files))
 }
 
 /// All JavaScript by its linter, and the scripts of page and build by their types.

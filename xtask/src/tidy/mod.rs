@@ -1,6 +1,7 @@
 //! Rules of the house that no compiler knows: each looks at the workspace's own text files and
 //! names what breaks it, with file and line.
 
+mod corpus;
 mod imports;
 pub mod lock;
 mod machines;
@@ -15,6 +16,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
+pub use corpus::fuzz_targets;
 use ignore::WalkBuilder;
 
 use crate::project::Project;
@@ -104,6 +106,16 @@ pub const RULES: &[Rule] = &[
         check: |_, sources| Ok(Verdict::Applied(lock::check(sources)?)),
     },
     Rule {
+        name: "every fuzz target has a corpus",
+        check: |project, sources| {
+            let files = |folder: &str| {
+                let files = crate::site::files(&project.root.join(folder)).unwrap_or_default();
+                files.iter().map(|file| file.to_string_lossy().replace('\\', "/")).collect()
+            };
+            Ok(Verdict::Applied(corpus::check(sources, files)))
+        },
+    },
+    Rule {
         name: "nothing is marked as unfinished",
         check: |_, sources| Ok(Verdict::Applied(unfinished::check(sources))),
     },
@@ -117,7 +129,7 @@ pub fn sources(project: &Project) -> Result<Vec<Source>> {
         .parents(false)
         .git_global(false)
         .require_git(false)
-        .filter_entry(|entry| entry.file_name() != ".git")
+        .filter_entry(|entry| entry.file_name() != ".git" && entry.file_name() != corpus::FOLDER)
         .build();
     for entry in walk {
         let entry = entry?;

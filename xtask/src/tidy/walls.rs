@@ -161,7 +161,9 @@ mod tests {
             assert_eq!(shell_names_no_lab(&with_labs("src/gallery.rs", text)), [], "{text}");
         }
         let text = "use labs::hash_ring::HashRing;";
-        for path in ["src/worker/search/tests.rs", "tests/page.rs", "crates/server/src/main.rs"] {
+        for path in
+            ["src/worker/search/tests.rs", "tests/browser/page.rs", "crates/server/src/main.rs"]
+        {
             assert_eq!(shell_names_no_lab(&with_labs(path, text)), [], "{path}");
         }
     }

@@ -31,6 +31,15 @@ fn work() -> Result<ExitCode, String> {
     cargo.args(["build", "--package", COMMANDS]);
     let is_first = !program.is_file();
     if is_first {
+        match &env::args_os().skip(1).collect::<Vec<_>>()[..] {
+            [command, ..] if command == "serve" => println!(
+                "The page comes at http://127.0.0.1:3000/ in about 3 minutes, on two idle cores."
+            ),
+            [command] if command == "test" => {
+                println!("These tests take about 12 minutes the first time, on two idle cores.");
+            }
+            _ => {}
+        }
         println!("First the project's own commands are compiled: half a minute, this once.");
         println!("Then they say what they need and how long it takes.");
     } else {

@@ -12,6 +12,7 @@ use text_index::DocId;
 pub struct Published {
     /// Whose it is.
     pub name: &'static str,
+    #[cfg_attr(not(feature = "view"), expect(dead_code, reason = "only the view links to it"))]
     pub source: Source,
     /// The result, as it is written there.
     pub value: &'static str,

@@ -1,5 +1,4 @@
 //! The binding of IndexedDB, in a real browser.
-#![cfg(target_arch = "wasm32")]
 
 use js_sys::{Error, Uint8Array};
 use lab_kit::web::indexed_db::{self, Database};
@@ -7,9 +6,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-
-wasm_bindgen_test_configure!(run_in_browser);
+use wasm_bindgen_test::wasm_bindgen_test;
 
 const STORE: &str = "rows";
 

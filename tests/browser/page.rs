@@ -1,15 +1,12 @@
 //! The page in a real browser. Every lab opens and plays. The shell obeys the keyboard, keeps its link in
 //! the address, and survives whatever is put there.
-#![cfg(target_arch = "wasm32")]
 
 use gloo::timers::future::TimeoutFuture;
 use gloo::utils::{body, document, window};
 use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlElement, KeyboardEvent, KeyboardEventInit};
-
-wasm_bindgen_test_configure!(run_in_browser);
 
 /// How long something may take to come about, in milliseconds.
 const PATIENCE_MS: u32 = 20_000;

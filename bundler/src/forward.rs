@@ -1,0 +1,53 @@
+//! The pages `lab/SLUG/` of a site that has no static pages. Links to them are shared, so each leads on to its lab.
+//!
+//! A redirect by the server cannot do this: it would either replace the fragment of a link to a run, or give a bare
+//! link none.
+
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result};
+
+use crate::{page, seal};
+
+const SCRIPT: &str = include_str!("forward.js");
+
+/// Writes a page for each lab. The labs are not compiled for this machine, so their folders name them.
+pub fn write_all(root: &Path, site: &Path) -> Result<()> {
+    for chapter in fs::read_dir(root.join("crates/chapters")).context("there are no chapters")? {
+        for folder in fs::read_dir(chapter?.path().join("src")).into_iter().flatten() {
+            let folder = folder?;
+            if folder.path().join("card.rs").is_file() {
+                let slug = folder.file_name().to_string_lossy().replace('_', "-");
+                let folder = site.join("lab").join(&slug);
+                fs::create_dir_all(&folder)?;
+                fs::write(folder.join(page::FILE), seal::seal(&html(&slug), None)?)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+fn html(slug: &str) -> String {
+    format!(
+        "<!doctype html>\n<html lang=\"en\"><meta charset=\"utf-8\"><title>Faultline</title>{}\n\
+         <a href=\"../../#/lab/{slug}\">Open the lab {slug}</a></html>\n",
+        page::inline(SCRIPT)
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_lab_gets_a_page_that_leads_to_it_and_may_run_its_script() {
+        let site = tempfile::tempdir().unwrap();
+        write_all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(".."), site.path()).unwrap();
+        let html = fs::read_to_string(site.path().join("lab/hash-ring/index.html")).unwrap();
+        assert!(html.contains("href=\"../../#/lab/hash-ring\""), "{html}");
+        assert!(html.contains("script-src 'self' 'wasm-unsafe-eval' 'sha256-"), "{html}");
+        // What labs share has a folder too.
+        assert!(!site.path().join("lab/cluster").exists());
+    }
+}

@@ -1,0 +1,104 @@
+//! Test programs: cargo compiles them, and they run side by side.
+//!
+//! Cargo runs one after another, and those of the companion mostly wait. cargo-nextest would have to be installed.
+
+use std::fs;
+use std::io::BufReader;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+use std::time::Instant;
+
+use anyhow::{Context, Result, ensure};
+use cargo_metadata::Message;
+
+use super::count::{self, Counts};
+use crate::project::{self, Project};
+use crate::run;
+
+/// The variable that names the file of skipped tests. A test that lacks a program passes, because libtest cannot
+/// skip at run time. It writes a line into that file.
+const SKIPS: &str = "FAULTLINE_SKIPPED_TESTS";
+
+/// A compiled test target.
+#[derive(Debug, Clone)]
+pub struct Program {
+    /// The source file with its root, below the workspace root.
+    pub source: String,
+    /// The folder of its package, in which it runs.
+    pub folder: PathBuf,
+    pub path: PathBuf,
+}
+
+impl Program {
+    /// The names of its tests.
+    pub fn tests(&self) -> Result<Vec<String>> {
+        let list = run::read(Command::new(&self.path).arg("--list").current_dir(&self.folder))?;
+        let names = list.lines().filter_map(|line| line.strip_suffix(": test"));
+        Ok(names.map(str::to_owned).collect())
+    }
+
+    /// Whether its tests wait for sockets and processes, and have time-outs.
+    pub fn waits(&self) -> bool {
+        self.source.starts_with("crates/server/tests/") && self.source.ends_with("/main.rs")
+    }
+}
+
+/// Has a `cargo test` compile its programs.
+pub fn compile(project: &Project, cargo: &mut Command) -> Result<Vec<Program>> {
+    cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
+    println!("  $ {}", run::display(cargo));
+    let mut child = cargo.stdout(Stdio::piped()).spawn().context("could not start cargo")?;
+    let mut programs = Vec::new();
+    for message in Message::parse_stream(BufReader::new(child.stdout.take().context("a pipe")?)) {
+        if let Message::CompilerArtifact(artifact) = message?
+            && let Some(path) = artifact.executable.filter(|_| artifact.profile.test)
+        {
+            let source = artifact.target.src_path.strip_prefix(&project.root)?;
+            programs.push(Program {
+                source: source.as_str().replace('\\', "/"),
+                folder: artifact.manifest_path.parent().context("a package has a folder")?.into(),
+                path: path.into(),
+            });
+        }
+    }
+    ensure!(child.wait()?.success(), "the tests could not be compiled");
+    programs.sort_by(|a, b| a.source.cmp(&b.source));
+    Ok(programs)
+}
+
+/// Runs these tests of a program, and prints what it has said when it ends.
+pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
+    let mut command;
+    if program.waits() {
+        command = Command::new(&program.path);
+        command.arg(format!("--test-threads={}", run::cores() + 2));
+    } else {
+        // Tests with time-outs run beside these.
+        command = project::behind_others(&program.path);
+    }
+    // The runner of the labs' tests takes one filter only, but any number of these.
+    let others = program.tests()?.into_iter().filter(|name| !tests.contains(name));
+    command.arg("--exact").args(others.flat_map(|name| ["--skip".to_owned(), name]));
+    let skips = program.path.with_extension("skipped");
+    fs::write(&skips, "")?;
+    command.current_dir(&program.folder).env(SKIPS, &skips);
+    println!("  Running {} tests of {}.", tests.len(), program.source);
+    let start = Instant::now();
+    let output = command.stdin(Stdio::null()).output()?;
+    let said = String::from_utf8_lossy(&output.stdout);
+    let mut counts = count::in_cargo_output(&said);
+    let is_whole = counts.passed + counts.failed + counts.skipped == tests.len() as u64;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    let errors = if output.status.success() { "" } else { &errors };
+    println!("-- {}{said}{errors}", program.source);
+    if !is_whole || (!output.status.success() && counts.failed == 0) {
+        counts +=
+            Counts::failed(&format!("{} ended early, with {}", program.source, output.status));
+    }
+    counts.times.push((start.elapsed(), program.source.clone()));
+    for line in fs::read_to_string(&skips)?.lines() {
+        counts.passed = counts.passed.saturating_sub(1);
+        counts += Counts::skipped(line);
+    }
+    Ok(counts)
+}
