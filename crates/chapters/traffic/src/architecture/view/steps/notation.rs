@@ -9,6 +9,8 @@ pub struct Number<'a> {
     pub is_quotient: bool,
     /// Its digits, if they are written as `1.500`. Many countries write thousands in this way.
     pub doubtful: Option<&'a str>,
+    /// The most significant digits that one of its factors has.
+    pub precision: usize,
     /// The text after it.
     pub rest: &'a str,
 }
@@ -23,7 +25,8 @@ pub fn begins(text: &str) -> bool {
 
 /// Reads powers that are multiplied or divided. The text [`begins`] with a number.
 pub fn read(text: &str) -> Result<Number<'_>, String> {
-    let mut number = Number { value: 1.0, is_quotient: false, doubtful: None, rest: text };
+    let mut number =
+        Number { value: 1.0, is_quotient: false, doubtful: None, precision: 0, rest: text };
     number.value = number.power()?;
     loop {
         if number.take_operator(&["*", "x", "X", "×", "·"]) {
@@ -62,6 +65,8 @@ impl Number<'_> {
             self.rest[..self.rest.find(|it| !is_numeric(it)).unwrap_or(self.rest.len())].trim_end();
         self.rest = &self.rest[digits.len()..];
         let base = decimal(digits).ok_or_else(|| ambiguous(digits))?;
+        let bare = digits.replace(|it: char| !it.is_ascii_digit(), "");
+        self.precision = self.precision.max(bare.trim_matches('0').len());
         if let Some(exponent) = self.exponent(&["e", "E"]) {
             return Ok(base * 10f64.powi(exponent));
         }

@@ -11,6 +11,8 @@ const LONGEST: usize = 36;
 const ROUNDING: f64 = 0.01;
 /// The most by which arithmetic with floats misses a whole number, as a share of it.
 const NOISE: f64 = 1e-13;
+/// The significant digits that this noise cannot hide.
+const PRECISION: usize = 12;
 /// The factor by which a value on paper may exceed its knob.
 const BEYOND: i64 = 1_000;
 
@@ -151,7 +153,8 @@ impl Quantity {
         if !notation::begins(bare) {
             return Err(format!("“{text}” does not begin with a number. {advice}"));
         }
-        let (amount, is_binary) = self.amount(&notation::read(bare)?)?;
+        let number = notation::read(bare)?;
+        let (amount, is_binary) = self.amount(&number)?;
         let value = amount.round();
         let error = (amount - value).abs();
         if !amount.is_finite() || amount > most as f64 * (1.0 + NOISE) {
@@ -164,7 +167,9 @@ impl Quantity {
                 "“{text}” lies between two values of this field. Write {below} or {above}."
             ))
         } else {
-            Ok(Reading { value: value as i64, is_rounded: error > amount * NOISE })
+            let value = value as i64;
+            let loses_digits = number.precision > PRECISION.max(value.to_string().len());
+            Ok(Reading { value, is_rounded: error > amount * NOISE || loses_digits })
         }
     }
 
@@ -309,6 +314,8 @@ mod tests {
             ("memory", "4Gi", 4),
             ("picture-size", "0.3 MiB", 314_573),
             ("writes", "1 a week", 1_429),
+            ("users", "999000000.999999", 999_000_001),
+            ("users", "5.000000000000000001M", 5_000_000),
         ];
         for (key, text, value) in texts {
             assert_eq!(Quantity::of(key).read(text), Ok(Reading { value, is_rounded: true }));
