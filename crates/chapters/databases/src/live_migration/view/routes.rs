@@ -191,11 +191,14 @@ fn second_writes(sheet: &Sheet) -> Tag {
         let outward = if write.client == first.other() as u8 { 1.0 } else { -1.0 };
         let right = if first == Side::Old { right } else { -right };
         let is_short = !sheet.layout.canvas.is_wide && sheet.lab.rows == 1;
-        let rect = Rect::around(
+        let width = if is_short { 28.0 } else { 68.0 };
+        let mut rect = Rect::around(
             at.moved(right * outward, -up * outward),
-            if is_short { 28.0 } else { 68.0 },
+            width,
             sheet.layout.canvas.pick(20.0, 16.0),
         );
+        // The outer routes run near the edges.
+        rect.x = rect.x.clamp(0.0, sheet.layout.canvas.width - width);
         if tiles.iter().any(|(other, _)| other.covers(&rect)) {
             dots.push(message_dot(at, DOT, Fill::Solid, colour));
         } else {
