@@ -1,4 +1,4 @@
-//! The pages `lab/SLUG/` of a site that has no static pages. Links to them are shared, so each leads on to its lab.
+//! The pages `lab/SLUG/` of labs that have no static page. Links to them are shared, so each leads on to its lab.
 //!
 //! A redirect by the server cannot do this: it would either replace the fragment of a link to a run, or give a bare
 //! link none.
@@ -12,7 +12,7 @@ use crate::{page, seal};
 
 const SCRIPT: &str = include_str!("forward.js");
 
-/// Writes a page for each lab. The labs are not compiled for this machine, so their folders name them.
+/// Writes a page for each lab, which a static one may replace. The labs are not compiled for this machine, so their folders name them.
 pub fn write_all(root: &Path, site: &Path) -> Result<()> {
     for chapter in fs::read_dir(root.join("crates/chapters")).context("there are no chapters")? {
         for folder in fs::read_dir(chapter?.path().join("src")).into_iter().flatten() {

@@ -14,7 +14,8 @@ use crate::{Build, Programs, bind, edge_worker, editor, forward, offline, page, 
 const PREVIEW: &str = "preview.jpg";
 
 /// Makes the site in an empty folder, of what cargo has left below its target folder. With `labs`, a file
-/// with what the program `lab_pages` prints, each lab gets a static page. Without, its address leads on to the app.
+/// with what the program `lab_pages` prints, each lab there gets a static page. The addresses of the others
+/// lead on to the app.
 ///
 /// # Errors
 /// When something that `index.html` names is missing, or the programs are not what the compiler makes.
@@ -37,6 +38,7 @@ pub fn bundle(
     let meta = format!("<meta name=\"faultline\" content=\"{}\">\n    <title>", features.join(" "));
     let html = html.replacen("<title>", &meta, 1);
 
+    forward::write_all(root, site)?;
     let address = seal::address()?;
     let mut needs = lab_page::chunks(site)?;
     for lab in &labs {
@@ -45,9 +47,6 @@ pub fn bundle(
         let picture = if site.join(&own).exists() { &own } else { PREVIEW };
         write_page(&lab.page(&html, needs, site)?, &lab.folder(), picture, site)?;
         needs.push(lab.folder());
-    }
-    if labs.is_empty() {
-        forward::write_all(root, site)?;
     }
     let front = if labs.is_empty() { html } else { lab_page::listed(&html, &labs)? };
     write_page(&front, "", PREVIEW, site)?;

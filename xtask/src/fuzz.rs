@@ -19,9 +19,15 @@ use crate::test::programs::{self, Program};
 use crate::{run, site, tidy};
 
 /// Counters of coverage, and bolero's switches. A stable compiler has no sanitizer, and the parsers are safe Rust.
+/// Cargo also links programs that have no target, and so no libFuzzer for the counters to call.
 const FLAGS: &str = "--cfg fuzzing --cfg fuzzing_libfuzzer -Cpasses=sancov-module \
     -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-inline-8bit-counters \
-    -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares";
+    -Cllvm-args=-sanitizer-coverage-pc-table -Cllvm-args=-sanitizer-coverage-trace-compares \
+    -Clink-arg=-Wl,--unresolved-symbols=ignore-all";
+
+/// A few inputs reach all edges of a small parser, but a property needs more. So a corpus is filled up to about this
+/// number with others, of all lengths.
+const KEPT_AT_LEAST: usize = 64;
 
 /// A test that calls bolero.
 struct Target {
@@ -70,7 +76,8 @@ fn targets(project: &Project, folder: &Path) -> Result<Vec<Target>> {
     let declared = tidy::fuzz_targets(&sources);
     let mut targets = Vec::new();
     for program in programs::compile(project, &mut cargo)? {
-        for test in program.tests()? {
+        // A program without a target does not start.
+        for test in program.tests().unwrap_or_default() {
             let name = test.rsplit("::").next().unwrap_or_default();
             if declared.iter().any(|target| target.test == name) {
                 let corpus = corpus_of(&program, &test)?;
@@ -163,7 +170,9 @@ impl Target {
             }
         }
         fs::create_dir_all(&self.corpus)?;
-        let kept = cover(edges);
+        let mut kept = BTreeSet::from_iter(cover(edges));
+        let spare = KEPT_AT_LEAST.saturating_sub(kept.len());
+        kept.extend((0..spare).map(|nth| nth * inputs.len() / spare));
         for &input in &kept {
             let bytes = fs::read(&inputs[input])?;
             let name: String =

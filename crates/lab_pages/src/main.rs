@@ -22,7 +22,9 @@ const STYLE: &str = concat!(
 );
 
 fn main() -> ExitCode {
-    match labs::entries().map(page).collect() {
+    // A build without npm has no engine for scripts. That lab gets no page, and says in the app what is missing.
+    let opens = |lab: &&Entry| lab.start(lab.recipe(&lab.presets[0])).is_ok();
+    match labs::entries().filter(opens).map(page).collect() {
         Ok(pages) => {
             println!("{}", Value::Array(pages));
             ExitCode::SUCCESS

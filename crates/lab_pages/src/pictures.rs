@@ -103,7 +103,7 @@ fn outline(shape: Node<'_, '_>) -> Option<Rect> {
             (0.0, 0.0),
         )),
         "rect" | "svg" => Some(Rect::new(x, y, x + number("width"), y + number("height"))),
-        "text" => Some(Rect::new(x, y, numbers("x").last().unwrap_or(x), y).abs()),
+        "text" => Some(Rect::new(x, y, numbers("x").next_back().unwrap_or(x), y).abs()),
         "line" => Some(Rect::new(number("x1"), number("y1"), number("x2"), number("y2")).abs()),
         "circle" => {
             Some(kurbo::Circle::new((number("cx"), number("cy")), number("r")).bounding_box())
