@@ -33,7 +33,7 @@ jobs:
           - job: lints
             stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc api
           - job: native
-            stages: compile unit loom views examples servers
+            stages: compile unit searches loom views examples servers
           - job: page
             stages: browser pure-wasm trunk
           - job: site

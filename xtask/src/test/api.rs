@@ -9,7 +9,7 @@ use anyhow::{Result, ensure};
 use cargo_metadata::MetadataCommand;
 
 use super::count::Counts;
-use super::{Context, Outcome, is_ci, lints, native, one_case};
+use super::{Context, Outcome, is_ci, lints, native, once, one_case};
 use crate::run;
 
 /// The variable that has the list of additions written anew.
@@ -58,8 +58,7 @@ pub fn api(context: &Context<'_>) -> Result<Outcome> {
 
 fn describe_workspace(context: &Context<'_>) -> Result<()> {
     let describe = || describe(context, &context.project.root, &context.project.target);
-    let end = context.rustdoc.get_or_init(|| describe().map_err(|error| format!("{error:#}")));
-    end.clone().map_err(anyhow::Error::msg)
+    once(&context.shared.rustdoc, describe)
 }
 
 /// Has rustdoc describe all crates in JSON, with warnings as errors. With the examples, other people's packages have

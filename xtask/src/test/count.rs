@@ -92,7 +92,7 @@ pub fn in_cargo_output(text: &str) -> Counts {
             line.strip_prefix("test ").and_then(|case| case.split_once(" ... "))
             && verdict.starts_with("FAIL")
         {
-            counts.failures.push(name.to_owned());
+            counts.failures.push(name.trim_end().to_owned());
         }
     }
     counts

@@ -37,8 +37,22 @@ use crate::{parts, run, site};
 struct Context<'a> {
     project: &'a Project,
     tools: &'a Toolbox,
-    /// The end of the one run of rustdoc, which serves two stages.
-    rustdoc: &'a OnceLock<Result<(), String>>,
+    shared: &'a Shared,
+}
+
+/// Work that several stages need, and the first of them does.
+#[derive(Default)]
+struct Shared {
+    models: OnceLock<Result<Vec<programs::Program>, String>>,
+    rustdoc: OnceLock<Result<(), String>>,
+}
+
+fn once<T: Clone>(
+    end: &OnceLock<Result<T, String>>,
+    work: impl FnOnce() -> Result<T>,
+) -> Result<T> {
+    let end = end.get_or_init(|| work().map_err(|error| format!("{error:#}")));
+    end.clone().map_err(anyhow::Error::msg)
 }
 
 /// How a stage ended.
@@ -128,7 +142,7 @@ fn run_stages(
         setup.wait_for(&node);
     }
     let mut wants_release = stages.iter().any(|stage| stages::OF_THE_RELEASE.contains(&stage.name));
-    let (mut _released_page, rustdoc, mut done) = (None, OnceLock::new(), Vec::new());
+    let (mut _released_page, shared, mut done) = (None, Shared::default(), Vec::new());
     for (index, stage) in stages.iter().enumerate() {
         let Stage { name, about, needs, run, .. } = **stage;
         println!("\n== [{}/{}] {name}: {about}", index + 1, stages.len());
@@ -145,7 +159,7 @@ fn run_stages(
             wants_release = false;
         }
         let start = Instant::now();
-        let context = Context { project, tools: &tools, rustdoc: &rustdoc };
+        let context = Context { project, tools: &tools, shared: &shared };
         let end = lack.map_or_else(|| run(&context), |why| Ok(Outcome::Skipped(why)));
         let (counts, verdict) = judge(end, !is_ci() || stages::MAY_BE_SKIPPED.contains(&name));
         let seconds = start.elapsed().as_secs_f64();

@@ -2,7 +2,7 @@
 //!
 //! | build | has | stages |
 //! | --- | --- | --- |
-//! | models | the labs optimised and without views, and the companion | `compile`, `unit`, `loom`, `servers` |
+//! | models | the labs optimised and without views, and the companion | `compile`, `unit`, `searches`, `loom`, `servers` |
 //! | views | the labs unoptimised and with views, the page, and the tools | `views` |
 //!
 //! Other packages, features or settings in one of these commands would compile all labs again.
@@ -15,7 +15,7 @@ use anyhow::Result;
 
 use super::count::Counts;
 use super::programs::{self, Program};
-use super::{Context, Outcome, cases, count};
+use super::{Context, Outcome, cases, count, once};
 use crate::parts::timed;
 
 /// The build of the models has all packages but these.
@@ -56,15 +56,19 @@ const NEED_SERVERS: [&str; 13] = [
     "one_seat::real_sales",
 ];
 
-/// The modules whose tests run scripts.
-const NEED_ENGINE: [&str; 4] = ["own_protocol", "own-protocol", "script", "scripts"];
+/// Parts of the names of the tests that search longest. The labs' rules and trials are tested without them.
+const SEARCHES: [&str; 3] = ["::coverage::", "::questions::", "frees_eight_more"];
+
+/// The modules whose tests run scripts. A test in `all` is about all labs together.
+const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 10] = [
+const PARTS: [(&str, &str); 11] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/chapters/", "the labs' own tests"),
     ("crates/labs/tests/golden", "golden traces"),
+    ("crates/lesson_macro/", "the kit, and the tests that every lab must pass"),
     ("crates/lab", "the kit, and the tests that every lab must pass"),
     ("crates/server/tests/serve/", "companion: site, chat and edge"),
     ("crates/companion/", "companion: site, chat and edge"),
@@ -78,6 +82,8 @@ pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     let mut cargo = context.tools.command("cargo");
     cargo.args([subcommand, "--config", "xtask/optimised.toml", "--workspace"]);
     cargo.args(NO_MODELS.iter().flat_map(|package| ["--exclude", package]));
+    // Optimised code gains little from the caches for later edits, and filling them takes a quarter more time.
+    cargo.env("CARGO_INCREMENTAL", "0");
     if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
         cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/unit-tests-rustc"));
     }
@@ -100,7 +106,8 @@ pub fn program(mut build: Command, name: &str) -> Command {
 }
 
 fn of_models(context: &Context<'_>) -> Result<Vec<Program>> {
-    programs::compile(context.project, &mut models(context, "test"))
+    let compile = || programs::compile(context.project, &mut models(context, "test"));
+    once(&context.shared.models, compile)
 }
 
 /// Compiles the tests of the next stage, so that the two times are told apart.
@@ -113,12 +120,23 @@ fn needs_server(program: &Program, test: &str) -> bool {
     program.waits() && NEED_SERVERS.iter().any(|part| test.contains(part))
 }
 
-/// The tests of the models' build that need no other server.
-pub fn unit(context: &Context<'_>) -> Result<Outcome> {
-    run_chosen(context, of_models(context)?, |program, test| !needs_server(program, test))
+fn is_long_search(program: &Program, test: &str) -> bool {
+    let is_of_labs =
+        ["crates/labs/", "crates/chapters/"].iter().any(|it| program.source.starts_with(it));
+    is_of_labs && SEARCHES.iter().any(|part| test.contains(part))
 }
 
-/// The rest of that build's tests.
+/// The tests of the models' build, but for those of the next two stages.
+pub fn unit(context: &Context<'_>) -> Result<Outcome> {
+    run_chosen(context, of_models(context)?, |program, test| {
+        !needs_server(program, test) && !is_long_search(program, test)
+    })
+}
+
+pub fn searches(context: &Context<'_>) -> Result<Outcome> {
+    run_chosen(context, of_models(context)?, is_long_search)
+}
+
 pub fn servers(context: &Context<'_>) -> Result<Outcome> {
     run_chosen(context, of_models(context)?, needs_server)
 }

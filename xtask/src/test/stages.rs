@@ -74,6 +74,13 @@ pub const STAGES: &[Stage] = &[
         run: static_checks::notices,
     },
     Stage {
+        name: "searches",
+        group: Group::All,
+        about: "each lab's questions are answered, and its search catches each mistake",
+        needs: &[],
+        run: native::searches,
+    },
+    Stage {
         name: "loom",
         group: Group::All,
         about: "data that threads share, tested in every possible order of their steps",
