@@ -56,8 +56,18 @@ const NEED_SERVERS: [&str; 13] = [
     "one_seat::real_sales",
 ];
 
-/// Parts of the names of the tests that search longest. The labs' rules and trials are tested without them.
-const SEARCHES: [&str; 3] = ["::coverage::", "::questions::", "frees_eight_more"];
+/// Parts of the names of the labs' tests that search and measure longest. Trials, numbers and grids share their results.
+const SEARCHES: [&str; 6] = [
+    "::coverage::",
+    "::grids::",
+    "::numbers::",
+    "::questions::",
+    "::trials::",
+    "::whiteboard::a_carried_design",
+];
+
+/// The one test of a single lab that takes as long as they.
+const LONGEST_SCENARIO: &str = "frees_eight_more";
 
 /// The modules whose tests run scripts. A test in `all` is about all labs together.
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
@@ -121,9 +131,9 @@ fn needs_server(program: &Program, test: &str) -> bool {
 }
 
 fn is_long_search(program: &Program, test: &str) -> bool {
-    let is_of_labs =
-        ["crates/labs/", "crates/chapters/"].iter().any(|it| program.source.starts_with(it));
-    is_of_labs && SEARCHES.iter().any(|part| test.contains(part))
+    let is_long = program.source.starts_with("crates/labs/tests/")
+        && SEARCHES.iter().any(|part| test.contains(part));
+    is_long || test.ends_with(LONGEST_SCENARIO)
 }
 
 /// The tests of the models' build, but for those of the next two stages.

@@ -76,7 +76,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "searches",
         group: Group::All,
-        about: "each lab's questions are answered, and its search catches each mistake",
+        about: "the labs' long searches and measurements: trials, questions, mistakes, published numbers",
         needs: &[],
         run: native::searches,
     },
@@ -179,13 +179,6 @@ pub const STAGES: &[Stage] = &[
         run: pure_wasm::pure_wasm,
     },
     Stage {
-        name: "trunk",
-        group: Group::All,
-        about: "`trunk serve` serves a page that works",
-        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::Trunk, Need::Chromium],
-        run: browser::trunk,
-    },
-    Stage {
         name: "size",
         group: Group::All,
         about: "what a first visit loads stays within the budget",
@@ -198,6 +191,14 @@ pub const STAGES: &[Stage] = &[
         about: "end-to-end tests of the built site in Chromium and Firefox",
         needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Firefox],
         run: browser::end_to_end,
+    },
+    // Before the release is compiled, Trunk's hook would wait for it. And Trunk replaces the released site.
+    Stage {
+        name: "trunk",
+        group: Group::All,
+        about: "`trunk serve` serves a page that works",
+        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::Trunk, Need::Chromium],
+        run: browser::trunk,
     },
     Stage {
         name: "changed",
