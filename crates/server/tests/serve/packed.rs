@@ -20,9 +20,10 @@ static PACKED: LazyLock<Vec<u8>> = LazyLock::new(|| {
     gzip.finish().unwrap()
 });
 
-static SITE: LazyLock<[PackedFile; 2]> = LazyLock::new(|| {
+static SITE: LazyLock<[PackedFile; 3]> = LazyLock::new(|| {
     [
         PackedFile { path: "index.html", bytes: &PACKED, unpacked: Some(PAGE.len() as u64) },
+        PackedFile { path: "lab/cdn/index.html", bytes: b"a lab", unpacked: None },
         PackedFile { path: "v/1/picture.jpg", bytes: b"a picture", unpacked: None },
     ]
 });
@@ -39,6 +40,8 @@ async fn files_come_packed_or_plain_with_the_headers_of_a_folder() {
     assert_eq!((part.status, &part.body[..]), (206, &b"pic"[..]));
     let again = [&*format!("If-None-Match: {}", plain.header("etag"))];
     assert_eq!(ask(server.address, "GET", "/", &again).await.status, 304);
+    let lab = get(server.address, "/lab/cdn/").await;
+    assert_eq!((lab.status, &lab.body[..]), (200, &b"a lab"[..]));
     for absent in ["/v/1/", "/v", "/index.html.br", "/../index.html", "/secret.txt"] {
         let status = get(server.address, absent).await.status;
         assert!([404, 307].contains(&status), "{absent}: {status}");
