@@ -16,7 +16,7 @@ use crate::setup::Toolbox;
 use crate::{run, site};
 
 /// From the command to the first page, in a fresh clone on two idle cores. `start` says it before this is compiled.
-const FIRST_PAGE_SECONDS: u64 = 180;
+const FIRST_PAGE_SECONDS: u64 = 240;
 
 /// Builds what has changed, then becomes the companion. The page is there as soon as it is built.
 pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {

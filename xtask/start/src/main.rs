@@ -33,10 +33,10 @@ fn work() -> Result<ExitCode, String> {
     if is_first {
         match &env::args_os().skip(1).collect::<Vec<_>>()[..] {
             [command, ..] if command == "serve" => println!(
-                "The page comes at http://127.0.0.1:3000/ in about 3 minutes, on two idle cores."
+                "The page comes at http://127.0.0.1:3000/ in about 4 minutes, on two idle cores."
             ),
             [command] if command == "test" => {
-                println!("These tests take about 12 minutes the first time, on two idle cores.");
+                println!("These tests take about 14 minutes the first time, on two idle cores.");
             }
             _ => {}
         }
