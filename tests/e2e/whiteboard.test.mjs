@@ -93,6 +93,21 @@ test("a brief fails with its explanation, is solved through the text, is ticked,
   await close();
 });
 
+test("a race that no run meets is found by the verdict's search, and shown", async () => {
+  const rare = (text) => text.replace("rate = 100", 'rate = 2, arrivals = "steady"');
+  const { page, complaints, close } = await open(browser, STILL);
+  await openLab(page, site, design(rare(SHOP)), LAB);
+  await judge(page, /No\. It misses its goal/);
+  assert.match(await page.locator(".board-reasons").innerText(), /The search found .* both found seat 1 free/);
+  await page.locator(".stage", { hasText: "given out twice" }).waitFor();
+  await page.waitForURL(/traffic=manual/);
+  await type(page, rare(SAFE_SHOP));
+  await judge(page, /Yes\./);
+  await page.locator(".stage", { hasText: "meets every goal" }).waitFor();
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
 test("a brief's estimate stands beside its measured figures, and links to labs", async () => {
   const { page, complaints, close } = await open(browser, STILL);
   await openLab(page, site, "example=video&task=video", LAB);

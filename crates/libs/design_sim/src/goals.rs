@@ -57,6 +57,12 @@ impl Goal {
 }
 
 impl Line {
+    /// Gives it the figure of a run with one case.
+    pub(crate) fn miss_once(&mut self) {
+        (self.is_met, self.number, self.value) =
+            (false, Some(1.0), figure(self.goal, 1.0, self.bound));
+    }
+
     /// A number that grows as the figure gets worse.
     pub fn badness(&self) -> f64 {
         let sign = if self.goal == Goal::Answered { -1.0 } else { 1.0 };
@@ -79,7 +85,7 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
         counted(Goal::Lost, goals.lost, harm.lost),
         counted(Goal::Stale, goals.stale, harm.stale),
         counted(Goal::OwnStale, goals.own_stale, lapses.own_stale),
-        counted(Goal::Late, under_load(goals.late), lapses.late),
+        counted(Goal::Late, goals.late.filter(|_| model.plan.has_users), lapses.late),
         counted(Goal::Throttled, under_load(goals.throttled), lapses.throttled),
         goals
             .answered
@@ -118,9 +124,7 @@ pub fn answered(tally: &Tally) -> Option<(FlowId, f64)> {
 /// The longest time from the queueing of a job to its end or to now, or from a request to a write of its jobs.
 pub fn lag(model: &Simulation, state: &State, tally: &Tally) -> u64 {
     let now = state.calendar.as_ref().map_or(0, |calendar| calendar.now);
-    let first =
-        state.system.partitions.iter().filter_map(|it| it.taken.first().or(it.waiting.front()));
-    let open = first.map(|job| now.saturating_sub(job.queued.0)).max().unwrap_or(0);
+    let open = state.system.oldest_job(now);
     if model.plan.is_manual { 0 } else { open.max(tally.of_ops(|_| true).lag) }
 }
 

@@ -30,7 +30,7 @@
 //! | `goals` | how a run stands against each goal |
 //! | `causes` | why a goal was missed |
 //! | `model` | the engine as a model of the kernel, with laws, to play and to search |
-//! | `verdict` | the goals under five seeds, and the rules of a task |
+//! | `verdict` | the goals under five seeds and in a search, and the rules of a task |
 //!
 //! # What a new step option touches
 //!
@@ -49,7 +49,7 @@
 //! | a new | in `design` | here | in the lab's `editor/menu` |
 //! | --- | --- | --- | --- |
 //! | step | `Verb`, with `read`, `validate` and `write` | `plan::Action`, `engine/machines.rs` | `add.rs` |
-//! | fault | `Fault`, with the same three | `plan::Trouble`, `engine/faults.rs` | `fault.rs` |
+//! | fault | `Fault`, with the same three | `plan::Trouble`, `engine/faults.rs`, `model/faults.rs` | `fault.rs` |
 //! | goal | `Goals`, with the same three | `goals`, `causes` | `run.rs` |
 
 #[doc(hidden)]

@@ -23,6 +23,8 @@ pub struct Simulation {
     pub design: Rc<Design>,
     pub plan: Rc<Plan>,
     pub seed: u64,
+    /// Whether the menu has only the kinds of fault that the design names.
+    pub(crate) has_only_named_faults: bool,
 }
 
 impl Simulation {
@@ -34,6 +36,17 @@ impl Simulation {
         fault_at: Option<Span>,
     ) -> Result<Simulation, String> {
         let design = Design::read(text).map_err(|mistake| mistake.to_string())?;
+        Simulation::of_design(text, design, is_manual, load, fault_at)
+    }
+
+    /// The same for a text that is read already.
+    pub fn of_design(
+        text: &str,
+        design: Design,
+        is_manual: bool,
+        load: f64,
+        fault_at: Option<Span>,
+    ) -> Result<Simulation, String> {
         if !is_manual && design.events_a_second() * load > EVENTS_A_SECOND_MAX as f64 {
             return Err(
                 "At this load the design needs more than a million events a second. Lower “Load”."
@@ -41,12 +54,23 @@ impl Simulation {
             );
         }
         let plan = Rc::new(Plan::new(&design, is_manual, load, fault_at));
-        Ok(Simulation { text: text.into(), design: Rc::new(design), plan, seed: 0 })
+        Ok(Simulation {
+            text: text.into(),
+            design: Rc::new(design),
+            plan,
+            seed: 0,
+            has_only_named_faults: false,
+        })
     }
 
     /// The simulation of a text as it is written.
     pub fn of_text(text: &str) -> Result<Simulation, String> {
         Simulation::new(text, false, 1.0, None)
+    }
+
+    /// The same design with manual traffic.
+    pub fn manual(&self) -> Simulation {
+        Simulation { plan: Rc::new(Plan::new(&self.design, true, 1.0, None)), ..self.clone() }
     }
 
     pub fn part_name(&self, part: PartId) -> &str {
@@ -141,17 +165,16 @@ impl Simulation {
     pub fn outcome_words(&self, op: OpId, outcome: Outcome) -> &'static str {
         let op = self.plan.op(op);
         match (op.action, outcome) {
-            (plan::Action::Read { data, .. }, Outcome::Done) if self.plan.table(data).is_unique => {
-                if self.plan.table(data).keys == 0 {
-                    "not there"
-                } else {
-                    "free"
-                }
+            (plan::Action::Read { data, .. }, Outcome::Done) if op.is_guard => {
+                if self.plan.table(data).keys == 0 { "not there" } else { "free" }
             }
             (plan::Action::Read { data, .. }, Outcome::Taken)
                 if self.plan.table(data).keys == 0 =>
             {
                 "already there"
+            }
+            (plan::Action::Read { data, .. }, Outcome::Miss) if self.plan.table(data).keys == 0 => {
+                "not there"
             }
             (plan::Action::Read { .. }, Outcome::Done)
                 if self.plan.site(op.part).kind == Kind::Cache =>

@@ -87,7 +87,7 @@ impl Lab for Whiteboard {
     };
     const MEASURE: Length = Length::after(Span::ZERO, Span::secs(90), 5_000);
     const SMALL: Option<Small> = Some(Small {
-        parts: "single requests for one key, with at most two machines of each part, and without partitions or deadlines",
+        parts: "single requests for one key, with at most two machines of each part, and without bytes or deadlines",
         preset: None,
         knobs: &[("traffic", 0)],
         budgets: &[],

@@ -19,12 +19,14 @@ pub fn has_flows(text: &str) -> Result<bool, String> {
     Design::read(text).map(|design| !design.flows.is_empty()).map_err(|it| it.to_string())
 }
 
-/// Judges the text of a design under all seeds.
+/// Judges the text of a design under all seeds, and by a search.
 ///
 /// # Errors
 /// When the text has a mistake, or names no known brief.
 pub fn judge(text: &str) -> Result<Report, String> {
-    briefs::judge::begin(text, None).map(report)
+    Ok(report(briefs::judge::begin(text, None)?, |model, found| {
+        Some(briefs::judge::link_to(model, found))
+    }))
 }
 
 /// The text of a design that is made from a file of traces, and a report for the user.

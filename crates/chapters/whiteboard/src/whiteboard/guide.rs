@@ -2,7 +2,7 @@
 
 use super::briefs::{self, Brief};
 use super::lesson;
-use design_sim::model::laws::{FRESH, GOALS, KEPT, ONCE, OWN};
+use design_sim::model::laws::{DELIVERED, FRESH, GOALS, KEPT, ONCE, OWN};
 use lab_kit::guide::Evidence::{Counted, Marked};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Rest, Said, Skip};
 use lab_kit::guide::Goal::AtLeast;
@@ -180,6 +180,7 @@ pub const PLAY: Play = Play {
         (ONCE, &[Counted("answered", 2)]),
         (FRESH, &[Counted("answered", 2)]),
         (OWN, &[Counted("answered", 2)]),
+        (DELIVERED, &[Counted("answered", 2)]),
         (GOALS, &[Marked("the run ends")]),
     ],
 };

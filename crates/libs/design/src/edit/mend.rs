@@ -2,7 +2,7 @@
 
 use super::promises::{self, Promise};
 use super::{Edit, Place};
-use crate::schema::{Address, Keys, Kind, Step, Verb, Victim};
+use crate::schema::{Address, Keys, Kind, Need, Step, Verb, Victim};
 
 impl Verb {
     /// The endpoint that it calls or polls, or to which it sends a job.
@@ -75,6 +75,7 @@ impl Edit {
         for flow in &mut self.design.flows {
             let names = flow.reads.iter_mut().chain(&mut flow.writes).chain(&mut flow.adds);
             replace(names.chain(&mut flow.receives).chain(&mut flow.fetches), old, &new);
+            replace(flow.needs.iter_mut().flat_map(Need::names_mut), old, &new);
         }
         let sources = self.design.data.iter_mut().filter_map(|data| match &mut data.keys {
             Keys::Per(other) | Keys::FeedOf(other) => Some(other),

@@ -82,6 +82,7 @@ impl Edit {
     ) -> Result<Edit, String> {
         let mut edit = Edit { design: design.clone(), place: None, task };
         change(&mut edit);
+        edit.design.drop_impossible_needs();
         edit.design.validate().map_err(|mistake| mistake.to_string())?;
         if edit.task.is_none() {
             promises::follow(design, &mut edit.design);

@@ -3,18 +3,19 @@
 use super::{Edit, Place, Spot};
 use crate::schema::{Step, Verb};
 
-/// The turn of a step: first those of the service, then the client's transfers, then its poll.
-fn turn(step: &Step) -> (bool, bool) {
-    (step.is_by_client(), matches!(step.verb, Verb::Poll { .. }))
-}
-
 impl Edit {
-    /// Adds a step as a stage of its own, as near to `stage` as its turn allows.
+    /// Adds a step as a stage of its own, as near to `stage` as its turn allows. First come the steps of the
+    /// service, then the client's transfers, then its poll. Both can send a job.
     pub fn insert(&mut self, endpoint: usize, stage: usize, step: Step) {
+        let first_of_client = self.design.endpoints[endpoint].turns().0.len();
         let stages = &mut self.design.endpoints[endpoint].stages;
-        let first = stages.iter().filter(|it| turn(&it[0]) < turn(&step)).count();
-        let last = stages.iter().filter(|it| turn(&it[0]) <= turn(&step)).count();
-        let stage = stage.max(first).min(last);
+        let poll = stages.iter().take_while(|it| !matches!(it[0].verb, Verb::Poll { .. })).count();
+        let stage = match step.verb {
+            Verb::Poll { .. } => stages.len(),
+            Verb::Send { .. } => stage.min(poll),
+            _ if step.is_by_client() => stage.max(first_of_client).min(poll),
+            _ => stage.min(first_of_client),
+        };
         stages.insert(stage, vec![step]);
         self.place = Some(Place::Step(Spot { endpoint, stage, nth: 0 }));
     }

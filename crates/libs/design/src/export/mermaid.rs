@@ -119,7 +119,7 @@ fn arrows(design: &Design) -> Vec<Arrow> {
         let Some(endpoint) = flow.to.as_ref().and_then(|to| design.endpoint(to)) else { continue };
         let client = || format!("flow{at}");
         add(client(), CALL, id(&endpoint.address.service), &endpoint.address.name);
-        for step in endpoint.stages.iter().flatten().filter(|step| step.is_by_client()) {
+        for step in endpoint.turns().1.iter().flatten() {
             let line = if step.options.is_direct { DIRECT } else { CALL };
             for (to, words) in step.verb.parts().zip(hops(step)) {
                 add(client(), line, id(to), &words);
@@ -134,7 +134,7 @@ fn arrows(design: &Design) -> Vec<Arrow> {
         }
     }
     for endpoint in &design.endpoints {
-        for step in endpoint.stages.iter().flatten().filter(|step| !step.is_by_client()) {
+        for step in endpoint.turns().0.iter().flatten() {
             for (hop, (to, words)) in step.verb.parts().zip(hops(step)).enumerate() {
                 let (from, line) = match &step.verb {
                     Verb::Send { via, .. } if hop == 1 => (via, DELIVERY),

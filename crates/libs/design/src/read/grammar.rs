@@ -1,8 +1,9 @@
-//! Steps and faults, read from their words.
+//! Steps, needs and faults, read from their words.
 
 use crate::mistake::{choose, quoted};
 use crate::schema::{
-    Address, Argument, Each, Excess, Fault, Kind, Options, Spread, Step, StepOption, Verb, Victim,
+    Address, Argument, Each, Excess, Fault, Kind, Need, Options, Spread, Step, StepOption, Verb,
+    Victim,
 };
 use crate::values::{is_time_unit, read_count, read_share, read_time};
 use kernel::Span;
@@ -235,6 +236,19 @@ impl Step {
         let words = split(text);
         let mut words = Words { rest: &words, example: VERBS[0].1 };
         Ok(Step { verb: words.verb()?, options: words.options()? })
+    }
+}
+
+impl Need {
+    /// A need from its words.
+    pub(super) fn read(text: &str) -> Result<Need, String> {
+        let text = text.to_lowercase();
+        match split(&text)[..] {
+["read", read, "before", "write", write] => Ok(Need::Read { read: read.into(), write: write.into() }),
+["write", data, "before", "cache"] => Ok(Need::Stored(data.into())),
+["work", "before", "connect"] => Ok(Need::Work),
+_ => Err("A need has the form “read cell before write ride”, “write post before cache” or “work before connect”.".into()),
+}
     }
 }
 

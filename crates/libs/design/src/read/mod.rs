@@ -5,7 +5,8 @@ mod syntax;
 
 use crate::mistake::{Mistake, Place, choose, quoted};
 use crate::schema::{
-    Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind, Location, Part, Step,
+    Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind, Location, Need, Part,
+    Step,
 };
 use crate::values::{
     read_bandwidth, read_count, read_number, read_setting, read_share, read_size, read_switch,
@@ -31,7 +32,7 @@ const DATA: [&str; 13] = [
     "links",
     "guess",
 ];
-const FLOW: [&str; 19] = [
+const FLOW: [&str; 20] = [
     "to",
     "rate",
     "arrivals",
@@ -40,6 +41,7 @@ const FLOW: [&str; 19] = [
     "writes",
     "adds",
     "work",
+    "needs",
     "coverage",
     "timeout",
     "retries",
@@ -268,6 +270,11 @@ impl<'a> Reader<'a> {
                 "writes" => flow.writes = names(field)?,
                 "adds" => flow.adds = names(field)?,
                 "work" => flow.work = field.read(read_time)?,
+                "needs" => {
+                    for need in field.items() {
+                        flow.needs.push(need.read(Need::read)?);
+                    }
+                }
                 "coverage" => flow.coverage = field.read(read_share)?,
                 "timeout" => flow.timeout = field.read(read_time)?,
                 "retries" => flow.retries = field.read(read_count)?.try_into().unwrap_or(u8::MAX),

@@ -1,10 +1,12 @@
 //! A design as its file has it: things with names.
 
+mod needs;
 mod options;
 mod part;
 mod regions;
 mod step;
 
+pub use needs::Need;
 pub use options::{Argument, Each, Group, Options, StepOption};
 pub use part::{Kind, POLICIES, Part, Setting, Unit};
 pub use regions::Location;
@@ -126,6 +128,14 @@ pub struct Endpoint {
     pub stages: Vec<Vec<Step>>,
 }
 
+impl Endpoint {
+    /// The stages that its service runs, and those that the client takes after the answer.
+    pub fn turns(&self) -> (&[Vec<Step>], &[Vec<Step>]) {
+        let first = self.stages.iter().position(|stage| stage.iter().any(Step::is_by_client));
+        self.stages.split_at(first.unwrap_or(self.stages.len()))
+    }
+}
+
 kernel::choices! {
     /// The way in which the requests of a flow are spread over time.
     pub enum Arrivals {
@@ -153,6 +163,8 @@ pub struct Flow {
     pub adds: Vec<String>,
     /// The work that must be done before an answer: the sum of the means of the `work` steps.
     pub work: Span,
+    /// The steps that count only after others have succeeded.
+    pub needs: Vec<Need>,
     /// The share of an index's shards that an answer must have.
     pub coverage: Share,
     /// The time for which a client waits for one try.
@@ -190,6 +202,7 @@ impl Flow {
             writes: Vec::new(),
             adds: Vec::new(),
             work: Span::ZERO,
+            needs: Vec::new(),
             coverage: Share::ALL,
             timeout: Span::secs(10),
             retries: 0,

@@ -88,7 +88,7 @@ options! {
     AtOnce = "at-once", at_once: Option<u32>, Repetition, Argument::Count(1, 1_000);
     /// `once`: a `write` or `add` to a store or provider carries an idempotency key.
     Once = "once", is_once: bool, Effect, Argument::Nothing;
-    /// `if-free`: a store writes a unique key only if it is free. Otherwise the endpoint answers “taken”.
+    /// `if-free`: a store or cache writes a unique key only if it is free. Otherwise the endpoint answers “taken”.
     IfFree = "if-free", is_if_free: bool, Effect, Argument::Nothing;
     /// `split 8`: an `add` to a store goes to one of so many counters. A read of them takes so many times the work.
     Split = "split", split: Option<u32>, Effect, Argument::Count(1, 1_000);

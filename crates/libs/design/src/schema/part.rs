@@ -135,7 +135,7 @@ impl Setting {
             Setting::Shards => (Unit::Count, 1, 100),
             Setting::Replicas => (Unit::Count, 0, 5),
             Setting::Cores => (Unit::Count, 1, 128),
-            Setting::Threads => (Unit::Count, 1, 1_000),
+            Setting::Threads => (Unit::Count, 1, 100_000),
             Setting::Backlog => (Unit::Count, 0, 10_000),
             Setting::Balance => (Unit::Policy, 0, POLICIES.len() as u64 - 1),
             Setting::Sync | Setting::Homes | Setting::Keyed => (Unit::Switch, 0, 1),

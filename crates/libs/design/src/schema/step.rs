@@ -59,7 +59,7 @@ pub enum Spread {
 }
 
 impl Step {
-    /// Whether the client takes it, and not the service.
+    /// Whether only a client can take it. The steps after it are then the client’s too.
     pub fn is_by_client(&self) -> bool {
         self.options.is_direct || matches!(self.verb, Verb::Poll { .. })
     }

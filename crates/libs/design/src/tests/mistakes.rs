@@ -111,11 +111,11 @@ fn things_must_fit_each_other() {
         ("read post from jobs", "of the kind “queue”"),
         ("read post from db else db", "only follow a cache"),
         ("read post from кэш else кэш", "“else” needs"),
-        ("add views to кэш", "“add” needs"),
+        ("add views to api", "“add” needs"),
         ("read post from bank", "one home"),
         ("write views to db", "is a counter"),
         ("write index to db", "only be read"),
-        ("read index from кэш else db", "cannot hold"),
+        ("read index from кэш else db", "only results of an index"),
         ("write payment to кэш", "cannot hold"),
         ("write new link to кэш", "needs a store"),
         ("write new seat to db", "is not for"),
@@ -188,4 +188,15 @@ fn regions_bytes_and_users_have_their_rules() {
         ("kill db", "slow db", "where a factor belongs"),
     ];
     changes_are_refused(EXAMPLE, &changes);
+}
+
+#[test]
+fn a_need_must_fit_its_flow() {
+    let need = "write seat before cache";
+    let changes = [
+        (need, "write post first", "A need has the form"),
+        (need, "Read Feed before write POST", "“read feed before write post” is for a flow"),
+        (need, "work before connect", "has “receives”"),
+    ];
+    changes_are_refused(include_str!("everything.toml"), &changes);
 }

@@ -1,7 +1,7 @@
 //! The rules for clients that do more than send one request: they transfer bytes, stay online, or start a crawl.
 
 use crate::mistake::{Flaw, Place};
-use crate::schema::{DataSet, Design, Endpoint, Flow, Keys, Setting, Verb};
+use crate::schema::{DataSet, Design, Endpoint, Flow, Keys, Options, Setting, Verb};
 use crate::values::check_setting;
 use kernel::Span;
 
@@ -71,8 +71,16 @@ impl Design {
         let mut has_polled = false;
         for (nth, (step, width)) in steps.enumerate().skip_while(|(_, it)| !it.0.is_by_client()) {
             let place = Place::Step(at, nth);
-            let rule = "The client takes “direct” steps and then a “poll”, after the answer. Put them last, one by one.";
-            place.demand("", step.is_by_client() && width == 1 && !has_polled, rule)?;
+            let rule = "The client takes “direct” steps after the answer, one by one. Only “send” and “poll” may follow: move other steps to a job.";
+            let is_send = matches!(step.verb, Verb::Send { .. });
+            place.demand(
+                "",
+                (step.is_by_client() || is_send) && width == 1 && !has_polled,
+                rule,
+            )?;
+            let Options { each, chance, is_optional, .. } = step.options;
+            let rule = "A step of the client takes no “each”, “chance” or “optional”.";
+            place.demand("", each.is_none() && chance.is_none() && !is_optional, rule)?;
             let rule = "The client takes this step, so no other step may call its endpoint.";
             place.demand("", !self.steps().any(|it| is_called(&it.verb)), rule)?;
             has_polled = matches!(step.verb, Verb::Poll { .. });

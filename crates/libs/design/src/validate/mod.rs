@@ -8,7 +8,7 @@ mod steps;
 
 use crate::mistake::{Flaw, Mistake, Place, is_control, quoted};
 use crate::schema::{
-    DATA_MAX, DataSet, Design, FLOWS_MAX, Fault, Flow, KEYS_MAX, Keys, Kind, PARTS_MAX, Part,
+    DATA_MAX, DataSet, Design, FLOWS_MAX, Fault, Flow, KEYS_MAX, Keys, Kind, Need, PARTS_MAX, Part,
     RETRIES_MAX, SECONDS_MAX, STEPS_MAX, Setting, Share, Victim,
 };
 use crate::values::check_setting;
@@ -219,6 +219,29 @@ impl Design {
                 let is_possible = key == "reads" || !matches!(data.keys, Keys::Shards(_));
                 place.demand(key, is_possible, "Data with “shards” can only be read.")?;
             }
+        }
+        let possible = self.possible_needs(flow);
+        for (at, need) in flow.needs.iter().enumerate() {
+            if !possible.contains(need) {
+                let rule = match need {
+                    Need::Read { .. } => {
+                        "“reads” or “fetches” the one data set, and “writes” the other"
+                    }
+                    Need::Stored(_) => {
+                        "“writes” this data, which must be durable and have no new keys"
+                    }
+                    Need::Work => "has “receives” and “work”",
+                };
+                return Err(place.flaw(
+                    "needs",
+                    format!("{} is for a flow that {rule}.", quoted(&need.to_string())),
+                ));
+            }
+            place.demand(
+                "needs",
+                !flow.needs[..at].contains(need),
+                "“needs” has one need twice.",
+            )?;
         }
         let mut written = flow.writes.iter().filter_map(|name| self.data_set(name));
         let is_possible = !flow.is_celebrity || written.any(|data| data.audience().1 > 0);

@@ -1,7 +1,7 @@
 //! Names: which ones are allowed, what they refer to, and their one spelling.
 
 use crate::mistake::{quoted, unknown};
-use crate::schema::{Address, DataSet, Design, Keys, Kind, Location, Part, Verb, Victim};
+use crate::schema::{Address, DataSet, Design, Keys, Kind, Location, Need, Part, Verb, Victim};
 
 const LETTERS_MAX: usize = 24;
 
@@ -87,6 +87,7 @@ impl Design {
             names
                 .chain(&mut flow.receives)
                 .chain(&mut flow.fetches)
+                .chain(flow.needs.iter_mut().flat_map(Need::names_mut))
                 .for_each(|name| sets.fix(name));
             flow.region.iter_mut().for_each(|name| regions.fix(name));
         }

@@ -7,7 +7,7 @@ use crate::schema::{
 };
 use kernel::Span;
 
-const COUNTER_HOMES: [Kind; 2] = [Kind::Store, Kind::Outside];
+const COUNTER_HOMES: [Kind; 3] = [Kind::Store, Kind::Outside, Kind::Cache];
 const HOLDERS: [Kind; 4] = [Kind::Store, Kind::Outside, Kind::Blobs, Kind::Cache];
 
 /// The first rule that is broken, of rules that each say whether they are.
@@ -25,7 +25,7 @@ impl Design {
         let data = step.verb.data().map(|name| self.known_data(name)).transpose()?;
         let part = self.last_part(&step.verb)?;
         if let (Some(data), Some(part)) = (data, part) {
-            self.check_access(&step.verb, data, part)?;
+            self.check_access(step, data, part)?;
         }
         check_options(step, data, part.map(|part| part.kind))
     }
@@ -57,9 +57,11 @@ impl Design {
                 &HOLDERS,
                 "Data is in a store, a cache, blobs or an outside provider.",
             ),
-            Verb::Add { to, .. } => {
-                self.known_part(to, &COUNTER_HOMES, "“add” needs a store or an outside provider.")
-            }
+            Verb::Add { to, .. } => self.known_part(
+                to,
+                &COUNTER_HOMES,
+                "“add” needs a store, a cache or an outside provider.",
+            ),
             Verb::Drop { from, .. } => {
                 self.known_part(from, &[Kind::Cache], "“drop” needs a cache.")
             }
@@ -67,7 +69,12 @@ impl Design {
         part.map(Some)
     }
 
-    fn check_access(&self, verb: &Verb, data: &DataSet, part: &Part) -> Result<(), String> {
+    fn check_access(
+        &self,
+        Step { verb, options }: &Step,
+        data: &DataSet,
+        part: &Part,
+    ) -> Result<(), String> {
         if part.kind == Kind::Gateway {
             let rule = "A gateway needs data with a key for each user, and without “unique” or “celebrity”.";
             return first_broken(&[(self.plain_keys(data).is_none(), rule)]);
@@ -75,7 +82,9 @@ impl Design {
         let is_home = part.kind != Kind::Cache;
         if let Some(home) = self.home(&data.name).filter(|home| is_home && home.name != part.name) {
             let (data, home) = (quoted(&data.name), quoted(&home.name));
-            return Err(format!("Another step has {data} in {home}. A data set has one home."));
+            return Err(format!(
+                "Another step has {data} in {home}. A data set has one home: add a second data set for this part."
+            ));
         }
         let is_cached = !is_home || matches!(verb, Verb::Read { or_else: Some(_), .. });
         let is_index = matches!(data.keys, Keys::Shards(_));
@@ -87,19 +96,28 @@ impl Design {
         first_broken(&[
             (
                 is_index && !matches!(verb, Verb::Read { .. }),
-                "Data with “shards” can only be read.",
+                "Data with “shards” can only be read. Write to a second data set in the same store.",
             ),
             (
                 part.kind == Kind::Blobs && data.size == 0,
                 "Data in blobs needs a “size”, such as \"100MB\".",
             ),
-            (is_index && is_cached, "A cache cannot hold data with “shards”."),
-            (data.keys == Keys::New && is_cached, "A cache cannot hold data whose keys are “new”."),
+            (
+                is_index && is_cached && !(is_home && options.each == Some(Each::Shard)),
+                "A cache holds only results of an index. An example: “read index from hot else db each shard”.",
+            ),
+            (
+                data.keys == Keys::New && is_cached,
+                "A cache cannot hold data whose keys are “new”. Give it a number of “keys”, or stop a retry with “once” at its home.",
+            ),
             (
                 is_counter && is_home && matches!(verb, Verb::Write { .. }),
                 "A flow “adds” to this data, so it is a counter. Raise it with “add”.",
             ),
-            (is_insert && !is_home, "“write new” needs a store or an outside provider."),
+            (
+                is_insert && !is_home,
+                "“write new” needs a store or an outside provider. For a copy in a cache, leave out “new”.",
+            ),
             (is_insert && data.keys == Keys::New, "These keys are new already. Leave out “new”."),
             (
                 is_insert && !is_plain,
@@ -164,11 +182,6 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
             options.is_direct && kind != Some(Kind::Blobs),
             "“direct” is for a “read” or “write” of data in blobs.",
         ),
-        (
-            options.is_direct
-                && (options.each.is_some() || options.chance.is_some() || options.is_optional),
-            "A “direct” step takes no “each”, “chance” or “optional”.",
-        ),
         (each(Each::Link) && !is_send, "“each link” is for “send”."),
         (
             options.each.is_some()
@@ -195,11 +208,12 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
         (options.at_once.is_some() && options.each.is_none(), "“at-once” needs “each”."),
         (
             options.is_once && (!(is_write || is_add) || kind == Some(Kind::Cache)),
-            "“once” is for a “write” or “add” to a store or an outside provider.",
+            "“once” is for a “write” or “add” to a store or an outside provider. A cache keeps no idempotency keys: leave it out.",
         ),
         (
-            options.is_if_free && !(is_write && is_store && is_unique),
-            "“if-free” is for a “write” of “unique” data to a store.",
+            options.is_if_free
+                && !(is_write && (is_store || kind == Some(Kind::Cache)) && is_unique),
+            "“if-free” is for a “write” of “unique” data to a store or a cache.",
         ),
         (options.split.is_some() && !(is_add && is_store), "“split” is for an “add” to a store."),
         (options.is_primary && !(is_read && is_store), "“primary” is for a “read” from a store."),

@@ -1,6 +1,8 @@
-//! Steps and faults, written in the words of the file.
+//! Steps, needs and faults, written in the words of the file.
 
-use crate::schema::{Argument, Each, Excess, Fault, Share, Spread, Step, StepOption, Verb, Victim};
+use crate::schema::{
+    Argument, Each, Excess, Fault, Need, Share, Spread, Step, StepOption, Verb, Victim,
+};
 use crate::values::{share_text, time_text};
 use kernel::Span;
 use std::fmt;
@@ -73,6 +75,16 @@ impl fmt::Display for Step {
             }
         }
         Ok(())
+    }
+}
+
+impl fmt::Display for Need {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Need::Read { read, write } => write!(out, "read {read} before write {write}"),
+            Need::Stored(data) => write!(out, "write {data} before cache"),
+            Need::Work => out.write_str("work before connect"),
+        }
     }
 }
 

@@ -126,6 +126,7 @@ fn flow_line(flow: &Flow) -> String {
         ("writes", one_or_list(&flow.writes)),
         ("adds", one_or_list(&flow.adds)),
         ("work", (flow.work > Span::ZERO).then(|| time(flow.work))),
+        ("needs", one_or_list(&Vec::from_iter(flow.needs.iter().map(ToString::to_string)))),
         ("coverage", (flow.coverage != Share::ALL).then(|| string(&share_text(flow.coverage)))),
         ("timeout", (flow.timeout != usual.timeout).then(|| time(flow.timeout))),
         ("retries", (flow.retries > 0).then(|| flow.retries.to_string())),

@@ -3,9 +3,10 @@
 use super::{Case, Reason, capital};
 use crate::plan::{Action, Caller, DRAIN, DataId, OpId};
 use crate::system::call::Outcome;
+use crate::system::history::Premature;
 use crate::system::timing::Effect;
-use crate::system::trace::{Bar, Trace};
-use design::{Each, Kind};
+use crate::system::trace::{Bar, Lack, Trace};
+use design::{Each, Kind, Need};
 use number_words::{count, seconds};
 use std::rc::Rc;
 
@@ -32,6 +33,13 @@ impl Case<'_> {
         let why = if bars().any(|bar| bar.outcome == Outcome::Erased) {
             format!(
                 "A failover of {store} undid the first write of {record}, so it looked free again."
+            )
+        } else if let Some(hold) = bars()
+            .find(|bar| model.plan.op(bar.op).options.is_if_free && self.part(bar.op) != store)
+        {
+            format!(
+                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs “if-free” too.",
+                self.part(hold.op)
             )
         } else if let Some(read) = last.bars.iter().rfind(is_read).filter(|read| {
             last.bars.iter().any(|it| it.timing.effect.is_some() && read.end <= it.timing.sent)
@@ -79,13 +87,49 @@ impl Case<'_> {
         })
     }
 
+    pub(super) fn premature(&self, Premature { op, need }: Premature) -> Reason {
+        let (step, name) = (self.model.op_name(op), |data| self.model.data_name(data));
+        let why = match need {
+            Some(Need::Read { read, .. }) => format!(
+                "The step {step} needs what is read of {}, and began before a read had brought it.",
+                name(read)
+            ),
+            Some(Need::Stored(data)) => format!(
+                "The cache {} got {} before a store or queue had it. If that write fails, the cache shows what was never saved.",
+                self.part(op),
+                name(data)
+            ),
+            Some(Need::Work) => {
+                format!("The step {step} began before the work of the login was done.")
+            }
+            None => format!(
+                "The step {step} came before {} had that record, so there was nothing to read.",
+                self.part(op)
+            ),
+        };
+        (Some(op), why)
+    }
+
     pub(super) fn lost(&self, data: DataId, trace: &Trace) -> Reason {
         let (model, plan) = (self.model, &self.model.plan);
         let writes = |op: OpId| matches!(plan.op(op).action, Action::Change(it) if it.data == data);
         let find = |is_so: &dyn Fn(&Bar) -> bool| {
             trace.bars.iter().find(|bar| is_so(bar)).map(|bar| bar.op)
         };
-        if let Some(op) = find(&|bar| bar.outcome == Outcome::Erased && writes(bar.op)) {
+        if let Some(step) = trace.premature {
+            self.premature(step)
+        } else if let Some(op) =
+            find(&|bar| bar.outcome == Outcome::Miss && trace.lack == Some(Lack::Data(data)))
+        {
+            (
+                Some(op),
+                format!(
+                    "The step {} asks only the cache {}. What that has forgotten is out of reach: add “else” and the store.",
+                    model.op_name(op),
+                    self.part(op)
+                ),
+            )
+        } else if let Some(op) = find(&|bar| bar.outcome == Outcome::Erased && writes(bar.op)) {
             let why = "acknowledged the write before its replica had it. Then the primary died, and the replica took over.";
             (Some(op), format!("The store {} {why}", self.part(op)))
         } else if trace.is_unfinished {

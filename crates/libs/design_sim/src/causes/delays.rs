@@ -1,7 +1,7 @@
 //! Why a request or a job took long.
 
 use super::{Case, Reason, bottleneck_words, time};
-use crate::gauges::bottleneck::{self, Bottleneck, Cause};
+use crate::gauges::bottleneck::{Bottleneck, Cause};
 use crate::plan::{Action, Caller, OpId, Outage, PartId, Trouble};
 use crate::system::call::Outcome;
 use crate::system::timing::Waited;
@@ -9,12 +9,12 @@ use crate::system::trace::{Bar, Trace};
 use number_words::{percentage, share};
 
 impl Case<'_> {
-    /// The reason why calls wait at the part of an op, from the sums of the whole run.
+    /// The reason why calls wait at the part of an op.
     pub(super) fn root_cause(&self, op: OpId) -> Reason {
         let plan = &self.model.plan;
         let reached = plan.reached(op);
-        let found = bottleneck::find(plan, &self.tally, None)
-            .filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
+        let found =
+            self.bottleneck(op).filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
         let busiest = |part: Option<PartId>| {
             let steps =
                 reached.iter().filter(|it| **it != op || reached.len() == 1 || part.is_some());
@@ -54,7 +54,7 @@ impl Case<'_> {
             ),
             None => {
                 let busy = percentage(self.tally.part_busy(plan, plan.op(op).part));
-                (Some(op), format!("Its cores were {busy} busy over the whole run."))
+                (Some(op), format!("Its cores were {busy} busy {}.", self.period()))
             }
         }
     }
@@ -72,8 +72,7 @@ impl Case<'_> {
 
     /// The time for which the calls of an endpoint have held threads.
     fn thread_time(&self, op: OpId) -> u64 {
-        let tally = &self.tally.ops[usize::from(op)];
-        tally.time.saturating_sub(tally.waits[Waited::Thread as usize])
+        self.tally.ops[usize::from(op)].held
     }
 
     /// The calls that hold most of the threads for which an op waits. They may be those of another endpoint.
@@ -117,16 +116,17 @@ impl Case<'_> {
         let (wait, work) = (time(waited(bar)), time(served(bar)));
         let data = plan.op(op).action.data();
         let why = match bar.timing.waited.filter(|_| waited(bar) > served(bar)) {
-            Some((Waited::Lock, _)) => {
+            // The holder of a lock may itself wait for a core.
+            Some((Waited::Lock, _)) if self.tally.machine_busy(plan, bar.machine?) < 0.9 => {
                 format!(
                     "{who} waited {wait} in {part} for the lock of {}: its writes take turns.",
                     model.record_name(data?, bar.key)
                 )
             }
-            Some((Waited::Core, _)) => {
+            Some((Waited::Core | Waited::Lock, _)) => {
                 let cause = match self.tally.machine_busy(plan, bar.machine?) {
                     busy @ 0.7.. => {
-                        format!("That machine was {} busy over the whole run.", percentage(busy))
+                        format!("That machine was {} busy {}.", percentage(busy), self.period())
                     }
                     _ => "For a while, that machine had more work than cores.".to_owned(),
                 };
@@ -136,7 +136,8 @@ impl Case<'_> {
                 let busy = percentage(self.tally.link_busy(plan, bar.machine?));
                 let far = if bar.timing.is_far { ", in another region" } else { "" };
                 format!(
-                    "The bytes of {step} needed {wait} at {part}{far}. That link was {busy} full over the whole run."
+                    "The bytes of {step} needed {wait} at {part}{far}. That link was {busy} full {}.",
+                    self.period()
                 )
             }
             Some((Waited::Token, _)) => {
@@ -211,9 +212,7 @@ impl Case<'_> {
     /// The reason why a job of a request took long.
     pub(super) fn lagging(&self, trace: &Trace) -> Option<Reason> {
         let (model, plan) = (self.model, &self.model.plan);
-        let jobs =
-            || trace.children(0).filter(|bar| matches!(plan.op(bar.op).caller, Caller::Part(_)));
-        let longest = jobs().max_by_key(|bar| bar.end - bar.timing.sent)?;
+        let (jobs, longest) = (|| trace.jobs(plan), trace.longest_job(plan)?);
         let (op, length) = (longest.op, time(longest.end - longest.timing.sent));
         let (queue, job) = (self.caller(op), model.op_words(op).1);
         if jobs().filter(|bar| bar.outcome == Outcome::Limited).count() > 1 {
@@ -264,24 +263,18 @@ impl Case<'_> {
         };
         let parts: Vec<PartId> = plan.reached(op).iter().map(|it| plan.op(*it).part).collect();
         let is_needed = |part| parts.contains(&part) || plan.op(op).caller == Caller::Part(part);
-        let trouble =
-            |outage: &Outage| match outage.trouble {
-                Trouble::Death(part) => is_needed(part)
-                    .then(|| format!("a machine of {} was dead", model.part_name(part))),
-                Trouble::Slowdown(part, _) => is_needed(part)
-                    .then(|| format!("a machine of {} was slow", model.part_name(part))),
-                Trouble::Partition(region) => {
-                    Some(format!("a partition cut {} off", model.region_name(region)))
-                }
-            };
-        let overloaded = bottleneck::find(plan, &self.tally, None)
-            .filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
+        let trouble = |outage: &Outage| match outage.trouble {
+            Trouble::Death(part) | Trouble::Slowdown(part, _) if !is_needed(part) => None,
+            trouble => Some(self.trouble_words(trouble)),
+        };
+        let overloaded =
+            self.bottleneck(op).filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
         if let Some(trouble) =
             plan.outages.iter().filter(is_during).find_map(trouble).filter(|_| overloaded.is_none())
         {
             return Some((
                 Some(op),
-                format!("The job “{job}” waited {length} in {queue}. Meanwhile {trouble}."),
+                format!("The job “{job}” waited {length} in {queue}, after {trouble}."),
             ));
         }
         let (guilty, root) = self.root_cause(op);

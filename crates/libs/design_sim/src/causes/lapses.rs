@@ -17,9 +17,16 @@ impl Case<'_> {
     pub(super) fn own_stale(&self, trace: &Rc<Trace>) -> Option<Finding> {
         let op = trace.own_stale?;
         let key = trace.bars.iter().find(|bar| bar.op == op).map_or(0, |bar| bar.key);
+        let (guilty, why) = self.stale(op, key)?;
+        let miss = trace.bars.iter().find(|bar| {
+            bar.outcome == Outcome::Miss && self.model.plan.op(bar.op).next == Some(op)
+        });
+        let miss = miss.map(|bar| {
+            format!("The cache {} did not hold the key, as after an eviction. ", self.part(bar.op))
+        });
         Some((
             "A user did not see their own write".into(),
-            self.stale(op, key)?,
+            (guilty, miss.unwrap_or_default() + &why),
             vec![trace.clone()],
         ))
     }
@@ -76,8 +83,14 @@ impl Case<'_> {
                 "No step connects the user to a gateway.".to_owned()
             }
             (Some(push), None) => {
+                let is_early =
+                    trace.bars.iter().any(|bar| bar.timing.effect.is_some() && bar.end > push.end);
                 let mut afterwards = steps.iter().skip_while(|op| Some(**op) != sessions.connect);
                 let sequel = match afterwards.any(is_read) {
+                    true if is_early => {
+                        "It came before the write was stored, and so did the user’s read."
+                            .to_owned()
+                    }
                     true => format!("No read of {name} brought the write in time."),
                     false => format!("No step reads {name} after the user connects."),
                 };
@@ -178,7 +191,7 @@ impl Case<'_> {
             None => "Bytes cost money each time they go to another region.".to_owned(),
         };
         Some((
-            format!("The traffic costs ${} a month", count(cost::traffic(&self.tally))),
+            format!("The traffic costs ${} a month", count(cost::traffic(self.tally))),
             (op, why),
             Vec::new(),
         ))

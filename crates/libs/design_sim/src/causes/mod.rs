@@ -1,16 +1,22 @@
 //! Why a goal was missed: the guilty requests, and a sentence that names the part and the cause.
 //!
-//! Every sentence is read off the trace of a request, or off the sums of the run.
+//! Every sentence is read off the trace of a request, or off the sums of the incident in which the goal was missed.
 
 mod data;
 mod delays;
 mod lapses;
+mod outage;
+mod overload;
+
+pub use outage::outage;
+pub use overload::Root;
 
 use crate::engine::State;
 use crate::gauges::bottleneck::{Bottleneck, Cause};
-use crate::gauges::{Tally, cost};
+use crate::gauges::incidents::Incident;
+use crate::gauges::{Gauges, Tally, cost};
 use crate::goals::{self, Goal};
-use crate::plan::{Action, FlowId, OpId, PartId, nanos};
+use crate::plan::{Action, FlowId, OpId, PartId, Trouble, nanos};
 use crate::simulation::Simulation;
 use crate::system::call::Outcome;
 use crate::system::trace::{Lack, Trace};
@@ -18,7 +24,7 @@ use number_words::{count, duration, percentage};
 use std::rc::Rc;
 
 /// The explanation of a missed goal.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Guilt {
     /// What went wrong, in a few words without a full stop.
     pub headline: String,
@@ -28,6 +34,8 @@ pub struct Guilt {
     pub part: Option<PartId>,
     /// The guilty step.
     pub op: Option<OpId>,
+    /// The cause of the overload behind the miss.
+    pub root: Option<Root>,
     /// One request, or two that met. A cost has none.
     pub traces: Vec<Rc<Trace>>,
 }
@@ -50,7 +58,15 @@ pub fn first(model: &Simulation, state: &State) -> Option<Guilt> {
 
 /// The explanation of a goal's figure, if the run has evidence for it.
 pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
-    let case = Case { model, state, tally: state.gauges.0.so_far() };
+    let total = state.gauges.0.so_far();
+    let (first, incident) = incident(model, state, &total, goal).unzip();
+    let case = Case {
+        model,
+        state,
+        tally: incident.map_or(&total, |it| &it.tally),
+        total: &total,
+        incident,
+    };
     let evidence = &state.gauges.0.evidence;
     let (headline, (op, why), traces) = match goal {
         Goal::Duplicates => {
@@ -60,8 +76,16 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::Lost => {
             let (data, trace) = evidence.lost.as_ref()?;
             case.uncrawled(*data, trace).unwrap_or_else(|| {
-                let headline =
-                    format!("An acknowledged write of {} was lost", model.data_name(*data));
+                let name = model.data_name(*data);
+                let headline = match (trace.premature, trace.lack) {
+                    (Some(step), _) => {
+                        format!("The step {} came too early", model.op_name(step.op))
+                    }
+                    (_, Some(Lack::Data(lacking))) if lacking == *data => {
+                        format!("A stored {name} could not be read")
+                    }
+                    _ => format!("An acknowledged write of {name} was lost"),
+                };
                 (headline, case.lost(*data, trace), vec![trace.clone()])
             })
         }
@@ -75,9 +99,9 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::Late => case.late(evidence.late.as_ref()?)?,
         Goal::Throttled => case.throttled(evidence.throttled.as_ref()?)?,
         Goal::Traffic => case.traffic()?,
-        Goal::Answered => case.unanswered(goals::answered(&case.tally)?.0)?,
+        Goal::Answered => case.unanswered(goals::answered(&total)?.0)?,
         Goal::P99(flow) => {
-            let Some(p99) = case.tally.flows[usize::from(flow)].latencies.percentile(99) else {
+            let Some(p99) = total.flows[usize::from(flow)].latencies.percentile(99) else {
                 return explain(model, state, Goal::Answered);
             };
             let trace = evidence.slow(flow, nanos(p99))?;
@@ -94,7 +118,39 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         }
         Goal::Cost => return case.cost(),
     };
-    Some(Guilt { headline, why, part: op.map(|op| model.plan.op(op).part), op, traces })
+    let (root, reason) = first.and_then(|first| case.overload(first)).unzip();
+    // A request of the incident shows a lack of capacity better than the sums do.
+    let is_shown = matches!(root, Some(Root::Capacity(..)))
+        && traces.first().zip(incident).is_some_and(|(trace, it)| {
+            trace.sent < it.to && trace.bars.iter().any(|bar| bar.end > it.from)
+        });
+    let prefix = if goal == Goal::Lost { "Its job was never done. " } else { "" };
+    let (op, why) =
+        reason.filter(|_| !is_shown).map_or((op, why), |(op, why)| (op, [prefix, &why].concat()));
+    Some(Guilt { headline, why, part: op.map(|op| model.plan.op(op).part), op, root, traces })
+}
+
+/// The worst incident of a goal that is missed by waiting, and the first op of the requests or jobs that waited.
+fn incident<'a>(
+    model: &Simulation,
+    state: &'a State,
+    total: &Tally,
+    goal: Goal,
+) -> Option<(OpId, &'a Incident)> {
+    let (plan, Gauges { incidents, evidence, .. }) = (&model.plan, &*state.gauges.0);
+    let of_job = |trace: &Trace| Some((trace.longest_job(plan)?.op, incidents.jobs.worst()?));
+    match goal {
+        Goal::P99(flow) => plan.source(flow).op.zip(incidents.of(flow).delays.worst()),
+        Goal::Answered => {
+            let flow = goals::answered(total)?.0;
+            let outcome = evidence.commonest_failure(flow, total)?.answer?.0;
+            let has_waited = matches!(outcome, Outcome::TimedOut | Outcome::Refused);
+            plan.source(flow).op.zip(incidents.of(flow).failures.worst()).filter(|_| has_waited)
+        }
+        Goal::Lag => of_job(evidence.lagging.as_ref()?),
+        Goal::Lost => of_job(&evidence.lost.as_ref().filter(|it| it.1.is_unfinished)?.1),
+        _ => None,
+    }
 }
 
 fn time(nanos: u64) -> String {
@@ -127,7 +183,10 @@ pub fn bottleneck_words(model: &Simulation, bottleneck: Bottleneck) -> String {
 struct Case<'a> {
     model: &'a Simulation,
     state: &'a State,
-    tally: Tally,
+    incident: Option<&'a Incident>,
+    /// The sums of the incident, or else those of the whole run.
+    tally: &'a Tally,
+    total: &'a Tally,
 }
 
 impl Case<'_> {
@@ -139,14 +198,30 @@ impl Case<'_> {
         self.model.caller_name(op, "the client")
     }
 
+    /// The time that the sums are about.
+    fn period(&self) -> String {
+        let second = |nanos: u64| kernel::decimal::plain(nanos as f64 / 1e9);
+        self.incident.map_or("over the whole run".into(), |it| {
+            format!("from {} s to {} s", second(it.from), second(it.to))
+        })
+    }
+
+    fn trouble_words(&self, trouble: Trouble) -> String {
+        match trouble {
+            Trouble::Death(part) => format!("a machine of {} died", self.model.part_name(part)),
+            Trouble::Slowdown(part, _) => {
+                format!("a machine of {} became slow", self.model.part_name(part))
+            }
+            Trouble::Partition(region) => {
+                format!("a partition cut {} off", self.model.region_name(region))
+            }
+        }
+    }
+
     fn unanswered(&self, flow: FlowId) -> Option<Finding> {
         let (model, plan) = (self.model, &self.model.plan);
-        let tally = &self.tally.flows[usize::from(flow)];
-        let (outcomes, share) = (tally.outcomes, tally.share()?);
-        let kept = self.state.gauges.0.evidence.failed[usize::from(flow)].iter().zip(outcomes);
-        let (trace, _) = kept
-            .filter_map(|(trace, count)| Some((trace.as_ref()?, count)))
-            .max_by_key(|it| it.1)?;
+        let share = self.total.flows[usize::from(flow)].share()?;
+        let trace = self.state.gauges.0.evidence.commonest_failure(flow, self.total)?;
         let (outcome, name) = (trace.answer?.0, model.flow_name(flow));
         let path = trace.critical_path(plan);
         // The deepest call that failed in this way is the origin.
@@ -157,6 +232,7 @@ impl Case<'_> {
             .max_by_key(|bar| bar.timing.number);
         let reason = match (outcome, trace.lack, origin) {
             (Outcome::Nowhere, ..) => (None, format!("The flow “{name}” leads to no endpoint.")),
+            (_, Some(Lack::Order(step)), _) => self.premature(step),
             (_, Some(Lack::Work), _) => {
                 let work = time(plan.source(flow).work);
                 (
@@ -219,7 +295,17 @@ impl Case<'_> {
                 )
             }
             (Outcome::Limited, _, Some(bar)) => {
-                (Some(bar.op), format!("The limit in {} had no token left.", self.part(bar.op)))
+                let connect = plan.source(flow).sessions.and_then(|it| it.connect);
+                let herd = match connect.is_some_and(|op| plan.site(plan.op(op).part).jitter == 0) {
+                    true => {
+                        " Without jitter the refused users come back together, so most tokens go unused."
+                    }
+                    false => "",
+                };
+                (
+                    Some(bar.op),
+                    format!("The limit in {} had no token left.{herd}", self.part(bar.op)),
+                )
             }
             (Outcome::Refused, _, Some(bar))
                 if matches!(plan.op(bar.op).action, Action::Connect(_)) =>
@@ -270,8 +356,7 @@ impl Case<'_> {
                 count(cost::price(design, part))
             ),
             part: Some(id),
-            op: None,
-            traces: Vec::new(),
+            ..Guilt::default()
         })
     }
 }

@@ -93,6 +93,14 @@ impl Calendar {
         self.booked.0.retain(|Reverse((_, event))| !which(event));
     }
 
+    /// Moves each event for which `change` gives another wait from now.
+    pub fn rebook(&mut self, change: &mut dyn FnMut(Event, u64) -> Option<u64>) {
+        let booked = std::mem::take(&mut self.booked.0).into_iter().map(|Reverse(entry)| entry);
+        for (due, event) in booked.chain(std::mem::take(&mut self.hops.0)) {
+            self.book(change(event, due - self.now).map_or(due, |wait| self.now + wait), event);
+        }
+    }
+
     /// Goes to the next event, unless it comes at this instant or later.
     #[inline]
     pub fn take_before(&mut self, until: u64) -> Option<Event> {

@@ -1,5 +1,6 @@
 //! The caller's side: tries, time-outs, retries, hedges, and the read after a miss.
 
+use super::caches::Fill;
 use super::routing::Route;
 use super::{Driver, Engine};
 use crate::plan::{Action, Caller, MachineId, OpId, nanos};
@@ -20,7 +21,17 @@ const CLIENT_BACKOFF: Backoff =
 
 impl Engine<'_> {
     /// Begins to wait for one repetition of a step.
-    pub(super) fn begin(&mut self, op: OpId, parent: Parent, batch: Batch, key: u32, item: u32) {
+    pub(super) fn begin(
+        &mut self,
+        op: OpId,
+        parent: Parent,
+        batch: Batch,
+        key: u32,
+        item: u32,
+    ) -> WaitId {
+        if self.plan.has_needs {
+            self.check_needs(op, &batch);
+        }
         self.system.observer.hold(&batch);
         let lane = batch.lead();
         let wait = || Wait {
@@ -38,6 +49,15 @@ impl Engine<'_> {
         };
         let id = self.system.waits.insert(lane, wait);
         self.start_try(id);
+        id
+    }
+
+    /// Notes for the gauges that the latest call of a wait repeats an earlier one.
+    pub(super) fn mark_retry(&mut self, id: WaitId) {
+        if let Some(call) = self.system.waits[id].calls.into_iter().flatten().next_back() {
+            let timing = &mut self.system.calls[call].timing.0;
+            (timing.is_retry, timing.is_in_retry) = (true, true);
+        }
     }
 
     fn start_try(&mut self, id: WaitId) {
@@ -72,11 +92,15 @@ impl Engine<'_> {
         let origin = self.origin(op, parent);
         let machine = self.route(op, key, item, Route { tried, lane: batch.lead(), origin });
         let call = self.open_call(op, batch, machine, Waiter::Wait(id), self.number_of(parent));
-        let is_job = match parent {
-            Parent::Call(caller) => self.system.calls[caller].is_job,
-            parent => parent != Parent::Client,
+        let (is_job, is_in_retry) = match parent {
+            Parent::Call(caller) => {
+                let caller = &self.system.calls[caller];
+                (caller.is_job, caller.timing.0.is_in_retry)
+            }
+            parent => (parent != Parent::Client, false),
         };
         let opened = &mut self.system.calls[call];
+        opened.timing.0.is_in_retry = is_in_retry;
         (opened.key, opened.item, opened.is_job) = (key, item, is_job);
         (opened.origin.0, opened.timing.0.is_far) = (origin, origin != self.plan.region(machine));
         let wait = &mut self.system.waits[id];
@@ -124,6 +148,8 @@ impl Engine<'_> {
             next_items: Vec::new(),
             origin,
             transfer: Added::default(),
+            slowdown: Added(None),
+            thread: Added(0),
             timing: Aside(Timing { number, parent, sent, since: sent, ..Timing::default() }),
         };
         self.system.calls.insert(lane, call)
@@ -147,7 +173,17 @@ impl Engine<'_> {
     pub(super) fn receive(&mut self, id: CallId) {
         debug_assert_eq!(self.system.calls[id].phase, Phase::Replying, "a reply arrives once");
         if self.is_parted(id) {
-            return self.cut_off(id);
+            if !self.plan.is_manual {
+                return self.cut_off(id);
+            }
+            let call = &mut self.system.calls[id];
+            (call.outcome, call.timing.0.is_cut_off) = (Outcome::TimedOut, true);
+        }
+        if let Call { op, waiter: Waiter::Wait(_), outcome: Outcome::Done, .. } =
+            self.system.calls[id]
+            && let Action::Read { data, .. } = self.plan.op(op).action
+        {
+            self.note_success(id, |history| history.read.insert(data));
         }
         let call = &mut self.system.calls[id];
         let Call { op: called, key, version, origin, outcome, waiter, .. } = *call;
@@ -170,17 +206,14 @@ impl Engine<'_> {
         self.give_up(at, false);
         let op = self.plan.op(called);
         self.note_fetch(batch.lead(), called, key);
-        if let (Action::Read { .. }, Some(next)) = (op.action, op.next) {
+        if let (Action::Read { data, .. }, Some(next)) = (op.action, op.next)
+            && self.plan.table(data).shards == 0
+        {
             if outcome == Outcome::Miss {
                 return self.read_on(at, next);
             }
             if self.plan.site(op.part).kind != Kind::Cache {
-                let route = Route { origin: origin.0, ..Route::default() };
-                let cache = self.route(next, key, 0, route);
-                let fill = self.open_call(next, batch, cache, Waiter::Nobody, parent);
-                let filling = &mut self.system.calls[fill];
-                (filling.key, filling.version, filling.origin) = (key, version, origin);
-                self.after(self.plan.hop_to(route.origin, cache), Event::Arrive(fill, next));
+                self.fill(Fill { op: next, batch, key, version, origin: origin.0, parent });
             }
         }
         self.finish(at, outcome, &got);
@@ -220,7 +253,7 @@ impl Engine<'_> {
         let wait = &mut self.system.waits[id];
         let (at, op) = (wait.op, self.plan.op(wait.op));
         let is_at_cache = self.plan.site(op.part).kind == Kind::Cache;
-        if let Some(next) = op.next.filter(|_| is_at_cache) {
+        if let Some(next) = op.next.filter(|_| is_at_cache && self.plan.fan_out(op).is_none()) {
             self.read_on(id, next);
         } else if wait.tries < op.options.retries {
             wait.tries += 1;
@@ -242,7 +275,12 @@ impl Engine<'_> {
         wait.timer = NEVER;
         let (is_hedge, request, op) = (wait.calls[0].is_some(), wait.batch.lead(), wait.op);
         self.tell_by_hand(Fact::Again { request, op, is_hedge });
-        if is_hedge { self.launch(id, 1) } else { self.start_try(id) }
+        if is_hedge {
+            self.launch(id, 1)
+        } else {
+            self.start_try(id)
+        }
+        self.mark_retry(id);
     }
 
     pub(super) fn pass_deadlines(&mut self, op: OpId) {
@@ -264,6 +302,16 @@ impl Engine<'_> {
         let wait = &self.system.waits[id];
         self.tell_by_hand(Fact::Got(wait.batch.lead(), wait.op, Outcome::TimedOut));
         self.fail(id, Outcome::TimedOut);
+    }
+
+    /// The calls of a step never arrive, and no retry gets further.
+    pub fn refuse(&mut self, id: WaitId) {
+        let wait = &mut self.system.waits[id];
+        wait.tries = self.plan.op(wait.op).options.retries;
+        for call in wait.calls.into_iter().flatten() {
+            self.cancel_where(&|event| matches!(event, Event::Arrive(it, _) if *it == call));
+            self.reply(call, Outcome::Refused);
+        }
     }
 
     /// Hands the result of a step to its parent.

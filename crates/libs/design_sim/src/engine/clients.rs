@@ -5,6 +5,7 @@ use crate::plan::{Action, DataId, FlowId, OpId};
 use crate::system::call::{Batch, Got, Outcome, Parent, RequestId};
 use crate::system::events::{Event, Fact, Wrong};
 use crate::system::observer::Request;
+use crate::system::trace::Lack;
 
 impl Engine<'_> {
     pub(super) fn request_by_chance(&mut self, flow: FlowId) {
@@ -34,17 +35,29 @@ impl Engine<'_> {
         id
     }
 
-    /// A client sends a request.
-    pub fn request(&mut self, flow: FlowId, draw: u32, user: Option<u32>) {
-        let id = self.open_request(flow, draw, user);
-        self.send_request(id);
+    /// A client sends a request of manual traffic. One user can come online with it.
+    pub fn request_by_hand(&mut self, flow: FlowId) {
+        match self.come_online(flow, 0) {
+            Some(user) => self.join(flow, 0, user),
+            None => self.request(flow, 0, None),
+        }
     }
 
-    pub(super) fn send_request(&mut self, id: RequestId) {
+    pub fn request(&mut self, flow: FlowId, draw: u32, user: Option<u32>) {
+        let id = self.open_request(flow, draw, user);
+        self.send_request(id, false);
+    }
+
+    pub(super) fn send_request(&mut self, id: RequestId, is_retry: bool) {
         let Request { flow, key, .. } = self.system.observer.requests[id];
         self.tell_by_hand(Fact::Sent(id, flow));
         match self.plan.source(flow).op {
-            Some(op) => self.begin(op, Parent::Client, Batch::One(id), key, 0),
+            Some(op) => {
+                let wait = self.begin(op, Parent::Client, Batch::One(id), key, 0);
+                if is_retry {
+                    self.mark_retry(wait);
+                }
+            }
             None => {
                 self.system.observer.hold(&Batch::One(id));
                 self.answer(id, Outcome::Nowhere, &Got::default());
@@ -53,20 +66,22 @@ impl Engine<'_> {
         }
     }
 
-    /// A call of a client has ended. The client makes its next direct transfer, or has its answer.
+    /// A call of a client has ended. The client takes its next step, or has its answer.
     pub(super) fn client_goes_on(&mut self, id: RequestId, op: OpId, outcome: Outcome, got: &Got) {
         let plan = self.plan;
-        let transfer = |op: OpId| Some((op, plan.op(op).action.data()?));
-        let next = plan.op(op).then.and_then(transfer);
-        if next.is_none() && transfer(op).is_none() {
+        let is_step = |op: &OpId| !matches!(plan.op(*op).action, Action::Run { .. });
+        let next = plan.op(op).then.filter(is_step);
+        if next.is_none() && !is_step(&op) {
             return self.answer(id, outcome, got);
         }
         let outcome = if outcome < Outcome::Taken { Outcome::Done } else { outcome };
         let request = &mut self.system.observer.requests[id];
         request.extras_mut().got.merge(got);
-        if let Some((next, data)) = next.filter(|_| outcome == Outcome::Done) {
-            let is_insert = matches!(plan.op(next).action, Action::Change(it) if it.is_new);
-            let key = if is_insert { request.number } else { request.key_in(plan, data) };
+        if let Some(next) = next.filter(|_| outcome == Outcome::Done) {
+            let key = match plan.op(next).action {
+                Action::Change(change) if change.is_new => request.number,
+                action => action.data().map_or(request.key, |data| request.key_in(plan, data)),
+            };
             self.begin(next, Parent::Client, Batch::One(id), key, 0);
         } else {
             let all = std::mem::take(&mut request.extras_mut().got);
@@ -95,6 +110,9 @@ impl Engine<'_> {
                 Ok(found) => stale = found,
                 Err(found) => (outcome, lack) = (Outcome::Incomplete, Some(found)),
             }
+        }
+        if let Some(Lack::Data(data)) = lack {
+            observer.note_unread(self.plan, id, data);
         }
         let (clock, request) = (self.clock(), &mut self.system.observer.requests[id]);
         debug_assert_eq!(request.answer, Outcome::Open, "a request is answered once");
@@ -150,10 +168,13 @@ impl Engine<'_> {
 
     fn settle(&mut self, id: RequestId) {
         let observer = &mut self.system.observer;
-        let request = observer.requests.remove(id);
+        let mut request = observer.requests.remove(id);
+        request.trace.0.premature = request.history.0.premature;
         let (settlement, harm) = (observer.settle(self.plan, &request), observer.harm);
         if settlement.lost.is_some() {
             self.tell_wrong(Wrong::Lost, harm.lost);
+        } else if !request.answer.is_failure() {
+            self.entrust_counts(&request);
         }
         if let Some((_, Some(_))) = settlement.claimed {
             self.tell_wrong(Wrong::Duplicate, harm.duplicates);

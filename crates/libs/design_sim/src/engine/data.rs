@@ -1,11 +1,12 @@
 //! Data: reads and writes at caches, stores and providers, and what replicas receive.
 
 use super::Engine;
-use crate::plan::{Action, Change, DataId, MachineId, OpId};
-use crate::system::Role;
-use crate::system::cache::{self, Cache};
-use crate::system::call::{Batch, Call, CallId, LogRecord, Outcome, Parent, Phase, Waiter};
+use crate::plan::{Change, DataId, MachineId, OpId, PartId};
+use crate::system::call::{
+    Batch, Call, CallId, LogRecord, Outcome, Parent, Phase, RequestId, Waiter,
+};
 use crate::system::events::{Event, Fact, Wrong};
+use crate::system::history::Premature;
 use crate::system::timing::Effect;
 use crate::system::versions::Version;
 use design::{Each, Kind};
@@ -29,16 +30,6 @@ impl Engine<'_> {
             .filter(move |id| *id != machine && !self.system.machine(*id).is_behind)
     }
 
-    /// The cache that a call has reached, and the slot of its key there.
-    fn copy(&mut self, id: CallId, data: DataId) -> Option<(&mut Cache, u32)> {
-        let Call { machine, key, .. } = self.system.calls[id];
-        let part = self.plan.owner(machine);
-        let site = self.plan.site(part);
-        let Role::Cache(caches) = &mut self.system.roles[usize::from(part)] else { return None };
-        let slot = cache::slot(self.plan, site, data, key)?;
-        Some((&mut caches[usize::from(machine - site.machines.start)], slot))
-    }
-
     pub(super) fn read(&mut self, id: CallId, data: DataId) -> Outcome {
         let Call { op: at, machine, key, item, ref batch, .. } = self.system.calls[id];
         let (op, table, lead) = (self.plan.op(at), self.plan.table(data), batch.lead());
@@ -46,8 +37,7 @@ impl Engine<'_> {
         let is_lagging = site.kind == Kind::Store
             && self.system.shards[self.shard_of(machine)].primary != machine;
         let version = if site.kind == Kind::Cache {
-            let now = self.now;
-            let held = self.copy(id, data).and_then(|(cache, slot)| cache.get(slot, now));
+            let held = self.cached(id, data);
 
             let Some(version) = held.filter(|_| op.is_inert || !self.suppose(false)) else {
                 return Outcome::Miss;
@@ -70,7 +60,12 @@ impl Engine<'_> {
         let is_owed = reads.has(data) || is_gathered && !table.is_feed;
         let is_stale = is_owed
             && match is_gathered {
-                true => self.system.observer.is_stale(request.number, data, key, version),
+                true => self.system.observer.is_stale(
+                    request.number,
+                    data,
+                    table.author(key, item),
+                    version,
+                ),
                 false => request.owed.iter().any(|owed| owed.0 == data && version < owed.1),
             };
         let call = &mut self.system.calls[id];
@@ -85,49 +80,59 @@ impl Engine<'_> {
         }
         if is_gathered || op.options.each == Some(Each::Shard) {
             call.got.set_bit(table.first_bit + item);
+        } else if self.plan.fan_out(op).is_some() {
+            (0..table.shards).for_each(|nth| call.got.set_bit(table.first_bit + nth));
         } else {
             call.got.reads.insert(data);
             call.got.feed = table.is_feed.then_some((at, version));
         }
-        if table.is_unique && version > 0 && !is_gathered {
-            self.turn_away(id, data)
-        } else {
-            Outcome::Done
+        if op.is_guard && version > 0 && !is_gathered {
+            let is_held =
+                site.kind == Kind::Cache && version != request.number && self.has_holds(op.part);
+            return self.turn_away(id, data, is_held);
         }
+        if table.keys == 0 && !op.is_guard && self.plan.source(request.flow).stored.has(data) {
+            return self.read_own(id, data);
+        }
+        Outcome::Done
     }
 
-    /// A call has found its unique key taken. That excuses its request only if the store has another’s write.
-    fn turn_away(&mut self, id: CallId, data: DataId) -> Outcome {
+    /// A call fetches a record that its own request writes. A record that was never written cannot be read.
+    fn read_own(&mut self, id: CallId, data: DataId) -> Outcome {
+        let call = &mut self.system.calls[id];
+        if call.version > 0 {
+            call.got.confirmed.insert(data);
+            return Outcome::Done;
+        }
+        let history = &mut self.system.observer.requests[call.batch.lead()].history.0;
+        history.premature.get_or_insert(Premature { op: call.op, need: None });
+        Outcome::Miss
+    }
+
+    fn has_holds(&self, cache: PartId) -> bool {
+        self.plan.ops.iter().any(|op| op.part == cache && op.options.is_if_free)
+    }
+
+    /// A call has found its unique key taken. That excuses its request only if the store has another’s write, or
+    /// a cache another’s hold.
+    pub(super) fn turn_away(&mut self, id: CallId, data: DataId, is_held: bool) -> Outcome {
         let call = &mut self.system.calls[id];
         let is_stored = self.system.records[usize::from(data)][PRIMARY].get(call.key) > 0;
         let request = &mut self.system.observer.requests[call.batch.lead()];
-        let is_promised = self.plan.source(request.flow).changes.has(data);
-        let is_other = is_promised && is_stored && !request.changed.has(data);
+        // A hold may be a data set of its own, with the same keys.
+        let is_alike = |it: DataId| {
+            self.plan.table(it).is_unique && self.plan.table(it).root == self.plan.table(data).root
+        };
+        let mut promised = self.plan.source(request.flow).changes.iter();
+        let promised = promised.find(|it| *it == data || is_held && is_alike(*it));
+        let data = promised.unwrap_or(data);
+        let is_other = promised.is_some() && (is_stored || is_held) && !request.changed.has(data);
         request.is_turned_away |= is_other;
         request.is_excused |= is_other && call.is_job;
         if request.is_applied(data) {
             call.got.confirmed.insert(data);
         }
         Outcome::Taken
-    }
-
-    /// Fills a cache with the version of a call, or drops its key.
-    pub(super) fn set_copy(&mut self, id: CallId, data: DataId) -> Outcome {
-        let Call { op, version, .. } = self.system.calls[id];
-        let (op, now) = (self.plan.op(op), self.now);
-        let (ttl, is_feed) = (self.plan.site(op.part).ttl, self.plan.table(data).is_feed);
-        match (op.action, self.copy(id, data)) {
-            (_, None) => {}
-            (Action::Drop(_), Some((cache, slot))) => cache.remove(slot),
-            // A post is appended to a feed, so it needs the feed to be there.
-            (Action::Change(_), Some((cache, slot))) if is_feed => {
-                if let Some(held) = cache.get(slot, now) {
-                    cache.put(slot, held.max(version), now, ttl);
-                }
-            }
-            (_, Some((cache, slot))) => cache.put(slot, version, now, ttl),
-        }
-        Outcome::Done
     }
 
     /// The reason why a write changes nothing.
@@ -152,7 +157,7 @@ impl Engine<'_> {
     pub(super) fn must_sync(&self, id: CallId, change: Change) -> bool {
         let call = &self.system.calls[id];
         self.plan.site(self.plan.owner(call.machine)).is_sync
-            && !self.plan.is_manual
+            && (!self.plan.is_manual || self.is_split(call.machine))
             && call.phase == Phase::Served
             && self.replicas(call.machine).next().is_some()
             && self.obstacle(call, change).is_none()
@@ -186,15 +191,11 @@ impl Engine<'_> {
         let batch =
             if op.options.each == Some(Each::Follower) { Batch::None } else { batch.clone() };
         if site.kind == Kind::Cache {
-            for request in batch.requests().iter().filter(|_| !table.is_durable) {
-                self.system.observer.requests[*request].kept.insert(data);
-            }
-            self.system.calls[id].version = version.unwrap_or(0);
-            return if version.is_some() { self.set_copy(id, data) } else { Outcome::Done };
+            return self.change_copy(id, change, version);
         }
         let version = version.unwrap_or(0);
         match self.obstacle(&self.system.calls[id], change) {
-            Some(Outcome::Taken) => return self.turn_away(id, data),
+            Some(Outcome::Taken) => return self.turn_away(id, data, false),
             Some(outcome) => return outcome,
             None => {}
         }
@@ -208,11 +209,7 @@ impl Engine<'_> {
             let is_known = change.is_once && request.keyed.has(data);
             if counts_twice && !is_known && request.is_applied(data) {
                 effect = Effect::Duplicated;
-                request.trace.0.duplicated = Some(at);
-                if !std::mem::replace(&mut request.is_duplicated, true) {
-                    self.system.observer.harm.duplicates += 1;
-                    self.tell_wrong(Wrong::Duplicate, self.system.observer.harm.duplicates);
-                }
+                self.count_duplicate(*id, at);
             }
             let request = &mut self.system.observer.requests[*id];
             request.changed.insert(data);
@@ -250,6 +247,16 @@ impl Engine<'_> {
             self.after(site.lag + self.plan.replica_hop(site), Event::Ship(op.part, shard as u16));
         }
         Outcome::Done
+    }
+
+    /// A step has taken effect a second time.
+    pub(super) fn count_duplicate(&mut self, id: RequestId, op: OpId) {
+        let request = &mut self.system.observer.requests[id];
+        request.trace.0.duplicated = Some(op);
+        if !std::mem::replace(&mut request.is_duplicated, true) {
+            self.system.observer.harm.duplicates += 1;
+            self.tell_wrong(Wrong::Duplicate, self.system.observer.harm.duplicates);
+        }
     }
 
     /// Each replica works on a write as long as the primary did.

@@ -2,7 +2,7 @@
 
 use super::Engine;
 use crate::plan::{Action, MachineId, OpId};
-use crate::system::call::{Batch, CallId, Got, Outcome, Parent, Waiter};
+use crate::system::call::{Batch, Call, CallId, Got, Outcome, Parent, Waiter};
 use crate::system::timing::Waited;
 use design::{Each, Share};
 use traffic_policies::station::Admission;
@@ -15,10 +15,38 @@ impl<'a> Engine<'a> {
         let admission = self.system.machine_mut(machine).threads.admit(id, capacity);
         self.count_open(machine);
         match admission {
-            Admission::Served => self.run_stages(id),
+            Admission::Served => {
+                self.note_thread(id);
+                self.run_stages(id);
+            }
             Admission::Queued => {}
             Admission::Refused => self.reply(id, Outcome::Refused),
         }
+    }
+
+    /// Notes the thread that a call has just got, so that its end needs no scan of thousands.
+    fn note_thread(&mut self, id: CallId) {
+        if !self.plan.is_manual {
+            let busy = self.system.machine(self.system.calls[id].machine).threads.serving.len();
+            self.system.calls[id].thread.0 = busy as u32 - 1;
+        }
+    }
+
+    fn free_thread(&mut self, id: CallId) {
+        let Call { machine, thread, .. } = self.system.calls[id];
+        let threads = &mut self.system.machines[usize::from(machine)].threads;
+        // With manual traffic, their order is a part of the state.
+        let held = if self.plan.is_manual {
+            threads.finish(|other| *other == id)
+        } else {
+            threads
+                .serving
+                .last()
+                .into_iter()
+                .for_each(|last| self.system.calls[*last].thread = thread);
+            Some(threads.serving.swap_remove(thread.0 as usize))
+        };
+        debug_assert_eq!(held, Some(id), "a call gives back the thread that it took");
     }
 
     /// Tells the balancer how many calls a machine has.
@@ -59,14 +87,15 @@ impl<'a> Engine<'a> {
             if outcome == Outcome::Done && self.sends_bytes(id) {
                 return;
             }
+            self.free_thread(id);
             self.reply(id, outcome);
             let capacity = self.plan.site(self.plan.owner(machine)).threads;
             let threads = &mut self.system.machine_mut(machine).threads;
-            let held = threads.finish(|other| *other == id);
-            debug_assert!(held.is_some(), "a call gives back the thread that it took");
+
             let next = threads.start_next(capacity).copied();
             self.count_open(machine);
             let Some(next) = next else { return };
+            self.note_thread(next);
             self.end_waiting(next, Waited::Thread);
             id = next;
         }
@@ -79,23 +108,28 @@ impl<'a> Engine<'a> {
         }
         let call = &mut self.system.calls[id];
         match op.action {
-            Action::Work { mean, .. } if self.plan.is_manual => call.got.work += mean,
+            Action::Work { mean, .. } if self.plan.is_manual => {
+                call.got.work += mean;
+                self.note_success(id, |history| history.work += mean);
+            }
             Action::Work { .. } => {
                 let work = self.open_local(id, at);
                 self.arrive(work);
             }
             Action::Limit(limit) => self.limit(id, at, &limit),
-            _ => {
-                let count = self.repetitions(at, &self.system.calls[id].batch);
-                let (call, first) = (&mut self.system.calls[id], count.min(op.at_once));
-                call.open += first;
-                if first < count {
-                    call.next_items.resize(nth + 1, u32::MAX);
-                    call.next_items[nth] = first;
-                }
-                (0..first).for_each(|item| self.start_item(id, at, item));
-            }
+            _ => self.start_repetitions(id, nth, at),
         }
+    }
+
+    fn start_repetitions(&mut self, id: CallId, nth: usize, at: OpId) {
+        let count = self.repetitions(at, &self.system.calls[id].batch);
+        let (call, first) = (&mut self.system.calls[id], count.min(self.plan.op(at).at_once));
+        call.open += first;
+        if first < count {
+            call.next_items.resize(call.next_items.len().max(nth + 1), u32::MAX);
+            call.next_items[nth] = first;
+        }
+        (0..first).for_each(|item| self.start_item(id, at, item));
     }
 
     /// Whether a step with a `chance` is taken. A search tries both.
@@ -112,7 +146,10 @@ impl<'a> Engine<'a> {
         let call = &mut self.system.calls[id];
         call.open += 1;
         let (batch, machine, number) = (call.batch.clone(), call.machine, call.timing.0.number);
-        self.open_call(op, batch, machine, Waiter::Call(id), number)
+        let is_in_retry = call.timing.0.is_in_retry;
+        let local = self.open_call(op, batch, machine, Waiter::Call(id), number);
+        self.system.calls[local].timing.0.is_in_retry = is_in_retry;
+        local
     }
 
     fn repetitions(&self, op: OpId, batch: &Batch) -> u32 {
@@ -141,7 +178,8 @@ impl<'a> Engine<'a> {
         let (op, batch) = (self.plan.op(at), self.system.calls[id].batch.clone());
         let request = &self.system.observer.requests[batch.lead()];
         let Some(data) = op.action.data() else {
-            return self.begin(at, Parent::Call(id), batch, request.key, item);
+            self.begin(at, Parent::Call(id), batch, request.key, item);
+            return;
         };
         let (table, own) = (self.plan.table(data), request.key_in(self.plan, data));
         let (key, item) = match (op.options.each, op.action) {
@@ -150,6 +188,7 @@ impl<'a> Engine<'a> {
             (Some(Each::Follower), _) => (table.follower(own, item), item),
             (Some(Each::Followee), _) => (table.followee(own, item), item),
             (Some(Each::Celebrity), _) => (0, table.followers),
+            _ if self.plan.fan_out(op).is_some() => (table.query(request.draw), item),
             _ => (own, item),
         };
         self.begin(at, Parent::Call(id), batch, key, item);
@@ -157,16 +196,28 @@ impl<'a> Engine<'a> {
 
     /// One repetition of a step has ended. The endpoint ends with the worst outcome, once its whole stage has.
     pub(super) fn step_done(&mut self, id: CallId, step: OpId, outcome: Outcome, got: &Got) {
-        let (stages, call) = (self.stages(id), &mut self.system.calls[id]);
-        call.got.merge(got);
-        let is_fatal = outcome.is_failure() && !self.plan.op(step).options.is_optional;
+        let (plan, stages, op) = (self.plan, self.stages(id), self.plan.op(step));
+        let stage = &stages[usize::from(self.system.calls[id].stage) - 1];
+        let position =
+            || stage.iter().position(|it| *it == step || plan.op(*it).next == Some(step));
+        self.system.calls[id].got.merge(got);
+        if let Some(shards) = plan.fan_out(op).filter(|_| outcome != Outcome::Done) {
+            self.system.calls[id].open -= 1;
+            return self.start_repetitions(id, position().unwrap_or(0), shards);
+        }
+        if let (Some(Each::Shard), Some(fill), Some(data)) =
+            (op.options.each, op.next, op.action.data())
+        {
+            self.fill_result(id, fill, data);
+        }
+        let call = &mut self.system.calls[id];
+        let is_fatal = outcome.is_failure() && !op.options.is_optional;
         if is_fatal || outcome == Outcome::Taken {
             call.outcome = call.outcome.max(outcome);
         }
         if !call.next_items.is_empty() && call.outcome == Outcome::Done {
-            let nth = stages[usize::from(call.stage) - 1].iter().position(|op| *op == step);
             let count = self.repetitions(step, &self.system.calls[id].batch);
-            let next = nth.and_then(|nth| self.system.calls[id].next_items.get_mut(nth));
+            let next = position().and_then(|nth| self.system.calls[id].next_items.get_mut(nth));
             if let Some(next) = next.filter(|next| **next < count) {
                 *next += 1;
                 let item = *next - 1;

@@ -1,17 +1,18 @@
 //! Faults: a machine dies, is noticed, is replaced, and restarts. Or it is slow for a while.
 
-use super::Engine;
+use super::{Driver, Engine};
 use crate::plan::{Action, DETECTION, MachineId, Trouble, nanos};
-use crate::system::cache::Cache;
+
 use crate::system::call::{Call, Outcome, Parent, Phase};
 use crate::system::events::{Event, Fact};
 use crate::system::{Machine, Role};
 use balance::Thresholds;
 use design::Kind;
 use kernel::Span;
+use std::num::NonZeroU32;
 
-/// The time for which a machine stays dead with manual traffic.
-const MANUAL_OUTAGE: Span = Span::secs(10);
+/// The time for which a machine stays dead, or a region cut off, with manual traffic.
+pub(super) const MANUAL_OUTAGE: Span = Span::secs(10);
 
 impl Engine<'_> {
     /// A fault of the file strikes a region, the first machine of a part, or the one that has taken over from it.
@@ -50,6 +51,17 @@ impl Engine<'_> {
         if std::mem::replace(&mut self.system.machine_mut(id).slowdown.0, factor) != factor {
             self.facts.push(Fact::Slowed(id, factor));
         }
+        // Work that began slowly does its rest at the new speed.
+        let (Driver::Calendar(calendar), calls) = (&mut self.driver, &mut self.system.calls) else {
+            return;
+        };
+        calendar.rebook(&mut |event, rest| {
+            let Event::Done(call, _) = event else { return None };
+            let call = &mut calls[call];
+            let old = call.slowdown.0.filter(|_| call.machine == id)?;
+            call.slowdown.0 = factor.and_then(NonZeroU32::new);
+            Some(rest / u64::from(old.get()) * u64::from(factor.unwrap_or(1)))
+        });
     }
 
     /// All calls at the machine fail, and so do its replies that have not arrived.
@@ -92,9 +104,7 @@ impl Engine<'_> {
             }
             _ => {}
         }
-        if let Role::Cache(caches) = &mut self.system.roles[usize::from(part)] {
-            caches[usize::from(id - site.machines.start)] = Cache::empty(self.plan, site);
-        }
+        self.clear(id);
         let has_spare = match site.kind {
             Kind::Cache => false,
             Kind::Store => site.machines.len() > 1,
@@ -239,8 +249,8 @@ impl Engine<'_> {
         }
     }
 
-    /// With manual traffic, a failed job waits for a change of a machine.
-    fn wake_by_hand(&mut self) {
+    /// With manual traffic, a failed job waits for a change of a machine, or for the end of a partition.
+    pub(super) fn wake_by_hand(&mut self) {
         let queues = (0..).zip(&self.plan.sites).filter(|(_, site)| site.kind == Kind::Queue);
         queues.filter(|_| self.plan.is_manual).for_each(|(queue, _)| self.wake(queue));
     }

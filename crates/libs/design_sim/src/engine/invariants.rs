@@ -169,6 +169,7 @@ impl Engine<'_> {
         holders.extend(system.waits.iter().flat_map(|(_, wait)| wait.batch.requests()));
         let records = system.shards.iter().flat_map(|shard| &shard.log);
         holders.extend(records.flat_map(|record| record.batch.requests()));
+        holders.extend(system.awaited.0.iter().map(|it| it.1));
         if let Driver::Calendar(calendar) = &self.driver {
             holders.extend(calendar.booked().filter_map(|event| match event {
                 Event::Overdue(_, request) => Some(request),
@@ -191,11 +192,8 @@ impl Engine<'_> {
         let open = observer.requests.iter().filter(|(_, request)| request.answer == Outcome::Open);
         let (counted, sent) =
             (tally.all_flows().ended() + open.count() as u64, u64::from(observer.sent));
-        // Polls and the links of a crawl are requests that no flow counts.
-        let has_uncounted = |source: &Source| {
-            source.crawl.is_some()
-                || source.sessions.is_some_and(|sessions| sessions.poll.is_some())
-        };
+        // Polls, a user’s earlier tries and the links of a crawl are requests that no flow counts.
+        let has_uncounted = |source: &Source| source.crawl.is_some() || source.sessions.is_some();
         assert!(
             counted == sent || counted < sent && self.plan.sources.iter().any(has_uncounted),
             "each request is open, or has ended once: {counted} of {sent}"

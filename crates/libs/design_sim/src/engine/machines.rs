@@ -10,6 +10,7 @@ use design::{Each, Kind, Spread};
 use kernel::Span;
 use std::collections::VecDeque;
 use std::collections::btree_map::Entry;
+use std::num::NonZeroU32;
 use traffic_policies::station::Admission;
 
 /// The longest mean of one piece of work, after it is multiplied for followers or a batch.
@@ -85,6 +86,7 @@ impl Engine<'_> {
         let call = &mut self.system.calls[id];
         let (op, slowdown) = (call.op, self.system.machines[usize::from(call.machine)].slowdown.0);
         call.timing.0.is_slowed = slowdown.is_some();
+        call.slowdown.0 = slowdown.and_then(NonZeroU32::new);
         self.after(time * u64::from(slowdown.unwrap_or(1)), Event::Done(id, op));
     }
 
@@ -229,6 +231,7 @@ impl Engine<'_> {
     /// A call's work ends, or its replicas have its write.
     pub(super) fn done(&mut self, id: CallId) {
         let Call { machine, phase, op, .. } = self.system.calls[id];
+        self.system.calls[id].slowdown.0 = None;
         let site = self.plan.site(self.plan.owner(machine));
         if phase == Phase::Served && !site.kind.is_managed() {
             self.count_busy(machine);
@@ -242,6 +245,7 @@ impl Engine<'_> {
         }
         match (self.plan.op(op).action, self.system.calls[id].waiter) {
             (Action::Work { mean, .. }, Waiter::Call(endpoint)) => {
+                self.note_success(id, |history| history.work += mean);
                 self.close_call(id);
                 self.step_done(endpoint, op, Outcome::Done, &Got { work: mean, ..Got::default() });
             }
@@ -278,8 +282,11 @@ impl Engine<'_> {
         };
         self.tell_by_hand(Fact::Did(self.system.calls[id].batch.lead(), at, outcome));
         if matches!(outcome, Outcome::Done | Outcome::Repeated) {
-            self.system.calls[id].got.confirmed = self.plan.op(at).confirms;
+            let confirms = self.plan.op(at).confirms.0;
+            self.system.calls[id].got.confirmed.0 |= confirms;
+            self.note_success(id, |history| history.stored.0 |= confirms);
         }
+        self.count_forgotten(self.system.calls[id].machine);
         self.unlock(id);
         if outcome != Outcome::Done || !self.sends_bytes(id) {
             self.reply(id, outcome);

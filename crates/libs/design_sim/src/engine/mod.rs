@@ -10,8 +10,11 @@
 //! - Each request has a machine of its own in each service, as far as there are machines.
 //! - A call that no law depends on has no hedge, time-out or eviction. Its failure is the same as the death of its caller.
 //! - A dead machine gets one further event: its failover, or else its restart.
-//! - Bytes take no time, no user stays online, and no record has links.
+//! - A call that meets a partition times out at once.
+//! - A user reconnects and polls only when all is at rest. The writes for that user are due after that.
+//! - Time passes only at rest, and bytes take none. A record has a link only where an optional step may lose it.
 
+mod caches;
 mod calendar;
 mod callers;
 mod clients;
@@ -24,6 +27,7 @@ mod faults;
 mod invariants;
 mod limits;
 mod machines;
+mod needs;
 mod queues;
 mod regions;
 mod routing;
@@ -78,6 +82,9 @@ impl<'a> Engine<'a> {
         work(&mut engine);
         while let Some(call) = engine.replies.pop_front() {
             engine.receive(call);
+        }
+        if plan.is_manual && plan.has_users {
+            engine.attend_users();
         }
         #[cfg(debug_assertions)]
         if plan.is_manual && is_recorded {

@@ -104,7 +104,10 @@ impl Engine<'_> {
         if is_again {
             self.tell_by_hand(Fact::Redelivered(request, op));
         }
-        self.begin(op, Parent::Partition(at), batch, key, 0);
+        let wait = self.begin(op, Parent::Partition(at), batch, key, 0);
+        if is_again {
+            self.mark_retry(wait);
+        }
     }
 
     /// A consumer has done the jobs of a delivery, or failed.
@@ -125,10 +128,8 @@ impl Engine<'_> {
             return self.deliver(queue, at);
         }
         if outcome.is_failure() {
-            // A search would try for ever until a failover or a restart. There that event wakes the queue.
-            if !(self.plan.is_manual
-                && self.system.machines.iter().any(|it| it.is_dead && !it.is_out))
-            {
+            // A search would try for ever until the fault is over. There that event wakes the queue.
+            if !(self.plan.is_manual && self.system.is_disturbed()) {
                 self.after(nanos(REDELIVERY), Event::Redeliver(queue, at));
             }
             return;

@@ -1,8 +1,9 @@
 //! Partitions between regions. A call or reply that meets one is lost without a sign, so its caller times out.
 
 use super::Engine;
-use crate::plan::{Caller, MachineId, OpId, RegionId};
-use crate::system::call::{CallId, Parent};
+use super::faults::MANUAL_OUTAGE;
+use crate::plan::{Caller, MachineId, OpId, RegionId, nanos};
+use crate::system::call::{CallId, Outcome, Parent};
 use crate::system::events::{Event, Fact};
 
 impl Engine<'_> {
@@ -40,7 +41,7 @@ impl Engine<'_> {
 
     pub(super) fn cut_off(&mut self, id: CallId) {
         self.system.calls[id].timing.0.is_cut_off = true;
-        self.fall_silent(id);
+        if self.plan.is_manual { self.reply(id, Outcome::TimedOut) } else { self.fall_silent(id) }
     }
 
     /// Cuts a region off from all others.
@@ -48,7 +49,7 @@ impl Engine<'_> {
         self.cancel_where(&|event| *event == Event::Heal(region));
         self.system.cut_off.0 |= 1 << region;
         self.facts.push(Fact::Partitioned(region));
-        if let Some(lasts) = lasts {
+        if let Some(lasts) = lasts.or(self.plan.is_manual.then_some(nanos(MANUAL_OUTAGE))) {
             self.after(lasts, Event::Heal(region));
         }
         self.drop_parted_connections();
@@ -73,5 +74,6 @@ impl Engine<'_> {
                 self.ship_log(primary);
             }
         }
+        self.wake_by_hand();
     }
 }

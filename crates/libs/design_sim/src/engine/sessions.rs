@@ -6,11 +6,15 @@ use super::Engine;
 use crate::plan::{Action, DataId, FlowId, MachineId, OpId, RegionId, nanos};
 use crate::system::call::{Batch, Call, CallId, Got, Outcome, Parent, RequestId};
 use crate::system::events::{Event, Fact};
+use crate::system::observer::Request;
 use crate::system::users::Session;
 use kernel::{Span, rng};
 
 /// The time before a user whose request has failed tries again. A gateway's jitter comes on top.
 const PAUSE: Span = Span::secs(1);
+
+/// With manual traffic, the requests after which no user tries again. So a design that always fails has a finite search.
+const MANUAL_REQUESTS_MAX: u32 = 8;
 
 impl Engine<'_> {
     fn session(&mut self, data: DataId, user: u32) -> Option<&mut Session> {
@@ -45,9 +49,12 @@ impl Engine<'_> {
     /// Brings a user online for an exponential time, unless all are.
     pub(super) fn come_online(&mut self, flow: FlowId, draw: u32) -> Option<u32> {
         let sessions = self.plan.source(flow).sessions?;
-        let user = self.system.users.0[usize::from(sessions.data)].join(draw, flow, self.now)?;
-        let stays = self.calendar()?.workload[usize::from(flow)].exponential(sessions.stays);
-        self.after(stays, Event::Leave(sessions.data, user));
+        let user =
+            self.system.users.0.get_mut(usize::from(sessions.data))?.join(draw, flow, self.now)?;
+        if let Some(calendar) = self.calendar() {
+            let stays = calendar.workload[usize::from(flow)].exponential(sessions.stays);
+            self.after(stays, Event::Leave(sessions.data, user));
+        }
         Some(user)
     }
 
@@ -57,7 +64,7 @@ impl Engine<'_> {
         if let Some(sessions) = self.plan.source(flow).sessions {
             self.await_delivery(id, sessions.data);
         }
-        self.send_request(id);
+        self.send_request(id, false);
     }
 
     pub(super) fn leave(&mut self, data: DataId, user: u32) {
@@ -154,12 +161,17 @@ impl Engine<'_> {
         self.now < self.plan.last_request + self.plan.table(data).fresh
     }
 
+    /// Books what a user does next, and returns its instant. With manual traffic it waits until all is at rest.
+    fn book_for_user(&mut self, wait: u64, event: Event) -> u64 {
+        if self.plan.is_manual { 0 } else { self.after(wait, event) }
+    }
+
     fn book_reconnect(&mut self, data: DataId, user: u32, pause: u64) {
         let plan = self.plan;
         let connect =
             self.session(data, user).and_then(|it| plan.source(it.flow).sessions?.connect);
         let jitter = self.within(connect.map_or(0, |op| plan.site(plan.op(op).part).jitter));
-        let due = self.after(pause + jitter, Event::Reconnect(data, user));
+        let due = self.book_for_user(pause + jitter, Event::Reconnect(data, user));
         self.session(data, user).into_iter().for_each(|session| session.reconnect = Some(due));
     }
 
@@ -167,13 +179,14 @@ impl Engine<'_> {
         let (now, is_awaited) = (self.now, self.is_awaited(data));
         let Some(session) = self.session(data, user).filter(|_| is_awaited) else { return };
         if session.reconnect.take_if(|due| *due == now).is_some() {
-            let flow = session.flow;
-            self.request(flow, rng::mix(user.into()) as u32, Some(user));
+            let (flow, is_retry) = (session.flow, session.failure.is_some());
+            let id = self.open_request(flow, rng::mix(user.into()) as u32, Some(user));
+            self.send_request(id, is_retry);
         }
     }
 
     fn book_poll(&mut self, data: DataId, user: u32, wait: u64) {
-        let due = self.after(wait, Event::Poll(data, user));
+        let due = self.book_for_user(wait, Event::Poll(data, user));
         self.session(data, user).into_iter().for_each(|session| session.poll = Some(due));
     }
 
@@ -195,11 +208,25 @@ impl Engine<'_> {
     pub(super) fn continue_session(&mut self, id: RequestId, outcome: Outcome, got: &Got) {
         let request = &self.system.observer.requests[id];
         let Some(sessions) = self.plan.source(request.flow).sessions else { return };
+        let Request { flow, number, .. } = *request;
         let (user, is_poll) = (request.key, request.extras().is_some_and(|it| it.is_poll));
         let Some(session) = self.session(sessions.data, user) else { return };
         session.cursor = session.cursor.max(got.version(sessions.data).unwrap_or(0));
+        // A user counts once, with the latest try.
+        if !is_poll
+            && let Some(earlier) =
+                std::mem::replace(&mut session.failure, outcome.is_failure().then_some(outcome))
+            && let Some(gauges) = &mut self.gauges
+        {
+            gauges.retract_answer(flow, earlier);
+        }
         if outcome.is_failure() && !is_poll {
             self.book_reconnect(sessions.data, user, nanos(PAUSE));
+        } else if self.plan.is_manual && is_poll && !outcome.is_failure() {
+            // A further poll brings more only if another request has come since.
+            if number < self.system.observer.sent {
+                self.book_poll(sessions.data, user, 0);
+            }
         } else if let Some((_, every)) = sessions.poll {
             self.book_poll(sessions.data, user, every);
         }
@@ -236,14 +263,43 @@ impl Engine<'_> {
     }
 
     fn await_delivery(&mut self, id: RequestId, data: DataId) {
-        if self.waiting_user(id, data, self.now).is_some() {
+        if let Some(user) = self.waiting_user(id, data, self.now) {
             self.system.observer.hold(&Batch::One(id));
-            self.after(self.plan.table(data).fresh, Event::Overdue(data, id));
+            if self.plan.is_manual {
+                self.system.awaited.0.push((data, id));
+                self.book_poll(data, user, 0);
+            } else {
+                self.after(self.plan.table(data).fresh, Event::Overdue(data, id));
+            }
+        }
+    }
+
+    /// With manual traffic, a user who lacks a write does what is left to do once all is at rest. Then the write is due.
+    pub(super) fn attend_users(&mut self) {
+        while self.system.is_at_rest()
+            && let Some(&(data, id)) = self.system.awaited.0.first()
+        {
+            let user = self.system.observer.requests[id].key_in(self.plan, data);
+            let goes_on = self.waiting_user(id, data, 0).is_some()
+                && self.system.observer.sent < MANUAL_REQUESTS_MAX;
+            match self.session(data, user).filter(|_| goes_on) {
+                Some(Session { reconnect: Some(_), .. }) => self.reconnect(data, user),
+                Some(Session { poll: Some(_), .. }) => {
+                    self.expire_within(self.plan.table(data).fresh);
+                    self.poll(data, user);
+                }
+                _ => {
+                    self.system.awaited.0.remove(0);
+                    self.judge_delivery(data, id);
+                }
+            }
         }
     }
 
     pub(super) fn judge_delivery(&mut self, data: DataId, id: RequestId) {
-        if let Some(user) = self.waiting_user(id, data, self.now - self.plan.table(data).fresh) {
+        if let Some(user) =
+            self.waiting_user(id, data, self.now.saturating_sub(self.plan.table(data).fresh))
+        {
             self.count_late(id, data, user);
         }
         self.release(&Batch::One(id));

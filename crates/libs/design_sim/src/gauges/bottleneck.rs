@@ -7,7 +7,7 @@ use crate::system::timing::Waited;
 use design::Kind;
 
 /// The mean number of waiting calls from which a part counts as overloaded. A core at 90 % has 8.
-const OVERLOADED: f64 = 20.0;
+pub(super) const OVERLOADED: f64 = 20.0;
 /// The same for the jobs of a queue, and their lag in nanoseconds.
 const BACKLOG: (usize, u64) = (100, 2_000_000_000);
 /// The share of its bandwidth from which a link counts as full.
@@ -47,9 +47,16 @@ impl Bottleneck {
 
 /// The bottleneck of a stretch of time. A part that makes others wait comes before those others. With the system at
 /// its end, jobs count that have not ended.
-pub fn find(plan: &Plan, tally: &Tally, system: Option<&System>) -> Option<Bottleneck> {
-    let parts =
-        || (0..plan.sites.len() as PartId).filter(|part| plan.site(*part).kind != Kind::Outside);
+pub fn find(
+    plan: &Plan,
+    tally: &Tally,
+    system: Option<&System>,
+    among: &dyn Fn(PartId) -> bool,
+) -> Option<Bottleneck> {
+    let parts = || {
+        (0..plan.sites.len() as PartId)
+            .filter(|part| plan.site(*part).kind != Kind::Outside && among(*part))
+    };
     let busy = |part| {
         plan.site(part).machines.clone().map(|id| tally.machine_busy(plan, id)).fold(0.0, f64::max)
     };

@@ -2,6 +2,7 @@
 
 pub mod bottleneck;
 pub mod cost;
+pub mod incidents;
 pub mod snapshot;
 mod tally;
 
@@ -16,6 +17,7 @@ use crate::system::trace::{Bar, Trace};
 use crate::system::versions::Version;
 use crate::system::{Machine, System};
 use bottleneck::Bottleneck;
+use incidents::Incidents;
 use kernel::Span;
 use snapshot::{Peak, Snapshot};
 use std::collections::VecDeque;
@@ -35,6 +37,9 @@ pub struct Gauges {
     pub bottleneck: Option<Bottleneck>,
     pub peak: Option<Rc<Peak>>,
     pub evidence: Evidence,
+    pub incidents: Incidents,
+    /// The parts whose overload was told, and has not ended.
+    overloaded: Vec<PartId>,
     /// The steps so far, with manual traffic.
     pub steps: u64,
     open: Tally,
@@ -51,9 +56,14 @@ pub struct Gauges {
 pub struct Evidence {
     /// For each flow and each quarter of a doubling of the latency: how many took so long, and one of the later half.
     slow: Vec<Vec<(u32, Option<Rc<Trace>>)>>,
-    /// For each flow, the first request that failed in each way.
+    /// For each flow, a request that failed in each way. It is one of the later half, so it is not of a brief start.
     pub failed: Vec<[Option<Rc<Trace>>; Outcome::COUNT]>,
+    failures: Vec<[u32; Outcome::COUNT]>,
     pub lost: Option<(DataId, Rc<Trace>)>,
+    /// The first request whose count only a cache has.
+    pub counted: Option<(DataId, Rc<Trace>)>,
+    /// For each flow and each of its needs, whether a request has broken it.
+    pub broken_needs: Vec<Vec<bool>>,
     /// The first request that took effect twice, or the first two that got one unique key.
     pub duplicate: Vec<Rc<Trace>>,
     pub stale: Option<Rc<Trace>>,
@@ -74,6 +84,13 @@ fn class(latency: u64) -> usize {
 }
 
 impl Evidence {
+    /// A request that failed in the way in which most of its flow did.
+    pub fn commonest_failure(&self, flow: FlowId, tally: &Tally) -> Option<&Rc<Trace>> {
+        let kept =
+            self.failed[usize::from(flow)].iter().zip(tally.flows[usize::from(flow)].outcomes);
+        kept.filter(|it| it.0.is_some()).max_by_key(|it| it.1)?.0.as_ref()
+    }
+
     /// A request of a flow that took at least so long, and not much longer than needed.
     pub fn slow(&self, flow: FlowId, latency: u64) -> Option<&Rc<Trace>> {
         let kept = || self.slow[usize::from(flow)].iter().filter_map(|class| class.1.as_ref());
@@ -89,9 +106,12 @@ impl Gauges {
             reading: tally.clone(),
             open: tally,
             counted: vec![0; plan.owners.len()],
+            incidents: Incidents::new(plan),
             evidence: Evidence {
+                broken_needs: plan.sources.iter().map(|it| vec![false; it.needs.len()]).collect(),
                 slow: vec![Vec::new(); flows],
                 failed: vec![Default::default(); flows],
+                failures: vec![Default::default(); flows],
                 ..Evidence::default()
             },
             ..Gauges::default()
@@ -117,11 +137,18 @@ impl Gauges {
     pub fn end_call(&mut self, call: &Call, now: u64) {
         let op = &mut self.open.ops[usize::from(call.op)];
         op.ended += 1;
-        op.failed +=
-            u64::from(call.outcome.is_failure() || call.timing.0.left.is_some_and(|it| it.1));
+        let (timing, has_failed) = (&call.timing.0, call.outcome.is_failure());
+        let is_late = timing.left.is_some_and(|it| it.1);
+        op.failed += u64::from(has_failed || is_late);
+        op.wasted += u64::from(is_late && !has_failed);
+        op.shed += u64::from(call.outcome == Outcome::Refused && call.stage == 0);
+        op.far += u64::from(timing.is_far);
+        op.retries += u64::from(timing.is_retry);
+        op.in_retries += u64::from(timing.is_in_retry);
         op.missed += u64::from(call.outcome == Outcome::Miss);
         op.cut_off += u64::from(call.timing.0.is_cut_off);
-        op.time += now - call.timing.0.sent;
+        op.time += now - timing.sent;
+        op.held += now - timing.sent - timing.thread_wait;
     }
 
     #[inline]
@@ -167,6 +194,15 @@ impl Gauges {
         }
     }
 
+    /// Takes a failure out of the sums of the run, because its user has tried again.
+    pub fn retract_answer(&mut self, flow: FlowId, outcome: Outcome) {
+        let counts = [&mut self.total, &mut self.open]
+            .map(|it| &mut it.flows[usize::from(flow)].outcomes[outcome as usize]);
+        if let Some(count) = counts.into_iter().find(|count| **count > 0) {
+            *count -= 1;
+        }
+    }
+
     /// Keeps the trace of a settled request if it is evidence.
     pub fn file(&mut self, plan: &Plan, mut trace: Trace, settlement: Settlement) {
         let Some((outcome, took)) = trace.answer else { return };
@@ -183,7 +219,11 @@ impl Gauges {
             }
         }
         if outcome.is_failure() {
-            evidence.failed[flow][outcome as usize].get_or_insert_with(&mut keep);
+            let count = &mut evidence.failures[flow][outcome as usize];
+            *count += 1;
+            if count.is_power_of_two() {
+                evidence.failed[flow][outcome as usize] = Some(keep());
+            }
         }
         if let Some(data) = settlement.lost {
             evidence.lost.get_or_insert_with(|| (data, keep()));
@@ -243,15 +283,21 @@ impl Gauges {
             return self.total.add_counts(&window);
         }
         self.total.add(&window);
-        let found = bottleneck::find(plan, &window, Some(system));
+        let found = bottleneck::find(plan, &window, Some(system), &|_| true);
         if let Some(first) = found.filter(|_| self.bottleneck.is_none()) {
             facts.push(Fact::Busiest(first.part, (first.busy * 100.0).round() as u8));
         }
-        let overloaded =
-            |it: Option<Bottleneck>| it.filter(Bottleneck::is_overloaded).map(|it| it.part);
-        let (before, after) = (overloaded(self.bottleneck), overloaded(found));
-        if before != after {
-            facts.extend(before.map(Fact::Relieved).into_iter().chain(after.map(Fact::Overloaded)));
+        let overloaded = found.filter(Bottleneck::is_overloaded).map(|it| it.part);
+        self.incidents.note(plan, system, &window, now, overloaded.is_some());
+        let is_relieved = |part: &mut PartId| {
+            let own = bottleneck::find(plan, &window, Some(system), &|it| it == *part);
+            !own.is_some_and(|it| it.is_overloaded())
+                && (system.waiting(plan, *part) as f64) < bottleneck::OVERLOADED
+        };
+        facts.extend(self.overloaded.extract_if(.., is_relieved).map(Fact::Relieved));
+        if let Some(part) = overloaded.filter(|part| !self.overloaded.contains(part)) {
+            self.overloaded.push(part);
+            facts.push(Fact::Overloaded(part));
         }
         if let Some(bottleneck) = found.filter(Bottleneck::is_overloaded) {
             let waiting =

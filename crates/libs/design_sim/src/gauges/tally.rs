@@ -37,8 +37,19 @@ pub struct OpTally {
     pub missed: u64,
     /// The calls that a partition has swallowed.
     pub cut_off: u64,
+    /// Those that went to another region.
+    pub far: u64,
+    /// Those that repeated an earlier try, and those that are or come from such a call.
+    pub retries: u64,
+    pub in_retries: u64,
+    /// Those that were done after their time-out.
+    pub wasted: u64,
+    /// Those that their own machine had no room for.
+    pub shed: u64,
     /// The time from the sending to the end of all its calls.
     pub time: u64,
+    /// That time without their waits for a thread.
+    pub held: u64,
     /// The time that they waited for each thing.
     pub waits: [u64; Waited::COUNT],
     pub waits_for_thread: u64,
@@ -55,6 +66,11 @@ impl FlowTally {
 
     pub fn answered(&self) -> u64 {
         self.outcomes[..=Outcome::Taken as usize].iter().sum()
+    }
+
+    /// The requests that have failed for another reason than a limit, which refuses them by design.
+    pub fn errors(&self) -> u64 {
+        self.ended() - self.answered() - self.outcomes[Outcome::Limited as usize]
     }
 
     /// The share of the ended requests that were answered.
@@ -76,6 +92,12 @@ impl OpTally {
         self.missed += other.missed;
         self.cut_off += other.cut_off;
         self.time += other.time;
+        self.held += other.held;
+        self.far += other.far;
+        self.retries += other.retries;
+        self.in_retries += other.in_retries;
+        self.wasted += other.wasted;
+        self.shed += other.shed;
         self.waits.iter_mut().zip(other.waits).for_each(|(sum, more)| *sum += more);
         self.waits_for_thread += other.waits_for_thread;
         self.hottest = self.hottest.max(other.hottest);

@@ -14,6 +14,7 @@ pub const KEPT: &str = "No acknowledged write is lost";
 pub const ONCE: &str = "Nothing is written or given out twice";
 pub const FRESH: &str = "No answer has stale data";
 pub const OWN: &str = "Users read their own writes";
+pub const DELIVERED: &str = "Each write reaches its online user";
 pub const GOALS: &str = "The run meets the goals of the design";
 pub const ANSWERED: &str = "A request is answered";
 pub const OVERLOADED: &str = "A part is overloaded";
@@ -21,7 +22,7 @@ pub const ENDED: &str = "The run comes to its end";
 pub const PARTITIONED: &str = "A partition cuts a region off";
 pub const TOOK_OVER: &str = "A replica or a standby takes over";
 
-pub const fn all<M: Simulated>() -> [Law<M>; 10] {
+pub const fn all<M: Simulated>() -> [Law<M>; 11] {
     [
         Law::always(KEPT, |model: &M, state: &State, _| {
             harmless(model.simulation(), state, Goal::Lost, state.system.observer.harm.lost)
@@ -73,7 +74,30 @@ pub const fn all<M: Simulated>() -> [Law<M>; 10] {
         Law::sometimes_told(PARTITIONED, |_, _, facts| {
             seen(facts.iter().any(|it| matches!(it, Fact::Partitioned(_))))
         }),
+        Law::always(DELIVERED, |model: &M, state: &State, _| {
+            match concerns(model.simulation(), DELIVERED) {
+                true => harmless(
+                    model.simulation(),
+                    state,
+                    Goal::Late,
+                    state.system.observer.lapses.0.late,
+                ),
+                false => Ok(()),
+            }
+        }),
     ]
+}
+
+/// The law by which a search judges a goal.
+pub(crate) fn of_goal(goal: Goal) -> Option<&'static str> {
+    match goal {
+        Goal::Lost => Some(KEPT),
+        Goal::Duplicates => Some(ONCE),
+        Goal::Stale => Some(FRESH),
+        Goal::OwnStale => Some(OWN),
+        Goal::Late => Some(DELIVERED),
+        _ => None,
+    }
 }
 
 fn harmless(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds {
@@ -85,6 +109,7 @@ fn harmless(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds 
     let plain = match goal {
         Goal::Lost => "a client was told “done”, and no store has the write".into(),
         Goal::Duplicates => model.duplicate_words(),
+        Goal::Late => "an online user never gets an acknowledged write".into(),
         _ => "a client got a value that was older than an acknowledged write".into(),
     };
     Err(headline.unwrap_or(plain).into())
@@ -106,8 +131,9 @@ pub fn concerns(model: &Simulation, law: &str) -> bool {
         KEPT => plan.sources.iter().any(|source| source.changes.0 != 0 || source.crawl.is_some()),
         ONCE => plan.ops.iter().any(|op| matches!(op.action, Action::Change(_))),
         FRESH => {
-            let is_timeless = || plan.tables.iter().any(|it| it.is_watched && it.fresh == 0);
-            design.run.goals.stale == Some(0) && (!plan.is_manual || is_timeless())
+            let can_be_due =
+                || plan.tables.iter().any(|it| it.is_watched && (it.fresh == 0 || it.can_ripen));
+            design.run.goals.stale == Some(0) && (!plan.is_manual || can_be_due())
         }
         OWN => design.run.goals.own_stale == Some(0) && design.flows.iter().any(|it| it.is_own),
         GOALS => {
@@ -115,7 +141,10 @@ pub fn concerns(model: &Simulation, law: &str) -> bool {
                 || design.flows.iter().any(|it| it.p99.is_some());
             has_goals && !plan.is_manual
         }
-        PARTITIONED => !plan.is_manual && design.run.regions.len() > 1,
+        DELIVERED => {
+            design.run.goals.late == Some(0) && design.flows.iter().any(|it| it.receives.is_some())
+        }
+        PARTITIONED => design.run.regions.len() > 1,
         OVERLOADED | ENDED => !plan.is_manual,
         ANSWERED => plan.sources.iter().any(|source| source.op.is_some()),
         _ => plan

@@ -3,19 +3,22 @@
 //! Rust lets a chapter implement `Lab` only for a type of its own. So a lab wraps a [`Simulation`] and forwards to
 //! it. The items that name the model's type are generic over [`Simulated`].
 
+mod faults;
 pub mod laws;
 mod words;
 
 use crate::engine::{Engine, SLICE, State};
 use crate::gauges::{Tally, cost};
 use crate::goals;
-use crate::plan::{self, Caller, MachineId, PartId};
+use crate::plan::{self, Caller, PartId};
 use crate::simulation::Simulation;
-use crate::system::call::Parent;
 use crate::system::events::{Action, BUDGETS, Event, FAULTS, Fact, REQUESTS};
+use crate::system::history::History;
 use crate::system::slab::LANES;
 use design::{Each, Kind};
-use kernel::{Allowance, Budget, Class, Cx, Figure, Fold, Law, Metric, Model, Said, Search, Span};
+use kernel::{
+    Allowance, Budget, Class, Cx, Figure, Fingerprint, Fold, Law, Metric, Model, Said, Search, Span,
+};
 use traffic_policies::latencies::FIGURES;
 
 /// A model that is a simulation, or wraps one.
@@ -58,25 +61,17 @@ impl Simulation {
         cx: &mut Cx<'_, M>,
     ) {
         Engine::step(&self.plan, state, cx, |engine| match action {
-            Action::Send(flow) => engine.request(flow, 0, None),
+            Action::Send(flow) => engine.request_by_hand(flow),
+            Action::Refuse(id, _) => engine.refuse(id),
+            Action::SendFor(flow, region) => engine.request(flow, 0, Some(region.into())),
+            Action::Wait => engine.pass_time(),
+            Action::Empty(id) => engine.empty(id),
             Action::Kill(id) => engine.kill(id),
             Action::Restart(id) => engine.restart(id),
             Action::Late(id, _) => engine.time_out(id),
             Action::Partition(region) => engine.partition(region, None),
             Action::Heal(region) => engine.heal(region),
         });
-    }
-
-    /// The machines that can die.
-    fn mortals(&self) -> impl Iterator<Item = MachineId> {
-        let sites = self.plan.sites.iter().filter(|site| !site.kind.is_managed());
-        sites.flat_map(|site| site.machines.clone())
-    }
-
-    /// Whether the menu has the death of a machine. All others are like one of the first two of a part in one region.
-    fn is_on_menu(&self, machine: MachineId) -> bool {
-        let is_spread = self.plan.site(self.plan.owner(machine)).spread > 1;
-        self.machine_number(machine) <= 2 || is_spread && self.plan.is_manual
     }
 
     /// The figures that have a value only in a design with users, sizes or jobs.
@@ -180,41 +175,33 @@ impl Model for Simulation {
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
         let system = &state.system;
-        if self.plan.is_manual && system.observer.sent < LANES {
-            out.extend((0..self.plan.sources.len() as u8).map(Action::Send));
+        let can_send = self.plan.is_manual && system.observer.sent < LANES;
+        let flows = || (0..).zip(&self.plan.sources).filter(|_| can_send);
+        out.extend(flows().map(|(flow, _)| Action::Send(flow)));
+        self.faults(state, out);
+        // Where users have keys of their own, each region has one. Other flows may ask for any of them.
+        for (flow, source) in flows().filter(|it| it.1.own.is_none() && it.1.sessions.is_none()) {
+            let keys = source.root.map_or(0, |root| self.plan.table(root).keys as u8);
+            out.extend((1..keys).map(|region| Action::SendFor(flow, region)));
         }
-        let is_alive = |id: &MachineId| !state.is_over() && !system.machine(*id).is_dead;
         out.extend(
-            self.mortals().filter(is_alive).filter(|id| self.is_on_menu(*id)).map(Action::Kill),
+            (!system.observer.unripe.0.is_empty() && system.is_at_rest()).then_some(Action::Wait),
         );
-        for (id, wait) in system.waits.iter().filter(|_| self.plan.is_manual) {
-            let op = self.plan.op(wait.op);
-            // A client that gives up for good was promised nothing.
-            let has_sequel = wait.parent != Parent::Client || wait.tries < op.options.retries;
-            if op.timeout.is_some()
-                && !op.is_inert
-                && has_sequel
-                && wait.calls.iter().any(Option::is_some)
-            {
-                out.push(Action::Late(id, wait.op));
-            }
-        }
     }
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
-        for id in self.mortals().filter(|_| !state.is_over()) {
-            match state.system.machine(id).is_dead {
-                true => out.push(Action::Restart(id)),
-                false => out.extend((!self.is_on_menu(id)).then_some(Action::Kill(id))),
-            }
+        if !state.is_over() {
+            self.other_faults(state, out);
         }
-        let regions = self.design.run.regions.len() as u8;
-        if regions > 1 && !self.plan.is_manual && !state.is_over() {
-            let action = |id| {
-                if state.system.is_cut_off(id) { Action::Heal(id) } else { Action::Partition(id) }
-            };
-            out.extend((0..regions).map(action));
-        }
+    }
+
+    fn history_fingerprint(&self, state: &State) -> u64 {
+        let histories = state.system.observer.requests.iter().map(|(id, it)| (id, it.history.0));
+        histories
+            .filter(|it| it.1 != History::default())
+            .fold(Fingerprint::of(&state.system.observer.unripe.0), |all, it| {
+                Fingerprint::of(&(all, it))
+            })
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {
@@ -223,9 +210,13 @@ impl Model for Simulation {
 
     fn price(&self, action: &Action) -> Option<Budget> {
         match action {
-            Action::Send(_) => Some(REQUESTS),
-            Action::Kill(_) | Action::Late(..) | Action::Partition(_) => Some(FAULTS),
-            Action::Restart(_) | Action::Heal(_) => None,
+            Action::Send(_) | Action::SendFor(..) => Some(REQUESTS),
+            Action::Kill(_)
+            | Action::Late(..)
+            | Action::Refuse(..)
+            | Action::Empty(_)
+            | Action::Partition(_) => Some(FAULTS),
+            Action::Restart(_) | Action::Heal(_) | Action::Wait => None,
         }
     }
 

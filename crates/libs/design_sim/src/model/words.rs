@@ -24,6 +24,9 @@ impl Simulation {
                 format!("the failover of {}", self.part_name(self.plan.owner(id)))
             }
             Event::Restart(id) => format!("the restart of {}", self.machine_name(id)),
+            Event::Heal(region) => {
+                format!("the end of the partition of {}", self.region_name(region))
+            }
             // Manual traffic has none of the others.
             _ => "the next 20 ms".into(),
         }
@@ -35,9 +38,33 @@ impl Simulation {
             Action::Kill(id) => format!("Kill {}", self.machine_name(id)),
             Action::Restart(id) => format!("Restart {}", self.machine_name(id)),
             Action::Late(id, op) => format!("Let {}’s {} time out", client(id), self.op_name(op)),
+            Action::Refuse(id, op) => format!("Let {}’s {} fail", client(id), self.op_name(op)),
+            Action::SendFor(flow, region) => format!(
+                "Send a request: {}, for a key of {}",
+                self.flow_name(flow),
+                self.region_name(region)
+            ),
+            Action::Wait => "Wait until all writes are due".into(),
+            Action::Empty(id) => format!("Empty {}", self.machine_name(id)),
             Action::Partition(region) => format!("Partition {}", self.region_name(region)),
             Action::Heal(region) => format!("Reconnect {}", self.region_name(region)),
         }
+    }
+
+    /// A fault as something that happens.
+    pub(crate) fn mishap_words(&self, action: Action) -> Option<String> {
+        Some(match action {
+            Action::Kill(id) => self.fact_words(Fact::Died(id)).text,
+            Action::Empty(id) => self.fact_words(Fact::Emptied(id)).text,
+            Action::Partition(region) => self.fact_words(Fact::Partitioned(region)).text,
+            Action::Late(_, op) => format!("{} times out", self.op_name(op)),
+            Action::Refuse(_, op) => format!("{} fails", self.op_name(op)),
+            Action::Wait
+            | Action::Send(_)
+            | Action::SendFor(..)
+            | Action::Restart(_)
+            | Action::Heal(_) => return None,
+        })
     }
 
     /// An action as a link has it: `send buy`, `kill db 1`, `late 0`.
@@ -49,6 +76,12 @@ impl Simulation {
             Action::Kill(id) => format!("kill {}", machine(id)),
             Action::Restart(id) => format!("restart {}", machine(id)),
             Action::Late(id, _) => format!("late {id}"),
+            Action::Refuse(id, _) => format!("refuse {id}"),
+            Action::SendFor(flow, region) => {
+                format!("send {} {}", self.flow_name(flow), self.region_name(region))
+            }
+            Action::Wait => "wait".into(),
+            Action::Empty(id) => format!("empty {}", machine(id)),
             Action::Partition(region) => format!("partition {}", self.region_name(region)),
             Action::Heal(region) => format!("heal {}", self.region_name(region)),
         }
@@ -104,6 +137,10 @@ impl Simulation {
             }
             Fact::TookOver(id) => (Tone::Ok, format!("{} takes over", self.machine_name(id))),
             Fact::Restarted(id) => (Tone::Ok, format!("{} runs again", self.machine_name(id))),
+            Fact::Emptied(id) => {
+                (Tone::Lost, format!("{} forgets all that it holds", self.machine_name(id)))
+            }
+            Fact::TimePassed => (Tone::Plain, "time passes, so all writes must be seen".into()),
             Fact::Erased(id, writes) => (
                 Tone::Lost,
                 format!(

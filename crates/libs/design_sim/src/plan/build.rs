@@ -2,11 +2,11 @@
 
 use super::{
     Action, Caller, Change, DRAIN, DataId, DataSets, LINKS, Limit, Op, OpId, Outage, PartId, Plan,
-    Popularity, RegionId, Site, Table, Trouble, nanos,
+    Popularity, QUERIES, RegionId, Site, Table, Trouble, nanos,
 };
 use design::{
-    Address, DataSet, Design, Each, Keys, Kind, Location, Options, POLICIES, Part, Setting, Share,
-    Step, Verb, Victim,
+    Address, DataSet, Design, Each, Flow, Keys, Kind, Location, Need, Options, POLICIES, Part,
+    Setting, Share, Step, Verb, Victim,
 };
 use kernel::Span;
 use traffic_policies::limits::Rule;
@@ -43,6 +43,10 @@ impl Plan {
             last_request,
             last_event: last_request + nanos(DRAIN) + delay.map_or(0, nanos),
             is_manual,
+            has_users: !is_manual
+                || design.run.goals.late == Some(0)
+                    && design.flows.iter().any(|it| it.receives.is_some()),
+            has_needs: design.flows.iter().any(|flow| !flow.needs.is_empty()),
         };
         let mut builder = Builder { design, plan };
         design.parts.iter().for_each(|part| builder.add_part(part));
@@ -55,6 +59,13 @@ impl Plan {
             builder.load_with_bytes(op as OpId);
         }
         design.flows.iter().for_each(|flow| builder.add_flow(flow, load));
+        for op in 0..builder.plan.ops.len() {
+            if let Action::Read { data, .. } = builder.plan.ops[op].action {
+                let Table { is_unique, keys, .. } = *builder.plan.table(data);
+                builder.plan.ops[op].is_guard =
+                    is_unique && (keys > 0 || builder.plan.is_guard(op as OpId, data));
+            }
+        }
         builder.plan
     }
 }
@@ -189,7 +200,7 @@ impl Builder<'_> {
             work: if part.kind == Kind::Queue { nanos(QUEUE_WORK) } else { time(Setting::Work) },
             lag: time(Setting::Lag),
             failover: time(Setting::Failover),
-            ttl: if self.plan.is_manual { 0 } else { time(Setting::Ttl) },
+            ttl: time(Setting::Ttl),
             stalls: Share(part.get(Setting::Stalls) as u32),
             stall: time(Setting::Stall),
             drops: Share(part.get(Setting::Drops) as u32),
@@ -200,6 +211,7 @@ impl Builder<'_> {
             connections: part.get(Setting::Connections) as u32,
             jitter: time(Setting::Jitter),
             cached: DataSets::default(),
+            is_relied_on: false,
         });
     }
 
@@ -213,23 +225,32 @@ impl Builder<'_> {
                 Keys::Counted { count, zipf, followers, celebrity } => {
                     (count, zipf, followers, celebrity, 0)
                 }
-                Keys::Shards(shards) => (1, 0.0, 0, 0, shards),
+                Keys::Shards(shards) => (1, 1.0, 0, 0, shards),
                 _ => (0, 0.0, 0, 0, 0),
             };
         let keys = self.few(keys.into(), self.manual_keys()) as u32;
+        let cache_keys = if shards > 0 { self.few(QUERIES.into(), 1) as u32 } else { keys };
         if data.size > 0 && !self.plan.is_manual {
             self.plan.sized.insert(self.data(&data.name));
         }
-        let links = if self.plan.is_manual { 0.0 } else { data.links };
+        // Only an optional step can make a search lose a link.
+        let links = if self.plan.is_manual && !self.design.steps().any(|it| it.options.is_optional)
+        {
+            0.0
+        } else {
+            data.links
+        };
         let first_bit =
             self.plan.tables.last().map_or(0, |it| it.first_bit + it.shards + it.followees());
         self.plan.tables.push(Table {
             root,
             keys,
-            popularity: Popularity::new(keys, zipf),
+            cache_keys,
+            popularity: Popularity::new(cache_keys, zipf),
             is_unique: data.is_unique || keys == 0,
             is_feed: matches!(data.keys, Keys::FeedOf(_)),
             is_watched: false,
+            can_ripen: data.is_durable && self.design.run.goals.stale == Some(0),
             fresh: nanos(data.fresh),
             followers: self.few(followers.into(), 1) as u32,
             celebrity,
@@ -246,7 +267,7 @@ impl Builder<'_> {
         let given = &self.design.endpoints[endpoint];
         let (service, mut nth) = (self.part(&given.address.service), 0);
         let mut stages = Vec::new();
-        for steps in given.stages.iter().filter(|steps| !steps[0].is_by_client()) {
+        for steps in given.turns().0 {
             let add = |step| {
                 nth += 1;
                 let caller = Caller::Step { service, endpoint: endpoint as u16, nth: nth - 1 };
@@ -284,8 +305,9 @@ impl Builder<'_> {
                 let read = Action::Read { data, is_primary: options.is_primary };
                 let fill = self.add_op(Action::Fill(data), caller, part, &plain, None);
                 let next = self.add_op(read, caller, self.part(home), options, Some(fill));
-                // The read after the miss is the cache's second try.
-                let options = Options { retries: 0, hedge: None, ..*options };
+                // The read after the miss is the cache's second try. One result stands for all shards of an index.
+                let each = options.each.filter(|each| *each != Each::Shard);
+                let options = Options { retries: 0, hedge: None, each, ..*options };
                 return self.add_op(read, caller, part, &options, Some(next));
             }
             Verb::Write { .. } | Verb::Add { .. } => {
@@ -341,7 +363,11 @@ impl Builder<'_> {
     ) -> OpId {
         let kind = self.plan.site(part).kind;
         let is_durable = action.data().is_none_or(|data| self.plan.table(data).is_durable);
-        let is_copy = kind == Kind::Cache && is_durable || options.each == Some(Each::Follower);
+        let name = action.data().map(|data| &self.design.data[usize::from(data)].name);
+        let is_home = matches!(action, Action::Change(it) if it.is_add)
+            && name.is_some_and(|name| self.design.home(name).is_none());
+        let is_copy =
+            kind == Kind::Cache && is_durable && !is_home || options.each == Some(Each::Follower);
         let is_judged = |table: &Table| {
             let written = if table.is_feed { self.plan.table(table.root) } else { table };
             let goals = self.design.run.goals;
@@ -349,8 +375,26 @@ impl Builder<'_> {
                 || goals.own_stale == Some(0)
                 || goals.stale == Some(0) && written.fresh == 0
         };
-        let is_inert = action.data().is_some_and(|data| !is_judged(self.plan.table(data)))
+        let flows = || self.design.flows.iter().filter(|_| name.is_some());
+        let is_awaited = self.design.run.goals.late == Some(0)
+            && flows().any(|flow| flow.receives.as_ref() == name);
+        let is_needed = |flow: &Flow| {
+            flow.fetches.as_ref() == name
+                || flow
+                    .needs
+                    .iter()
+                    .any(|it| matches!(it, Need::Read { read, .. } if Some(read) == name))
+        };
+        let is_needed = match action {
+            Action::Read { .. } => flows().any(is_needed),
+            _ => is_durable && self.design.run.goals.stale == Some(0),
+        };
+        let is_inert = !is_awaited
+            && action.data().is_some_and(|data| !is_judged(self.plan.table(data)))
             && (is_copy || !matches!(action, Action::Change(_)));
+        // A search evicts the key of a read by itself.
+        let is_trusted = options.is_if_free || is_home && is_durable;
+        self.plan.sites[usize::from(part)].is_relied_on |= kind == Kind::Cache && is_trusted;
         let may_be_silent = kind == Kind::Outside || self.may_cross(caller, part);
         self.plan.ops.push(Op {
             action,
@@ -361,6 +405,8 @@ impl Builder<'_> {
             timeout: options.timeout.or(may_be_silent.then_some(CONNECTION_TIMEOUT)).map(nanos),
             hedge: options.hedge.map(nanos).filter(|_| !(is_inert && self.plan.is_manual)),
             is_inert,
+            is_needed,
+            is_guard: false,
             confirms: match action {
                 Action::Change(change) if !is_copy => DataSets(1 << change.data),
                 _ => DataSets::default(),

@@ -2,7 +2,7 @@
 
 use super::build::Builder;
 use super::{Action, Caller, Change, Crawl, DataSets, OpId, Sessions, Source, nanos};
-use design::{Flow, Kind, Options, Setting, Step, Verb};
+use design::{Each, Flow, Kind, Need, Options, Setting, Step, Verb};
 
 impl Builder<'_> {
     pub(super) fn add_flow(&mut self, flow: &Flow, load: f64) {
@@ -38,6 +38,15 @@ impl Builder<'_> {
         let changes = DataSets(self.data_sets(&flow.writes).0 | self.data_sets(&flow.adds).0);
         let mut tracked = DataSets(self.copied(&reached).0 & !changes.0);
         sessions.iter().for_each(|sessions| tracked.insert(sessions.data));
+        let need = |need: &Need| match need {
+            Need::Read { read, write } => {
+                Need::Read { read: self.data(read), write: self.data(write) }
+            }
+            Need::Stored(data) => Need::Stored(self.data(data)),
+            Need::Work => Need::Work,
+        };
+        let needs = flow.needs.iter().map(need).collect();
+        let cache_only = self.rely_on_caches(&reached, reads);
         self.plan.sources.push(Source {
             op,
             gap: (1e9 / (flow.rate * load)).round().clamp(1.0, 1e16) as u64,
@@ -49,8 +58,11 @@ impl Builder<'_> {
             stored: op.map(|op| self.stored(op)).unwrap_or_default(),
             inserts,
             tracked,
+            needs,
+            cache_only,
             work: nanos(flow.work),
             coverage: flow.coverage,
+            p99: flow.p99,
             region: self.design.region(flow.region.as_deref()),
             own: flow.is_own.then_some(self.design.run.regions.len().max(1) as u32),
             bandwidth: flow.bandwidth.unwrap_or(u64::MAX),
@@ -63,17 +75,42 @@ impl Builder<'_> {
     fn add_client_steps(&mut self, flow: &Flow, mut last: OpId) -> Option<(OpId, u64)> {
         let endpoint = self.design.endpoint(flow.to.as_ref()?)?;
         let (service, caller) = (self.plan.op(last).part, self.plan.op(last).caller);
-        for step in endpoint.stages.iter().flatten().filter(|step| step.is_by_client()) {
+        for step in endpoint.turns().1.iter().flatten() {
             let timeout = Some(step.options.timeout.unwrap_or(flow.timeout).min(flow.timeout));
             let timed =
                 Step { verb: step.verb.clone(), options: Options { timeout, ..step.options } };
             let op = self.add_step(&timed, service, caller);
+            self.plan.ops[usize::from(op)].confirms = self.stored(op);
             self.plan.ops[usize::from(std::mem::replace(&mut last, op))].then = Some(op);
             if let Verb::Poll { every, .. } = step.verb {
                 return Some((op, nanos(every)));
             }
         }
         None
+    }
+
+    /// Notes the caches from which these ops read promised writes with no store behind. Returns what is at stake of `reads`.
+    fn rely_on_caches(&mut self, ops: &[OpId], reads: DataSets) -> DataSets {
+        let written =
+            self.design.flows.iter().flat_map(|flow| flow.writes.iter().chain(&flow.adds));
+        let written = DataSets(written.fold(0, |all, name| all | 1 << self.data(name)));
+        let (plan, mut at_stake) = (&mut self.plan, DataSets::default());
+        for op in ops.iter().map(|op| &plan.ops[usize::from(*op)]) {
+            let Action::Read { data, .. } = op.action else { continue };
+            let is_alone = plan.site(op.part).kind == Kind::Cache && op.next.is_none();
+            if !(is_alone && written.has(data) && plan.table(data).is_durable) {
+                continue;
+            }
+            for due in reads.iter() {
+                let is_gathered =
+                    op.options.each == Some(Each::Followee) && plan.table(due).is_feed;
+                if due == data || is_gathered && plan.table(due).root == data {
+                    at_stake.insert(due);
+                    plan.sites[usize::from(op.part)].is_relied_on = true;
+                }
+            }
+        }
+        at_stake
     }
 
     /// The data sets that these ops write to a cache, and that are not unique.

@@ -4,12 +4,13 @@
 
 mod build;
 mod flows;
+mod guards;
 mod popularity;
 
 pub use popularity::Popularity;
 
 use balance::Policy;
-use design::{Arrivals, Excess, Kind, Options, Share, Spread};
+use design::{Arrivals, Each, Excess, Kind, Need, Options, Share, Spread};
 use kernel::Span;
 use std::ops::Range;
 use traffic_policies::limits::Rule;
@@ -35,6 +36,9 @@ pub const QUEUE_ROOM: u32 = 50_000;
 /// The most links that one record has.
 pub const LINKS: u32 = 4;
 
+/// The queries to an index that come again, by Zipf's law with the exponent 1. Every second query is none of them.
+const QUERIES: u32 = 100_000;
+
 pub const fn nanos(span: Span) -> u64 {
     span.as_micros().saturating_mul(1_000)
 }
@@ -50,6 +54,10 @@ impl DataSets {
 
     pub fn insert(&mut self, data: DataId) {
         self.0 |= 1 << data;
+    }
+
+    pub fn remove(&mut self, data: DataId) {
+        self.0 &= !(1 << data);
     }
 
     pub fn iter(self) -> impl Iterator<Item = DataId> {
@@ -81,6 +89,9 @@ pub struct Plan {
     /// Whether the user sends each request. The plan is then small enough for a search: one key, one shard,
     /// and at most two machines, partitions or repetitions. Work takes no step of its own.
     pub is_manual: bool,
+    /// Whether users come online. With manual traffic they do so only for the goal `late`.
+    pub has_users: bool,
+    pub has_needs: bool,
 }
 
 /// A part.
@@ -122,6 +133,8 @@ pub struct Site {
     pub jitter: u64,
     /// The data sets that a cache is given copies of. It starts warm with them.
     pub cached: DataSets,
+    /// Whether it is a cache whose emptying can break a law.
+    pub is_relied_on: bool,
 }
 
 /// A data set.
@@ -131,6 +144,8 @@ pub struct Table {
     pub root: DataId,
     /// Zero if each request brings a new key.
     pub keys: u32,
+    /// The keys of its copies in a cache. Those of an index are its queries.
+    pub cache_keys: u32,
     /// Only a root has its own.
     pub popularity: Popularity,
     pub is_unique: bool,
@@ -138,6 +153,8 @@ pub struct Table {
     /// Whether a flow's answer has it, so that the observer must know its latest writes.
     pub is_watched: bool,
     pub fresh: u64,
+    /// Whether a search lets that time pass. Data that is not durable is soon replaced, which two requests cannot show.
+    pub can_ripen: bool,
     /// User `u` is followed by so many users after `u`. All follow user 0, if that is a celebrity.
     pub followers: u32,
     pub celebrity: u32,
@@ -167,6 +184,10 @@ pub struct Op {
     pub hedge: Option<u64>,
     /// Whether no law depends on it: it reads or copies data that is not unique and may be stale.
     pub is_inert: bool,
+    /// Whether a law depends on its success, even if not on its order.
+    pub is_needed: bool,
+    /// Whether it reads a unique key to learn if it is taken.
+    pub is_guard: bool,
     /// The data sets that it changes in a store or at a provider, by itself or by its job.
     pub confirms: DataSets,
     /// The op that follows from it: the read after a miss, the fill after that read, the delivery of a job, or the
@@ -273,8 +294,12 @@ pub struct Source {
     pub inserts: DataSets,
     /// Those whose version a request must remember from its read: to copy it to a cache, or to give it to its user.
     pub tracked: DataSets,
+    pub needs: Vec<Need<DataId>>,
+    /// The durable data sets that it reads from a cache with no store behind it.
+    pub cache_only: DataSets,
     pub work: u64,
     pub coverage: Share,
+    pub p99: Option<Span>,
     pub region: RegionId,
     /// If its keys are its own users, the number of regions. A user's key leaves the region as its remainder.
     pub own: Option<u32>,
@@ -361,17 +386,40 @@ impl Plan {
         if site.spread > 1 { self.far_hop } else { self.hop }
     }
 
+    /// The time to live of a cache's entries, or 0. Manual traffic has no clock for it.
+    pub fn ttl(&self, site: &Site) -> u64 {
+        if self.is_manual { 0 } else { site.ttl }
+    }
+
     /// The bytes of one record of each of these data sets.
     pub fn bytes(&self, data: DataSets) -> u64 {
         data.iter().map(|data| self.table(data).size).sum()
     }
 
+    /// The read of all shards, if an op looks for a result of an index in a cache.
+    #[inline]
+    pub fn fan_out(&self, op: &Op) -> Option<OpId> {
+        op.next.filter(|next| self.op(*next).options.each == Some(Each::Shard))
+    }
+
     /// The ops that the requests of a flow can cause, jobs included, in the order of their first use.
     pub fn reached(&self, first: OpId) -> Vec<OpId> {
-        let (mut found, mut open) = (Vec::new(), vec![first]);
+        self.reached_where(vec![first], &|_| true)
+    }
+
+    /// The ops that an op waits for, and itself. Jobs are none of them.
+    pub fn awaited(&self, first: OpId) -> Vec<OpId> {
+        self.reached_where(vec![first], &|op| {
+            std::ptr::eq(op, self.op(first)) || !matches!(op.caller, Caller::Part(_))
+        })
+    }
+
+    fn reached_where(&self, mut open: Vec<OpId>, is_followed: &dyn Fn(&Op) -> bool) -> Vec<OpId> {
+        let mut found = Vec::new();
         let mut is_found = vec![false; self.ops.len()];
         while let Some(id) = open.pop() {
-            if std::mem::replace(&mut is_found[usize::from(id)], true) {
+            if !is_followed(self.op(id)) || std::mem::replace(&mut is_found[usize::from(id)], true)
+            {
                 continue;
             }
             found.push(id);
@@ -399,6 +447,11 @@ impl Site {
 }
 
 impl Table {
+    /// The query to an index that a random number stands for. A new one is past the keys that a cache can hold.
+    pub fn query(&self, draw: u32) -> u32 {
+        if draw.is_multiple_of(2) { self.popularity.key(draw) } else { QUERIES + draw / 2 }
+    }
+
     /// The user who is the `nth` follower of a user.
     pub fn follower(&self, user: u32, nth: u32) -> u32 {
         (user + nth + 1) % self.keys
@@ -411,6 +464,16 @@ impl Table {
         } else {
             (user + self.keys - (nth + 1) % self.keys) % self.keys
         }
+    }
+
+    /// Whether one key stands for a usual user and for the celebrity, whose writes the observer must tell apart.
+    pub fn has_merged_authors(&self) -> bool {
+        self.keys == 1 && self.celebrity > 0 && self.fresh > 0
+    }
+
+    /// The key under which the observer knows the writes of the `nth` followee, who has this key.
+    pub fn author(&self, key: u32, nth: u32) -> u32 {
+        if self.has_merged_authors() { u32::from(nth < self.followers) } else { key }
     }
 
     /// The number of users whom each user follows.

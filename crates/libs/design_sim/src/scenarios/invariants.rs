@@ -8,12 +8,12 @@ use crate::simulation::Simulation;
 use crate::{causes, verdict};
 use kernel::{Deed, Machine, Model, Nature, Run, Time, World, rng};
 
-fn seeds(usual: u64) -> std::ops::Range<u64> {
+pub(super) fn seeds(usual: u64) -> std::ops::Range<u64> {
     0..std::env::var("DESIGNS").map_or(usual, |count| count.parse().expect("DESIGNS is a number"))
 }
 
 /// A seeded choice among texts.
-fn chooser(seed: u64, stream: u64) -> impl FnMut(&[&'static str]) -> &'static str {
+pub(super) fn chooser(seed: u64, stream: u64) -> impl FnMut(&[&'static str]) -> &'static str {
     let mut count = 0;
     move |choices| {
         count += 1;

@@ -8,12 +8,15 @@ macro_rules! shipped {
 }
 
 mod bytes;
+mod caches;
 mod calls;
+mod causes;
 mod data;
 #[cfg(not(target_arch = "wasm32"))]
 mod fuzz;
 mod invariants;
 mod limits;
+mod needs;
 mod regions;
 mod searches;
 mod sessions;

@@ -1,14 +1,14 @@
 //! Two requests and one fault, in every order.
 
 use super::{edited, file};
-use crate::model::laws::{FRESH, KEPT, ONCE, OWN};
+use crate::model::laws::{DELIVERED, FRESH, KEPT, ONCE, OWN};
 use crate::simulation::Simulation;
 use crate::system::events::FAULTS;
 use kernel::check::{Answer, Caps, Checker, Outcome};
 use kernel::{Nature, World};
 
 /// The laws that a finished search finds broken.
-fn broken(text: &str) -> Vec<&'static str> {
+pub(super) fn broken(text: &str) -> Vec<&'static str> {
     broken_by(1, text)
 }
 
@@ -40,13 +40,15 @@ searched! {
     one_consumer_sells_once: "solutions/tickets-consumer" => [];
     a_retry_charges_twice: "payments" => [ONCE];
     an_idempotency_key_charges_once: "solutions/payments-key" => [];
-    a_late_charge_gets_past_the_question: "solutions/payments-intent" => [ONCE];
+    a_late_charge_gets_past_the_question: "shortcuts/payments-intent" => [ONCE];
     copies_in_feeds_are_no_duplicates: "solutions/feed-hybrid" => [];
     a_hedged_read_changes_nothing: "solutions/search-hedge" => [];
     a_failover_to_another_region_loses_a_write: "solutions/two-regions-home" => [KEPT];
     a_direct_upload_is_stored: "solutions/video-direct" => [];
     a_position_in_a_cache_is_not_lost: "solutions/rides-memory" => [];
     a_pushed_message_is_stored: "solutions/chat-cursor" => [];
+    a_user_who_never_reads_misses_a_message: "chat" => [DELIVERED];
+    a_poll_brings_each_message: "solutions/chat-poll" => [];
     a_requeued_page_is_fetched: "solutions/crawler-requeue" => [];
 }
 
@@ -83,6 +85,82 @@ fn jobs_that_are_partitioned_by_another_key_race() {
 #[test]
 fn only_a_home_region_shows_an_own_write_in_every_order() {
     assert_eq!(broken_by(0, shipped!("two-regions")), [OWN]);
-    assert_eq!(broken_by(0, shipped!("solutions/two-regions-cache")), [OWN]);
+    assert_eq!(broken_by(0, shipped!("shortcuts/two-regions-cache")), [OWN]);
     assert!(broken_by(0, shipped!("solutions/two-regions-home")).is_empty());
+}
+
+/// What the search of a verdict says of its only goal, and its scope.
+fn verdict(parts: &str, steps: &str, run: &str) -> (Option<&'static str>, String) {
+    let parts = format!("api = {{ kind = 'service' }}\n{parts}");
+    let run = format!("seconds = 1\ngoals = {{ lost = 0 }}\n{run}");
+    let text = file(
+        &parts,
+        "item = { keys = 9 }",
+        &format!("api.go = [{steps}]"),
+        "rate = 5, writes = 'item'",
+        &run,
+    );
+    let report = crate::judge(&text).unwrap();
+    assert_eq!(report.is_met, report.goals[0].search != Some("broken"));
+    (report.goals[0].search, report.scope)
+}
+
+#[test]
+fn a_verdict_searches_the_faults_that_its_design_names() {
+    let under = |fault| {
+        verdict(
+            "db = { kind = 'store', replicas = 1 }",
+            "'write item to db'",
+            &format!("faults = ['{fault} at 99s']"),
+        )
+    };
+    let scope = "The search tried every order of 2 requests and 1 fault, for one key. Its faults: a machine of api dies.";
+    assert_eq!(under("kill api"), (Some("proved"), scope.to_owned()));
+    assert_eq!(
+        (under("slow db 2x").0, under("kill each store").0),
+        (Some("proved"), Some("broken"))
+    );
+}
+
+#[test]
+fn a_search_that_is_too_large_says_so() {
+    let steps = format!("[{}]", "'write item to db',".repeat(9));
+    let (search, scope) = verdict("db = { kind = 'store' }", &steps, "");
+    assert!(search == Some("unfinished") && scope.contains("every order of 1 request"), "{scope}");
+}
+
+#[test]
+fn a_partition_makes_a_job_repeat_its_first_write() {
+    let parts = "api = { kind = 'service' }\njobs = { kind = 'queue' }\ndb = { kind = 'store' }\nfar = { kind = 'cache', region = 'eu' }";
+    let steps = "api.go = ['send api.count via jobs']\napi.count = ['add views to db', 'drop views from far']";
+    let run = "seconds = 1\nregions = ['us', 'eu']\ngoals = { duplicates = 0 }";
+    let text = file(parts, "views = { keys = 9 }", steps, "rate = 5, adds = 'views'", run);
+    assert!(crate::judge(&text).unwrap().is_met);
+    let report = crate::judge(&format!("{text}faults = ['partition eu at 99s']")).unwrap();
+    assert!(
+        report.goals[0].why.starts_with("The search found a run in which a partition cuts eu off.")
+    );
+}
+
+#[test]
+fn time_passes_at_rest_and_lets_copies_expire() {
+    let careless = edited(shipped!("solutions/feed-gather"), "post to hot", "post to hot optional");
+    assert_eq!(broken(&careless), [FRESH]);
+    assert!(broken(&edited(&careless, "\"cache\"", "\"cache\", ttl = \"5s\"")).is_empty());
+}
+
+#[test]
+fn a_link_is_lost_where_its_job_is_optional() {
+    assert_eq!(
+        broken(&edited(shipped!("solutions/crawler-partition"), "each link", "each link optional")),
+        [KEPT]
+    );
+}
+
+#[test]
+fn a_visitor_asks_for_the_key_of_another_region() {
+    assert_eq!(
+        broken(&edited(shipped!("solutions/two-regions-copy"), "500ms", "500ms optional")),
+        [FRESH]
+    );
 }

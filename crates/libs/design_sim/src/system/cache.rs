@@ -1,5 +1,6 @@
 //! The copies on one machine of a cache. It evicts the least recently used one.
 
+use super::added::Added;
 use super::versions::{Version, Versions};
 use crate::plan::{DataId, PartId, Plan, Site};
 use cache_sim::eviction::{Evict, Lru};
@@ -11,17 +12,21 @@ pub struct Cache {
     versions: Versions,
     /// The millisecond at which each copy expires, if the cache has a time to live.
     expiries: Versions,
+    /// For each counter that has no other home, its acknowledged counts. And the sum of those that have gone.
+    counts: Added<Versions>,
+    forgotten: Added<u32>,
 }
 
 /// The slot of a key on its machine, if the cache is ever given copies of its data set.
 pub fn slot(plan: &Plan, site: &Site, data: DataId, key: u32) -> Option<u32> {
     let machines = site.near(0).len() as u32;
-    site.cached.has(data).then(|| slots_before(plan, site, data) + key / machines)
+    (site.cached.has(data) && key < plan.table(data).cache_keys)
+        .then(|| slots_before(plan, site, data) + key / machines)
 }
 
 fn slots_before(plan: &Plan, site: &Site, data: DataId) -> u32 {
     let before = site.cached.iter().filter(|other| *other < data);
-    before.map(|other| plan.table(other).keys.div_ceil(site.near(0).len() as u32)).sum()
+    before.map(|other| plan.table(other).cache_keys.div_ceil(site.near(0).len() as u32)).sum()
 }
 
 fn millis(nanos: u64) -> u32 {
@@ -35,6 +40,8 @@ impl Cache {
             held: Lru::new(room, slots),
             versions: Versions::default(),
             expiries: Versions::default(),
+            counts: Added::default(),
+            forgotten: Added(0),
         }
     }
 
@@ -49,7 +56,7 @@ impl Cache {
         let mut ages = vec![Vec::new(); site.near(0).len()];
         for data in site.cached.iter() {
             let root = plan.table(plan.table(data).root);
-            for key in 0..root.keys {
+            for key in 0..root.cache_keys {
                 let bits = rng::keyed(seed, part.into(), data.into(), key.into());
                 let age = (rng::exponential(bits) << 20) / u64::from(root.popularity.chance(key));
                 let slot = slot(plan, site, data, key).expect("it is cached");
@@ -61,7 +68,7 @@ impl Cache {
             let youngest = order::sorted(ages, |(age, slot)| (*age, u64::from(*slot)));
             let held = youngest.len().min(usize::try_from(Cache::room(site)).unwrap_or(usize::MAX));
             for (age, slot) in youngest[..held].iter().rev() {
-                let left = if site.ttl > 0 { 1 + rng::mix(*age) % site.ttl } else { 0 };
+                let left = if plan.ttl(site) > 0 { 1 + rng::mix(*age) % site.ttl } else { 0 };
                 cache.put(*slot, 0, 0, left);
             }
             cache
@@ -82,7 +89,7 @@ impl Cache {
 
     /// Keeps a copy, whatever version was there. With a `ttl` of 0 it does not expire.
     pub fn put(&mut self, slot: u32, version: Version, now: u64, ttl: u64) {
-        self.held.insert(slot, 1, |_| ());
+        self.held.insert(slot, 1, |evicted| self.forgotten.0 += self.counts.0.take(evicted));
         if version != self.versions.get(slot) {
             self.versions.set(slot, version);
         }
@@ -93,5 +100,23 @@ impl Cache {
 
     pub fn remove(&mut self, slot: u32) {
         self.held.remove(slot);
+        self.forgotten.0 += self.counts.0.take(slot);
+    }
+
+    pub fn clear(&mut self, plan: &Plan, site: &Site) {
+        *self = Cache {
+            forgotten: Added(self.forgotten.0 + self.counts.0.sum()),
+            ..Cache::empty(plan, site)
+        };
+    }
+
+    /// Notes an acknowledged count of a counter.
+    pub fn count(&mut self, slot: u32) {
+        self.counts.0.set(slot, self.counts.0.get(slot) + 1);
+    }
+
+    /// The number of such counts that have gone since the latest call.
+    pub fn take_forgotten(&mut self) -> u32 {
+        std::mem::take(&mut self.forgotten.0)
     }
 }

@@ -8,6 +8,7 @@ use super::timing::Timing;
 use super::versions::Version;
 use crate::plan::{DataId, DataSets, MachineId, OpId, RegionId};
 use kernel::Aside;
+use std::num::NonZeroU32;
 use std::rc::Rc;
 
 pub type RequestId = u32;
@@ -159,6 +160,10 @@ pub struct Call {
     /// The region of its caller.
     pub origin: Added<RegionId>,
     pub transfer: Added<Transfer>,
+    /// The factor by which the rest of its work is stretched.
+    pub slowdown: Added<Option<NonZeroU32>>,
+    /// Under load, its position among the busy threads of its machine.
+    pub thread: Added<u32>,
     pub timing: Aside<Timing>,
 }
 

@@ -61,6 +61,14 @@ pub enum Action {
     Late(WaitId, OpId),
     Partition(RegionId),
     Heal(RegionId),
+    /// All tries of a step fail without an effect, as at an overloaded part.
+    Refuse(WaitId, OpId),
+    /// A machine of a cache forgets all that it holds.
+    Empty(MachineId),
+    /// A request for the key of a user in another region than the first.
+    SendFor(FlowId, RegionId),
+    /// The time `fresh` passes while all is at rest.
+    Wait,
 }
 
 /// A way in which data goes wrong.
@@ -92,6 +100,8 @@ pub enum Fact {
     Noticed(MachineId),
     TookOver(MachineId),
     Restarted(MachineId),
+    Emptied(MachineId),
+    TimePassed,
     /// A machine's work takes so many times as long, or its usual time again.
     Slowed(MachineId, Option<u32>),
     Partitioned(RegionId),

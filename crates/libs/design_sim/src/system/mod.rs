@@ -4,6 +4,7 @@ pub mod added;
 pub mod cache;
 pub mod call;
 pub mod events;
+pub mod history;
 pub mod link;
 pub mod observer;
 pub mod slab;
@@ -16,7 +17,7 @@ use crate::plan::{Action, DataId, MachineId, OpId, PartId, Plan, RegionId};
 use added::Added;
 use balance::Balancer;
 use cache::Cache;
-use call::{Call, CallId, Job, LogRecord, Wait};
+use call::{Call, CallId, Job, LogRecord, RequestId, Wait};
 use design::{Excess, Kind};
 use link::Link;
 use observer::Observer;
@@ -44,10 +45,12 @@ pub struct System {
     pub calls: Slab<Call>,
     pub waits: Slab<Wait>,
     pub observer: Observer,
-    /// Under load, the users of each data set.
+    /// The users of each data set.
     pub users: Added<Vec<Users>>,
     /// A bit for each region that a partition cuts off.
     pub cut_off: Added<u8>,
+    /// With manual traffic, the requests whose writes are due at their users once all is at rest.
+    pub awaited: Added<Vec<(DataId, RequestId)>>,
 }
 
 /// The op that is limited, and the key if each has its own limit.
@@ -134,7 +137,7 @@ impl System {
         let limits = (0..)
             .zip(&plan.ops)
             .filter(|(_, op)| matches!(op.action, Action::Limit(it) if it.excess != Excess::Wait));
-        let users = (0..).zip(&plan.tables).filter(|_| !plan.is_manual).map(|(data, table)| {
+        let users = (0..).zip(&plan.tables).filter(|_| plan.has_users).map(|(data, table)| {
             let is_received =
                 plan.sources.iter().any(|it| it.sessions.is_some_and(|it| it.data == data));
             Users::new(if is_received { table.keys } else { 0 })
@@ -156,6 +159,7 @@ impl System {
             observer: Observer::new(plan),
             users: Added(users.collect()),
             cut_off: Added(0),
+            awaited: Added::default(),
         }
     }
 
@@ -178,6 +182,20 @@ impl System {
         Some((other.unwrap_or(first), usize::from(machine - plan.site(part).near(region).start)))
     }
 
+    /// Whether a failover, a restart or the end of a partition is still to come.
+    pub fn is_disturbed(&self) -> bool {
+        self.cut_off.0 != 0 || self.machines.iter().any(|it| it.is_dead && !it.is_out)
+    }
+
+    /// Whether no call, job or replication is under way, and no fault.
+    pub fn is_at_rest(&self) -> bool {
+        self.calls.is_empty()
+            && self.waits.is_empty()
+            && !self.is_disturbed()
+            && self.shards.iter().all(|shard| shard.log.is_empty())
+            && !self.roles.iter().any(|role| matches!(role, Role::Queue { jobs: 1.., .. }))
+    }
+
     pub fn is_cut_off(&self, region: RegionId) -> bool {
         self.cut_off.0 >> region & 1 == 1
     }
@@ -187,6 +205,12 @@ impl System {
     pub fn is_parted(&self, plan: &Plan, from: RegionId, machine: MachineId) -> bool {
         let to = || plan.region(machine);
         self.cut_off.0 != 0 && from != to() && (self.is_cut_off(from) || self.is_cut_off(to()))
+    }
+
+    /// The age of the oldest job that is due.
+    pub fn oldest_job(&self, now: u64) -> u64 {
+        let first = self.partitions.iter().filter_map(|it| it.taken.first().or(it.waiting.front()));
+        first.map(|job| now.saturating_sub(job.queued.0)).max().unwrap_or(0)
     }
 
     /// The number of calls or jobs that wait at a part.

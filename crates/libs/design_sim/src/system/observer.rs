@@ -5,11 +5,12 @@
 
 use super::added::Added;
 use super::call::{Batch, Got, Outcome, RequestId};
+use super::history::History;
 use super::slab::Slab;
 use super::trace::{Lack, Trace};
 use super::versions::{Version, Versions};
-use crate::plan::{DataId, DataSets, FlowId, LINKS, OpId, Plan};
-use design::Share;
+use crate::plan::{DataId, DataSets, FlowId, LINKS, MachineId, OpId, Plan};
+use design::{Need, Share};
 use kernel::{Aside, rng};
 use std::collections::VecDeque;
 
@@ -21,6 +22,10 @@ pub struct Observer {
     pub harm: Harm,
     pub lapses: Added<Lapses>,
     ledgers: Vec<Ledger>,
+    /// Whether a fault has emptied a cache. A durable record that no step can read from then on is lost.
+    pub has_seen_emptying: Added<bool>,
+    /// With manual traffic, the acknowledged writes that are due once time passes. They count like a [`History`].
+    pub unripe: Aside<Vec<(DataId, u32, Version)>>,
 }
 
 /// The numbers of requests whose data went wrong.
@@ -81,10 +86,12 @@ pub struct Request {
     pub unreplicated: Vec<DataId>,
     /// Few requests have any, so it is a box.
     extras: Added<Option<Box<Extras>>>,
+    /// A search tells states apart by it, and the fingerprint of a link does not.
+    pub history: Aside<History>,
     pub trace: Aside<Trace>,
 }
 
-/// What a request has only in designs with users, direct transfers, crawls or requeued jobs.
+/// What a request has only in designs with users, direct transfers, crawls, requeued jobs or trusted caches.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Extras {
     /// The versions that its own user has written.
@@ -101,6 +108,17 @@ pub struct Extras {
     pub followed: u8,
     /// The limit that has sent its job back.
     pub requeued_by: Option<OpId>,
+    pub counts: Added<Vec<Count>>,
+    /// The data set that it could not read after a cache was emptied.
+    pub unreadable: Added<Option<DataId>>,
+}
+
+/// A count that only a cache has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Count {
+    pub data: DataId,
+    pub machine: MachineId,
+    pub slot: u32,
 }
 
 /// What settling a request has found.
@@ -121,11 +139,15 @@ impl Request {
         self.extras.0.get_or_insert_default()
     }
 
-    /// The number of links that its fetch has found. It follows from its random number, whatever the design does.
+    /// The number of links that its fetch has found. It follows from its random number, whatever the design does. With
+    /// manual traffic a seed has one.
     pub fn links(&self, plan: &Plan) -> u32 {
         let crawl =
             plan.source(self.flow).crawl.filter(|_| self.extras().is_some_and(|it| it.is_fetched));
         let chance = crawl.map_or(0, |crawl| plan.table(crawl.data).link_chance.0);
+        if plan.is_manual {
+            return u32::from(chance > 0 && self.draw == 0);
+        }
         let is_there = |nth: &u32| self.link_draw(LINKS + nth) % Share::ALL.0 < chance;
         (0..LINKS).filter(is_there).count() as u32
     }
@@ -177,6 +199,8 @@ impl Observer {
             sent: 0,
             harm: Harm::default(),
             lapses: Added::default(),
+            has_seen_emptying: Added(false),
+            unripe: Aside::default(),
             ledgers: vec![Ledger::default(); plan.tables.len()],
         }
     }
@@ -204,11 +228,13 @@ impl Observer {
             kept: DataSets::default(),
             unreplicated: Vec::new(),
             extras: Added(None),
+            history: Aside::default(),
             trace: Aside::default(),
         };
         for data in plan.source(flow).reads.iter() {
             let (ledger, key) = (&self.ledgers[usize::from(data)], request.key_in(plan, data));
-            let (due, own) = (ledger.due.get(key), ledger.own.0.get(key));
+            let (due, own) =
+                (ledger.due.get(plan.table(data).author(key, 0)), ledger.own.0.get(key));
             request.owed.extend((due > 0).then_some((data, due)));
             if own > 0 && plan.source(flow).own.is_some() {
                 request.extras_mut().own.push((data, own));
@@ -243,6 +269,16 @@ impl Observer {
         }
     }
 
+    /// With manual traffic, all acknowledged writes become due. Returns the time that this takes.
+    pub fn ripen_all(&mut self, plan: &Plan) -> u64 {
+        let mut time = 0;
+        for (data, key, version) in self.unripe.0.drain(..) {
+            self.ledgers[usize::from(data)].ripening.push_back((0, key, version));
+            time = time.max(plan.table(data).fresh);
+        }
+        time
+    }
+
     /// A client is told that its request has succeeded.
     pub fn acknowledge(&mut self, plan: &Plan, id: RequestId, now: u64) {
         let request = &self.requests[id];
@@ -250,16 +286,17 @@ impl Observer {
         for data in source.changes.iter().filter(|data| !source.inserts.has(*data)) {
             let table = plan.table(data);
             let is_written = !table.is_unique || (table.keys > 0 && request.is_applied(data));
-            // A search has no time, so what may be late is never due there.
-            let can_ripen = !plan.is_manual || table.fresh == 0;
+
             if table.is_watched && is_written && !request.is_excused {
                 let (ledger, key) =
                     (&mut self.ledgers[usize::from(data)], request.key_in(plan, data));
-                ledger.ripening.extend(can_ripen.then_some((
-                    now + table.fresh,
-                    key,
-                    request.number,
-                )));
+                if !plan.is_manual || table.fresh == 0 {
+                    ledger.ripening.push_back((now + table.fresh, key, request.number));
+                } else if table.can_ripen {
+                    let author =
+                        table.author(key, if source.is_celebrity { table.followers } else { 0 });
+                    self.unripe.0.push((data, author, request.number));
+                }
                 if source.own.is_some() {
                     ledger.own.0.raise(key, request.number);
                 }
@@ -298,7 +335,23 @@ impl Observer {
         if let Some(data) = due.find(|data| !got.confirmed.has(*data)) {
             return Err(Lack::Confirmation(data));
         }
-        if got.work < source.work { Err(Lack::Work) } else { Ok(stale) }
+        if got.work < source.work {
+            return Err(Lack::Work);
+        }
+        request.history.0.premature.map_or(Ok(stale), |step| Err(Lack::Order(step)))
+    }
+
+    /// An answer lacks a data set. It has failed for that, so a write that needed the data was promised to nobody.
+    pub fn note_unread(&mut self, plan: &Plan, id: RequestId, data: DataId) {
+        let request = &mut self.requests[id];
+        request
+            .history
+            .0
+            .premature
+            .take_if(|it| matches!(it.need, Some(Need::Read { read, .. }) if read == data));
+        if self.has_seen_emptying.0 && plan.source(request.flow).cache_only.has(data) {
+            request.extras_mut().unreadable.0 = Some(data);
+        }
     }
 
     /// The post of each followee must have been read by itself, or be no newer than the feed.
@@ -314,7 +367,7 @@ impl Observer {
         let is_read = |nth: u32| got.has_bit(posts.first_bit + nth);
         for nth in (0..posts.followees()).filter(|nth| !is_read(*nth)) {
             let (op, version) = got.feed.filter(|_| got.reads.has(feed)).ok_or(Lack::Data(feed))?;
-            let author = posts.followee(user, nth);
+            let author = posts.author(posts.followee(user, nth), nth);
             let is_celebrity = posts.celebrity > 0 && author == 0;
             if !(is_celebrity && is_read(posts.followers))
                 && self.is_stale(request.number, root, author, version)
@@ -341,7 +394,9 @@ impl Observer {
                 .filter(|_| !request.extras().is_some_and(is_crawled));
             settlement.lost = uncrawled
                 .map(|crawl| crawl.data)
-                .or_else(|| promised.find(|data| !request.is_applied(*data)));
+                .or_else(|| promised.find(|data| !request.is_applied(*data)))
+                .or_else(|| request.history.0.premature?.spoils(plan))
+                .or_else(|| request.extras()?.unreadable.0);
             self.harm.lost += u32::from(settlement.lost.is_some());
         }
         let is_shared = |data: &DataId| plan.table(*data).is_unique && plan.table(*data).keys > 0;

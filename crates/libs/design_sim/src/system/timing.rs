@@ -41,6 +41,7 @@ pub struct Timing {
     pub since: u64,
     /// What it waited for longest, and all its waiting.
     pub waited: Option<(Waited, u64)>,
+    pub thread_wait: u64,
     /// When its caller stopped waiting, and whether a time-out was the reason.
     pub left: Option<(u64, bool)>,
     pub effect: Option<Effect>,
@@ -52,6 +53,9 @@ pub struct Timing {
     pub is_cut_off: bool,
     /// Whether a slow machine has worked on it.
     pub is_slowed: bool,
+    /// Whether it repeats an earlier try, and whether it or a call above it does.
+    pub is_retry: bool,
+    pub is_in_retry: bool,
 }
 
 impl Timing {
@@ -59,6 +63,7 @@ impl Timing {
     #[inline]
     pub fn end_waiting(&mut self, what: Waited, now: u64) -> u64 {
         let length = now - std::mem::replace(&mut self.since, now);
+        self.thread_wait += if what == Waited::Thread { length } else { 0 };
         self.waited = Some(match self.waited {
             Some((longest, before)) if before > length => (longest, before + length),
             before => (what, before.map_or(0, |it| it.1) + length),

@@ -1,6 +1,7 @@
 //! The trace of a request: a bar for each of its calls and jobs.
 
 use super::call::{Call, Job, LogRecord, Outcome};
+use super::history::Premature;
 use super::timing::{Timing, Waited};
 use super::versions::Version;
 use crate::plan::{DataId, FlowId, MachineId, OpId, Plan};
@@ -17,6 +18,8 @@ pub enum Lack {
     Work,
     /// Its change of a data set is neither confirmed nor queued.
     Confirmation(DataId),
+    /// A step came too early.
+    Order(Premature),
 }
 
 /// A call that has ended, a job's wait in its queue, or a write that a failover has undone.
@@ -50,6 +53,7 @@ pub struct Trace {
     /// What the client got, and after how long.
     pub answer: Option<(Outcome, u64)>,
     pub lack: Option<Lack>,
+    pub premature: Option<Premature>,
     /// The read of a stale value, and its key.
     pub stale: Option<(OpId, u32)>,
     /// The read that lacked a write of its own user.
@@ -139,6 +143,16 @@ impl Trace {
     /// failover has undone.
     pub fn children(&self, parent: u32) -> impl Iterator<Item = &Bar> {
         self.bars.iter().filter(move |bar| bar.timing.parent == parent)
+    }
+
+    /// The deliveries of its jobs, and their waits in queues.
+    pub fn jobs<'a>(&'a self, plan: &'a Plan) -> impl Iterator<Item = &'a Bar> {
+        self.children(0)
+            .filter(|bar| matches!(plan.op(bar.op).caller, crate::plan::Caller::Part(_)))
+    }
+
+    pub fn longest_job<'a>(&'a self, plan: &'a Plan) -> Option<&'a Bar> {
+        self.jobs(plan).max_by_key(|bar| bar.end - bar.timing.sent)
     }
 
     /// A bar, and the calls above it up to the client's try or the delivery.

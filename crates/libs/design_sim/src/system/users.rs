@@ -1,5 +1,6 @@
 //! The users of a data set that a flow receives: who is online, and where each is connected.
 
+use super::call::Outcome;
 use super::versions::{Version, Versions};
 use crate::plan::{FlowId, MachineId};
 
@@ -25,6 +26,8 @@ pub struct Session {
     /// The instants of its next request to connect, and of its next poll.
     pub reconnect: Option<u64>,
     pub poll: Option<u64>,
+    /// The way in which its latest request to connect has failed.
+    pub failure: Option<Outcome>,
 }
 
 impl Users {

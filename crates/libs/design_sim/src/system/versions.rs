@@ -21,6 +21,14 @@ impl Versions {
         self.0[key as usize] = version;
     }
 
+    pub fn take(&mut self, key: u32) -> Version {
+        self.0.get_mut(key as usize).map_or(0, std::mem::take)
+    }
+
+    pub fn sum(&self) -> u32 {
+        self.0.iter().sum()
+    }
+
     #[inline]
     pub fn raise(&mut self, key: u32, version: Version) {
         self.set(key, self.get(key).max(version));

@@ -16,6 +16,15 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         .any(|it| it.slowdown.is_none() && !matches!(it.victim, Victim::Region(_)));
     let is_cache = |name: &str| design.part(name).is_some_and(|it| it.kind == Kind::Cache);
     let has_cached_write = design.steps().any(|it| matches!(&it.verb, Verb::Write { data, to, .. } if is_cache(to) && design.home(data).is_some()));
+    let has_cache_step = |is_so: fn(&Step) -> bool| {
+        design.steps().any(|it| is_so(it) && it.verb.parts().any(is_cache))
+    };
+    let has_client_job = design
+        .endpoints
+        .iter()
+        .flat_map(|it| it.turns().1)
+        .flatten()
+        .any(|it| matches!(it.verb, Verb::Send { .. }));
     let caveats = [
         (
             has_step(|it| it.options.is_once),
@@ -104,6 +113,30 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             design.run.goals.lost.is_some()
                 && has_part(|it| it.kind == Kind::Store && it.get(Setting::Replicas) == 0),
             "No disk fails here. A real store needs a replica to keep its writes.",
+        ),
+        (
+            has_cache_step(|it| matches!(it.verb, Verb::Add { .. })),
+            "A count in a cache is not compared with that in a store here. Real ones drift apart.",
+        ),
+        (
+            has_cache_step(|it| it.options.is_if_free),
+            "A hold whose request has failed blocks its key until it expires. No goal counts those whom it turns away.",
+        ),
+        (
+            has_cache_step(|it| it.options.each == Some(Each::Shard)),
+            "Every second query is taken to be new here, and a cached result is never stale.",
+        ),
+        (
+            has_cache_step(|it| it.options.each == Some(Each::Follower)),
+            "Rebuilding the feeds of an emptied cache is left out.",
+        ),
+        (
+            has_cache_step(|it| matches!(it.verb, Verb::Drop { .. })),
+            "A slow read can put an old value back after a drop. That takes three requests, so the search misses it.",
+        ),
+        (
+            has_client_job,
+            "The client queues the job after its upload, and never vanishes in between. A real system must clean up such files.",
         ),
         (
             has_cached_write,

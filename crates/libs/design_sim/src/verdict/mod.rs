@@ -1,8 +1,11 @@
-//! The verdict on a design: its goals under five fixed seeds.
+//! The verdict on a design: its goals under five fixed seeds, and then those on data in a search.
 
 mod caveats;
 pub mod report;
+mod search;
 pub mod task;
+
+pub use search::{Counterexample, Searched};
 
 use crate::causes;
 use crate::engine::{Engine, State};
@@ -12,9 +15,12 @@ use crate::simulation::Simulation;
 use crate::system::events::{End, OVERRUN};
 use crate::system::observer::Harm;
 use design::Design;
+use search::Search;
 
 /// The seeds under which a design must meet its goals.
 pub const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
+/// The share of a judgement's progress that its runs stand for.
+const RUNS_SHARE: f64 = 0.8;
 /// The events after which [`Judge::advance`] returns, at the end of a slice.
 const EVENTS: u64 = 5_000;
 
@@ -26,8 +32,14 @@ pub struct Verdict {
     pub lines: Vec<Line>,
     /// For each line, the part and the cause of a miss. It is empty for a goal that is met.
     pub why: Vec<String>,
-    /// The seed that was worst for the first missed goal, or else the first.
-    pub seed: u64,
+    /// For each line, what the search says.
+    pub searched: Vec<Searched>,
+    /// What the search has tried, in sentences. It is empty if there was none.
+    pub scope: String,
+    /// The sentence for a system that is still down at the end of a run.
+    pub outage: Option<String>,
+    /// The seed that was worst for the first goal that a run has missed.
+    pub missed_seed: Option<u64>,
     pub caveats: Vec<&'static str>,
     /// The sums of all runs.
     pub total: Tally,
@@ -36,6 +48,11 @@ pub struct Verdict {
 }
 
 impl Verdict {
+    /// The search's run for the first goal that it has broken.
+    pub fn counterexample(&self) -> Option<&Counterexample> {
+        self.searched.iter().find_map(Searched::counterexample)
+    }
+
     pub fn is_met(&self) -> bool {
         self.foul.is_none() && self.lines.iter().all(|line| line.is_met)
     }
@@ -51,25 +68,47 @@ pub struct Judge {
     worst: Vec<(Line, String, u64)>,
     total: Option<Tally>,
     harm: Harm,
+    outage: Option<String>,
+    search: Option<Search>,
 }
 
 impl Judge {
     /// Begins to judge a design, under the rules of a task if there is one.
-    pub fn new(model: Simulation, task: Option<&Design>) -> Judge {
+    pub fn new(mut model: Simulation, task: Option<&Design>) -> Judge {
         let foul = task.and_then(|task| task::foul(&model.design, task));
+        if let Some(design) = task.and_then(|task| task::with_needs(&model.design, task)) {
+            model = Simulation::of_design(&design.write(), design, false, 1.0, None)
+                .expect("needs add no events");
+        }
         let state = State::new(&model.plan, SEEDS[0]);
-        Judge { model, foul, run: 0, state, worst: Vec::new(), total: None, harm: Harm::default() }
+        Judge {
+            model,
+            foul,
+            run: 0,
+            state,
+            worst: Vec::new(),
+            total: None,
+            harm: Harm::default(),
+            outage: None,
+            search: None,
+        }
     }
 
     /// The share of the work that is done, from 0 to 1.
     pub fn progress(&self) -> f64 {
+        if let Some(search) = &self.search {
+            return RUNS_SHARE + (1.0 - RUNS_SHARE) * search.progress();
+        }
         let now = self.state.calendar.as_ref().map_or(0, |calendar| calendar.now);
         let of_run = (now as f64 / self.model.plan.last_request as f64).min(1.0);
-        (self.run as f64 + of_run) / SEEDS.len() as f64
+        RUNS_SHARE * (self.run as f64 + of_run) / SEEDS.len() as f64
     }
 
-    /// Simulates about a millisecond's worth of events. The last call gives the verdict, and no call may follow it.
+    /// Does about a millisecond of work. The last call gives the verdict, and no call may follow it.
     pub fn advance(&mut self) -> Option<Verdict> {
+        if let Some(search) = &mut self.search {
+            return (!search.advance()).then(|| self.verdict());
+        }
         let events = |state: &State| state.calendar.as_ref().map_or(0, |calendar| calendar.events);
         let until = events(&self.state) + EVENTS;
         while !self.state.is_over() && events(&self.state) < until {
@@ -87,11 +126,15 @@ impl Judge {
                 self.state = State::new(&self.model.plan, *seed);
                 None
             }
-            None => Some(self.verdict()),
+            None => {
+                let lines = Vec::from_iter(self.worst.iter().map(|worst| worst.0.clone()));
+                self.search = Some(Search::new(&self.model, &lines));
+                None
+            }
         }
     }
 
-    /// Simulates all that is left.
+    /// Does all that is left.
     pub fn finish(&mut self) -> Verdict {
         loop {
             if let Some(verdict) = self.advance() {
@@ -114,6 +157,11 @@ impl Judge {
                 }
             }
         }
+        let outage = || {
+            causes::outage(model, state)
+                .map(|what| format!("The system is still down at the end of a run: {what}."))
+        };
+        self.outage = self.outage.take().or_else(outage);
         let (harm, tally) = (state.system.observer.harm, &state.gauges.0.total);
         self.harm = Harm {
             lost: self.harm.lost.max(harm.lost),
@@ -127,14 +175,26 @@ impl Judge {
     }
 
     fn verdict(&mut self) -> Verdict {
-        let worst = std::mem::take(&mut self.worst);
-        let seed = worst.iter().find(|worst| !worst.0.is_met).map_or(SEEDS[0], |worst| worst.2);
+        let mut worst = std::mem::take(&mut self.worst);
+        let missed_seed = worst.iter().find(|worst| !worst.0.is_met).map(|worst| worst.2);
+        let unsearched = (String::new(), vec![Searched::No; worst.len()]);
+        let (scope, searched) =
+            self.search.take().map_or(unsearched, |it| (it.scope(), it.results));
+        for ((line, why, _), searched) in worst.iter_mut().zip(&searched) {
+            if let Some(found) = searched.counterexample() {
+                line.miss_once();
+                why.clone_from(&found.why);
+            }
+        }
         let (lines, why) = worst.into_iter().map(|(line, why, _)| (line, why)).unzip();
         Verdict {
             foul: self.foul.take(),
             lines,
             why,
-            seed,
+            searched,
+            scope,
+            outage: self.outage.take(),
+            missed_seed,
             caveats: caveats::caveats(&self.model.design),
             total: self.total.take().unwrap_or_default(),
             harm: self.harm,

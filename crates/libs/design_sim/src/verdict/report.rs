@@ -1,6 +1,6 @@
 //! A verdict as plain data.
 
-use super::{Judge, SEEDS};
+use super::{Counterexample, Judge, SEEDS};
 use crate::plan::nanos;
 use crate::simulation::Simulation;
 use kernel::Span;
@@ -31,8 +31,12 @@ pub struct Report {
     pub caveats: Vec<&'static str>,
     /// The number of seeds that a design must pass.
     pub seeds: usize,
-    /// The seed that shows the first missed goal, or else the first.
+    /// The seed that shows the first goal that a run has missed, or else the first.
     pub seed: u64,
+    /// What the search has tried, in sentences. It is empty if no goal was searched.
+    pub scope: String,
+    /// The sentence for a system that is still down at the end of a run. It may meet its goals all the same.
+    pub outage: Option<String>,
 }
 
 /// A goal with its figure.
@@ -51,6 +55,11 @@ pub struct GoalReport {
     pub is_met: bool,
     /// The part and the cause of a miss, or an empty text.
     pub why: String,
+    /// What the search says: `proved`, `unfinished` or `broken`. Without it, the runs alone have judged the goal.
+    pub search: Option<&'static str>,
+    /// The settings of a link to the search's run. Only the lab can make one.
+    #[doc(hidden)]
+    pub link: Option<String>,
 }
 
 /// The figures of a flow. Latencies are those of answers and time-outs.
@@ -85,14 +94,14 @@ impl Report {
     }
 }
 
-/// Judges the text of a design under five fixed seeds, as `faultline design judge` does.
+/// Judges the text of a design by five runs and a search, as `faultline design judge` does.
 ///
 /// # Errors
 /// When the text has a mistake. Also when it names a brief, because only the lab has the rules of briefs.
 pub fn judge(text: &str) -> Result<Report, String> {
     let model = Simulation::of_text(text)?;
     match &model.design.brief {
-        None => Ok(report(Judge::new(model, None))),
+        None => Ok(report(Judge::new(model, None), |_, _| None)),
         Some(brief) => Err(format!(
             "only “faultline design judge” has the rules of the brief “{brief}”: \
              delete the key “brief” to judge the goals alone"
@@ -100,18 +109,25 @@ pub fn judge(text: &str) -> Result<Report, String> {
     }
 }
 
-/// Simulates all runs of a judgement.
-pub fn report(mut judge: Judge) -> Report {
+/// Does a whole judgement.
+pub fn report(
+    mut judge: Judge,
+    link: fn(&Simulation, &Counterexample) -> Option<String>,
+) -> Report {
     let verdict = judge.finish();
     let (design, plan, total) = (&judge.model.design, &judge.model.plan, &verdict.total);
-    let goals = verdict.lines.iter().zip(&verdict.why).map(|(line, why)| GoalReport {
-        key: line.goal.key(),
-        text: line.text.clone(),
-        value: line.value.clone(),
-        number: line.number,
-        is_met: line.is_met,
-        why: why.clone(),
-    });
+    let goals = verdict.lines.iter().zip(&verdict.why).zip(&verdict.searched).map(
+        |((line, why), searched)| GoalReport {
+            key: line.goal.key(),
+            text: line.text.clone(),
+            value: line.value.clone(),
+            number: line.number,
+            is_met: line.is_met,
+            why: why.clone(),
+            search: searched.key(),
+            link: searched.counterexample().and_then(|found| link(&judge.model, found)),
+        },
+    );
     let millis = |time: Span| nanos(time) as f64 / 1e6;
     let flows = design.flows.iter().zip(&total.flows).map(|(flow, tally)| FlowReport {
         name: flow.name.clone(),
@@ -135,7 +151,9 @@ pub fn report(mut judge: Judge) -> Report {
         stale: verdict.harm.stale,
         caveats: verdict.caveats.clone(),
         seeds: SEEDS.len(),
-        seed: verdict.seed,
+        seed: verdict.missed_seed.unwrap_or(SEEDS[0]),
+        scope: verdict.scope.clone(),
+        outage: verdict.outage.clone(),
     }
 }
 

@@ -34,8 +34,9 @@ pub struct Design {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Simulate a design under five seeds, and print each goal with its figure.
+    /// Simulate a design under five seeds, search it, and print each goal with its figure.
     ///
+    /// The search tries two requests and one of the faults that the design names, for the goals on data.
     /// A missed goal comes with its cause, and the link opens a run that misses it. A file that
     /// names a brief must also keep that brief's rules.
     ///
@@ -128,7 +129,9 @@ fn judge(file: &TextFile, json: bool) -> anyhow::Result<ExitCode> {
     if report.flows.is_empty() && report.foul.is_none() {
         return Err(file.refuse(NO_FLOWS));
     }
-    let link = link(file, report.seed)?;
+    let is_missed_in_run = report.goals.iter().any(|goal| !goal.is_met && goal.link.is_none());
+    let found = report.goals.iter().find_map(report::link_of).filter(|_| !is_missed_in_run);
+    let link = found.map_or_else(|| link(file, report.seed), Ok)?;
     if json {
         print_json(&report::json(&report, &link))?;
     } else {

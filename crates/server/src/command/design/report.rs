@@ -2,11 +2,16 @@
 
 use std::fmt::Write;
 
-use labs_whiteboard::command::Report;
+use labs_whiteboard::command::{GoalReport, Report};
 use serde_json::{Map, Value, json};
 
 fn percent(share: f64) -> String {
     format!("{:.1} %", share * 100.0)
+}
+
+/// The address of the search's run that misses a goal.
+pub fn link_of(goal: &GoalReport) -> Option<String> {
+    goal.link.as_ref().map(|link| format!("#/lab/{}?{link}", super::LAB))
 }
 
 /// As a person reads it. A valid design has no characters that a terminal would obey.
@@ -17,18 +22,31 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
     if !report.title.is_empty() {
         writeln!(text, "{}", report.title)?;
     }
+    let search = if report.scope.is_empty() { "" } else { " and in a search" };
     match &report.foul {
         Some(foul) => writeln!(text, "NOT MET: {foul}")?,
         None if goals == 0 => writeln!(text, "The design has no goals.")?,
-        None if missed == 0 => writeln!(text, "met: every goal, under {seeds} seeds")?,
-        None => writeln!(text, "NOT MET: {missed} of {goals} goals, under {seeds} seeds")?,
+        None if missed == 0 => writeln!(text, "met: every goal, under {seeds} seeds{search}")?,
+        None => writeln!(text, "NOT MET: {missed} of {goals} goals, under {seeds} seeds{search}")?,
     }
+    text.extend(report.outage.iter().map(|outage| format!("  {outage}\n")));
     for goal in &report.goals {
         let verdict = if goal.is_met { "met" } else { "not met" };
-        writeln!(text, "  {verdict:<8} {}: {}", goal.text, goal.value)?;
+        let search = match goal.search {
+            Some("proved") => ", also in the search",
+            Some("unfinished") => ", not proved: the search did not finish",
+            _ => "",
+        };
+        writeln!(text, "  {verdict:<8} {}: {}{search}", goal.text, goal.value)?;
         if !goal.why.is_empty() {
             writeln!(text, "  {:<8} {}", "", goal.why)?;
         }
+        if let Some(own) = link_of(goal).filter(|own| own != link) {
+            writeln!(text, "  {:<8} {own}", "")?;
+        }
+    }
+    if !report.scope.is_empty() {
+        writeln!(text, "\n{}", report.scope)?;
     }
     writeln!(text, "\nover all seeds:")?;
     for flow in &report.flows {
@@ -63,6 +81,8 @@ pub fn json(report: &Report, link: &str) -> Value {
             "value": goal.value,
             "number": goal.number,
             "met": goal.is_met,
+            "search": goal.search,
+            "link": link_of(goal),
             "why": Some(&goal.why).filter(|why| !why.is_empty()),
         })
     });
@@ -88,6 +108,8 @@ pub fn json(report: &Report, link: &str) -> Value {
         "stale": report.stale,
         "caveats": report.caveats,
         "seeds": report.seeds,
+        "scope": Some(&report.scope).filter(|scope| !scope.is_empty()),
+        "still_down": report.outage,
         "link": link,
     })
 }

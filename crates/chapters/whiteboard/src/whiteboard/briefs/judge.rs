@@ -1,12 +1,17 @@
 //! The verdict on a design as the kit's tasks need it. So `faultline judge` marks a brief or a teacher's design.
 
-use crate::whiteboard::model::Whiteboard;
+use crate::whiteboard::model::{self, Knobs, Traffic, Whiteboard};
 use design::Design;
 use design_sim::goals::Line;
 use design_sim::simulation::Simulation;
-use design_sim::verdict::{Judge, SEEDS, Verdict};
-use kernel::{Machine, World};
+use design_sim::verdict::{Counterexample, Judge, SEEDS, Searched, Verdict};
+use kernel::link::document::Document;
+use kernel::{Knob, Machine, Recipe, Run, Time, World, link};
+use lab_kit::document;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
+
+/// The words beside a goal whose search has not seen all states.
+pub const UNPROVED: &str = "not proved: the search did not finish";
 
 /// The model of a machine of this lab.
 pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {
@@ -15,7 +20,7 @@ pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {
 
 /// Begins to judge a text as it is written: under a task, or else under the brief that it names.
 pub fn begin(text: &str, task: Option<&Design>) -> Result<Judge, String> {
-    let model = Simulation::of_text(text)?;
+    let model = Simulation::of_design(text, model::read(text)?, false, 1.0, None)?;
     let brief = model.design.brief.as_deref().map(super::design).transpose()?;
     Ok(Judge::new(model, task.or(brief.as_ref())))
 }
@@ -24,22 +29,48 @@ pub fn begin(text: &str, task: Option<&Design>) -> Result<Judge, String> {
 pub fn deliberate(start: &dyn Machine, solution: &dyn Machine) -> Result<Deliberation, String> {
     let (start, solution) = board(start).zip(board(solution)).ok_or("this is no design")?;
     let mut judge = begin(&solution.text, Some(&start.design))?;
-    Ok(Box::new(move || judge.advance().map(decision)))
+    Ok(Box::new(move || judge.advance().map(|verdict| decision(&judge.model, verdict))))
 }
 
-/// The seed of the run that is worst for the first missed goal.
-pub fn guilty_seed(verdict: &Verdict) -> Option<u64> {
-    verdict.lines.iter().any(|line| !line.is_met).then_some(verdict.seed)
+/// The link to the end of a run that the search has found.
+pub fn link_to(model: &Simulation, found: &Counterexample) -> String {
+    let value =
+        |knob: &Knob| if knob.key == "traffic" { Traffic::Manual as i64 } else { knob.default };
+    let knobs = Knobs::KNOBS.iter().map(value).collect();
+    let data = Some(Document { key: "design", packed: document::pack(&model.text) }.register());
+    let recipe = Recipe { knobs, data, cues: found.cues.clone(), ..Recipe::default() };
+    let mut run = Run::new(
+        Box::new(World::new(Whiteboard(model.manual()), recipe.seed, recipe.nature)),
+        recipe,
+    );
+    run.advance(Time::END, found.steps);
+    link::write(Knobs::KNOBS, &run)
 }
 
-fn decision(verdict: Verdict) -> Decision {
-    let missed = guilty_seed(&verdict).map(Missed::Seed);
-    let goal = |(Line { text, value, is_met, .. }, why)| {
+fn decision(model: &Simulation, verdict: Verdict) -> Decision {
+    let found = || verdict.counterexample().map(|found| Missed::Link(link_to(model, found)));
+    let missed = verdict.missed_seed.map(Missed::Seed).or_else(found);
+    let goal = |((Line { text, value, is_met, .. }, why), searched)| {
+        let value =
+            if searched == Searched::Unfinished { format!("{value}, {UNPROVED}") } else { value };
         let finding = Finding::new(&text, is_met, value, why);
         (text, finding)
     };
-    let goals = verdict.lines.into_iter().zip(verdict.why).map(goal).collect();
-    Decision { foul: verdict.foul, goals, seeds: SEEDS.len() as u64, scope: None, missed }
+    let goals =
+        verdict.lines.into_iter().zip(verdict.why).zip(verdict.searched).map(goal).collect();
+    let mut scope = vec![
+        verdict.outage.unwrap_or_default(),
+        format!("The design ran under {} seeds.", SEEDS.len()),
+        verdict.scope,
+    ];
+    scope.retain(|sentence| !sentence.is_empty());
+    Decision {
+        foul: verdict.foul,
+        goals,
+        seeds: SEEDS.len() as u64,
+        scope: Some(scope.join(" ")),
+        missed,
+    }
 }
 
 #[cfg(test)]

@@ -1,9 +1,11 @@
 //! The briefs: designs that are tasks. Each starts from a naive design that fails.
 //!
-//! Links and progress name a brief by its key, so its file never changes. Its solutions are in `designs/solutions`.
+//! Links and progress name a brief by its key, so its runs never change. Its solutions are in `designs/solutions`.
 
 pub mod estimates;
 pub mod judge;
+#[cfg(test)]
+mod mutants;
 #[cfg(test)]
 mod tests;
 
@@ -118,9 +120,9 @@ pub const ALL: &[Brief] = &[
         key: "payments",
         text: Example::Payments.text(),
         hint: "After a time-out the shop cannot know whether the bank has charged. \
-               Let the bank recognise the retry, or ask the bank before each try.",
-        why: "With an idempotency key the bank ignores the second try. Another solution: a stored intent survives a crash, and its \
-              worker asks before it charges. Asking is weaker: Check finds a late charge that gets past it.",
+               Let the bank recognise the retry. Asking first is not enough: a late charge can follow the answer.",
+        why: "With an idempotency key the bank ignores the second try. Another solution: a queue keeps the \
+              payment through a crash, and its worker charges with the same key.",
         estimate: &[
             "The bank drops 2 % of 100 calls a second, and has charged half of these.",
             "So a blind retry charges one customer twice each second.",
@@ -221,10 +223,9 @@ pub const ALL: &[Brief] = &[
         key: "two-regions",
         text: Example::TwoRegions.text(),
         hint: "The near replica is late, and the primary is far. \
-               Move the primary to its user, or keep each write near its user too.",
-        why: "With a home region, each user’s primary is near, also during a partition. Another solution: each write also goes \
-              to a cache in the user’s region. That is weaker: saves fail during a partition, and an \
-              eviction can hide a write.",
+               Move the primary to its users. Those who only visit may get a late copy.",
+        why: "With a home region, each user’s primary is near, also during a partition. Another solution: all writers are \
+              in Europe, so the store moves there, and a job copies each write to a cache for the visitors.",
         estimate: &[
             "A save crosses the Atlantic and comes back: 80 ms, and 2 ms of work.",
             "The near replica has it 100 ms after the user was told “done”.",

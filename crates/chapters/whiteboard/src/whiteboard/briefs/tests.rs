@@ -1,13 +1,16 @@
 //! Each brief's trap fails, its two solutions pass, and no cheat wins.
 
 use super::ALL;
+use crate::whiteboard::Whiteboard;
 use crate::whiteboard::model::examples::Example;
 use design::Design;
 use design::edit::task::empty_board;
 use design_sim::engine::{Engine, State};
 use design_sim::goals;
 use design_sim::simulation::Simulation;
-use design_sim::verdict::{Verdict, task};
+use design_sim::verdict::{Searched, Verdict, task};
+use kernel::{World, link};
+use lab_kit::Entry;
 
 fn design(text: &str) -> Design {
     Design::read(text).unwrap()
@@ -15,7 +18,7 @@ fn design(text: &str) -> Design {
 
 /// A run of the first seed that has ended.
 fn play(text: &str) -> (Simulation, State) {
-    let model = Simulation::of_text(text).unwrap();
+    let model = super::judge::begin(text, None).unwrap().model;
     let state = Engine::run(&model.plan, 1);
     (model, state)
 }
@@ -43,6 +46,22 @@ fn missed_at_once(text: &str) -> Vec<&'static str> {
     lines.filter(|line| !line.is_met).map(|line| line.goal.key()).collect()
 }
 
+pub(super) fn passes(text: &str) -> bool {
+    missed_at_once(text).is_empty() && judge(text).is_met()
+}
+
+/// The name and the text of each design in a folder.
+pub(super) fn files(folder: &str) -> Vec<(String, String)> {
+    let entries =
+        std::fs::read_dir(format!("{}/designs/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let file = |path: std::path::PathBuf| {
+        (path.file_stem().unwrap().display().to_string(), std::fs::read_to_string(&path).unwrap())
+    };
+    let mut files = Vec::from_iter(entries.map(|entry| file(entry.unwrap().path())));
+    files.sort();
+    files
+}
+
 fn brief(key: &str) -> &'static str {
     ALL.iter().find(|brief| brief.key == key).unwrap().text
 }
@@ -65,7 +84,8 @@ macro_rules! brief {
             #[test]
             fn two_solutions_pass() {
                 $(let verdict = judge(include_str!(concat!("../../../designs/solutions/", $key, "-", $solution, ".toml")));
-                assert!(verdict.is_met(), "{}: {:?} {:?}", $solution, verdict.foul, verdict.why);)+
+                assert!(verdict.is_met(), "{}: {:?} {:?}", $solution, verdict.foul, verdict.why);
+                assert!(verdict.outage.is_none() && !verdict.searched.contains(&Searched::Unfinished));)+
             }
 
             #[test]
@@ -124,7 +144,7 @@ brief!(tickets, "tickets", misses ["duplicates"], because "Two requests both fou
         ("[parts]", "[parts]\nhot = { kind = \"cache\" }")], "lost"),
     (&[("write seat to seats", "write seat to seats once")], "duplicates"),
     (&[("\"read seat from seats\", ", ""), ("to seats", "to seats if-free timeout 1us optional")], "lost"),
-    (&[("\"work 4ms\", ", "\"work 4ms\", \"limit 20/s per-key wait\", ")], "is no lock"),
+    (&[("\"work 4ms\", ", "\"work 4ms\", \"limit 20/s per-key wait\", ")], "duplicates"),
     (&[("machines = 4", "machines = 1, threads = 1")], "answered"),
     (&[("\"work 4ms\", ", ""), ("to seats", "to seats if-free")], "answered"),
     (&[("faults = [\"kill each service at 2s for 10s\"]", "")], "the faults"),
@@ -139,7 +159,7 @@ brief!(search, "search", misses ["p99"], because "stalled", solved by "hedge", "
     (&[("work 3ms", "work 3ms exactly")], "“exactly”"),
 ]);
 
-brief!(payments, "payments", misses ["duplicates"], because "no idempotency key", solved by "key", "intent"; &[
+brief!(payments, "payments", misses ["duplicates"], because "no idempotency key", solved by "key", "queue"; &[
     (&[("1s retries 2", "1s")], "duplicates"),
     (&[("1s retries 2", "1s optional")], "lost"),
     (&[("to bank", "to bank each 1")], "duplicates"),
@@ -159,15 +179,15 @@ brief!(chat, "chat", misses ["late", "p99", "p99"], because "came back all at on
     (&[("to edge\"", "to edge\", \"read inbox from db\"")], "p99"),
     (&[("connect inbox to edge", "read inbox from db")], "late"),
     (&[("\"write inbox to db\", ", "")], "lost"),
-    (&[("\"work 10ms\", ", "")], "before the login"),
-    (&[("work 10ms", "work 1us"), ("to edge\"", "to edge\", \"work 10ms\"")], "before the login"),
+    (&[("\"work 10ms\", ", "")], "answered"),
+    (&[("work 10ms", "work 1us"), ("to edge\"", "to edge\", \"work 10ms\"")], "answered"),
     (&[("api.join = [", "api.join = [\"limit 20/s\", ")], "answered"),
     (&[("connect inbox to edge\"]", "poll api.check every 9s\"]\napi.check = []")], "late"),
     (&[("connect inbox to edge\"]", "poll api.check every 9s\"]\napi.check = [\"read inbox from hot\", \"write inbox to hot\", \"read inbox from hot\"]"),
         ("[parts]", "[parts]\nhot = { kind = \"cache\" }")], "late"),
     (&[("via edge\"]", "via edge\", \"send api.again via jobs delay 9s\"]\napi.again = [\"push inbox via edge\"]"),
         ("[parts]", "[parts]\njobs = { kind = \"queue\" }")], "late"),
-    (&[("\"connect", "\"read inbox from db\", \"connect")], "Connect first"),
+    (&[("\"connect", "\"read inbox from db\", \"connect")], "late"),
     (&[("machines = 3", "machines = 60")], "cost"),
     (&[("to edge", "to edge chance 1%")], "“chance”"),
 ]);
@@ -193,13 +213,13 @@ brief!(rides, "rides", misses ["answered", "p99", "p99"], because "of its calls 
     (&[("cell to db", "cell to map"), ("\"read cell from db", "\"limit 40/s\", \"read cell from map"),
         ("[parts]", "[parts]\nmap = { kind = \"cache\" }")], "answered"),
     (&[("cell to db", "cell to db chance 10%")], "“chance”"),
-    (&[("\"read cell", "[\"read cell"), ("ride to db\"", "ride to db\"]")], "Read first"),
+    (&[("\"read cell from", "[\"read cell from"), ("ride to db\"", "ride to db\"]")], "lost"),
 ]);
 
 brief!(crawler, "crawler", misses ["late"], because "wait for their turn at the limit", solved by "partition", "requeue"; &[
     (&[("\"limit 25/s per-key wait\",", "")], "throttled"),
-    (&[("\"read page from web\",", "")], "Read first"),
-    (&[("\"write copy to db once\",", ""), ("seed = [", "seed = [\"write copy to db once\", ")], "Read first"),
+    (&[("\"read page from web\",", "")], "lost"),
+    (&[("\"write copy to db once\",", ""), ("seed = [", "seed = [\"write copy to db once\", ")], "lost"),
     (&[("\"send crawler.fetch via frontier each link\",", "")], "lost"),
     (&[("from web", "from web timeout 1us optional")], "lost"),
     (&[("from web", "from hot else web"), ("[parts]", "[parts]\nhot = { kind = \"cache\" }")], "lost"),
@@ -210,17 +230,49 @@ brief!(crawler, "crawler", misses ["late"], because "wait for their turn at the 
 ]);
 
 brief!(two_regions, "two-regions", misses ["own-stale"], because "A replica of db had not received",
-    solved by "home", "cache"; &[
+    solved by "home", "copy"; &[
     (&[("from db", "from db primary")], "p99"),
     (&[("\"store\",", "\"store\", sync = true,"), ("timeout 120ms", "timeout 1s")], "p99"),
     (&[("120ms\"", "120ms\", \"read profile from db primary each 3 at-once 1\"")], "p99"),
     (&[("\"store\", region = \"each\"", "\"store\", region = \"eu\"")], "p99"),
     (&[("timeout 120ms", "timeout 1ms")], "answered"),
-    (&[("\"write profile", "\"write profile to near\", \"write profile"),
-        ("[parts]", "[parts]\nnear = { kind = \"cache\", region = \"eu\" }")], "Write to the cache last"),
+    (&[("\"write profile to", "\"write profile to near\", \"write profile to"),
+        ("[parts]", "[parts]\nnear = { kind = \"cache\", region = \"eu\" }")], "lost"),
     (&[("\"store\",", "\"store\", lag = \"0s\",")], "“lag” to be"),
     (&[("seconds = 20", "seconds = 20\ndistance = \"1ms\"")], "round trips"),
 ]);
+
+#[test]
+fn the_answers_of_textbooks_pass() {
+    for (name, text) in files("textbook") {
+        let verdict = judge(&text);
+        assert!(verdict.is_met() && verdict.outage.is_none(), "{name}: {:?}", verdict.why);
+    }
+}
+
+#[test]
+fn each_shortcut_fails_and_the_link_of_a_search_shows_why() {
+    let (lab, mut found) = (Entry::of::<Whiteboard>(), 0);
+    for (name, text) in files("shortcuts") {
+        let report = crate::command::judge(&text).unwrap();
+        assert!(!report.is_met && report.foul.is_none(), "{name}");
+        for goal in &report.goals {
+            let Some(address) = &goal.link else { continue };
+            let read = link::read(lab.knobs, lab.version, address).unwrap();
+            let machine = lab.machine(&read.recipe, None).unwrap();
+            let run = link::open(read, machine, link::Limits::default()).run;
+            let frame = World::<Whiteboard>::frame(run.machine(), run.machine().now()).unwrap();
+            let shown = design_sim::causes::first(frame.model, frame.state).unwrap();
+            assert!(
+                goal.why.ends_with(&shown.why) && run.machine().step() <= 15,
+                "{name}: {}",
+                shown.why
+            );
+            found += 1;
+        }
+    }
+    assert_eq!(found, 6);
+}
 
 #[test]
 fn each_estimate_on_paper_is_within_a_quarter_of_what_a_run_measures() {

@@ -1,4 +1,4 @@
-//! The designs that ship with the lab. Links name them by their keys, so their files never change.
+//! The designs that ship with the lab. Links name them by their keys, so their runs never change.
 
 kernel::choices! {
     /// A shipped design.

@@ -4,6 +4,7 @@ pub mod examples;
 #[cfg(test)]
 mod tests;
 
+use design::Design;
 use design_sim::engine::State;
 use design_sim::model::{Simulated, laws, metrics};
 use design_sim::simulation::Simulation;
@@ -47,8 +48,18 @@ impl Whiteboard {
         let text = text.unwrap_or(knobs.example.text());
         let (is_manual, load) = (knobs.traffic == Traffic::Manual, f64::from(knobs.load) / 100.0);
         let fault_at = (knobs.fault_at > 0).then(|| Span::secs(knobs.fault_at.into()));
-        Simulation::new(text, is_manual, load, fault_at).map(Whiteboard)
+        Simulation::of_design(text, read(text)?, is_manual, load, fault_at).map(Whiteboard)
     }
+}
+
+/// The design of a text. A solution has the needs of its brief, also if it was saved without them.
+pub fn read(text: &str) -> Result<Design, String> {
+    let mut design = Design::read(text).map_err(|mistake| mistake.to_string())?;
+    let brief = Example::ALL.iter().find(|it| design.brief.as_deref() == Some(it.name()));
+    if let Some(Ok(brief)) = brief.map(|it| Design::read(it.text())) {
+        design.adopt_needs(&brief);
+    }
+    Ok(design)
 }
 
 impl Deref for Whiteboard {
@@ -106,6 +117,10 @@ impl Model for Whiteboard {
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
         self.0.by_hand(state, out);
+    }
+
+    fn history_fingerprint(&self, state: &State) -> u64 {
+        self.0.history_fingerprint(state)
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {

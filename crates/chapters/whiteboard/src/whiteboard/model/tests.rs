@@ -2,7 +2,8 @@
 
 use super::examples::Example;
 use super::{Knobs, Traffic, Whiteboard};
-use kernel::{Deed, Fingerprint, Machine, Nature, Run, World, rng};
+use design_sim::system::events::Action;
+use kernel::{Deed, Fingerprint, Machine, Model, Nature, Run, World, rng};
 
 /// The digest of all states of a run in which a user acts at random. The file's faults strike after a second.
 fn digest(example: Example, traffic: Traffic) -> u64 {
@@ -10,7 +11,14 @@ fn digest(example: Example, traffic: Traffic) -> u64 {
     let mut run = Run::new(World::new(model, 1, Nature::default()).fork(), Default::default());
     let rarity = if traffic == Traffic::Manual { 4 } else { 60 };
     let step = |nth| {
-        let (draw, actions) = (rng::keyed(1, example as u64, nth, 0), run.offers().actions.len());
+        let (mut menu, frame) =
+            (Vec::new(), World::<Whiteboard>::frame(run.machine(), run.machine().now()).unwrap());
+        frame.model.actions(frame.state, &mut menu);
+        // The links of the first release name these by their positions.
+        let released = menu
+            .iter()
+            .filter(|it| matches!(it, Action::Send(_) | Action::Kill(_) | Action::Late(..)));
+        let (draw, actions) = (rng::keyed(1, example as u64, nth, 0), released.count());
         if draw.is_multiple_of(rarity) && actions > 0 {
             run.take(Deed::Act(rng::below(draw, actions as u64) as u32)).unwrap();
         } else {

@@ -3,12 +3,12 @@
 use super::hops;
 use design_sim::causes::{self, Guilt};
 use design_sim::engine::State;
-use design_sim::gauges::FlowTally;
+
 use design_sim::gauges::bottleneck::{Bottleneck, Cause};
 use design_sim::gauges::snapshot::Peak;
 use design_sim::goals::{self, Goal};
 use design_sim::simulation::Simulation;
-use design_sim::system::call::Outcome;
+
 use design_sim::system::events::{End, Fact, OVERRUN};
 use design_sim::system::observer::Harm;
 use kernel::Tone;
@@ -49,10 +49,10 @@ impl Headline {
         let gauges = &state.gauges.0;
         let (guilt, is_met) = judge(model, state);
         if state.calendar.as_ref().is_some_and(|it| it.end == Some(End::Overrun)) {
-            let (headline, why) = (String::new(), format!("The run is too large: {OVERRUN}."));
-            let blank =
-                Guilt { headline, why: String::new(), part: None, op: None, traces: Vec::new() };
-            let guilt = Some(Guilt { why, ..guilt.unwrap_or(blank) });
+            let guilt = Some(Guilt {
+                why: format!("The run is too large: {OVERRUN}."),
+                ..guilt.unwrap_or_default()
+            });
             return Headline { guilt, ..plain("The run stopped early", Tone::Lost) };
         }
         if let Some(guilt) = guilt {
@@ -62,16 +62,23 @@ impl Headline {
             let text = latest.map(|fact| sentence(model, &model.fact_words(fact).text));
             return plain(text.as_deref().unwrap_or("No request is sent yet"), Tone::Plain);
         }
+        // Goals are about the whole run. What is wrong now comes before them.
+        let is_down = causes::outage(model, state).is_some();
+        if is_down && state.is_over() {
+            return plain("The system is still down at the end", Tone::Lost);
+        }
         let named = |it| sentence(model, &causes::bottleneck_words(model, it));
         let heir =
             took_over(model, state).map(|store| format!("A replica of {store} has taken over"));
         let cut = hops::regions(state.system.cut_off.0).next();
-        let news =
-            cut.map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text)).or(heir);
+        let news = cut
+            .map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text))
+            .or(heir)
+            .or_else(|| impaired(model, state));
         let is_strained =
             gauges.bottleneck.is_some_and(|it| it.is_overloaded() && it.cause != Cause::Jobs);
         if let Some(news) = news.filter(|_| !state.is_over() && !is_strained) {
-            return plain(&news, Tone::Plain);
+            return plain(&news, if is_down { Tone::Lost } else { Tone::Plain });
         }
         let is_clean = state.system.observer.harm == Harm::default()
             && model.plan.sources.iter().any(|source| source.changes.0 != 0);
@@ -79,11 +86,12 @@ impl Headline {
             is_met && gauges.bottleneck.is_some_and(|it| is_by_design(model, state, it));
         match gauges.bottleneck {
             _ if is_met && is_clean && state.is_over() => {
-                plain("Every goal is met: 0 lost, 0 twice", Tone::Ok)
+                plain("This run meets every goal: 0 lost, 0 twice", Tone::Ok)
             }
             Some(it) if it.is_overloaded() && !is_expected && !state.is_over() => {
                 plain(&named(it), Tone::Lost)
             }
+            _ if is_down => plain("The system is down", Tone::Lost),
             _ if is_met && state.is_over() => plain("This run meets every goal", Tone::Ok),
             _ if is_met => plain("Every goal is met so far", Tone::Ok),
             Some(it) => plain(&named(it), Tone::Plain),
@@ -106,6 +114,15 @@ fn is_by_design(model: &Simulation, state: &State, bottleneck: Bottleneck) -> bo
     keeps_up || bottleneck.cause == Cause::Jobs && plan.sources.iter().any(|it| it.crawl.is_some())
 }
 
+/// The sentence for a machine that is dead or slow.
+fn impaired(model: &Simulation, state: &State) -> Option<String> {
+    let machines = || (0..).zip(&state.system.machines);
+    let dead = machines().find(|it| it.1.is_dead).map(|it| (it.0, "dead"));
+    let (id, how) =
+        dead.or(machines().find(|it| it.1.slowdown.0.is_some()).map(|it| (it.0, "slow")))?;
+    Some(sentence(model, &format!("{} is {how}", model.machine_name(id))))
+}
+
 /// A store whose former primary is still dead, and replaced.
 fn took_over<'a>(model: &'a Simulation, state: &State) -> Option<&'a str> {
     let (plan, system) = (&model.plan, &state.system);
@@ -126,17 +143,17 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     // A flow that leads nowhere needs no statistics.
     let leads_nowhere = model.plan.sources.iter().any(|source| source.op.is_none());
     let is_verdict = |goal: &Goal| match goal {
-        Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale => true,
+        Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale | Goal::Late => true,
         _ if model.plan.is_manual => false,
         Goal::P99(flow) => has_enough(total.flows[usize::from(*flow)].ended()),
         Goal::Answered => is_tested || leads_nowhere,
         Goal::Traffic => is_tested,
-        Goal::Late | Goal::Throttled | Goal::Lag | Goal::Cost => true,
+        Goal::Throttled | Goal::Lag | Goal::Cost => true,
     };
     let lines = goals::lines(model, state);
     let has_failures = || {
         goals::answered(total).is_some_and(|it| it.1 < ANSWERED)
-            && total.flows.iter().any(has_errors)
+            && total.flows.iter().any(|flow| flow.errors() > 0)
     };
     let unbounded = [
         bounds.duplicates.is_none().then_some(Goal::Duplicates),
@@ -148,11 +165,6 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     let mut failures = missed.chain(unbounded.into_iter().flatten()).filter(is_verdict);
     let guilt = failures.find_map(|goal| causes::explain(model, state, goal));
     (guilt, is_tested && !lines.is_empty() && lines.iter().all(|line| line.is_met))
-}
-
-/// Whether requests have failed for another reason than a limit, which refuses them by design.
-pub fn has_errors(flow: &FlowTally) -> bool {
-    flow.answered() + flow.outcomes[Outcome::Limited as usize] < flow.ended()
 }
 
 /// Words with a capital, unless they begin with the name of a part.

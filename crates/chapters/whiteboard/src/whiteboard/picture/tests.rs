@@ -155,9 +155,12 @@ fn guilty_rows(example: Example, slices: usize, room: usize) -> (Vec<Row>, usize
 fn shipped_designs_are_tidy() {
     assert_tidy(Example::Empty.text());
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/designs");
-    let folders = [root.to_owned(), format!("{root}/solutions")];
+    let folders = [root.to_owned(), format!("{root}/solutions"), format!("{root}/textbook")];
     let files = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
-    let files: Vec<_> = files.map(|it| it.unwrap().path()).filter(|it| it.is_file()).collect();
+    let files: Vec<_> = files
+        .map(|it| it.unwrap().path())
+        .filter(|it| it.extension().is_some_and(|it| it == "toml"))
+        .collect();
     assert!(files.len() >= 16);
     files.iter().for_each(|file| assert_tidy(&std::fs::read_to_string(file).unwrap()));
 }
@@ -378,4 +381,18 @@ fn the_end_of_the_failed_chat_shows_the_reconnects_and_a_missed_push() {
     let peak = headline.peak(&state).unwrap();
     assert_eq!((peak.at / 1_000_000_000, model.part_name(peak.bottleneck.part)), (5, "api"));
     assert!(headline.guilt.unwrap().why.contains("found the user disconnected"));
+}
+
+#[test]
+fn no_green_headline_stands_above_a_dead_machine_or_a_system_that_is_down() {
+    let headline = |text: &str, slices| {
+        let model = model(text);
+        Headline::of(&model, &run(&model, slices), None).text
+    };
+    assert_eq!(headline(Example::Likes.text(), 105), "Machine 1 of db is dead");
+    let lenient = Example::Likes
+        .text()
+        .replace("kill db at 2s for 5s", "kill api at 8s")
+        .replace("99%", "50%");
+    assert_eq!(headline(&lenient, 500), "The system is still down at the end");
 }

@@ -1,6 +1,8 @@
 //! What the lab claims of itself. Each mean is also compared with its formula, on the page of numbers.
 
-use design_sim::model::laws::{ANSWERED, FRESH, GOALS, KEPT, ONCE, OWN, PARTITIONED, TOOK_OVER};
+use design_sim::model::laws::{
+    ANSWERED, DELIVERED, FRESH, GOALS, KEPT, ONCE, OWN, PARTITIONED, TOOK_OVER,
+};
 use lab_kit::check::{Mean, Trial};
 
 /// Two requests and one fault.
@@ -21,6 +23,7 @@ pub const TRIALS: &[Trial] = &[
     Trial::Breaks("likes&example=likes-async", KEPT),
     Trial::Breaks("example=feed&seed=1", FRESH),
     Trial::Breaks("example=two-regions&seed=1", OWN),
+    Trial::Breaks("example=chat&seed=1", DELIVERED),
     Trial::Formulas("catalogue", "mean_latency", 20),
     Trial::Formulas("catalogue&load=200", "mean_latency", 40),
     near("example=threads", "thread_waits", 30, 40.92),

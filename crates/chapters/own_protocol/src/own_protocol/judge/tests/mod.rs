@@ -1,4 +1,4 @@
-//! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` proves the solutions.
+//! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` proves each `solution.js`.
 
 mod mutants;
 mod mutation;

@@ -3,12 +3,12 @@
 use super::estimate::Estimate;
 use super::standing::{Standing, standing};
 use super::tools::{Tools, save_text};
-use crate::whiteboard::briefs::judge::{self, guilty_seed};
+use crate::whiteboard::briefs::judge;
 use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
 use design::Design;
 use design_sim::goals::Line;
-use design_sim::verdict::{Judge, Verdict};
+use design_sim::verdict::{Judge, SEEDS, Verdict};
 use gloo::timers::callback::Timeout;
 use lab_kit::document;
 use lab_kit::view::side::Request;
@@ -31,6 +31,9 @@ pub struct ColumnProps {
     pub task: Option<Written>,
     /// The goals in the picture's run.
     pub lines: Rc<[Line]>,
+    /// What is down in that run.
+    pub outage: Option<String>,
+    pub is_manual: bool,
     pub has_begun: bool,
     pub is_over: bool,
     pub fits_address: bool,
@@ -48,6 +51,8 @@ pub struct Column {
     judging: Option<(Judge, Timeout)>,
     /// The latest verdict, and the text that it is about.
     judged: Option<(Rc<str>, Verdict)>,
+    /// For each of its goals, the link to the search's run that misses it.
+    links: Vec<Option<String>>,
     /// Why this text cannot be judged.
     refusal: Option<String>,
     /// The text before the latest change.
@@ -76,6 +81,7 @@ impl Component for Column {
             start: props.task.clone().or_else(|| brief.and_then(of_brief)),
             judging: None,
             judged: None,
+            links: Vec::new(),
             refusal: None,
             before: None,
             on_text: props.act.reform(|text: String| ["design=", &document::pack(&text)].concat()),
@@ -106,7 +112,7 @@ impl Component for Column {
         match (msg, self.judging.take()) {
             (Msg::Press, None) => self.begin(ctx),
             (Msg::JudgeOn, Some((mut judge, _))) => match work(&mut judge) {
-                Some(verdict) => self.announce(props, verdict),
+                Some(verdict) => self.announce(props, &judge, verdict),
                 None => self.judging = Some((judge, wake(ctx))),
             },
             (Msg::Press, Some(_)) | (Msg::JudgeOn, None) => {}
@@ -124,6 +130,7 @@ impl Component for Column {
         let standing = standing(&Standing {
             props,
             judged: self.judged.as_ref().map(|(judged, verdict)| (verdict, judged == text)),
+            links: &self.links,
             is_judging: self.judging.is_some(),
             why: self.own_brief().map(|brief| brief.why),
             headline: &self.headline.0,
@@ -158,17 +165,32 @@ impl Column {
     fn begin(&mut self, ctx: &Context<Self>) {
         let ColumnProps { text, task, .. } = ctx.props();
         match judge::begin(text, task.as_ref().map(|it| &*it.0)) {
-            Ok(judge) => self.judging = Some((judge, wake(ctx))),
+            Ok(judge) => {
+                // The picture must run what is judged, with the needs of its task.
+                if judge.model.text != *text {
+                    self.on_text.emit(judge.model.text.to_string());
+                }
+                self.judging = Some((judge, wake(ctx)));
+            }
             Err(why) => self.refusal = Some(why),
         }
     }
 
-    fn announce(&mut self, props: &ColumnProps, verdict: Verdict) {
-        let solved = self.own_brief().filter(|_| verdict.is_met());
-        let request = solved
-            .map(|it| Request::Solved(it.key))
-            .or(guilty_seed(&verdict).map(Request::ShowEnd));
-        request.into_iter().for_each(|request| props.request.emit(request));
+    fn announce(&mut self, props: &ColumnProps, judge: &Judge, verdict: Verdict) {
+        self.links = verdict
+            .searched
+            .iter()
+            .map(|it| Some(judge::link_to(&judge.model, it.counterexample()?)))
+            .collect();
+        let shown = verdict
+            .missed_seed
+            .map(Request::ShowEnd)
+            .or_else(|| self.links.iter().flatten().next().cloned().map(Request::Show))
+            // The picture may still have the single requests of an earlier verdict.
+            .or(props.is_manual.then_some(Request::ShowEnd(SEEDS[0])));
+        let solved =
+            self.own_brief().filter(|_| verdict.is_met()).map(|it| Request::Solved(it.key));
+        shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));
         self.judged = Some((props.text.clone(), verdict));
         // A user who has gone on to type keeps the focus.
         let focused = gloo::utils::document().query_selector(":is(input, textarea, select):focus");

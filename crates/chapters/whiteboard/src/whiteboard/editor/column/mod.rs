@@ -12,7 +12,7 @@ use crate::whiteboard::briefs::judge::board;
 use crate::whiteboard::model::Whiteboard;
 use component::Column;
 use design::differences::differences;
-use design_sim::goals;
+use design_sim::{causes, goals};
 use kernel::{Machine, World};
 use lab_kit::view::side::{Side, Surroundings};
 use lab_kit::{Chunk, chunk};
@@ -34,6 +34,7 @@ fn draw(machine: &dyn Machine, page: &Surroundings<'_>) -> Html {
         <Column design={frame.model.design.clone()} text={frame.model.text.clone()}
             task={start.map(|it| (it.design.clone(), it.text.clone()))}
             lines={Rc::<[_]>::from(goals::lines(frame.model, frame.state))}
+            outage={causes::outage(frame.model, frame.state)} is_manual={frame.model.plan.is_manual}
             has_begun={machine.step() > 0} is_over={frame.state.is_over()}
             fits_address={page.fits_address} onwards={page.onwards.clone()}
             act={page.act} request={page.request} />

@@ -1,8 +1,10 @@
 //! How the design stands: the answer in a line, the goals as a list that ticks, and the reasons of a verdict.
 
 use super::component::ColumnProps;
+use crate::whiteboard::briefs::judge::UNPROVED;
 use design_sim::goals::{Goal, Line};
-use design_sim::verdict::{SEEDS, Verdict};
+use design_sim::verdict::{SEEDS, Searched, Verdict};
+use lab_kit::view::side::Request;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -12,6 +14,8 @@ pub struct Standing<'a> {
     pub props: &'a ColumnProps,
     /// The latest verdict, and whether it is about the present text.
     pub judged: Option<(&'a Verdict, bool)>,
+    /// For each of its goals, the link to the search's run.
+    pub links: &'a [Option<String>],
     pub is_judging: bool,
     /// Why the solutions of the brief work.
     pub why: Option<&'static str>,
@@ -21,8 +25,31 @@ pub struct Standing<'a> {
 pub fn standing(shown: &Standing<'_>) -> Tag {
     let verdict = shown.judged.filter(|it| it.1 && !shown.is_judging).map(|it| it.0);
     let rows: Vec<_> = match verdict.filter(|it| !it.lines.is_empty()) {
-        Some(verdict) => verdict.lines.iter().map(|line| row(line, Certainty::Judged)).collect(),
+        Some(verdict) => verdict
+            .lines
+            .iter()
+            .zip(&verdict.searched)
+            .map(|(line, searched)| {
+                row(
+                    line,
+                    if *searched == Searched::Unfinished {
+                        Certainty::Unproved
+                    } else {
+                        Certainty::Judged
+                    },
+                )
+            })
+            .collect(),
         None => shown.props.lines.iter().map(|line| row(line, so_far(line, shown.props))).collect(),
+    };
+    let outage = match verdict {
+        Some(verdict) => verdict.outage.clone(),
+        None => shown
+            .props
+            .outage
+            .as_ref()
+            .filter(|_| shown.props.is_over)
+            .map(|what| format!("The system is still down at the end: {what}.")),
     };
     let headline = tag!(p, class: "board-standing", role: "status", tabindex: "-1");
     let headline = headline.node_ref(shown.headline.clone());
@@ -34,6 +61,7 @@ pub fn standing(shown: &Standing<'_>) -> Tag {
         .child(
             tag!(ul, class: "goals", "aria-label": "Goals", hidden: rows.is_empty()).children(rows),
         )
+        .maybe(outage.map(|text| tag!(p, class: "board-outage tone-lost").text(text)))
         .maybe(shown.judged.map(|judged| reasons(shown, judged)))
 }
 
@@ -55,6 +83,9 @@ fn answer(line: Tag, verdict: &Verdict) -> Tag {
             return line
                 .text("There is no goal to judge. Add some below, under “Faults and goals”.");
         }
+        (None, 0, _) if verdict.outage.is_some() => {
+            "It meets every goal, but does not recover.".to_owned()
+        }
         (None, 0, _) => "It meets every goal.".to_owned(),
         (None, _, 1) => "It misses its goal.".to_owned(),
         (None, _, all) => format!("It misses {missed} of {all} goals."),
@@ -70,6 +101,8 @@ enum Certainty {
     Unknown,
     SoFar,
     Judged,
+    /// The runs have met it, and the search has not finished.
+    Unproved,
 }
 
 fn so_far(line: &Line, props: &ColumnProps) -> Certainty {
@@ -82,13 +115,18 @@ fn row(line: &Line, certainty: Certainty) -> Tag {
         (Certainty::Unknown, _) => ("tone-soft", "○", ", no figure yet"),
         (Certainty::SoFar, true) => ("tone-soft", "✓", ", met so far"),
         (Certainty::SoFar, false) => ("tone-lost", "✕", ", missed so far"),
+        (Certainty::Unproved, _) => ("tone-soft", "✓", ", met in the runs"),
         (Certainty::Judged, true) => ("tone-ok", "✓", ", met"),
         (Certainty::Judged, false) => ("tone-lost", "✕", ", missed"),
     };
     let is_known = certainty != Certainty::Unknown;
     tag!(li, class: (is_known && !line.is_met).then_some(tone))
         .child(tag!(span, class: ["sign ", tone].concat(), "aria-hidden": "true").text(sign))
-        .child(tag!(span).text(line.text.clone()))
+        .child(tag!(span).text(if certainty == Certainty::Unproved {
+            format!("{} ({UNPROVED})", line.text)
+        } else {
+            line.text.clone()
+        }))
         .child(tag!(b).text(if is_known { line.value.clone() } else { "–".to_owned() }))
         .child(tag!(span, class: "unseen").text(state))
 }
@@ -97,8 +135,9 @@ fn row(line: &Line, certainty: Certainty) -> Tag {
 fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
     let paragraph = |text: &String| tag!(p).text(text.clone());
     let scope = (!verdict.lines.is_empty()).then(|| {
-        let text = format!("Each figure is the worst of {} runs.", SEEDS.len());
-        if verdict.caveats.is_empty() {
+        let search = if verdict.scope.is_empty() { "" } else { " and a search" };
+        let text = format!("Each figure is the worst of {} runs{search}.", SEEDS.len());
+        if verdict.caveats.is_empty() && verdict.scope.is_empty() {
             return tag!(p, class: "scope-line").text(text);
         }
         // The caveat about guesses must be seen.
@@ -107,18 +146,25 @@ fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
             design.parts.iter().any(|it| it.is_guess) || design.flows.iter().any(|it| it.is_guess);
         tag!(details, class: "scope-line", open: has_guess)
             .child(tag!(summary).text(text + " See what the model leaves out."))
+            .children((!verdict.scope.is_empty()).then(|| paragraph(&verdict.scope)))
             .children(verdict.caveats.iter().map(|caveat| tag!(p).text(*caveat)))
     });
     // Two goals may be missed for one cause, with other figures.
     let is_new = |(nth, cause): &(usize, &String)| {
         !cause.is_empty() && verdict.why[..*nth].iter().all(|it| gist(it).ne(gist(cause)))
     };
-    let causes = verdict.why.iter().enumerate().filter(is_new).map(|it| it.1);
+    let causes = verdict.why.iter().enumerate().filter(is_new).map(|(nth, cause)| {
+        let link = shown.links[nth].clone().filter(|_| is_fresh);
+        paragraph(cause).maybe(link.map(|link| {
+            let play = shown.props.request.reform(move |_| Request::Show(link.clone()));
+            tag!(button, class: "plain board-replay").text("Show that run").clicked(play)
+        }))
+    });
     let why = shown.why.filter(|_| verdict.is_met());
     let onwards =
         tag!(div, class: "board-onwards", inert: !is_fresh).child(shown.props.onwards.clone());
     tag!(div, class: if is_fresh { "board-reasons" } else { "board-reasons stale" })
-        .children(verdict.foul.iter().chain(causes).map(paragraph))
+        .children(verdict.foul.iter().map(paragraph).chain(causes))
         .children(verdict.lines.iter().any(|line| !line.is_met).then(to_picture))
         .children(why.map(|why| tag!(p).text(why)))
         .children(scope)

@@ -7,6 +7,9 @@ use design::edit::Edit;
 use design::edit::promises::{Promise, flows_through};
 use design::{DataSet, Design, Each, Excess, Flow, Keys, Kind, Setting, Step, Verb};
 
+/// The time to live of a new hold.
+const HOLD: kernel::Span = kernel::Span::secs(600);
+
 /// The steps that can be added at the end of an endpoint.
 pub fn add(board: &Board, endpoint: usize) -> Vec<Field> {
     let mut form = Form::new(board);
@@ -111,6 +114,7 @@ fn with_data(form: &Form, endpoint: usize, data: &DataSet) -> Vec<Option<Offer>>
             offers.push(form.offer(&label, &|edit| edit.append(endpoint, step.clone())));
         }
     }
+    offers.push(in_cache(form, endpoint, data));
     let receives = |flow: &Flow| flow.receives.as_deref() == Some(name);
     if flows_through(design, endpoint).into_iter().any(receives) {
         offers.extend(deliveries(form, endpoint, name));
@@ -118,6 +122,37 @@ fn with_data(form: &Form, endpoint: usize, data: &DataSet) -> Vec<Option<Offer>>
         offers.push(form.offer("Push to its user", &|edit| edit.push(endpoint, name)));
     }
     offers
+}
+
+/// A count or a hold in a cache. A hold stands before all other steps with its data.
+fn in_cache(form: &Form, endpoint: usize, data: &DataSet) -> Option<Offer> {
+    let (design, name) = (&form.board.design, data.name.as_str());
+    if design.flows.iter().any(|flow| flow.adds.contains(&data.name)) {
+        return form.offer("Count in a cache", &|edit| {
+            let known = design.parts.iter().find(|part| part.kind == Kind::Cache);
+            let to = known.map_or_else(|| edit.new_part(Kind::Cache), |it| it.name.clone());
+            edit.append(endpoint, Step::plain(Verb::Add { data: name.to_owned(), to }));
+        });
+    }
+    data.is_unique.then(|| {
+        form.offer("Hold in a cache", &|edit| {
+            let mut hold = Promise::Write.step(name, edit.new_part(Kind::Cache));
+            hold.options.is_if_free = true;
+            edit.design
+                .parts
+                .last_mut()
+                .into_iter()
+                .for_each(|cache| cache.set(Setting::Ttl, HOLD.as_micros()));
+            let stages = design.endpoints[endpoint].stages.iter();
+            edit.insert(
+                endpoint,
+                stages
+                    .take_while(|it| it.iter().all(|step| step.verb.data() != Some(name)))
+                    .count(),
+                hold,
+            );
+        })
+    })?
 }
 
 /// The two ways in which an online user gets the writes of a data set.

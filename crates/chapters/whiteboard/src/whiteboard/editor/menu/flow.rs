@@ -84,6 +84,13 @@ fn promises(form: &mut Form, index: usize) {
     form.option(("Must work", "Before the answer."), work, move |edit, it| {
         edit.design.flows[index].work = Span::micros(it.unwrap_or(0));
     });
+    for need in design.possible_needs(flow) {
+        form.switch((&format!("Must {need}"), ""), flow.needs.contains(&need), &|edit, is_on| {
+            let needs = &mut edit.design.flows[index].needs;
+            needs.retain(|it| *it != need);
+            needs.extend(is_on.then(|| need.clone()));
+        });
+    }
     let mut read = flow.reads.iter().filter_map(|name| design.data_set(name));
     if read.any(|data| matches!(data.keys, Keys::Shards(_))) {
         let words = ("Coverage", "The shards that an answer needs.");

@@ -143,3 +143,35 @@ fn a_new_size_or_rate_ends_a_guess_and_a_slowdown_does_not() {
     let text = user.press("Slow it down").enter("Cores", "2").unwrap().board.design.write();
     assert!(!text.contains("guess") && !text.contains("slow"), "{text}");
 }
+
+#[test]
+fn the_menus_reach_the_answers_of_textbooks() {
+    User::brief("short-links")
+        .show("open")
+        .open(Menu::Add)
+        .choose("clicks", "Count in a cache")
+        .has("add clicks to hot");
+    User::brief("tickets")
+        .show("buy")
+        .open(Menu::Add)
+        .choose("seat", "Hold in a cache")
+        .has("to cache if-free\",")
+        .has("ttl");
+    User::brief("search")
+        .show("search")
+        .step("read")
+        .press("Put a cache in front")
+        .has("from cache else shards each shard");
+    let mut user = User::brief("video");
+    user.show("upload").step("write").press("Directly by the client");
+    user.open(Menu::Add).choose("Send a job", "To a new worker").has("direct\", \"send");
+}
+
+#[test]
+fn a_need_follows_its_data_and_goes_with_its_promise() {
+    let mut user = User::new(briefs::design("rides").unwrap(), None);
+    user.open(Menu::Panel(Thing::Data(0))).enter("Name", "area").unwrap().has("read area before");
+    user.open(Menu::Panel(Thing::Flow(1))).press("Must read area");
+    assert!(user.board.design.flows[1].needs.is_empty());
+    user.press("Must read area").press("Must read area before write ride").has("needs");
+}

@@ -2,7 +2,6 @@
 
 use super::reading::{Group, Reading};
 use crate::whiteboard::picture::bytes::is_cdn;
-use crate::whiteboard::picture::headline::has_errors;
 use design::Kind;
 use design_sim::gauges::bottleneck::Cause;
 use design_sim::plan::{Action, FlowId, Plan};
@@ -52,7 +51,7 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
     let rate = amount((1e12 / source.gap as f64).round() / 1e3) + "/s";
     let tally = &reading.gauges.reading.flows[usize::from(flow)];
     match tally.share().filter(|it| *it < 1.0) {
-        Some(share) if !has_errors(tally) => (
+        Some(share) if tally.errors() == 0 => (
             worded(&percentage(1.0 - share), &[" over the limit", " limited", " fail"]),
             Colour::Wait,
         ),

@@ -1,19 +1,43 @@
 //! The rules of a task. Any design can be one: a solution changes its parts and endpoints, and keeps its world.
 //!
 //! The world is the flows, the data, the run with its faults and goals, the outside providers, and the times that no
-//! designer chooses. The observer does the rest: a deleted step shows as a lost write or an incomplete answer.
+//! designer chooses. The observer does the rest: a missing or early step shows as a lost write or an incomplete answer.
 
-mod order;
-
+use crate::engine::Engine;
 use crate::plan::{Action, Plan};
 use design::edit::task::new_part;
 use design::values::setting_text;
-use design::{Design, Excess, Fault, Flow, Kind, Part, Spread, Step, Verb, Victim};
+use design::{Arrivals, Design, Fault, Flow, Kind, Part, Spread, Step, Verb, Victim};
+
+/// A solution with the needs of its task, if it lacks any. A task that states none has those that its own steps keep.
+pub fn with_needs(solution: &Design, task: &Design) -> Option<Design> {
+    let (mut solution, mut task) = (solution.clone(), task.clone());
+    if task.flows.iter().all(|flow| flow.needs.is_empty()) {
+        observe_needs(&mut task);
+    }
+    solution.adopt_needs(&task).then_some(solution)
+}
+
+/// Sends a few requests of each flow, and gives it all needs that none of them breaks.
+fn observe_needs(task: &mut Design) {
+    (task.run.seconds, task.run.faults) = (1, Vec::new());
+    for at in 0..task.flows.len() {
+        let needs = task.possible_needs(&task.flows[at]);
+        let flow = &mut task.flows[at];
+        (flow.needs, flow.rate, flow.arrivals) =
+            (needs, flow.rate.clamp(1.0, 20.0), Arrivals::Steady);
+    }
+    let state = Engine::run(&Plan::new(task, false, 1.0, None), 1);
+    for (flow, broken) in task.flows.iter_mut().zip(&state.gauges.0.evidence.broken_needs) {
+        let mut broken = broken.iter();
+        flow.needs.retain(|_| broken.next() == Some(&false));
+    }
+}
 
 /// The first rule of a task that a solution breaks, as a sentence.
 pub fn foul(solution: &Design, task: &Design) -> Option<String> {
     let fixed = |what: &str| Some(format!("The task fixes {what}."));
-    let anywhere = |flow: &Flow| Flow { to: None, ..flow.clone() };
+    let anywhere = |flow: &Flow| Flow { to: None, needs: Vec::new(), ..flow.clone() };
     if let Some(flow) = task
         .flows
         .iter()
@@ -40,9 +64,7 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| home_foul(solution, task))
         .or_else(|| work_foul(solution, task))
         .or_else(|| chance_foul(solution, task))
-        .or_else(|| race_foul(solution, task))
         .or_else(|| duty_foul(solution, task))
-        .or_else(|| order::foul(solution, task))
         .or_else(|| task.run.faults.iter().find_map(|fault| fault_foul(solution, task, fault)))
 }
 
@@ -122,34 +144,6 @@ fn chance_foul(solution: &Design, task: &Design) -> Option<String> {
         "The task fixes how often a step is needed: leave “chance” out of “{}”.",
         step.verb
     ))
-}
-
-/// The races that are too rare for five runs to show.
-fn race_foul(solution: &Design, task: &Design) -> Option<String> {
-    let spaces_out = |step: &Step| {
-        matches!(
-            step.verb,
-            Verb::Limit { is_per_key: true, .. } | Verb::Limit { excess: Excess::Wait, .. }
-        )
-    };
-    if task.data.iter().any(|it| it.is_unique)
-        && solution.steps().any(spaces_out)
-        && !task.steps().any(spaces_out)
-    {
-        return Some(
-            "A limit that spaces requests out is no lock. It only makes a race rare: leave it out."
-                .into(),
-        );
-    }
-    let plan = Plan::new(solution, true, 1.0, None);
-    let reads_too_early = plan.sources.iter().filter_map(|source| {
-        let (sessions, steps) = (source.sessions?, plan.reached(source.op?));
-        let is_read = |op: &u16| matches!(plan.op(*op).action, Action::Read { data, .. } if data == sessions.data);
-        Some(steps.iter().rposition(is_read)? < steps.iter().position(|op| Some(*op) == sessions.connect)?)
-    }).any(|is_early| is_early);
-    reads_too_early.then(|| {
-        "A write between the read and the connect would be missed. Connect first, then read.".into()
-    })
 }
 
 /// Where a flow names no work or no data, the observer cannot miss them. There the task's own steps say what is due.

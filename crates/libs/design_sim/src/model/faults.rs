@@ -1,0 +1,139 @@
+//! The faults that a user or a search may choose.
+
+use crate::engine::State;
+use crate::plan::{self, Caller, MachineId, Op, OpId, PartId, RegionId};
+use crate::simulation::Simulation;
+use crate::system::call::{Parent, Phase, Wait};
+use crate::system::events::Action;
+use design::{Fault, Kind, Setting, Victim};
+
+impl Simulation {
+    /// The faults on the menu. Links name them by their positions, so new kinds go last.
+    pub(super) fn faults(&self, state: &State, out: &mut Vec<Action>) {
+        let (plan, system) = (&*self.plan, &state.system);
+        let alive = || self.mortals().filter(|id| !state.is_over() && !system.machine(*id).is_dead);
+        let can_die = |id: &MachineId| self.is_on_menu(*id) && self.can_die(plan.owner(*id));
+        out.extend(alive().filter(can_die).map(Action::Kill));
+        if !plan.is_manual {
+            return;
+        }
+        let waits = || system.waits.iter().filter(|it| it.1.calls.iter().any(Option::is_some));
+        for (id, wait) in waits() {
+            let op = plan.op(wait.op);
+            // A client that gives up for good was promised nothing.
+            if self.can_be_late(op)
+                && (wait.parent != Parent::Client || wait.tries < op.options.retries)
+            {
+                out.push(Action::Late(id, wait.op));
+            }
+        }
+        let is_unsent = |wait: &Wait| {
+            wait.calls.iter().flatten().all(|call| system.calls[*call].phase == Phase::Travelling)
+        };
+        let refusable = waits().filter(|it| self.can_be_refused(it.1.op) && is_unsent(it.1));
+        out.extend(refusable.map(|(id, wait)| Action::Refuse(id, wait.op)));
+        out.extend(alive().filter(|id| plan.site(plan.owner(*id)).is_relied_on).map(Action::Empty));
+        let connected = self.regions().filter(|id| !system.is_cut_off(*id));
+        out.extend(connected.filter(|id| self.can_be_cut_off(*id)).map(Action::Partition));
+    }
+
+    /// The faults that are like one on the menu, and the ends of faults.
+    pub(super) fn other_faults(&self, state: &State, out: &mut Vec<Action>) {
+        for id in self.mortals() {
+            match state.system.machine(id).is_dead {
+                true => out.push(Action::Restart(id)),
+                false => out.extend((!self.is_on_menu(id)).then_some(Action::Kill(id))),
+            }
+        }
+        for id in self.regions() {
+            match state.system.is_cut_off(id) {
+                true => out.push(Action::Heal(id)),
+                false => out.extend((!self.plan.is_manual).then_some(Action::Partition(id))),
+            }
+        }
+    }
+
+    /// The kinds of fault that a search tries, in words.
+    pub(crate) fn fault_words(&self) -> Vec<String> {
+        let (plan, mut words) = (&*self.plan, Vec::new());
+        for (id, site) in (0..).zip(&plan.sites) {
+            let name = self.part_name(id);
+            words.extend(self.can_die(id).then(|| format!("a machine of {name} dies")));
+            words.extend(site.is_relied_on.then(|| format!("{name} is emptied")));
+        }
+        let regions = self.regions().filter(|id| self.can_be_cut_off(*id));
+        words.extend(regions.map(|id| format!("{} is cut off", self.region_name(id))));
+        let is_limit = |op: &Op| matches!(op.action, plan::Action::Limit(it) if it.excess != design::Excess::Wait);
+        for (is_tried, kind) in [
+            (plan.ops.iter().any(|op| self.can_be_late(op)), "a call times out"),
+            (plan.ops.iter().any(is_limit), "a limit is reached"),
+            (
+                (0..plan.ops.len() as OpId).any(|op| self.can_be_refused(op)),
+                "an optional step fails",
+            ),
+        ] {
+            words.extend(is_tried.then(|| kind.to_owned()));
+        }
+        words
+    }
+
+    /// The machines that can die.
+    fn mortals(&self) -> impl Iterator<Item = MachineId> {
+        let sites = self.plan.sites.iter().filter(|site| !site.kind.is_managed());
+        sites.flat_map(|site| site.machines.clone())
+    }
+
+    /// Whether the menu has the death of a machine. All others are like one of the first two of a part in one region.
+    fn is_on_menu(&self, machine: MachineId) -> bool {
+        let is_spread = self.plan.site(self.plan.owner(machine)).spread > 1;
+        self.machine_number(machine) <= 2 || is_spread && self.plan.is_manual
+    }
+
+    /// The regions, if there are several.
+    fn regions(&self) -> std::ops::Range<RegionId> {
+        0..Some(self.design.run.regions.len() as RegionId).filter(|it| *it > 1).unwrap_or(0)
+    }
+
+    fn can_die(&self, part: PartId) -> bool {
+        let part = &self.design.parts[usize::from(part)];
+        let mut deaths = self.design.run.faults.iter().filter(|it| it.slowdown.is_none());
+        !self.has_only_named_faults || deaths.any(|it| it.victim.includes(part))
+    }
+
+    fn can_be_cut_off(&self, region: RegionId) -> bool {
+        let is_named =
+            |it: &Victim| matches!(it, Victim::Region(name) if name == self.region_name(region));
+        !self.has_only_named_faults || self.design.run.faults.iter().any(|it| is_named(&it.victim))
+    }
+
+    /// Work has no longest time, so any `timeout` can pass. Without one, only a fault keeps an answer away for 30 s.
+    fn can_be_late(&self, op: &Op) -> bool {
+        let part = &self.design.parts[usize::from(op.part)];
+        let silences = |it: &Fault| {
+            matches!(it.victim, Victim::Region(_))
+                || it.slowdown.is_some() && it.victim.includes(part)
+        };
+        let is_named = || {
+            op.options.timeout.is_some()
+                || part.get(Setting::Drops) > 0
+                || self.design.run.faults.iter().any(silences)
+        };
+        let has_sequel = !matches!(op.caller, Caller::Flow(_)) || op.options.retries > 0;
+        op.timeout.is_some()
+            && !op.is_inert
+            && has_sequel
+            && (!self.has_only_named_faults || is_named())
+    }
+
+    /// By `optional`, a design says that a step may fail. A push fails only together with its user's connection.
+    fn can_be_refused(&self, op: OpId) -> bool {
+        let op = self.plan.op(op);
+        let is_gateway = self.plan.site(op.part).kind == Kind::Gateway;
+        let matters = if is_gateway {
+            matches!(op.action, plan::Action::Connect(_))
+        } else {
+            !op.is_inert || op.is_needed
+        };
+        op.options.is_optional && matters
+    }
+}

@@ -1,0 +1,196 @@
+//! The search of a verdict: every order of single requests, under the faults that the design names.
+
+use crate::causes;
+use crate::goals::{Goal, Line};
+use crate::model::laws;
+use crate::simulation::Simulation;
+use crate::system::events::{Action, FAULTS, REQUESTS};
+use kernel::check::{Caps, Checker, Outcome, Witness};
+use kernel::{Cue, Deed, Machine, Model, Nature, Recipe, Run, World};
+use number_words::counted;
+
+/// The requests and faults of each search. The small ones still end where a design is too large for the last.
+const LADDER: [(u8, u8); 3] = [(1, 1), (2, 0), (2, 1)];
+/// The work that one search may do. A transition counts once for each op of the plan, which stands for the size of
+/// a state, and [`TRANSITION`] times more.
+const WORK_MAX: u64 = 16_000_000;
+const TRANSITION: u64 = 40;
+/// The states that one call of [`Search::advance`] expands.
+const STATES: u32 = 16;
+/// The steps for which a counterexample goes on, until the observer has settled its requests.
+const STEPS_TO_SETTLE: usize = 1_000;
+
+/// What the search says of a goal.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Searched {
+    /// It is about time or load, allows some cases, or is missed in a run already.
+    No,
+    Proved,
+    Unfinished,
+    Broken(Counterexample),
+}
+
+/// A shortest run of single requests that misses a goal.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Counterexample {
+    pub cues: Vec<Cue>,
+    /// The step at which the observer has its evidence.
+    pub steps: u64,
+    pub why: String,
+}
+
+impl Searched {
+    pub fn counterexample(&self) -> Option<&Counterexample> {
+        if let Searched::Broken(found) = self { Some(found) } else { None }
+    }
+
+    /// Its word for programs.
+    pub fn key(&self) -> Option<&'static str> {
+        match self {
+            Searched::No => None,
+            Searched::Proved => Some("proved"),
+            Searched::Unfinished => Some("unfinished"),
+            Searched::Broken(_) => Some("broken"),
+        }
+    }
+}
+
+pub(super) struct Search {
+    model: Simulation,
+    /// For each goal that is not broken yet: its line, and its law.
+    open: Vec<(usize, Goal, usize)>,
+    /// One for each line.
+    pub results: Vec<Searched>,
+    rung: usize,
+    checker: Option<Checker>,
+    /// The requests and faults of the searches that have seen all states.
+    finished: Vec<(u8, u8)>,
+}
+
+impl Search {
+    /// Begins to search for the goals on data that the runs have met.
+    pub fn new(model: &Simulation, lines: &[Line]) -> Search {
+        let model = Simulation { has_only_named_faults: true, ..model.manual() };
+        let sought = |(nth, line): (usize, &Line)| {
+            let name = laws::of_goal(line.goal).filter(|law| laws::concerns(&model, law))?;
+            let law = Simulation::LAWS.iter().position(|law| law.name == name)?;
+            (line.is_met && line.bound == 0.0).then_some((nth, line.goal, law))
+        };
+        let open = lines.iter().enumerate().filter_map(sought).collect();
+        let results = vec![Searched::No; lines.len()];
+        Search { model, open, results, rung: 0, checker: None, finished: Vec::new() }
+    }
+
+    /// The share of the work that is done, from 0 to 1.
+    pub fn progress(&self) -> f64 {
+        self.rung as f64 / LADDER.len() as f64
+    }
+
+    /// Searches a few states. Returns whether more is to be done.
+    pub fn advance(&mut self) -> bool {
+        let Some(&bounds) = LADDER.get(self.rung).filter(|_| !self.open.is_empty()) else {
+            return false;
+        };
+        let checker = self.checker.get_or_insert_with(|| checker(&self.model, bounds));
+        let is_running = checker.advance(STATES);
+        self.open.retain(|&(line, goal, law)| {
+            let Some(witness) = checker.witness(law) else { return true };
+            self.results[line] = Searched::Broken(counterexample(&self.model, goal, witness));
+            false
+        });
+        let report = checker.report();
+        if !is_running
+            || report.generated * (TRANSITION + self.model.plan.ops.len() as u64) > WORK_MAX
+        {
+            let is_finished = matches!(report.outcome, Outcome::Complete | Outcome::Breached);
+
+            self.finished.extend(is_finished.then_some(bounds));
+            let result = if self.finished.len() == LADDER.len() {
+                Searched::Proved
+            } else {
+                Searched::Unfinished
+            };
+            self.open.iter().for_each(|(line, ..)| self.results[*line] = result.clone());
+            (self.rung, self.checker) = (self.rung + 1, None);
+            // The last search includes the others, so it cannot end where one of them has not.
+            self.rung +=
+                usize::from(self.rung == LADDER.len() - 1 && self.finished.len() < self.rung);
+        }
+        true
+    }
+
+    /// What was tried, in sentences. It is empty if no goal was searched.
+    pub fn scope(&self) -> String {
+        if self.results.iter().all(|it| *it == Searched::No) {
+            return String::new();
+        }
+        let kinds = self.model.fault_words();
+        let words = |&(requests, faults): &(u8, u8)| match faults {
+            1.. if !kinds.is_empty() => {
+                [counted(requests, "request"), counted(faults, "fault")].join(" and ")
+            }
+            _ => counted(requests, "request") + " without a fault",
+        };
+        let (all, finished) =
+            (words(&LADDER[LADDER.len() - 1]), Vec::from_iter(self.finished.iter().map(words)));
+        let tried = match finished.len() {
+            _ if self.open.is_empty() => format!("The search tried up to {all}, for one key."),
+            count if count == LADDER.len() => {
+                format!("The search tried every order of {all}, for one key.")
+            }
+            0 => format!("The design has too many orders for a search of {all}."),
+            _ => format!(
+                "The search tried every order of {}. With {all} there were too many.",
+                finished.join(", and of ")
+            ),
+        };
+        if kinds.is_empty() { tried } else { format!("{tried} Its faults: {}.", kinds.join(", ")) }
+    }
+}
+
+fn world(model: &Simulation) -> World<Simulation> {
+    World::new(model.clone(), 0, Nature::default())
+}
+
+fn checker(model: &Simulation, (requests, faults): (u8, u8)) -> Checker {
+    let world = world(model);
+    let mut limits = Checker::limits(&world, 0, 0);
+    (limits[usize::from(REQUESTS.0)], limits[usize::from(FAULTS.0)]) = (requests, faults);
+    Checker::new(&world, limits, Caps { go_on: true, ..Caps::default() })
+}
+
+fn counterexample(
+    model: &Simulation,
+    goal: Goal,
+    Witness { mut cues, why, .. }: Witness,
+) -> Counterexample {
+    let (mut played, mut fault) = (world(model), None);
+    for cue in &mut cues {
+        // The lab's menu has all faults, so a position on this one would mean another there.
+        if let Deed::Act(nth) = cue.deed {
+            let mut actions: Vec<Action> = Vec::new();
+            model.actions(played.state(), &mut actions);
+            let action = actions[nth as usize];
+            fault = fault.or(model.mishap_words(action));
+            cue.deed = Deed::Say(model.action_text(action).into());
+        }
+        played.apply(cue, None).expect("the search has taken this step");
+    }
+    let mut run = Run::new(world(model).fork(), Recipe { cues: cues.clone(), ..Recipe::default() });
+    let mut guilt = None;
+    for _ in 0..cues.len() + STEPS_TO_SETTLE {
+        if guilt.is_some() || !run.step() {
+            break;
+        }
+        let frame = World::<Simulation>::frame(run.machine(), run.machine().now());
+        guilt = frame.and_then(|frame| causes::explain(model, frame.state, goal));
+    }
+    let why = guilt.map_or_else(|| format!("Then {why}."), |guilt| guilt.why);
+    let run_words =
+        fault.map_or("a rare order of events".to_owned(), |it| format!("a run in which {it}"));
+    Counterexample {
+        cues,
+        steps: run.machine().step(),
+        why: format!("The search found {run_words}. {why}"),
+    }
+}
