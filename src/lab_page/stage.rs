@@ -72,9 +72,9 @@ impl LabPage {
         let (run, task) = (session.run(), self.show.guided.task.as_ref());
         let at = run.playhead().at;
         let (reach, marks) = (run.reach(), self.show.marks.clone());
-        // Each step of a script's counterexample is a cue, and many share an instant.
+        // Each step of a verdict's counterexample is a cue, and its instants mean little.
         let is_all_cued = |steps: u64| {
-            session.entry().document == Some("script") && steps == run.recipe().cues.len() as u64
+            session.entry().document.is_some() && steps == run.recipe().cues.len() as u64
         };
         let ruler = if let [_, .., last] = &run.recipe().cues[..]
             && (reach.at.max(last.at) == Time::ZERO || is_all_cued(reach.step.max(last.step)))

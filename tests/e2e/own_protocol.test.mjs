@@ -279,3 +279,12 @@ test("a counterexample scrolls to its handler, and the reference opens beside th
   await page.locator(".script-api").waitFor({ state: "detached" });
   await close();
 });
+
+test("a script that is only tested says so, and earns no tick", async () => {
+  const { page, complaints, close } = await open(browser, STILL);
+  await openLab(page, site, `exercise=atomic-commit&${script(shipped("atomic-commit/unproved"))}`, LAB);
+  await check(page, /^Tested, but not proved\./);
+  assert.equal(await page.getByRole("button", { name: /, solved$/ }).count(), 0);
+  assert.deepEqual(complaints, []);
+  await close();
+});

@@ -102,8 +102,8 @@ test("a race that no run meets is found by the verdict's search, and shown", asy
   await page.locator(".stage", { hasText: "given out twice" }).waitFor();
   await page.waitForURL(/traffic=manual/);
   await type(page, rare(SAFE_SHOP));
+  await page.waitForURL((url) => !url.hash.includes("traffic="));
   await judge(page, /Yes\./);
-  await page.locator(".stage", { hasText: "meets every goal" }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

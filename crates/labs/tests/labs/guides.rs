@@ -295,12 +295,12 @@ fn confirm_texts(entry: &Entry, task: &Task<'_>, key: &str) -> Result<(), String
         files.filter(|it| it.file_name().to_string_lossy().starts_with(name)).collect();
     ensure(files.len() >= 2, "a task on a text has two solutions")?;
     // A verdict takes seconds, and the lab's own tests have the other solutions.
-let paths = files.iter().map(fs::DirEntry::path);
-let path = paths.min_by_key(|it| (it.as_os_str().len(), it.clone())).expect("there are two");
-let text = fs::read_to_string(&path).map_err(|why| why.to_string())?;
-let scene = format!("{}&{}{}", task.from, task.may[0], document::pack(&text));
-let outcome = task.judge(entry, &entry.begin(&scene)?)?;
-ensure(outcome.is_solved(), &format!("{}: {outcome:?}", path.display()))
+    let paths = files.iter().map(fs::DirEntry::path);
+    let path = paths.min_by_key(|it| (it.as_os_str().len(), it.clone())).expect("there are two");
+    let text = fs::read_to_string(&path).map_err(|why| why.to_string())?;
+    let scene = format!("{}&{}{}", task.from, task.may[0], document::pack(&text));
+    let outcome = task.judge(entry, &entry.begin(&scene)?)?;
+    ensure(outcome.is_solved(), &format!("{}: {outcome:?}", path.display()))
 }
 
 /// A run with random moves among those that are allowed.

@@ -6,6 +6,7 @@ use crate::system::slab::LANES;
 use design::{Design, EVENTS_A_SECOND_MAX, Kind};
 use kernel::Span;
 use number_words::count;
+use std::cell::Cell;
 use std::rc::Rc;
 
 /// The clients of manual traffic, and of the requests that a waterfall shows.
@@ -25,6 +26,8 @@ pub struct Simulation {
     pub seed: u64,
     /// Whether the menu has only the kinds of fault that the design names.
     pub(crate) has_only_named_faults: bool,
+    /// The work that a search may still do. Without any left, steps change nothing.
+    pub(crate) fuel: Option<Rc<Cell<u64>>>,
 }
 
 impl Simulation {
@@ -60,6 +63,7 @@ impl Simulation {
             plan,
             seed: 0,
             has_only_named_faults: false,
+            fuel: None,
         })
     }
 

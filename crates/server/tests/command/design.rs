@@ -166,3 +166,17 @@ fn imported_traces_give_a_design_with_their_latency_and_without_their_ids() {
     assert!((29.0..32.0).contains(&number(&report["flows"]["get-orders"]["mean_ms"])), "{report}");
     refused(&["design", "import", "-"], &traces.as_bytes()[..300], "truncated at line 3");
 }
+
+#[test]
+fn a_miss_that_only_the_search_finds_has_the_link_of_its_run() {
+    let done =
+        design("judge", &SHOP.replace("rate = 1000", "rate = 2, arrivals = 'steady'"), &["--json"]);
+    let report = done.json();
+    assert_eq!(
+        (done.code, &report["duplicates"], &report["goals"][0]["search"]),
+        (Some(1), &json!(0), &json!("broken"))
+    );
+    assert_eq!(report["link"], report["goals"][0]["link"]);
+    let replayed = faultline(&["replay", report["link"].as_str().unwrap()], b"");
+    assert!(replayed.out.contains("was given out twice"), "{}", replayed.out);
+}

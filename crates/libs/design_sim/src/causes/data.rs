@@ -124,7 +124,7 @@ impl Case<'_> {
             (
                 Some(op),
                 format!(
-                    "The step {} asks only the cache {}. What that has forgotten is out of reach: add “else” and the store.",
+                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add “else” and the store.",
                     model.op_name(op),
                     self.part(op)
                 ),

@@ -12,7 +12,7 @@ impl Case<'_> {
     /// The reason why calls wait at the part of an op.
     pub(super) fn root_cause(&self, op: OpId) -> Reason {
         let plan = &self.model.plan;
-        let reached = plan.reached(op);
+        let reached = plan.awaited(op);
         let found =
             self.bottleneck(op).filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
         let busiest = |part: Option<PartId>| {

@@ -12,7 +12,15 @@ impl Simulation {
     pub(super) fn faults(&self, state: &State, out: &mut Vec<Action>) {
         let (plan, system) = (&*self.plan, &state.system);
         let alive = || self.mortals().filter(|id| !state.is_over() && !system.machine(*id).is_dead);
-        let can_die = |id: &MachineId| self.is_on_menu(*id) && self.can_die(plan.owner(*id));
+        // A service has no state, so in a verdict its death can wait for the next call.
+        let can_wait = |id: MachineId| {
+            self.has_only_named_faults
+                && plan.site(plan.owner(id)).kind == Kind::Service
+                && system.calls.iter().all(|(_, call)| call.machine != id)
+        };
+        let can_die = |id: &MachineId| {
+            self.is_on_menu(*id) && self.can_die(plan.owner(*id)) && !can_wait(*id)
+        };
         out.extend(alive().filter(can_die).map(Action::Kill));
         if !plan.is_manual {
             return;

@@ -20,9 +20,10 @@ pub const ANSWERED: &str = "A request is answered";
 pub const OVERLOADED: &str = "A part is overloaded";
 pub const ENDED: &str = "The run comes to its end";
 pub const PARTITIONED: &str = "A partition cuts a region off";
+pub const ONLINE: &str = "A user is online";
 pub const TOOK_OVER: &str = "A replica or a standby takes over";
 
-pub const fn all<M: Simulated>() -> [Law<M>; 11] {
+pub const fn all<M: Simulated>() -> [Law<M>; 12] {
     [
         Law::always(KEPT, |model: &M, state: &State, _| {
             harmless(model.simulation(), state, Goal::Lost, state.system.observer.harm.lost)
@@ -85,6 +86,9 @@ pub const fn all<M: Simulated>() -> [Law<M>; 11] {
                 false => Ok(()),
             }
         }),
+        Law::sometimes(ONLINE, |_, state: &State, _| {
+            seen(state.system.users.0.iter().any(|users| users.online().next().is_some()))
+        }),
     ]
 }
 
@@ -141,7 +145,7 @@ pub fn concerns(model: &Simulation, law: &str) -> bool {
                 || design.flows.iter().any(|it| it.p99.is_some());
             has_goals && !plan.is_manual
         }
-        DELIVERED => {
+        DELIVERED | ONLINE => {
             design.run.goals.late == Some(0) && design.flows.iter().any(|it| it.receives.is_some())
         }
         PARTITIONED => design.run.regions.len() > 1,

@@ -48,7 +48,7 @@ const LATENCIES: [&str; 4] = [
 
 impl Simulation {
     pub fn handle_event<M: Simulated>(&self, state: &mut State, event: Event, cx: &mut Cx<'_, M>) {
-        Engine::step(&self.plan, state, cx, |engine| engine.on_event(event));
+        self.step(state, cx, |engine| engine.on_event(event));
         if event == Event::Slice && !state.is_over() {
             cx.after(SLICE, Event::Slice);
         }
@@ -60,7 +60,7 @@ impl Simulation {
         action: Action,
         cx: &mut Cx<'_, M>,
     ) {
-        Engine::step(&self.plan, state, cx, |engine| match action {
+        self.step(state, cx, |engine| match action {
             Action::Send(flow) => engine.request_by_hand(flow),
             Action::Refuse(id, _) => engine.refuse(id),
             Action::SendFor(flow, region) => engine.request(flow, 0, Some(region.into())),
@@ -72,6 +72,25 @@ impl Simulation {
             Action::Partition(region) => engine.partition(region, None),
             Action::Heal(region) => engine.heal(region),
         });
+    }
+
+    fn step<M: Simulated>(
+        &self,
+        state: &mut State,
+        cx: &mut Cx<'_, M>,
+        work: impl FnOnce(&mut Engine<'_>),
+    ) {
+        if self.fuel.as_ref().is_some_and(|fuel| fuel.get() == 0) {
+            return;
+        }
+        Engine::step(&self.plan, state, cx, work);
+        if let Some(fuel) = &self.fuel {
+            // Time grows with the size of a state. The square bounds the memory of a search whose states are all new.
+            let calls = state.system.calls.iter().count() as u64;
+            fuel.set(fuel.get().saturating_sub(
+                8 + state.system.machines.len() as u64 / 2 + 2 * calls + calls * calls / 8,
+            ));
+        }
     }
 
     /// The figures that have a value only in a design with users, sizes or jobs.

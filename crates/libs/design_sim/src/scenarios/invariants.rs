@@ -128,7 +128,7 @@ fn every_request_ends_once_and_leaves_nothing_behind() {
     assert!(harms.iter().all(|count| *count > 0), "{harms:?}");
 }
 
-/// A random design in two regions, with bytes, users, a crawl, and faults of all kinds.
+/// A random design in two regions, with bytes, users, a crawl, all uses of a cache, and faults of all kinds.
 fn random_wide_design(seed: u64) -> String {
     let mut one = chooser(seed, 1);
     let places = ["region = 'us',", "region = 'eu',", "region = 'each',"];
@@ -138,10 +138,11 @@ fn random_wide_design(seed: u64) -> String {
         one(&places)
     );
     let data = "[data]\nfilm = { keys = 9, size = '1MB' }\ninbox = { keys = 30, fresh = '0.2s' }\n\
-        page = { keys = 3, size = '9kB', fresh = '0.1s', links = 0.5 }";
+        page = { keys = 3, size = '9kB', fresh = '0.1s', links = 0.5 }\nviews = { keys = 9 }\nindex = { shards = 3 }";
     let endpoints = format!(
         "[endpoints]\napi.join = ['connect inbox to edge', {}]\napi.check = ['read inbox from hot else db']\n\
-         api.tell = ['write inbox to db', 'push inbox via edge', 'write film to files{}{}', 'read film from hot else files direct']\n\
+         api.tell = ['write inbox to db', 'push inbox via edge', 'write film to files{}{}', 'read film from hot else files direct', 'send back.find via jobs']\n\
+         back.find = [['read index from hot else db each shard at-once 2 optional', 'add views to hot'], 'write seat to hot if-free']\n\
          back.fetch = ['limit 9/s per-key {}', 'read page from db', 'send back.fetch via jobs each link{}']",
         one(&["'poll api.check every 0.3s'", "'call api.check chance 50%'"]),
         one(&["", " direct"]),
@@ -151,7 +152,7 @@ fn random_wide_design(seed: u64) -> String {
     );
     let flows = format!(
         "[flows]\njoin = {{ to = 'api.join', {} rate = 20, receives = 'inbox', stays = '1s', timeout = '0.3s' }}\n\
-         tell = {{ to = 'api.tell', {} own = true, rate = 20, reads = 'film', writes = ['film', 'inbox'], timeout = '{}', p99 = '1ms' }}\n\
+         tell = {{ to = 'api.tell', {} own = true, rate = 20, reads = 'film', writes = ['film', 'inbox'], adds = 'views', needs = 'write inbox before cache', timeout = '{}', p99 = '1ms' }}\n\
          seed = {{ to = 'back.fetch', rate = 9, fetches = 'page' }}",
         one(&places[..2]),
         one(&places[..2]),

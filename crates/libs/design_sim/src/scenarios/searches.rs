@@ -124,9 +124,14 @@ fn a_verdict_searches_the_faults_that_its_design_names() {
 
 #[test]
 fn a_search_that_is_too_large_says_so() {
-    let steps = format!("[{}]", "'write item to db',".repeat(9));
-    let (search, scope) = verdict("db = { kind = 'store' }", &steps, "");
-    assert!(search == Some("unfinished") && scope.contains("every order of 1 request"), "{scope}");
+    for (step, count, words) in [
+        ("'write item to db',", 9, "every order of 1 request"),
+        ("'read item from db chance 50%',", 60, "too many orders"),
+    ] {
+        let steps = format!("[{}], 'write item to db'", step.repeat(count));
+        let (search, scope) = verdict("db = { kind = 'store' }", &steps, "");
+        assert!(search == Some("unfinished") && scope.contains(words), "{scope}");
+    }
 }
 
 #[test]

@@ -20,7 +20,7 @@ use search::Search;
 /// The seeds under which a design must meet its goals.
 pub const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
 /// The share of a judgement's progress that its runs stand for.
-const RUNS_SHARE: f64 = 0.8;
+const RUNS_SHARE: f64 = 0.6;
 /// The events after which [`Judge::advance`] returns, at the end of a slice.
 const EVENTS: u64 = 5_000;
 
@@ -36,8 +36,8 @@ pub struct Verdict {
     pub searched: Vec<Searched>,
     /// What the search has tried, in sentences. It is empty if there was none.
     pub scope: String,
-    /// The sentence for a system that is still down at the end of a run.
-    pub outage: Option<String>,
+    /// The sentence for a system that is still down at the end of a run, and that run's seed.
+    pub outage: Option<(String, u64)>,
     /// The seed that was worst for the first goal that a run has missed.
     pub missed_seed: Option<u64>,
     pub caveats: Vec<&'static str>,
@@ -68,7 +68,7 @@ pub struct Judge {
     worst: Vec<(Line, String, u64)>,
     total: Option<Tally>,
     harm: Harm,
-    outage: Option<String>,
+    outage: Option<(String, u64)>,
     search: Option<Search>,
 }
 
@@ -158,8 +158,9 @@ impl Judge {
             }
         }
         let outage = || {
-            causes::outage(model, state)
-                .map(|what| format!("The system is still down at the end of a run: {what}."))
+            causes::outage(model, state).map(|what| {
+                (format!("The system is still down at the end of a run: {what}."), SEEDS[self.run])
+            })
         };
         self.outage = self.outage.take().or_else(outage);
         let (harm, tally) = (state.system.observer.harm, &state.gauges.0.total);

@@ -31,7 +31,7 @@ pub struct Report {
     pub caveats: Vec<&'static str>,
     /// The number of seeds that a design must pass.
     pub seeds: usize,
-    /// The seed that shows the first goal that a run has missed, or else the first.
+    /// The seed that shows the first goal that a run has missed, or the outage, or else the first.
     pub seed: u64,
     /// What the search has tried, in sentences. It is empty if no goal was searched.
     pub scope: String,
@@ -151,9 +151,9 @@ pub fn report(
         stale: verdict.harm.stale,
         caveats: verdict.caveats.clone(),
         seeds: SEEDS.len(),
-        seed: verdict.missed_seed.unwrap_or(SEEDS[0]),
+        seed: verdict.missed_seed.or(verdict.outage.as_ref().map(|it| it.1)).unwrap_or(SEEDS[0]),
         scope: verdict.scope.clone(),
-        outage: verdict.outage.clone(),
+        outage: verdict.outage.clone().map(|it| it.0),
     }
 }
 

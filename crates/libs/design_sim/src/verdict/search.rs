@@ -6,19 +6,22 @@ use crate::model::laws;
 use crate::simulation::Simulation;
 use crate::system::events::{Action, FAULTS, REQUESTS};
 use kernel::check::{Caps, Checker, Outcome, Witness};
-use kernel::{Cue, Deed, Machine, Model, Nature, Recipe, Run, World};
+use kernel::{Cue, Deed, Machine, Model, Nature, Recipe, Run, Span, World};
 use number_words::counted;
+use std::cell::Cell;
+use std::rc::Rc;
 
 /// The requests and faults of each search. The small ones still end where a design is too large for the last.
 const LADDER: [(u8, u8); 3] = [(1, 1), (2, 0), (2, 1)];
-/// The work that one search may do. A transition counts once for each op of the plan, which stands for the size of
-/// a state, and [`TRANSITION`] times more.
-const WORK_MAX: u64 = 16_000_000;
-const TRANSITION: u64 = 40;
+/// The fuel of each. A usual step takes about 25.
+const FUEL: [u64; 3] = [1_000_000, 1_000_000, 6_000_000];
 /// The states that one call of [`Search::advance`] expands.
-const STATES: u32 = 16;
+const STATES: u32 = 4;
 /// The steps for which a counterexample goes on, until the observer has settled its requests.
 const STEPS_TO_SETTLE: usize = 1_000;
+
+/// The time between two of its steps.
+const PACE: Span = Span::millis(700);
 
 /// What the search says of a goal.
 #[derive(Clone, Debug, PartialEq)]
@@ -63,6 +66,7 @@ pub(super) struct Search {
     pub results: Vec<Searched>,
     rung: usize,
     checker: Option<Checker>,
+    fuel: Rc<Cell<u64>>,
     /// The requests and faults of the searches that have seen all states.
     finished: Vec<(u8, u8)>,
 }
@@ -78,12 +82,22 @@ impl Search {
         };
         let open = lines.iter().enumerate().filter_map(sought).collect();
         let results = vec![Searched::No; lines.len()];
-        Search { model, open, results, rung: 0, checker: None, finished: Vec::new() }
+        Search {
+            model,
+            open,
+            results,
+            rung: 0,
+            checker: None,
+            fuel: Rc::default(),
+            finished: Vec::new(),
+        }
     }
 
     /// The share of the work that is done, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        self.rung as f64 / LADDER.len() as f64
+        let begun: u64 = FUEL.iter().take(self.rung + usize::from(self.checker.is_some())).sum();
+        let left = if self.checker.is_some() { self.fuel.get() } else { 0 };
+        (begun - left) as f64 / FUEL.iter().sum::<u64>() as f64
     }
 
     /// Searches a few states. Returns whether more is to be done.
@@ -91,18 +105,22 @@ impl Search {
         let Some(&bounds) = LADDER.get(self.rung).filter(|_| !self.open.is_empty()) else {
             return false;
         };
-        let checker = self.checker.get_or_insert_with(|| checker(&self.model, bounds));
+        let checker = self.checker.get_or_insert_with(|| {
+            self.fuel.set(FUEL[self.rung]);
+            checker(&Simulation { fuel: Some(self.fuel.clone()), ..self.model.clone() }, bounds)
+        });
         let is_running = checker.advance(STATES);
+        // Tracing a breach back takes its steps again.
+        let left = self.fuel.replace(u64::MAX);
         self.open.retain(|&(line, goal, law)| {
             let Some(witness) = checker.witness(law) else { return true };
             self.results[line] = Searched::Broken(counterexample(&self.model, goal, witness));
             false
         });
-        let report = checker.report();
-        if !is_running
-            || report.generated * (TRANSITION + self.model.plan.ops.len() as u64) > WORK_MAX
-        {
-            let is_finished = matches!(report.outcome, Outcome::Complete | Outcome::Breached);
+        self.fuel.set(left);
+        if !is_running || left == 0 {
+            let is_finished = left > 0
+                && matches!(checker.report().outcome, Outcome::Complete | Outcome::Breached);
 
             self.finished.extend(is_finished.then_some(bounds));
             let result = if self.finished.len() == LADDER.len() {
@@ -164,18 +182,7 @@ fn counterexample(
     goal: Goal,
     Witness { mut cues, why, .. }: Witness,
 ) -> Counterexample {
-    let (mut played, mut fault) = (world(model), None);
-    for cue in &mut cues {
-        // The lab's menu has all faults, so a position on this one would mean another there.
-        if let Deed::Act(nth) = cue.deed {
-            let mut actions: Vec<Action> = Vec::new();
-            model.actions(played.state(), &mut actions);
-            let action = actions[nth as usize];
-            fault = fault.or(model.mishap_words(action));
-            cue.deed = Deed::Say(model.action_text(action).into());
-        }
-        played.apply(cue, None).expect("the search has taken this step");
-    }
+    let fault = pace(model, &mut cues);
     let mut run = Run::new(world(model).fork(), Recipe { cues: cues.clone(), ..Recipe::default() });
     let mut guilt = None;
     for _ in 0..cues.len() + STEPS_TO_SETTLE {
@@ -193,4 +200,30 @@ fn counterexample(
         steps: run.machine().step(),
         why: format!("The search found {run_words}. {why}"),
     }
+}
+
+/// Makes the cues of a search fit to be watched in the lab. Returns the words for their fault.
+fn pace(model: &Simulation, cues: &mut [Cue]) -> Option<String> {
+    let (mut searched, mut paced, mut fault) = (world(model), world(model), None);
+    for cue in cues {
+        let deed = match cue.deed {
+            // The lab's menu has all faults, so a position on this one would mean another there.
+            Deed::Act(nth) => {
+                let mut actions: Vec<Action> = Vec::new();
+                model.actions(searched.state(), &mut actions);
+                fault = fault.or(model.mishap_words(actions[nth as usize]));
+                Deed::Say(model.action_text(actions[nth as usize]).into())
+            }
+            Deed::Fire(nth) => {
+                let number = searched.offers().events[nth as usize].number;
+                let position = paced.offers().events.iter().position(|it| it.number == number);
+                Deed::Fire(position.expect("both book the same events") as u32)
+            }
+            ref deed => deed.clone(),
+        };
+        searched.apply(cue, None).expect("the search has taken this step");
+        (cue.deed, cue.at) = (deed, paced.now() + PACE);
+        paced.apply(cue, None).expect("instants decide nothing");
+    }
+    fault
 }

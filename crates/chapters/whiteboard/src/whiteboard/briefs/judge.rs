@@ -59,7 +59,7 @@ fn decision(model: &Simulation, verdict: Verdict) -> Decision {
     let goals =
         verdict.lines.into_iter().zip(verdict.why).zip(verdict.searched).map(goal).collect();
     let mut scope = vec![
-        verdict.outage.unwrap_or_default(),
+        verdict.outage.unwrap_or_default().0,
         format!("The design ran under {} seeds.", SEEDS.len()),
         verdict.scope,
     ];

@@ -56,7 +56,11 @@ impl Headline {
             return Headline { guilt, ..plain("The run stopped early", Tone::Lost) };
         }
         if let Some(guilt) = guilt {
-            return Headline { text: guilt.headline.clone(), tone: Tone::Lost, guilt: Some(guilt) };
+            // A share is of the whole run, and the diagram may look well again.
+            let is_share =
+                !state.is_over() && guilt.headline.starts_with(|it: char| it.is_ascii_digit());
+            let text = [if is_share { "So far " } else { "" }, &guilt.headline].concat();
+            return Headline { text, tone: Tone::Lost, guilt: Some(guilt) };
         }
         if model.plan.is_manual {
             let text = latest.map(|fact| sentence(model, &model.fact_words(fact).text));

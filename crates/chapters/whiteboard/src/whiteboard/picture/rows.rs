@@ -290,7 +290,10 @@ impl<'a> Writer<'a> {
             (_, Action::Connect(_), _) => self.step_name(bar.op),
             (_, Action::Change(change), _) if change.is_new => self.step_name(bar.op),
             (.., Some(data)) if model.plan.table(data).shards > 0 => {
-                format!("{verb} shard {}", bar.key + 1)
+                match model.plan.site(op.part).kind {
+                    Kind::Cache => [verb, " result"].concat(),
+                    _ => format!("{verb} shard {}", bar.key + 1),
+                }
             }
             (.., Some(data)) if model.plan.table(data).keys > 0 => {
                 let rest = match op.action {
@@ -347,6 +350,7 @@ impl<'a> Writer<'a> {
                 Some([self.client(trace.number), ", over ", self.client(first)].concat())
             }
             Some(Effect::Duplicated) => Some("written again".to_owned()),
+            _ if trace.premature.is_some_and(|it| it.op == bar.op) => Some("too early".to_owned()),
             Some(Effect::Applied) if has_failed(bar) => Some(["written, but ", failure].concat()),
             _ if bar.outcome == Outcome::Erased => Some("the write is lost".to_owned()),
             _ if has_failed(bar) || timing.is_cut_off => Some(failure.to_owned()),

@@ -1,7 +1,7 @@
 //! What the lab claims of itself. Each mean is also compared with its formula, on the page of numbers.
 
 use design_sim::model::laws::{
-    ANSWERED, DELIVERED, FRESH, GOALS, KEPT, ONCE, OWN, PARTITIONED, TOOK_OVER,
+    ANSWERED, DELIVERED, FRESH, GOALS, KEPT, ONCE, ONLINE, OWN, PARTITIONED, TOOK_OVER,
 };
 use lab_kit::check::{Mean, Trial};
 
@@ -18,6 +18,7 @@ pub const TRIALS: &[Trial] = &[
     Trial::Shows("catalogue", ANSWERED),
     Trial::Shows("likes", TOOK_OVER),
     Trial::Shows("example=partition&seed=1", PARTITIONED),
+    Trial::Shows("example=chat&seed=1", ONLINE),
     Trial::Breaks("overload", GOALS),
     Trial::Breaks("race", ONCE),
     Trial::Breaks("likes&example=likes-async", KEPT),

@@ -34,7 +34,10 @@ fn each_wrong_script_is_refuted_in_a_short_run() {
 #[test]
 fn each_right_script_passes_the_searches_of_a_proof_and_some_random_runs() {
     for &key in Key::ALL {
-        for (name, source) in files(key).iter().filter(|it| it.0.starts_with("right") || it.0.starts_with("solution-")) {
+        for (name, source) in files(key)
+            .iter()
+            .filter(|it| it.0.starts_with("right") || it.0.starts_with("solution-"))
+        {
             let mut runner = runner(key, source);
             for seed in 0..2 {
                 assert_eq!(finish(play(&mut runner, Style::Short, seed)).0, Ok(()), "{name}");

@@ -8,7 +8,7 @@ use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
 use design::Design;
 use design_sim::goals::Line;
-use design_sim::verdict::{Judge, SEEDS, Verdict};
+use design_sim::verdict::{Judge, Verdict};
 use gloo::timers::callback::Timeout;
 use lab_kit::document;
 use lab_kit::view::side::Request;
@@ -97,6 +97,15 @@ impl Component for Column {
         }
         if props.text != old.text {
             (self.refusal, self.before) = (None, Some(old.text.clone()));
+            // The single requests were those of the verdict on the old text.
+            if props.is_manual
+                && self
+                    .judged
+                    .as_ref()
+                    .is_some_and(|it| it.0 == old.text && it.1.counterexample().is_some())
+            {
+                props.act.emit("traffic=flows".to_owned());
+            }
             // A typed text comes after a pause, and so may come after the press on the button.
             if self.judging.take().is_some() {
                 self.begin(ctx);
@@ -186,8 +195,7 @@ impl Column {
             .missed_seed
             .map(Request::ShowEnd)
             .or_else(|| self.links.iter().flatten().next().cloned().map(Request::Show))
-            // The picture may still have the single requests of an earlier verdict.
-            .or(props.is_manual.then_some(Request::ShowEnd(SEEDS[0])));
+            .or(verdict.outage.as_ref().map(|it| Request::ShowEnd(it.1)));
         let solved =
             self.own_brief().filter(|_| verdict.is_met()).map(|it| Request::Solved(it.key));
         shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));

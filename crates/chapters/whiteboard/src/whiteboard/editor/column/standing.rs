@@ -43,7 +43,7 @@ pub fn standing(shown: &Standing<'_>) -> Tag {
         None => shown.props.lines.iter().map(|line| row(line, so_far(line, shown.props))).collect(),
     };
     let outage = match verdict {
-        Some(verdict) => verdict.outage.clone(),
+        Some(verdict) => verdict.outage.clone().map(|it| it.0),
         None => shown
             .props
             .outage
@@ -154,7 +154,9 @@ fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
         !cause.is_empty() && verdict.why[..*nth].iter().all(|it| gist(it).ne(gist(cause)))
     };
     let causes = verdict.why.iter().enumerate().filter(is_new).map(|(nth, cause)| {
-        let link = shown.links[nth].clone().filter(|_| is_fresh);
+        // The picture has the run of an only miss already.
+        let has_others = verdict.lines.iter().filter(|line| !line.is_met).count() > 1;
+        let link = shown.links[nth].clone().filter(|_| is_fresh && has_others);
         paragraph(cause).maybe(link.map(|link| {
             let play = shown.props.request.reform(move |_| Request::Show(link.clone()));
             tag!(button, class: "plain board-replay").text("Show that run").clicked(play)
