@@ -9,8 +9,6 @@ use crate::system::timing::Waited;
 use kernel::Span;
 use number_words::{percentage, share};
 
-/// The utilisation of cores, threads or a lock below which a part keeps up.
-const KEEPS_UP: f64 = 0.95;
 /// A run begins with idle machines, so its utilisation is measured as if this time were missing.
 const WARM_UP: Span = Span::millis(200);
 /// The share of a part's calls from which retries count as a cause.
@@ -166,13 +164,17 @@ impl Overload<'_> {
                 let calls = calm.of_ops(|op| {
                     plan.op(op).part == part && matches!(plan.op(op).action, Action::Run { .. })
                 });
-                let held = calls.held as f64 * calls.sent as f64 / calls.ended.max(1) as f64;
+                let held = calls.held.saturating_sub(calls.ended * plan.hop) as f64
+                    * calls.sent as f64
+                    / calls.ended.max(1) as f64;
                 held / length / (site.machines.len() * site.threads.machines) as f64
             }
             _ => site.machines.clone().map(|id| calm.machine_busy(plan, id)).fold(0.0, f64::max),
         };
+        // The fewer calls were seen, the more room is needed to be sure.
+        let doubt = 1.0 / (calm.of_ops(|op| plan.op(op).part == part).ended.max(100) as f64).sqrt();
         match calm.length.checked_sub(nanos(WARM_UP)) {
-            Some(warm) => used * length < KEEPS_UP * warm as f64,
+            Some(warm) => used * length < (1.0 - doubt) * warm as f64,
             None => self.trigger().is_some(),
         }
     }

@@ -153,6 +153,20 @@ fn a_retry_storm_has_its_cause_however_long_the_run_is() {
 }
 
 #[test]
+fn a_part_that_was_nearly_full_has_still_kept_up() {
+    let parts = "api = { kind = 'service', threads = 1 }";
+    let run = "seconds = 30\nfaults = ['slow api 10x at 20s for 2s']";
+    let text = file(
+        parts,
+        "",
+        "api.go = ['work 3333us exactly']",
+        "rate = 280, timeout = '1s', retries = 1",
+        run,
+    );
+    assert!(play(&text).why(Goal::Answered).contains("retries multiplied"));
+}
+
+#[test]
 fn a_system_that_is_still_down_says_so_beside_its_ticks() {
     let down = crate::judge(&storm(30)).unwrap();
     assert!(down.is_met && down.outage.unwrap().contains("most of “go” has had no answer"));
