@@ -18,7 +18,7 @@ pub const TRIALS: &[Trial] = &[
     Trial::Shows("catalogue", ANSWERED),
     Trial::Shows("likes", TOOK_OVER),
     Trial::Shows("example=partition&seed=1", PARTITIONED),
-    Trial::Shows("example=chat&seed=1", ONLINE),
+    Trial::Shows("example=connections&seed=1", ONLINE),
     Trial::Breaks("overload", GOALS),
     Trial::Breaks("race", ONCE),
     Trial::Breaks("likes&example=likes-async", KEPT),
