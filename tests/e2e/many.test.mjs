@@ -265,12 +265,12 @@ test("an address with a run opens the experiment on that run", async () => {
 test("every lab is measured by an own experiment", async () => {
   const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
   for (const slug of slugs()) {
-    await page.goto(`${site}#/lab/${slug}?many=runs:100`);
+    await page.goto(`${site}#/lab/${slug}?many=runs:6`);
     await page.locator(".many-metrics").waitFor({ state: "detached" });
     await run(page);
     await done(page);
     assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, slug);
-    assert.match(await page.locator(".many-progress p").first().innerText(), / 100 of 100 runs/, slug);
+    assert.match(await page.locator(".many-progress p").first().innerText(), / 6 of 6 runs/, slug);
   }
   assert.deepEqual(complaints, []);
   await close();

@@ -100,7 +100,7 @@ pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     // Optimised code gains little from the caches for later edits, and filling them takes a quarter more time.
     cargo.env("CARGO_INCREMENTAL", "0");
     if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
-        cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/unit-tests-rustc"));
+        cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/models-rustc"));
     }
     cargo
 }
