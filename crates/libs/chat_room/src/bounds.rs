@@ -52,8 +52,7 @@ impl Bounds {
         if text.trim().is_empty() {
             return Err(OutOfBounds::Empty(what));
         }
-        // A character takes a byte at least, so a huge text is not counted through.
-        let length = if text.len() > 4 * most { text.len() } else { text.chars().count() };
+        let length = text.chars().count();
         if length > most {
             return Err(OutOfBounds::TooLong { what, most, length });
         }
@@ -209,6 +208,7 @@ mod tests {
         let why = |text: &str| Name::try_from(text).unwrap_err().to_string();
         assert_eq!(why(" \u{3000}"), "a name cannot be empty");
         assert_eq!(why(&"é".repeat(41)), "a name has at most 40 characters; this one has 41");
+        assert!(why(&"😀".repeat(41)).ends_with("this one has 41"));
         assert!(why("a\u{202e}b").ends_with("this one has U+202E"));
         assert!(why("a\nb").contains("visible characters"));
         assert!(RoomName::try_from("../etc").unwrap_err().to_string().contains("letters"));
