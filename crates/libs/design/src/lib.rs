@@ -19,5 +19,5 @@ mod validate;
 pub mod values;
 mod write;
 
-pub use mistake::Mistake;
+pub use mistake::{Mistake, choose};
 pub use schema::*;

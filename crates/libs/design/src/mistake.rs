@@ -114,7 +114,7 @@ pub(super) fn unknown(what: &str, word: &str, known: &[&str]) -> String {
 }
 
 /// The position of a word among words of the format. Letter case does not count, and `_` is `-`.
-pub(super) fn choose(what: &str, word: &str, known: &[&str]) -> Result<usize, String> {
+pub fn choose(what: &str, word: &str, known: &[&str]) -> Result<usize, String> {
     let plain = word.trim().to_ascii_lowercase().replace('_', "-");
     known.iter().position(|it| *it == plain).ok_or_else(|| unknown(what, word, known))
 }

@@ -41,6 +41,8 @@ pub enum Group {
     Effect,
     /// A try that is slow or fails.
     Failure,
+    /// The time of the called part.
+    Work,
     /// Whether the step is taken.
     Chance,
 }
@@ -96,6 +98,10 @@ options! {
     Primary = "primary", is_primary: bool, Effect, Argument::Nothing;
     /// `delay 5s`: the job of a `send` is delivered so much later.
     Delay = "delay", delay: Option<Span>, Effect, Argument::Time;
+    /// `takes 8ms`: the mean time of the part for this step, in place of its `work`. After `else`, that of the home.
+    Takes = "takes", takes: Option<Span>, Work, Argument::Time;
+    /// `spread 1ms`: that time is normal with this standard deviation, and not exponential.
+    Spread = "spread", spread: Option<Span>, Work, Argument::Time;
     /// `timeout 200ms`, for each try. This and the next three are for all steps but `work` and `limit`.
     Timeout = "timeout", timeout: Option<Span>, Failure, Argument::Wait;
     /// `retries 2`: after an error or a time-out.

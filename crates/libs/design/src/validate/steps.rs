@@ -217,6 +217,11 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
         ),
         (options.split.is_some() && !(is_add && is_store), "“split” is for an “add” to a store."),
         (options.is_primary && !(is_read && is_store), "“primary” is for a “read” from a store."),
+        (
+            options.takes.is_some() && !kind.is_some_and(|it| HOLDERS.contains(&it)),
+            "“takes” is for a step at a store, a cache, blobs or an outside provider.",
+        ),
+        (options.spread.is_some() && options.takes.is_none(), "“spread” needs “takes”."),
         (options.delay.is_some() && !is_send, "“delay” is for “send”."),
     ])
 }

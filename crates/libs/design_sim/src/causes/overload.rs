@@ -158,7 +158,8 @@ impl Overload<'_> {
                 let share = root.map_or(1.0, |(it, split)| {
                     f64::from(it.popularity.chance(key) / split) / f64::from(u32::MAX)
                 });
-                calm.ops[usize::from(op)].sent as f64 * share * site.work as f64 / length
+                calm.ops[usize::from(op)].sent as f64 * share * plan.op(op).work(site.work).0 as f64
+                    / length
             }
             Cause::Threads => {
                 let calls = calm.of_ops(|op| {

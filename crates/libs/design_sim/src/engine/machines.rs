@@ -74,9 +74,10 @@ impl Engine<'_> {
             }
             self.system.calls[id].phase = Phase::Muted;
         }
-        let action = self.plan.op(self.system.calls[id].op).action;
-        let is_put = site.kind == Kind::Blobs && matches!(action, Action::Change(_));
-        let time = self.time(if is_put { site.put } else { site.work });
+        let op = self.plan.op(self.system.calls[id].op);
+        let is_put = site.kind == Kind::Blobs && matches!(op.action, Action::Change(_));
+        let (mean, spread) = op.work(if is_put { site.put } else { site.work });
+        let time = self.varied(mean, spread);
         self.end_work_after(id, time);
     }
 
@@ -184,21 +185,28 @@ impl Engine<'_> {
         let site = self.plan.site(op.part);
         let (mean, spread) = match op.action {
             Action::Work { mean, spread } => (mean * call.batch.requests().len() as u64, spread),
-            _ => (site.work.saturating_mul(self.weight(call).into()), Spread::Exponential),
-        };
-        let mean = mean.min(WORK_MAX);
-        let mut time = match (spread, self.calendar()) {
-            (Spread::Normal(deviation), Some(calendar)) => {
-                calendar.luck.normal(mean, nanos(deviation))
+            _ => {
+                let (mean, spread) = op.work(site.work);
+                (mean.saturating_mul(self.weight(call).into()), spread)
             }
-            (Spread::None, _) => mean,
-            _ => self.time(mean),
         };
+        let mut time = self.varied(mean.min(WORK_MAX), spread);
         if self.chance(site.stalls) {
             time += site.stall;
             self.system.calls[id].timing.0.has_stalled = true;
         }
         self.end_work_after(id, time);
+    }
+
+    #[inline]
+    fn varied(&mut self, mean: u64, spread: Spread) -> u64 {
+        match (spread, self.calendar()) {
+            (Spread::Normal(deviation), Some(calendar)) => {
+                calendar.luck.normal(mean, nanos(deviation))
+            }
+            (Spread::None, _) => mean,
+            _ => self.time(mean),
+        }
     }
 
     /// The number of records that a call touches. Each user stands for many followers of a celebrity.

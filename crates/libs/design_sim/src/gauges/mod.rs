@@ -72,8 +72,9 @@ pub struct Evidence {
     pub throttled: Option<Rc<Trace>>,
     /// The request whose job took longest.
     pub lagging: Option<Rc<Trace>>,
-    /// With manual traffic, all requests that are settled.
+    /// All requests that are settled, if `keeps_all` is set. Manual traffic sets it.
     pub settled: Vec<Rc<Trace>>,
+    pub keeps_all: bool,
     claims: VecDeque<Rc<Trace>>,
 }
 
@@ -112,6 +113,7 @@ impl Gauges {
                 slow: vec![Vec::new(); flows],
                 failed: vec![Default::default(); flows],
                 failures: vec![Default::default(); flows],
+                keeps_all: plan.is_manual,
                 ..Evidence::default()
             },
             ..Gauges::default()
@@ -260,7 +262,7 @@ impl Gauges {
             }
             None => {}
         }
-        if plan.is_manual {
+        if evidence.keeps_all {
             evidence.settled.push(keep());
         }
         if self.spare.len() < CLAIMS {

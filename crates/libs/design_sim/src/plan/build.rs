@@ -307,7 +307,14 @@ impl Builder<'_> {
                 let next = self.add_op(read, caller, self.part(home), options, Some(fill));
                 // The read after the miss is the cache's second try. One result stands for all shards of an index.
                 let each = options.each.filter(|each| *each != Each::Shard);
-                let options = Options { retries: 0, hedge: None, each, ..*options };
+                let options = Options {
+                    retries: 0,
+                    hedge: None,
+                    takes: None,
+                    spread: None,
+                    each,
+                    ..*options
+                };
                 return self.add_op(read, caller, part, &options, Some(next));
             }
             Verb::Write { .. } | Verb::Add { .. } => {
@@ -325,8 +332,9 @@ impl Builder<'_> {
                 if site.kind == Kind::Cache {
                     site.cached.insert(data);
                 }
+                let timed = Options { takes: options.takes, spread: options.spread, ..plain };
                 let apply = (site.copies > 1)
-                    .then(|| self.add_op(Action::Apply, Caller::Part(part), part, &plain, None));
+                    .then(|| self.add_op(Action::Apply, Caller::Part(part), part, &timed, None));
                 (Action::Change(change), apply)
             }
             Verb::Drop { .. } => (Action::Drop(data), None),

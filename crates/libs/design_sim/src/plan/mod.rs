@@ -199,6 +199,17 @@ pub struct Op {
     pub then: Option<OpId>,
 }
 
+impl Op {
+    /// The mean time of the called part, whose own is `usual`, and how it varies.
+    #[inline]
+    pub fn work(&self, usual: u64) -> (u64, Spread) {
+        (
+            self.options.takes.map_or(usual, nanos),
+            self.options.spread.map_or(Spread::Exponential, Spread::Normal),
+        )
+    }
+}
+
 /// The maker of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Caller {

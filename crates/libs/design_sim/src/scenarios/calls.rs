@@ -1,9 +1,10 @@
 //! Calls: threads, joins, time-outs, retries, hedges and limits.
 
-use super::{assert_near, edited, file, play};
+use super::{assert_near, design, edited, file, play};
 use crate::goals::Goal;
 use crate::system::call::Outcome;
 use crate::system::events::End;
+use crate::verdict::task::foul;
 
 const TWO: &str = "api = { kind = \"service\" }\nback = { kind = \"service\", cores = 16 }";
 const STEADY: &str = "rate = 10, arrivals = \"steady\"";
@@ -91,4 +92,35 @@ fn too_many_open_calls_stop_the_run() {
     let text = two_services("", "rate = 100_000, timeout = \"3600s\"", "network = \"60s\"");
     let calendar = play(&text).state.calendar.unwrap();
     assert!(calendar.end == Some(End::Overrun) && calendar.now < 3_000_000_000);
+}
+
+#[test]
+fn a_step_with_a_time_of_its_own_takes_it_at_the_home_and_a_task_fixes_it() {
+    let text = |kind: &str, step: &str| {
+        let parts = format!(
+            "api = {{ kind = \"service\" }}\nhot = {{ kind = \"cache\", entries = 1, work = \"1us\" }}\ndb = {{ kind = \"{kind}\" }}"
+        );
+        file(
+            &parts,
+            "x = { keys = 9999 }",
+            &format!("api.go = [\"{step}\"]"),
+            STEADY,
+            "seconds = 1\nnetwork = \"0s\"",
+        )
+    };
+    for kind in ["store", "outside"] {
+        for step in ["write x to db", "read x from hot else db"] {
+            assert_near(
+                play(&text(kind, &format!("{step} takes 30ms spread 0s"))).mean_ms(),
+                30.0,
+                0.01,
+            );
+        }
+    }
+    let [usual, slow, cached] = ["db", "db takes 30ms", "hot else db takes 30ms"]
+        .map(|it| design(&text("store", &format!("read x from {it}"))));
+    assert_eq!(foul(&cached, &slow), None);
+    for (solution, task) in [(&usual, &slow), (&slow, &usual)] {
+        assert!(foul(solution, task).unwrap().contains("how long"));
+    }
 }

@@ -64,6 +64,7 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| home_foul(solution, task))
         .or_else(|| work_foul(solution, task))
         .or_else(|| chance_foul(solution, task))
+        .or_else(|| takes_foul(solution, task))
         .or_else(|| duty_foul(solution, task))
         .or_else(|| task.run.faults.iter().find_map(|fault| fault_foul(solution, task, fault)))
 }
@@ -144,6 +145,23 @@ fn chance_foul(solution: &Design, task: &Design) -> Option<String> {
         "The task fixes how often a step is needed: leave “chance” out of “{}”.",
         step.verb
     ))
+}
+
+/// A read or write of a data set takes one of the times that the task gives it, and none of those times is dropped.
+fn takes_foul(solution: &Design, task: &Design) -> Option<String> {
+    fn access<'a>(design: &Design, step: &'a Step) -> (Option<&'a str>, bool, Option<Kind>) {
+        let part = step.verb.parts().last().and_then(|name| design.part(name));
+        (step.verb.data(), matches!(step.verb, Verb::Read { .. }), part.map(|it| it.kind))
+    }
+    let time = |step: &Step| (step.options.takes, step.options.spread);
+    let differs = |own: &Design, step: &Step, other: &Design| {
+        let alike = || other.steps().filter(|it| access(other, it) == access(own, step));
+        (step.options.takes.is_some() || alike().next().is_some())
+            && alike().all(|it| time(it) != time(step))
+    };
+    let step = solution.steps().find(|it| differs(solution, it, task));
+    let step = step.or_else(|| task.steps().find(|it| differs(task, it, solution)))?;
+    Some(format!("The task fixes how long “{}” takes.", step.verb))
 }
 
 /// Where a flow names no work or no data, the observer cannot miss them. There the task's own steps say what is due.

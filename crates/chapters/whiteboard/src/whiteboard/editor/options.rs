@@ -79,6 +79,18 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
         note: |_| "optional".into(),
     },
     Row {
+        option: StepOption::Takes,
+        words: ("Own time", "The part works so long on this step."),
+        number: Some((10 * MILLI, TIME)),
+        note: |time| format!("takes {}", TIME.write(time)),
+    },
+    Row {
+        option: StepOption::Spread,
+        words: ("Spread", "Otherwise that time varies widely."),
+        number: Some((MILLI, TIME)),
+        note: |time| format!("± {}", TIME.write(time)),
+    },
+    Row {
         option: StepOption::AtOnce,
         words: ("At once", "Otherwise 100 run in parallel."),
         number: Some((10, REPETITIONS)),

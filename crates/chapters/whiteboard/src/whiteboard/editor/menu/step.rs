@@ -40,6 +40,7 @@ pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
     }
     form.is_minor = true;
     repeats(&mut form, spot, step.options);
+    group(&mut form, spot, Group::Work);
     data(&mut form, spot);
     endpoint(&mut form, spot);
     form.fields
@@ -163,6 +164,10 @@ fn group(form: &mut Form, spot: Spot, group: Group) {
         let set = move |edit: &mut Edit, value: Option<u64>| match option {
             // The steps of the client stand last, so this one moves.
             StepOption::Direct => edit.set_direct(spot, value.is_some()),
+            StepOption::Takes if value.is_none() => {
+                let options = &mut edit.step(spot).options;
+                (options.takes, options.spread) = (None, None);
+            }
             _ => edit.step(spot).options.set(option, value),
         };
         match number {
