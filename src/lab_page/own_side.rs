@@ -6,9 +6,11 @@ use crate::session::{Msg, Session};
 use crate::share::Wanted;
 use crate::shell::route::TASK;
 use crate::shell::styles;
+use crate::worker;
 use kernel::link::{self, document::Document};
 use lab_kit::view::lazy::coming;
 use lab_kit::view::side::{Request, Surroundings};
+use lab_kit::web::real::Hire;
 use widgets::tag;
 use yew::prelude::*;
 
@@ -43,6 +45,8 @@ impl LabPage {
             None => coming(chunk, true, &self.on_here),
         };
         self.show.last_side.borrow_mut().clone_from(&drawn);
+        let hire = Hire { slug: lab.card.slug, start: worker::hire };
+        let drawn = html! { <ContextProvider<Hire> context={hire}>{drawn}</ContextProvider<Hire>> };
         Some(tag!(div, class: "own-side").child(drawn).into())
     }
 

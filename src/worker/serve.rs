@@ -7,7 +7,7 @@ use js_sys::Uint8Array;
 use kernel::check::Memory;
 use lab_kit::check::findings::{Count, Order};
 use lab_kit::check::scope::ticks;
-use lab_kit::web::real::Real;
+use lab_kit::web::real::Work;
 use lab_kit::{Chunk, Entry, Listing, Missing, chunk};
 use labs::comparisons::Task;
 use labs::search::Job;
@@ -57,8 +57,8 @@ fn listen() {
     let Some(scope) = scope() else { return };
     match labs::listed(&scope.name()) {
         Some(lab) => spawn_local(async move {
-            match bring_real(lab).await {
-                Ok(real) => real.into_iter().for_each(|real| work_for(&scope, real)),
+            match bring_work(lab).await {
+                Ok(work) => work.into_iter().for_each(|work| work_for(&scope, work)),
                 Err(why) => throw(why),
             }
         }),
@@ -72,12 +72,15 @@ async fn bring(lab: &'static Listing) -> Result<&'static Entry, String> {
     lab.load(|_| ()).await.map_err(|why| missing(lab, why))
 }
 
-/// What a lab does for real, where it does.
-async fn bring_real(lab: &'static Listing) -> Result<Option<Real>, String> {
-    match (bring(lab).await?.real)() {
-        Some(real) => real.load(|_| ()).await.map(Some).map_err(|why| missing(lab, why)),
-        None => Ok(None),
-    }
+/// What a lab's workers do: for its tab *For real*, or else for its own column.
+async fn bring_work(lab: &'static Listing) -> Result<Option<Work>, String> {
+    let entry = bring(lab).await?;
+    let work = match ((entry.real)(), (entry.side_work)()) {
+        (Some(real), _) => real.load(|_| ()).await.map(|real| real.work),
+        (None, Some(work)) => work.load(|_| ()).await,
+        (None, None) => return Ok(None),
+    };
+    work.map(Some).map_err(|why| missing(lab, why))
 }
 
 /// How to search, with what is compiled for the lab of this slug.
@@ -93,7 +96,7 @@ fn missing(lab: &Listing, why: Missing) -> String {
 }
 
 /// Does the work of a lab: what it hears and says is the lab's matter.
-fn work_for(scope: &DedicatedWorkerGlobalScope, Real { work, .. }: Real) {
+fn work_for(scope: &DedicatedWorkerGlobalScope, work: Work) {
     // Thrown, a panic reaches the page as an error of this worker, with its own words.
     std::panic::set_hook(Box::new(|info| wasm_bindgen::throw_str(&info.to_string())));
     hear(scope, move |order| work(order, say));

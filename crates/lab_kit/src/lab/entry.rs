@@ -145,6 +145,10 @@ pub struct Entry {
     #[cfg(feature = "view")]
     #[doc(hidden)]
     pub side: fn() -> Option<&'static Chunk<crate::view::side::Side>>,
+    /// What a worker does for that column.
+    #[cfg(feature = "view")]
+    #[doc(hidden)]
+    pub side_work: fn() -> Option<&'static Chunk<crate::web::real::Work>>,
     /// What is told below the stage of a model that has nodes or an outline.
     #[cfg(feature = "view")]
     pub space_time: Option<crate::view::space_time::SpaceTime>,
@@ -262,6 +266,8 @@ impl Entry {
             real: L::real,
             #[cfg(feature = "view")]
             side: L::side,
+            #[cfg(feature = "view")]
+            side_work: L::side_work,
             #[cfg(feature = "view")]
             space_time: L::SPACE_TIME,
             #[cfg(feature = "view")]

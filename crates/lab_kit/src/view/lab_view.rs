@@ -8,7 +8,7 @@ use crate::view::side::Side;
 use crate::view::space_time::{SPACE_TIME, SpaceTime};
 use crate::view::stage::layout::Places;
 use crate::view::stage::{Shown, draw};
-use crate::web::real::Real;
+use crate::web::real::{Real, Work};
 use kernel::{Frame, Machine, World};
 use widgets::diagram::Colour;
 use widgets::legend::Sign;
@@ -80,6 +80,12 @@ pub trait View: Lab {
     /// The lab's own column beside the picture, where its system is a text: a chunk of its own, which no story needs.
     #[doc(hidden)]
     fn side() -> Option<&'static Chunk<Side>> {
+        None
+    }
+
+    /// What a worker does for that column. The column finds a [`Hire`](crate::web::real::Hire) in its context.
+    #[doc(hidden)]
+    fn side_work() -> Option<&'static Chunk<Work>> {
         None
     }
 

@@ -23,6 +23,10 @@ pub struct Real {
     pub work: fn(JsValue, Post),
 }
 
+/// What a hired worker does with one order.
+#[doc(hidden)]
+pub type Work = fn(JsValue, Post);
+
 /// How a worker says something to the panel that hired it.
 pub type Post = fn(&JsValue);
 
