@@ -2,29 +2,59 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { gunzipSync } from "node:zlib";
 
+import { violations } from "./support/axe.mjs";
 import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
-const TRACES = readFileSync(new URL("../../crates/server/tests/designs/traces.json", import.meta.url), "utf8");
+const SHOP = readFileSync(new URL("../traced/shop.jsonl.gz", import.meta.url));
 
-test("dropped traces become the design, and a truncated file leaves it alone", async (t) => {
+// Drops a file that has a text so many times.
+const drop = (page, text, times) =>
+  page.locator(".stage").evaluate(
+    (stage, [text, times]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File(Array(times).fill(new Blob([text])), "dropped.json"));
+      stage.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [text, times],
+  );
+
+test("traces are reported and corrected before they become the design, and a cancel or refusal leaves it alone", async (t) => {
   const browser = await launch();
   t.after(() => browser.close());
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+  const [dialog, title] = [page.locator("dialog.import"), page.locator(".board-side > h2", { hasText: "A design from" })];
+  const press = (name) => dialog.getByRole("button", { name }).first().click();
   await openLab(page, process.env.FAULTLINE_URL, "tab=play", "whiteboard");
-  await page.locator(".board-folds").waitFor();
-  await page.locator(".stage").evaluate((stage, text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "traces.json"));
-    stage.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-  }, TRACES);
+  await page.locator(".board-folds").getByRole("button", { name: "New" }).click();
+  await page.getByLabel("Make a design from traces").setInputFiles({ name: "shop.gz", mimeType: "", buffer: SHOP });
+  await dialog.getByText(/hit ratio of 75/).waitFor();
+  assert.equal(await title.count(), 0);
+  await dialog.getByLabel("postgres", { exact: true }).selectOption("is an outside provider");
+  await press("Undo: postgres is an outside provider");
+  await dialog.getByLabel("mailer", { exact: true }).selectOption("is the same as shop");
+  await press("Leave this flow out");
+  await dialog.getByText("is left out").waitFor();
+  assert.equal(await dialog.locator(".import-flow").count(), 3);
+  assert.deepEqual(await violations(page), []);
+  await press("Open the design");
+  await title.waitFor();
   await page.locator(".stage svg", { hasText: "postgres" }).first().waitFor();
-  assert.match(await page.locator(".board-report").innerText(), /get-orders takes a mean of 30\.00/);
+  assert.doesNotMatch(await page.locator(".board-side").textContent(), /mailer/);
 
-  const cut = { name: "cut.json", mimeType: "", buffer: Buffer.from(TRACES.slice(0, 300)) };
-  await page.getByLabel("Make a design from traces").setInputFiles(cut);
-  await page.getByRole("alert").filter({ hasText: "cut.json: the JSON is truncated" }).waitFor();
-  await page.getByRole("heading", { name: "A design from 1 trace" }).waitFor();
-  await close();
+  const before = await title.textContent();
+  const hired = page.waitForEvent("worker");
+  await drop(page, gunzipSync(SHOP).toString(), 200);
+  const ended = (await hired).waitForEvent("close");
+  await dialog.locator('progress:not([value="0"])').waitFor();
+  await press("Cancel");
+  await ended;
+  for (const [text, times, why] of [['{"data":[', 1, "the JSON is truncated"], [" ".repeat(2 ** 20), 129, "the page reads up to 128 MiB"]]) {
+    await drop(page, text, times);
+    await dialog.getByRole("alert").filter({ hasText: why }).waitFor();
+    await press("Close");
+  }
+  assert.deepEqual([await title.textContent(), complaints], [before, []]);
 });

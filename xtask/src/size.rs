@@ -38,6 +38,8 @@ struct Budget {
     playable_of: BTreeMap<String, usize>,
     /// What a lab's panel for real, its charts, its tools or its search add, when they are wanted.
     panel: usize,
+    /// The panels that have a limit of their own, by their chunks.
+    panel_of: BTreeMap<String, usize>,
     /// The same of a part of the page.
     part: usize,
 }
@@ -152,15 +154,23 @@ fn judge(project: &Project, with_brotli: bool) -> Result<()> {
         weights.print(slice::from_ref(name), name);
     }
     within("a first visit", weights.print(&first, "total"), budget.first_visit)?;
-    let (apart, usual): (Needs, Needs) =
-        playable.into_iter().partition(|(lab, _)| budget.playable_of.contains_key(lab));
-    let heaviest = weights.print_each(&usual, "a lab's page loads until it is playable");
-    within("the heaviest lab", heaviest, budget.playable)?;
-    for (lab, files) in &apart {
-        within(lab, weights.print(files, lab), budget.playable_of[lab])?;
-    }
+    let each_within = |needs: Needs, title, what, limit, limits: &BTreeMap<String, usize>| {
+        let (apart, usual): (Needs, Needs) =
+            needs.into_iter().partition(|(name, _)| limits.contains_key(name));
+        within(what, weights.print_each(&usual, title), limit)?;
+        apart
+            .iter()
+            .try_for_each(|(name, files)| within(name, weights.print(files, name), limits[name]))
+    };
+    each_within(
+        playable,
+        "a lab's page loads until it is playable",
+        "the heaviest lab",
+        budget.playable,
+        &budget.playable_of,
+    )?;
     one_more(&weights, &labs, page);
-    within("the heaviest panel", weights.print_each(&panels, "each panel adds"), budget.panel)?;
+    each_within(panels, "each panel adds", "the heaviest panel", budget.panel, &budget.panel_of)?;
     within("the heaviest part", weights.print_each(&parts, "each part adds"), budget.part)
 }
 

@@ -1,73 +1,107 @@
 //! A design from real traces. `docs/traces.md` says what a user may expect.
 //!
-//! Each module hands its result to the next: `read` gives spans, `forest` their trees, and `visits` the runs of
-//! endpoints. `select` keeps what a design has room for, `fit` makes the design, and `idle` simulates it.
+//! Each module hands its result to the next. `read` gives spans, by the tables of `conventions`. `forest` makes their
+//! trees, and `visits` the runs of endpoints at `parts`. `corrections` changes those, and `flows` groups them. `select`
+//! keeps what a design has room for, `fit` makes the design, and `idle` simulates it for the `report`.
 //!
 //! Times are microseconds in an `f64`. So no sum of a stranger's numbers overflows.
 
 #![doc(hidden)]
 
+mod conventions;
+mod corrections;
 mod fit;
+mod flows;
 mod forest;
 mod idle;
+mod naming;
 mod notes;
+mod parts;
 mod read;
+mod report;
 mod select;
 mod span;
 #[cfg(test)]
 mod tests;
 mod visits;
 
+pub use corrections::Correction;
+pub use report::{FlowReport, Imported, PartReport};
+
 use design::{BYTES_MAX, Design};
 use forest::Forest;
 use notes::Notes;
 use number_words::counted;
 use select::{Room, Selection};
+use span::Recording;
+use visits::System;
+
+/// The share of an import's time that reading takes.
+const READING: f64 = 0.8;
 
 /// The comments above the tables of the file.
 const COMMENTS: [(&str, &str); 4] = [
-    ("[parts]", "Measured: work. Guessed: machines, cores, threads, entries and partitions."),
+    (
+        "[parts]",
+        "Measured: work, for steps without “takes”. Guessed: machines, cores, threads, entries and partitions.",
+    ),
     ("[data]", "Guessed: all of it. Traces show no keys."),
     ("[endpoints]", "Measured: calls, order and times. Guessed: that all of “work” holds a core."),
     ("[flows]", "Measured: the mix of flows. Guessed: the rates, because traces are a sample."),
 ];
 
-/// A design, and what its user should know about it.
-#[derive(Debug)]
-pub struct Imported {
-    /// The design's file.
-    pub text: String,
-    /// What was read, in a sentence.
-    pub summary: String,
-    pub latencies: Vec<idle::Comparison>,
-    /// What was repaired, left out or guessed.
-    pub notes: Vec<String>,
-}
-
-/// Makes a design of a file that holds at most `bytes_max`, also when it is unpacked.
-pub fn import(bytes: &[u8], bytes_max: u64) -> Result<Imported, String> {
+/// Makes a design of a file that holds at most `bytes_max`, also when it is unpacked. `progress` hears the share that
+/// is done.
+pub fn import(
+    bytes: &[u8],
+    bytes_max: u64,
+    corrections: &[Correction],
+    progress: &dyn Fn(f64),
+) -> Result<Imported, String> {
     let mut notes = Notes::default();
-    let (spans, mut names) = read::spans(bytes, bytes_max, &mut notes)?;
-    let forest = Forest::of(spans, &mut notes)?;
-    let spans = counted(forest.spans.len() as u64, "span");
+    let Recording { mut spans, links, mut names } =
+        read::recording(bytes, bytes_max, &|share| progress(READING * share), &mut notes)?;
+    progress(READING);
+    parts::merge_clusters(&mut spans, &mut notes);
+    parts::complete_addresses(&mut spans, &mut names);
+    let forest = Forest::of(spans, links, &mut notes)?;
     let traces = counted(forest.traces() as u64, "trace");
-    let visits = visits::of(&forest, &mut names, &mut notes);
-    drop(forest);
+    let summary = format!("Read {} in {traces}.", counted(forest.spans.len() as u64, "span"));
+    let mut system = System::of(forest, names, &mut notes);
+    let mut flows = flows::of(&system);
+    corrections::apply(corrections, &mut system, &mut flows)?;
+    flows::assign(&mut system.visits, &flows);
     let mut room = Room::ALL;
+    flows::split_shared(&mut system.visits, room.endpoints);
     loop {
         let mut notes = notes.clone();
-        let selection = Selection::of(&visits, room, &names, &mut notes);
-        let mut design = fit::design(&selection, &names, &mut notes);
+        let mut selection = Selection::of(&system, &flows, room, &mut notes);
+        let mut design = fit::design(&mut selection, &system, &mut notes);
         design.title = format!("A design from {traces}");
         match file(&design) {
             Ok(text) => {
-                let latencies = idle::compare(&design, &selection, &mut notes);
-                let summary = format!("Read {spans} in {traces}.");
-                return Ok(Imported { text, summary, latencies, notes: notes.sentences() });
+                let (flows, notes) =
+                    (idle::compare(&design, &selection), notes.written(&system.names));
+                return Ok(Imported {
+                    text,
+                    summary,
+                    parts: part_reports(&selection, &system),
+                    flows,
+                    notes,
+                });
             }
             Err(why) => room = room.less().ok_or(format!("the traces fit no design: {why}"))?,
         }
     }
+}
+
+fn part_reports(selection: &Selection, system: &System) -> Vec<PartReport> {
+    let report = |node: &parts::Node| {
+        let part = &system.parts.all[node.index()];
+        let kinds = corrections::kinds(part).iter().map(|it| it.name().to_owned()).collect();
+        PartReport { name: part.name.clone(), kind: node.kind().name().to_owned(), kinds }
+    };
+    selection.nodes.iter().map(report).collect()
 }
 
 /// The text of a design, if the design is within all limits.
@@ -80,17 +114,4 @@ fn file(design: &Design) -> Result<String, String> {
     }
     Design::read(&text).map_err(|mistake| mistake.to_string())?;
     Ok(text)
-}
-
-impl Imported {
-    /// Summary, comparison and notes as text for a terminal.
-    pub fn report(&self) -> String {
-        let row = |[flow, requests, traced, modelled, difference]: [String; 5]| {
-            format!("{flow:<24} {requests:>9} {traced:>12} {modelled:>11} {difference:>11}\n")
-        };
-        let head =
-            row(["flow", "requests", "traced mean", "idle model", "difference"].map(String::from));
-        let rows: String = self.latencies.iter().map(|it| row(it.cells())).collect();
-        format!("{}\n\n{head}{rows}\n{}", self.summary, self.notes.join("\n"))
-    }
 }

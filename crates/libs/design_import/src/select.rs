@@ -1,9 +1,11 @@
 //! The flows, endpoints and parts that a design has room for. Those with the most traced time come first.
 
-use crate::notes::{self, Notes};
-use crate::span::Names;
-use crate::visits::{Call, Node, Operation, Target, Visit};
-use design::{DATA_MAX, FLOWS_MAX, Kind, PARTS_MAX};
+use crate::flows::Flow;
+use crate::notes::{self, Heading, Notes};
+use crate::parts::Node;
+use crate::span::Span;
+use crate::visits::{Call, Operation, System, Target, Use, Visit};
+use design::{DATA_MAX, FLOWS_MAX, PARTS_MAX};
 use kernel::order;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
@@ -13,7 +15,7 @@ const COPIES_MAX: usize = 4;
 /// The limits of one attempt. Steps, events and bytes are only known once the design is made.
 #[derive(Clone, Copy)]
 pub struct Room {
-    endpoints: usize,
+    pub endpoints: usize,
     /// The different targets of one endpoint.
     targets: usize,
 }
@@ -32,28 +34,66 @@ impl Room {
 /// An endpoint with its visits.
 pub struct Group {
     pub operation: Operation,
-    /// Each visit's duration and calls. Each callee is the index of a group.
-    pub runs: Vec<(f64, Vec<Call>)>,
+    pub runs: Vec<Run>,
     /// A bit for each flow that reaches it.
     pub flows: u32,
     /// A bit for each group that it reaches, and for itself.
     reaches: u128,
 }
 
+/// A visit with the calls that are kept. Each callee is the index of a group.
+#[derive(Default)]
+pub struct Run {
+    pub flow: usize,
+    pub duration: f64,
+    pub calls: Vec<Call>,
+}
+
 /// The traced requests of a flow.
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
 pub struct Requests {
-    pub count: usize,
-    pub time: f64,
+    pub name: String,
+    pub times: Vec<f64>,
+    /// The sum of the durations of their jobs.
+    pub job_time: f64,
+    /// Also those that the design has no room for.
+    pub calls: BTreeMap<Node, Counts>,
+}
+
+/// The calls to one part.
+#[derive(Clone, Copy, Default)]
+pub struct Counts {
+    pub all: f64,
+    pub writes: f64,
+    pub lookups: f64,
+    pub hits: f64,
 }
 
 impl Requests {
-    pub fn mean(self) -> f64 {
-        self.time / self.count as f64
+    pub fn mean(&self) -> f64 {
+        self.times.iter().sum::<f64>() / self.times.len() as f64
+    }
+
+    fn count(&mut self, visit: &Visit, visits: &[Visit]) {
+        self.times.extend(visit.is_root.then_some(visit.duration));
+        for Call { target, .. } in &visit.calls {
+            if let Target::Send(job, _) = target {
+                self.job_time += visits[*job].duration;
+            }
+            let service = target.callee().map(|it| visits[it].operation.service);
+            for node in [service, target.queue(), target.holder()].into_iter().flatten() {
+                let counts = self.calls.entry(node).or_default();
+                counts.all += 1.0;
+                counts.writes +=
+                    f64::from(matches!(target, Target::Data(Use::Write | Use::Drop, _)));
+            }
+        }
     }
 }
 
 pub struct Selection {
+    /// The parts, services first.
+    pub nodes: Vec<Node>,
     /// Flow n leads to group n.
     pub flows: Vec<Requests>,
     pub groups: Vec<Group>,
@@ -62,45 +102,77 @@ pub struct Selection {
 type Edge = (Operation, Target<Operation>);
 
 impl Selection {
-    pub fn of(visits: &[Visit], room: Room, names: &Names, notes: &mut Notes) -> Selection {
-        let roots = commonest_roots(visits, room, notes);
+    pub fn of(system: &System, flows: &[Flow], room: Room, notes: &mut Notes) -> Selection {
+        let System { visits, spans, .. } = system;
+        let (kept, others) = flows.split_at(flows.len().min(FLOWS_MAX).min(room.endpoints));
+        if let Some(next) = others.first() {
+            let sentence = format!(
+                "Too many flows: the design has the {} most frequent of {}.",
+                kept.len(),
+                flows.len()
+            );
+            notes.add(Heading::Dropped, sentence, Some(&spans[visits[next.visit].span]));
+        }
+        let roots: Vec<Operation> = kept.iter().map(|it| visits[it.visit].operation).collect();
         let edges = heaviest_edges(visits, &roots, room);
-        let mut selection =
-            Selection { flows: vec![Requests::default(); roots.len()], groups: Vec::new() };
+        let flows = kept
+            .iter()
+            .map(|it| Requests { name: it.name.clone(), ..Requests::default() })
+            .collect();
+        let mut selection = Selection { nodes: Vec::new(), flows, groups: Vec::new() };
         roots.iter().for_each(|root| _ = selection.add(*root));
-        // The flow and the group of each visit that is kept.
+        // The group of each visit that is kept.
         let mut places = vec![None; visits.len()];
         let mut callees = BTreeMap::new();
         for (at, visit) in visits.iter().enumerate() {
-            if visit.is_root
-                && let Some(flow) = roots.iter().position(|it| *it == visit.operation)
-            {
-                selection.flows[flow].count += 1;
-                selection.flows[flow].time += visit.duration;
-                places[at] = Some((flow, flow));
+            let Some(flow) = visit.flow.filter(|it| *it < kept.len()) else { continue };
+            selection.flows[flow].count(visit, visits);
+            let Some(group) = places[at].or(visit.is_root.then_some(flow)) else { continue };
+            let mut calls = Vec::new();
+            for call in &visit.calls {
+                let target = edges
+                    .get(&(visit.operation, call.target.map(|it| visits[it].operation)))
+                    .and_then(|_| {
+                        let Some(next) = call.target.callee() else { return Some(call.target) };
+                        let operation = visits[next].operation;
+                        let find =
+                            || selection.callee(group, operation, room, &spans[call.span], notes);
+                        places[next] = *callees.entry((group, operation)).or_insert_with(find);
+                        places[next].map(|callee| call.target.map(|_| callee))
+                    });
+                notes.count(notes::NO_ROOM, target.is_none(), &spans[call.span]);
+                calls.extend(target.map(|target| Call { target, ..*call }));
             }
-            let Some((flow, group)) = places[at] else { continue };
-            let keep = |call: &Call| {
-                edges.get(&(visit.operation, call.target.map(|it| visits[it].operation)))?;
-                let Some(next) = call.target.callee() else { return Some(*call) };
-                let operation = visits[next].operation;
-                let find = || selection.callee(group, operation, room, notes);
-                let callee = (*callees.entry((group, operation)).or_insert_with(find))?;
-                places[next] = Some((flow, callee));
-                Some(Call { target: call.target.map(|_| callee), ..*call })
-            };
-            let calls: Vec<Call> = visit.calls.iter().filter_map(keep).collect();
-            notes.count(notes::NO_ROOM, visit.calls.len() - calls.len());
-            selection.groups[group].runs.push((visit.duration, calls));
+            selection.groups[group].runs.extend(visit.is_traced.then_some(Run {
+                flow,
+                duration: visit.duration,
+                calls,
+            }));
             selection.groups[group].flows |= 1 << flow;
         }
-        selection.note_missing_services(visits, names, notes);
+        selection
+            .groups
+            .iter_mut()
+            .filter(|it| it.runs.is_empty())
+            .for_each(|it| it.runs.push(Run::default()));
+        selection.list_nodes();
+        selection.note_missing_services(system, notes);
         selection
     }
 
-    /// The number of traced requests in the flows with these bits.
-    pub fn requests(&self, flows: u32) -> usize {
-        self.flows.iter().enumerate().filter(|it| flows >> it.0 & 1 == 1).map(|it| it.1.count).sum()
+    fn list_nodes(&mut self) {
+        let calls = self.groups.iter().flat_map(|it| &it.runs).flat_map(|it| &it.calls);
+        let called = calls.filter_map(|it| it.target.holder().or(it.target.queue()));
+        for node in self.groups.iter().map(|it| it.operation.service).chain(called) {
+            if !self.nodes.contains(&node) {
+                self.nodes.push(node);
+            }
+        }
+    }
+
+    /// The number of traced requests in its flows.
+    pub fn requests(&self) -> usize {
+        self.flows.iter().map(|it| it.times.len()).sum()
     }
 
     /// The indices of the groups, each after all that it calls.
@@ -122,6 +194,7 @@ impl Selection {
         caller: usize,
         operation: Operation,
         room: Room,
+        span: &Span,
         notes: &mut Notes,
     ) -> Option<usize> {
         let copies: Vec<usize> =
@@ -132,7 +205,7 @@ impl Selection {
                 return None;
             }
             None => {
-                notes.count(notes::RECURSIVE, copies.len().min(1));
+                notes.count(notes::RECURSIVE, !copies.is_empty(), span);
                 self.add(operation)
             }
         };
@@ -143,46 +216,33 @@ impl Selection {
         Some(callee)
     }
 
-    fn note_missing_services(&self, visits: &[Visit], names: &Names, notes: &mut Notes) {
+    fn note_missing_services(&self, system: &System, notes: &mut Notes) {
         let mut missing = BTreeSet::new();
-        missing.extend(visits.iter().map(|it| it.operation.0));
+        let visits = || system.visits.iter().filter(|it| it.flow.is_some());
+        missing.extend(visits().map(|it| it.operation.service));
         let all = missing.len();
-        self.groups.iter().for_each(|it| _ = missing.remove(&it.operation.0));
-        if !missing.is_empty() {
-            let short = |name: &_| names.text(*name).chars().take(40).collect::<String>();
-            let some = missing.iter().take(5).map(short).collect::<Vec<_>>().join(", ");
+        self.groups.iter().for_each(|it| _ = missing.remove(&it.operation.service));
+        if let Some(first) = visits().find(|it| missing.contains(&it.operation.service)) {
+            let some = missing
+                .iter()
+                .take(5)
+                .map(|it| system.parts.name(*it))
+                .collect::<Vec<_>>()
+                .join(", ");
             let more = if missing.len() > 5 { " and more" } else { "" };
-            notes.add(format!(
-                "Too many services or endpoints: a design has at most {PARTS_MAX} parts and {} endpoints. \
+            notes.add(Heading::Dropped, format!(
+"Too many services or endpoints: a design has at most {PARTS_MAX} parts and {} endpoints. \
                  Left out {} of {all} services: {some}{more}.",
-                Room::ALL.endpoints, missing.len()
-            ));
+                Room::ALL.endpoints, missing.len()), Some(&system.spans[first.span]));
         }
     }
-}
-
-fn commonest_roots(visits: &[Visit], room: Room, notes: &mut Notes) -> Vec<Operation> {
-    let mut counts: BTreeMap<Operation, usize> = BTreeMap::new();
-    for visit in visits.iter().filter(|it| it.is_root) {
-        *counts.entry(visit.operation).or_default() += 1;
-    }
-    let mut roots = order::sorted(counts.keys().copied().collect(), |it| (!(counts[it] as u64), 0));
-    roots.truncate(FLOWS_MAX.min(room.endpoints));
-    if roots.len() < counts.len() {
-        notes.add(format!(
-            "Too many flows: the design has the {} most frequent of {}.",
-            roots.len(),
-            counts.len()
-        ));
-    }
-    roots
 }
 
 /// Grows the graph from its roots, always by the edge with the most time that still fits.
 fn heaviest_edges(visits: &[Visit], roots: &[Operation], room: Room) -> BTreeSet<Edge> {
     let mut times: BTreeMap<Operation, BTreeMap<Target<Operation>, f64>> = BTreeMap::new();
-    for visit in visits {
-        for Call { target, time } in &visit.calls {
+    for visit in visits.iter().filter(|it| it.flow.is_some_and(|flow| flow < roots.len())) {
+        for Call { target, time, .. } in &visit.calls {
             let of_caller = times.entry(visit.operation).or_default();
             *of_caller.entry(target.map(|it| visits[it].operation)).or_default() +=
                 target.callee().map_or(time.length(), |it| visits[it].duration);
@@ -192,7 +252,7 @@ fn heaviest_edges(visits: &[Visit], roots: &[Operation], room: Room) -> BTreeSet
         let targets = times.remove(&from).into_iter().flatten();
         targets.map(move |(target, time)| (order::rank(time), from, target))
     };
-    let service = |operation: Operation| Node::new(Kind::Service, operation.0);
+    let service = |operation: Operation| operation.service;
     let mut open: BinaryHeap<_> = roots.iter().flat_map(|it| edges_of(*it)).collect();
     let (mut edges, mut nodes, mut holders) = (BTreeSet::new(), BTreeSet::new(), 0);
     nodes.extend(roots.iter().copied().map(service));

@@ -1,4 +1,4 @@
-//! What is kept of a span, whatever its format. It has no room for the value of an attribute.
+//! What is kept of a span, whatever its format. Of all attributes, only a route is kept as text.
 
 use design::Kind;
 use std::collections::BTreeMap;
@@ -15,11 +15,75 @@ pub struct Span {
     pub is_timed: bool,
     pub time: Interval,
     pub peer: Peer,
-    pub is_write: bool,
+    pub access: Access,
+    pub form: Form,
+    /// A hash of its statement, its URL or its destination, or 0.
+    pub subject: u64,
+    /// The tracing library that has made it.
+    pub scope: Name,
+    /// Its place in the file.
+    pub position: u32,
 }
 
-/// The hashes of a trace's id and a span's id.
-pub type Id = (u64, u64);
+impl Span {
+    /// Whether it processes a message.
+    pub fn is_job(&self) -> bool {
+        self.role == Role::Consumer && !matches!(self.access, Access::Wait | Access::Control)
+    }
+}
+
+/// All that is kept of a file.
+#[derive(Default)]
+pub struct Recording {
+    pub spans: Vec<Span>,
+    /// Each span with links, and the spans that they name.
+    pub links: Vec<(Id, Vec<Id>)>,
+    pub names: Names,
+}
+
+/// What a call does. Of several commands in one call, the last of this list counts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Access {
+    /// It touches no data: it connects, begins a transaction, or acknowledges a message.
+    Control,
+    Commit,
+    #[default]
+    Unknown,
+    Read,
+    /// It waits for a message.
+    Wait,
+    /// A write that can put a copy into a cache.
+    Fill,
+    Drop,
+    Write,
+    /// A write that can hand a message to a broker.
+    Push,
+}
+
+impl Access {
+    pub fn is_write(self) -> bool {
+        self >= Access::Fill || self == Access::Commit
+    }
+}
+
+/// What tells operations apart whose names are the same once their ids are cut out.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Form {
+    /// A hash of the whole name or route, without numbers.
+    pub exact: u64,
+    /// The same without any word that may be an id.
+    pub template: u64,
+    /// Whether it is a route or a method, and so has no id.
+    pub is_declared: bool,
+    pub has_path: bool,
+    /// Whether it has an id, or a placeholder for one.
+    pub has_id: bool,
+}
+
+/// The ids of a trace and a span. One that is neither hexadecimal nor base64 is hashed.
+pub type Id = ([u64; 2], u64);
+
+pub const MILLISECOND: f64 = 1e3;
 
 /// The kind of a span. Of two spans with one id, the caller comes first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,18 +109,45 @@ impl Interval {
 
     /// Whether it ends clearly later than another. Tracers round times, and close spans a little late.
     pub fn outlives(self, other: Interval) -> bool {
-        self.end - other.end > 1.0 + self.length() / 5.0
+        let tick = if other.is_coarse() { MILLISECOND } else { 1.0 };
+        self.end - other.end > tick + self.length() / 5.0
+    }
+
+    pub fn moved_to(self, start: f64) -> Interval {
+        Interval { start, end: start + self.length() }
+    }
+
+    pub fn has_whole_start(self) -> bool {
+        self.start.round() % MILLISECOND == 0.0
+    }
+
+    /// Whether its start seems cut to a millisecond, while its length is exact.
+    pub fn is_coarse(self) -> bool {
+        self.has_whole_start() && self.length().round() % MILLISECOND != 0.0
     }
 }
 
 /// The other side of a call.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Peer {
-    /// Set for a database, a cache or a broker.
+    /// `Outside` stands for HTTP and RPC.
     pub kind: Option<Kind>,
+    /// Whether only a name tells the kind.
+    pub is_guess: bool,
     pub name: Name,
-    /// A hash that tells two servers of one product apart, or 0.
-    pub instance: u64,
+    /// The hash of its host, and that of another name for it, such as its database's. What is unknown is 0.
+    pub host: u64,
+    pub alias: u64,
+    pub port: u16,
+    pub default_port: u16,
+    /// Whether the host is only that of a socket, and not the one that the client was given.
+    pub is_socket: bool,
+}
+
+impl Peer {
+    pub fn holds_data(self) -> bool {
+        matches!(self.kind, Some(Kind::Store | Kind::Cache))
+    }
 }
 
 /// A text of [`Names`]. The default is the empty text.

@@ -168,6 +168,27 @@ fn imported_traces_give_a_design_with_their_latency_and_without_their_ids() {
 }
 
 #[test]
+fn flags_correct_an_import_and_a_huge_file_is_not_read() {
+    let shop = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/traced/shop.jsonl.gz");
+    refused(
+        &["design", "import", shop, "--merge", "postgre=redis"],
+        b"",
+        "Did you mean “postgres”?",
+    );
+    let traces = include_str!("../designs/traces.json");
+    let done = design("import", traces, &["--kind", "Postgres=outside"]);
+    assert!(done.out.contains(r#"postgres = { kind = "outside""#), "{}", done.err);
+    refused(
+        &["design", "import", "-", "--leave-out", "get-orders"],
+        traces.as_bytes(),
+        "keep at least one",
+    );
+    let huge = tempfile::NamedTempFile::new().unwrap();
+    huge.as_file().set_len((1 << 30) + 1).unwrap();
+    refused(&["design", "import", huge.path().to_str().unwrap()], b"", "export fewer traces");
+}
+
+#[test]
 fn a_miss_that_only_the_search_finds_has_the_link_of_its_run() {
     let done =
         design("judge", &SHOP.replace("rate = 1000", "rate = 2, arrivals = 'steady'"), &["--json"]);

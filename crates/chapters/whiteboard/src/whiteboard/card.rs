@@ -129,13 +129,14 @@ impl Lab for Whiteboard {
 
 #[cfg(feature = "view")]
 mod view {
-    use crate::whiteboard::editor::column::SIDE;
+    use crate::whiteboard::editor::column::{SIDE, WORK};
     use crate::whiteboard::model::Whiteboard;
     use crate::whiteboard::picture::draw;
     use kernel::Frame;
     use lab_kit::Chunk;
     use lab_kit::view::side::Side;
     use lab_kit::view::{Scene, View};
+    use lab_kit::web::real::Work;
     use widgets::diagram::Colour;
     use yew::Html;
 
@@ -159,6 +160,10 @@ mod view {
 
         fn side() -> Option<&'static Chunk<Side>> {
             Some(&SIDE)
+        }
+
+        fn side_work() -> Option<&'static Chunk<Work>> {
+            Some(&WORK)
         }
     }
 }

@@ -34,7 +34,7 @@ pub fn judge(text: &str) -> Result<Report, String> {
 /// # Errors
 /// When the file has no usable traces, or holds more than `bytes_max`.
 pub fn import(bytes: &[u8], bytes_max: u64) -> Result<(String, String), String> {
-    let imported = design_import::import(bytes, bytes_max)?;
+    let imported = design_import::import(bytes, bytes_max, &[], &|_| {})?;
     let report = imported.report();
     Ok((imported.text, report))
 }

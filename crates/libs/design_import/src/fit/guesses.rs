@@ -1,8 +1,8 @@
 //! What traces cannot tell: rates and sizes. The guesses give a system with room to spare.
 
 use super::Fit;
-use crate::notes::Notes;
-use crate::visits::Target;
+use crate::notes::{Heading, Notes};
+use crate::visits::{Target, Use};
 use design::{Design, Kind, Part, Setting, Share};
 
 /// The events that the guessed rates may cause. Ten times the load still plays on the page.
@@ -33,7 +33,7 @@ impl Fit<'_> {
                 .parts
                 .iter()
                 .zip(&demands)
-                .filter(|it| matches!(it.0.kind, Kind::Service | Kind::Store));
+                .filter(|it| matches!(it.0.kind, Kind::Service | Kind::Store | Kind::Cache));
             rate * events <= EVENTS_A_SECOND
                 && parts.all(|(part, demand)| rate * demand.work <= BUSY * part.cores() as f64)
         };
@@ -46,23 +46,30 @@ impl Fit<'_> {
         design.run.goals.answered = is_fast.then_some(Share(990_000));
         design.about =
             "Calls and times are measured. Rates, sizes and keys are guesses.".to_owned();
-        notes.add("Rates, machines, cores, threads and keys are guesses. Enter your own before you raise the load.");
+        let sentence =
+            "Rates, machines, cores, threads and keys. Enter your own before you raise the load.";
+        notes.add(Heading::Guessed, sentence.to_owned(), None);
     }
 
     fn demands(&self) -> Vec<Demand> {
-        let scale = 1e-6 / self.selection.requests(u32::MAX) as f64;
-        let mut demands = vec![Demand::default(); self.sites.len()];
+        let scale = 1e-6 / self.selection.requests() as f64;
+        let mut demands = vec![Demand::default(); self.selection.nodes.len()];
+        for lookup in &self.lookups {
+            demands[self.position(lookup.cache)].work += lookup.reads * lookup.read_time * scale;
+            demands[self.position(lookup.home)].work +=
+                lookup.misses * lookup.miss_times.mean * scale;
+        }
         for (at, (shape, widths)) in self.shapes.iter().zip(self.widths()).enumerate() {
             let own = &mut demands[self.position(self.service(at))];
-            own.work += shape.visits * shape.work.max(0.0) * scale;
+            own.work += shape.visits * shape.work.mean.max(0.0) * scale;
             own.held += shape.visits * shape.duration * scale;
             for slot in shape.slots() {
                 let (node, time) = match slot.target {
-                    Target::Call(_) => continue,
+                    Target::Call(_) | Target::Data(Use::Lookup(_), _) => continue,
                     Target::Send(job, queue) => {
                         (queue, slot.usage.calls * self.shapes[job].duration)
                     }
-                    Target::Read(node) | Target::Write(node) => (node, slot.usage.time),
+                    Target::Data(_, node) => (node, slot.usage.time),
                 };
                 demands[self.position(node)].work += time * scale;
             }
@@ -73,14 +80,14 @@ impl Fit<'_> {
 
     /// For each endpoint, the most calls that one visit has open at each part.
     fn widths(&self) -> Vec<Vec<f64>> {
-        let mut widths = vec![vec![0.0_f64; self.sites.len()]; self.shapes.len()];
+        let mut widths = vec![vec![0.0_f64; self.selection.nodes.len()]; self.shapes.len()];
         for at in self.selection.callees_first() {
             widths[at][self.position(self.service(at))] = 1.0;
             for stage in &self.shapes[at].stages {
-                for (part, site) in self.sites.iter().enumerate() {
+                for (part, node) in self.selection.nodes.iter().enumerate() {
                     let open = stage.iter().map(|slot| match slot.target {
                         Target::Call(callee) => slot.at_once() * widths[callee][part],
-                        target if target.holder() == Some(site.node) => slot.at_once(),
+                        target if target.holder() == Some(*node) => slot.at_once(),
                         _ => 0.0,
                     });
                     widths[at][part] = widths[at][part].max(open.sum());
@@ -102,8 +109,8 @@ fn size(part: &mut Part, demand: Demand, rate: f64) {
             &[(Setting::Machines, machines), (Setting::Cores, cores), (Setting::Threads, threads)]
         }
         Kind::Store => &[(Setting::Shards, machines), (Setting::Cores, cores)],
-        // A single core makes calls wait at a lower utilisation.
-        Kind::Cache => &[(Setting::Machines, 2.0 * rate * demand.work / BUSY)],
+        // The rate suits one machine where it can, so that a fault strikes the whole cache, as it would the traced server.
+        Kind::Cache => &[(Setting::Machines, rate * demand.work / BUSY)],
         Kind::Queue => &[(Setting::Partitions, cores)],
         _ => &[],
     };

@@ -1,191 +1,182 @@
 //! The design of the selected visits.
 
+mod data;
 mod guesses;
-mod holders;
-mod naming;
+mod lookups;
 mod shape;
 mod steps;
+mod times;
 
 pub use guesses::EVENTS_A_SECOND;
+pub use times::percentile;
 
-use crate::notes::Notes;
-use crate::select::Selection;
-use crate::span::{Name, Names};
-use crate::visits::Node;
-use design::{
-    Address, DataSet, Design, Endpoint, Flow, Keys, Kind, Part, Run, SECONDS_MAX, Setting,
-};
-use holders::CacheAside;
-use kernel::Span;
-use number_words::percentage;
-use shape::Shape;
-
-/// The keys of each data set. All are equally popular, so a cache's hit ratio is its share of them.
-const KEYS: u32 = 10_000;
-
-/// A part, with what the steps need to know of it.
-struct Site {
-    node: Node,
-    name: String,
-    /// The data set that its reads and writes use.
-    data: String,
-    /// The time of a read or write, with the network.
-    call_time: f64,
-    is_repeated: bool,
-}
+use crate::naming::Namespace;
+use crate::notes::{Heading, Notes};
+use crate::parts::Node;
+use crate::select::{Requests, Selection};
+use crate::visits::{System, Target, Use};
+use data::Contents;
+use design::{Address, Design, Endpoint, Flow, Kind, Part, Run, Setting};
+use lookups::Lookup;
+use shape::{Shape, Slot};
+use times::time;
 
 struct Fit<'a> {
+    system: &'a System,
     selection: &'a Selection,
     /// One for each endpoint, as are the addresses.
     shapes: Vec<Shape>,
     addresses: Vec<Address>,
-    asides: Vec<CacheAside>,
-    sites: Vec<Site>,
+    lookups: Vec<Lookup>,
+    contents: Contents<'a>,
     network: f64,
 }
 
-pub fn design(selection: &Selection, names: &Names, notes: &mut Notes) -> Design {
-    let shapes: Vec<Shape> = selection.groups.iter().map(Shape::of).collect();
-    let asides = holders::cache_asides(selection, &shapes);
+/// Its parts and flows are those of the selection, in their order.
+pub fn design(selection: &mut Selection, system: &System, notes: &mut Notes) -> Design {
+    let holders: Vec<Node> = selection.nodes.iter().copied().filter(|it| holds_data(*it)).collect();
+    let mut contents = Contents::new(&holders, &system.parts);
+    let lookups = lookups::fold(selection, system, &mut contents, notes);
+    let (selection, shapes) = (&*selection, selection.groups.iter().map(Shape::of).collect());
     let mut fit =
-        Fit { selection, shapes, asides, addresses: Vec::new(), sites: Vec::new(), network: 0.0 };
-    fit.add_sites(names);
-    fit.add_addresses(names);
-    fit.network = fit.round_trip();
+        Fit { system, selection, shapes, addresses: Vec::new(), lookups, contents, network: 0.0 };
+    (fit.addresses, fit.network) = (fit.addresses(), fit.round_trip(&holders));
     let endpoint = |(at, address): (usize, &Address)| Endpoint {
         address: address.clone(),
         stages: fit.stages(at, notes),
     };
     let mut design = Design {
         endpoints: fit.addresses.iter().enumerate().map(endpoint).collect(),
-        parts: fit.sites.iter().map(|site| fit.part(site, notes)).collect(),
-        data: fit.data_sets(),
+        parts: selection.nodes.iter().map(|node| fit.part(*node, notes)).collect(),
         flows: fit.flows(),
         run: Run { network: time(fit.network), ..Run::default() },
         ..Design::default()
     };
+    design.data = fit
+        .contents
+        .data_sets()
+        .filter(|data| design.steps().any(|it| it.verb.data() == Some(&data.name)))
+        .collect();
     fit.guess(&mut design, notes);
     design
 }
 
-/// A time to three digits.
-fn time(micros: f64) -> Span {
-    let micros = micros.round().clamp(0.0, f64::from(SECONDS_MAX) * 1e6) as u64;
-    let unit = 10_u64.pow(micros.max(1).ilog10().saturating_sub(2));
-    Span::micros((micros + unit / 2) / unit * unit)
+fn holds_data(node: Node) -> bool {
+    !matches!(node.kind(), Kind::Service | Kind::Queue)
 }
 
 impl Fit<'_> {
     fn position(&self, node: Node) -> usize {
-        self.sites.iter().position(|site| site.node == node).expect("each node has a site")
+        self.selection.nodes.iter().position(|it| *it == node).expect("each node is selected")
     }
 
-    fn site(&self, node: Node) -> &Site {
-        &self.sites[self.position(node)]
+    fn name(&self, node: Node) -> String {
+        self.system.parts.name(node).to_owned()
     }
 
     fn service(&self, endpoint: usize) -> Node {
-        Node::new(Kind::Service, self.selection.groups[endpoint].operation.0)
+        self.selection.groups[endpoint].operation.service
     }
 
-    /// The part whose data a part holds: the store behind a cache, or else the part itself.
-    fn home(&self, node: Node) -> Node {
-        self.asides.iter().find(|it| it.cache == node).map_or(node, |it| it.store)
+    fn slots(&self) -> impl Iterator<Item = &Slot> {
+        self.shapes.iter().flat_map(Shape::slots)
     }
 
-    fn add_sites(&mut self, names: &Names) {
-        let services = (0..self.shapes.len()).map(|at| (self.service(at), Name::NONE));
-        let others = self.shapes.iter().zip(&self.selection.groups).flat_map(|(shape, group)| {
-            let nodes = shape.slots().filter_map(|it| it.target.holder().or(it.target.queue()));
-            nodes.map(|node| (node, group.operation.0))
-        });
-        let uses: Vec<(Node, Name)> = services.chain(others).collect();
-        for &(node, caller) in &uses {
-            if self.sites.iter().any(|site| site.node == node) {
-                continue;
-            }
-            // Two servers of one product are named after their first callers.
-            let has_twin = uses.iter().any(|it| it.0 != node && it.0.name == node.name);
-            let owner = if has_twin { names.text(caller).trim_end_matches("service") } else { "" };
-            let text = [names.text(node.name), " ", owner].concat();
-            let name = naming::unique(&text, "unknown", &|name| {
-                self.sites.iter().any(|it| it.name == name)
-            });
-            let mut site =
-                Site { node, name, data: String::new(), call_time: f64::MAX, is_repeated: false };
-            if !matches!(node.kind(), Kind::Service | Kind::Queue) {
-                let is_taken = |name: &str| self.sites.iter().any(|it| it.data == name);
-                site.data = naming::unique(&[&site.name, " data"].concat(), "", &is_taken);
-                (site.call_time, site.is_repeated) =
-                    holders::call_time(node, &self.shapes, &self.asides);
-            }
-            self.sites.push(site);
+    fn is_written(&self, node: Node) -> bool {
+        self.slots().any(|it| it.target == Target::Data(Use::Write, node))
+    }
+
+    /// The mean time of a call to a part, with the network. For a cache with lookups it is theirs, because only its
+    /// other steps can have a time of their own.
+    fn call_time(&self, node: Node) -> f64 {
+        let mut calls: Vec<(f64, f64)> = self
+            .lookups
+            .iter()
+            .filter(|it| it.cache == node)
+            .map(|it| (it.reads, it.read_time))
+            .collect();
+        if calls.is_empty() {
+            calls.extend(
+                self.lookups
+                    .iter()
+                    .filter(|it| it.home == node)
+                    .map(|it| (it.misses, it.miss_times.mean)),
+            );
+            calls.extend(
+                self.slots()
+                    .filter(|it| it.target.holder() == Some(node))
+                    .map(|it| (it.usage.calls, it.times.mean)),
+            );
         }
+        (calls.iter().map(|it| it.0 * it.1).sum::<f64>() / calls.iter().map(|it| it.0).sum::<f64>())
+            .clamp(1.0, 60e6)
     }
 
-    fn add_addresses(&mut self, names: &Names) {
-        for (at, group) in self.selection.groups.iter().enumerate() {
-            let service = self.site(self.service(at)).name.clone();
-            let is_taken = |name: &str| {
-                self.addresses.iter().any(|it| it.service == service && it.name == name)
-            };
-            let name = naming::unique(names.text(group.operation.1), "request", &is_taken);
-            self.addresses.push(Address { service, name });
-        }
+    fn addresses(&self) -> Vec<Address> {
+        let mut namespaces = vec![Namespace::default(); self.selection.nodes.len()];
+        let address = |at: usize| {
+            let operation = self.selection.groups[at].operation;
+            let text = self
+                .selection
+                .flows
+                .get(at)
+                .map_or(self.system.names.text(operation.name), |it| &it.name);
+            Address {
+                service: self.name(operation.service),
+                name: namespaces[self.position(operation.service)].add(text, "request"),
+            }
+        };
+        (0..self.shapes.len()).map(address).collect()
     }
 
     /// The usual round trip, unless calls are too fast for it. It is taken out of the callee's time.
-    fn round_trip(&self) -> f64 {
+    fn round_trip(&self, holders: &[Node]) -> f64 {
         // A consumer that is not traced has no time.
         let (roots, others) = self.shapes.split_at(self.selection.flows.len());
         let busy = roots.iter().chain(others.iter().filter(|it| it.duration > 0.0));
-        let of_endpoints = busy.map(|it| (it.work / 2.0).max(it.duration / 200.0));
-        let limits = self.sites.iter().map(|it| it.call_time / 2.0).chain(of_endpoints);
+        let of_endpoints = busy.map(|it| (it.work.mean / 2.0).max(it.duration / 200.0));
+        let limits = holders.iter().map(|it| self.call_time(*it) / 2.0).chain(of_endpoints);
         limits.fold(Run::default().network.as_micros() as f64, f64::min).floor()
     }
 
-    fn part(&self, site: &Site, notes: &mut Notes) -> Part {
-        let (name, mut part) = (&site.name, Part::new(&site.name, site.node.kind()));
+    fn part(&self, node: Node, notes: &mut Notes) -> Part {
+        let traced = &self.system.parts.all[node.index()];
+        let (name, span) = (&traced.name, &self.system.spans[traced.span]);
+        let mut part = Part::new(name, node.kind());
         part.is_guess = part.kind != Kind::Outside;
-        if !site.data.is_empty() {
-            part.set(Setting::Work, time(site.call_time - self.network).as_micros());
+        if holds_data(node) {
+            part.set(Setting::Work, time(self.call_time(node) - self.network).as_micros());
         }
-        if let Some(aside) = self.asides.iter().find(|it| it.cache == site.node) {
-            let (hits, store) = (1.0 - aside.miss_ratio, &self.site(aside.store).name);
-            part.set(Setting::Entries, (hits * f64::from(KEYS)).round().max(1.0) as u64);
-            notes.add(format!(
-                "“{name}” is taken as the cache of “{store}”, with a hit ratio of {}.",
-                percentage(hits)
-            ));
-        } else if part.kind == Kind::Cache {
-            notes.add(format!(
-                "No store was found behind “{name}”. If this cache dies, its callers fail."
-            ));
+        if let Some(entries) = self.contents.entries(node, self.is_written(node)) {
+            part.set(Setting::Entries, entries);
         }
+        let guess = match part.kind {
+            _ if traced.node != node || !holds_data(node) => return part,
+            Kind::Outside => format!(
+                "“{name}” has calls without a server span. It is an outside provider, which is never overloaded."
+            ),
+            kind if span.peer.is_guess => {
+                format!("“{name}” is a {}, by a name alone.", kind.name())
+            }
+            _ if span.peer.host == 0 => format!(
+                "“{name}” has no address. It may be several servers, or the same as another part."
+            ),
+            _ => return part,
+        };
+        notes.add(Heading::Guessed, guess, Some(span));
         part
-    }
-
-    fn data_sets(&self) -> Vec<DataSet> {
-        let homes =
-            self.sites.iter().filter(|it| !it.data.is_empty() && self.home(it.node) == it.node);
-        let keys = Keys::Counted { count: KEYS, zipf: 0.0, followers: 0, celebrity: 0 };
-        let data_set =
-            |site: &Site| DataSet { is_guess: true, ..DataSet::new(&site.data, keys.clone()) };
-        homes.map(data_set).collect()
     }
 
     /// The flows, at one request a second in all.
     fn flows(&self) -> Vec<Flow> {
-        let (mut flows, all) = (Vec::<Flow>::new(), self.selection.requests(u32::MAX));
-        for (requests, address) in self.selection.flows.iter().zip(&self.addresses) {
-            let is_taken = |name: &str| flows.iter().any(|it| it.name == name);
-            let text =
-                if is_taken(&address.name) { address.to_string() } else { address.name.clone() };
-            let name = naming::unique(&text, "", &is_taken);
-            let flow = Flow::new(&name, requests.count as f64 / all as f64);
+        let flow = |(requests, address): (&Requests, &Address)| {
+            let flow = Flow::new(
+                &requests.name,
+                requests.times.len() as f64 / self.selection.requests() as f64,
+            );
             let timeout = flow.timeout.max(time(20.0 * requests.mean()));
-            flows.push(Flow { to: Some(address.clone()), timeout, is_guess: true, ..flow });
-        }
-        flows
+            Flow { to: Some(address.clone()), timeout, is_guess: true, ..flow }
+        };
+        self.selection.flows.iter().zip(&self.addresses).map(flow).collect()
     }
 }

@@ -1,6 +1,7 @@
 //! The one list of stages that stands for all visits of an endpoint.
 
-use crate::select::Group;
+use super::times::Times;
+use crate::select::{Group, Run};
 use crate::visits::{Call, Target};
 use kernel::order;
 use std::cmp::Reverse;
@@ -25,14 +26,12 @@ pub struct Usage {
 pub struct Slot {
     pub target: Target<usize>,
     pub usage: Usage,
+    /// The durations of its calls, and the span of the first.
+    pub times: Times,
+    pub span: usize,
 }
 
 impl Slot {
-    /// The mean duration of a call.
-    pub fn mean(&self) -> f64 {
-        self.usage.time / self.usage.calls
-    }
-
     /// The mean number of calls in a visit that makes any.
     pub fn each(&self) -> f64 {
         self.usage.calls / self.usage.visits
@@ -58,36 +57,33 @@ pub struct Shape {
     pub visits: f64,
     /// The mean duration of a visit.
     pub duration: f64,
-    /// The mean of the time that the stages do not explain, and its standard deviation.
-    pub work: f64,
-    pub deviation: f64,
+    /// The time that the stages do not explain.
+    pub work: Times,
 }
 
 impl Shape {
     pub fn of(group: &Group) -> Shape {
         let mut survey = Survey::new(group);
-        group.runs.iter().for_each(|(_, calls)| survey.add(calls));
+        group.runs.iter().for_each(|run| survey.add(&run.calls));
         let (stages, slots) = (survey.stages(), &survey.slots);
-        let (mut total, mut work, mut squares) = (0.0, 0.0, 0.0);
-        for (duration, calls) in &group.runs {
+        let mut work = Vec::new();
+        for Run { duration, calls, .. } in &group.runs {
             let usages = survey.usages(calls);
             let slowest = |stage: &Vec<usize>| {
                 stage.iter().map(|at| slots[*at].time_for(&usages[*at])).fold(0.0, f64::max)
             };
-            let own = duration - stages.iter().map(slowest).sum::<f64>();
-            (total, work, squares) = (total + duration, work + own, squares + own * own);
+            work.push(duration - stages.iter().map(slowest).sum::<f64>());
         }
         let visits = group.runs.len() as f64;
-        let work = work / visits;
+
         Shape {
             stages: stages
                 .iter()
                 .map(|stage| stage.iter().map(|at| slots[*at]).collect())
                 .collect(),
             visits,
-            duration: total / visits,
-            work,
-            deviation: (squares / visits - work * work).max(0.0).sqrt(),
+            duration: group.runs.iter().map(|it| it.duration).sum::<f64>() / visits,
+            work: Times::of(work),
         }
     }
 
@@ -108,9 +104,21 @@ struct Survey {
 impl Survey {
     fn new(group: &Group) -> Survey {
         let mut slots: Vec<Slot> = Vec::new();
-        for call in group.runs.iter().flat_map(|run| &run.1) {
+        let calls = || group.runs.iter().flat_map(|run| &run.calls);
+        for call in calls() {
             if slots.iter().all(|slot| slot.target != call.target) {
-                slots.push(Slot { target: call.target, usage: Usage::default() });
+                let times = Times::of(
+                    calls()
+                        .filter(|it| it.target == call.target)
+                        .map(|it| it.time.length())
+                        .collect(),
+                );
+                slots.push(Slot {
+                    target: call.target,
+                    usage: Usage::default(),
+                    times,
+                    span: call.span,
+                });
             }
         }
         let count = slots.len();

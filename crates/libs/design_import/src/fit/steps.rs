@@ -1,11 +1,16 @@
 //! The steps of an endpoint.
 
-use super::shape::Slot;
-use super::{Fit, holders, time};
+use super::Fit;
+use super::shape::{Shape, Slot};
+use super::times::{Times, time};
 use crate::notes::{self, Notes};
-use crate::visits::Target;
+use crate::parts::Node;
+use crate::span::Access;
+use crate::visits::{Target, Use};
 use design::{Each, Kind, Options, Share, Spread, Step, Verb};
 
+/// A step keeps the time of its part if that is within this share. Below this share of its endpoint, its spread is ignored.
+const TOLERANCE: f64 = 0.1;
 const EACH_MAX: f64 = 1_000.0;
 /// `send` has no `each`, so each message is a step.
 const SENDS_MAX: f64 = 10.0;
@@ -13,9 +18,8 @@ const SENDS_MAX: f64 = 10.0;
 const SLOW_PROVIDER: f64 = 3e6;
 
 /// What a slot becomes.
-#[derive(Default)]
 struct Fitted {
-    step: Option<Step>,
+    steps: Vec<Step>,
     /// The steps that follow the stage.
     later: Vec<Step>,
     /// The traced time of all visits that the steps do not take. It is negative if they take more.
@@ -25,120 +29,131 @@ struct Fitted {
 impl Fit<'_> {
     pub(super) fn stages(&self, endpoint: usize, notes: &mut Notes) -> Vec<Vec<Step>> {
         let shape = &self.shapes[endpoint];
-        let (mut stages, mut work) = (Vec::new(), shape.work - self.network);
+        let (mut stages, mut work) = (Vec::new(), shape.work.mean - self.network);
         for slots in &shape.stages {
             let (mut stage, mut later) = (Vec::new(), Vec::new());
             let (mut traced, mut modelled) = (0.0_f64, 0.0_f64);
             for slot in slots {
-                let fitted = self
-                    .cached(endpoint, slot)
-                    .unwrap_or_else(|| self.plain(slot, shape.visits, notes));
-                stage.extend(fitted.step);
+                let fitted = self.fitted(slot, shape, notes);
+                stage.extend(fitted.steps);
                 later.extend(fitted.later.into_iter().map(|step| vec![step]));
                 let time = slot.usage.time / slot.at_once();
                 (traced, modelled) = (traced.max(time), modelled.max(time - fitted.rest));
             }
             work += (traced - modelled) / shape.visits;
-            stages.extend((!stage.is_empty()).then_some(stage));
+            stages.push(stage);
             stages.append(&mut later);
         }
         if work >= 1.0 {
-            // A wider normal distribution would be cut off at 0, which raises its mean.
-            let spread = match shape.deviation / work {
-                ..0.01 => Spread::None,
-                0.01..0.6 => Spread::Normal(time(shape.deviation)),
-                _ => Spread::Exponential,
-            };
-            let verb = Verb::Work { mean: time(work), spread };
+            let verb = Verb::Work { mean: time(work), spread: shape.work.spread(work) };
             stages.insert(0, vec![Step { verb, options: Options::default() }]);
         }
         stages
     }
 
-    /// A slot that belongs to a read with `else`.
-    fn cached(&self, endpoint: usize, slot: &Slot) -> Option<Fitted> {
-        let aside = self.asides.iter().find(|it| it.covers(endpoint, slot))?;
-        let Target::Read(node) = slot.target else {
-            // The model fills a cache without waiting.
-            return Some(Fitted { rest: slot.usage.time, ..Fitted::default() });
-        };
-        let (site, store) = (self.site(node), self.site(aside.store));
-        let step = (node == aside.cache).then(|| Step {
-            verb: Verb::Read {
-                data: store.data.clone(),
-                from: site.name.clone(),
-                or_else: Some(store.name.clone()),
-            },
-            options: Options {
-                chance: chance(slot.usage.visits / self.shapes[endpoint].visits),
-                ..Options::default()
-            },
-        });
-        Some(Fitted {
-            step,
-            later: Vec::new(),
-            rest: slot.usage.time - slot.usage.calls * site.call_time,
-        })
-    }
-
-    fn plain(&self, slot: &Slot, visits: f64, notes: &mut Notes) -> Fitted {
-        let (site, is_send) =
-            (slot.target.holder().map(|it| self.site(it)), slot.target.queue().is_some());
-        let repeats =
-            site.filter(|it| it.is_repeated).map_or(1.0, |it| holders::repeats(slot, it.call_time));
-        notes.count(notes::SLOW_QUERY, (repeats > 1.0).into());
-        let wanted = slot.each() * repeats;
-        let count = wanted.min(if is_send { SENDS_MAX } else { EACH_MAX });
-        notes.count(notes::NO_ROOM, ((wanted - count) / repeats * slot.usage.visits) as usize);
-        // A mean of 1.5 calls in turn is one call, and one more in half of the visits.
-        let is_whole = slot.at_once() > 1.0 || (count - count.round()).abs() < count / 20.0;
+    fn fitted(&self, slot: &Slot, shape: &Shape, notes: &mut Notes) -> Fitted {
+        let (span, is_send) = (&self.system.spans[slot.span], slot.target.queue().is_some());
+        let is_lookup = matches!(slot.target, Target::Data(Use::Lookup(_), _));
+        let count = slot.each().min(if is_send { SENDS_MAX } else { EACH_MAX });
+        notes.count(notes::NO_ROOM, ((slot.each() - count) * slot.usage.visits) as usize, span);
+        // A mean of 1.5 calls is one call, and one more in half of the visits.
+        let is_whole = is_lookup || (count - count.round()).abs() < count / 20.0;
         let count = if is_whole { count.round() } else { count };
         let (each, at_once) = (count.floor(), slot.at_once().min(count.floor()));
-
-        let share = slot.usage.visits / visits;
-        let mut single = Step { verb: self.verb(slot, notes), options: Options::default() };
+        let share = slot.usage.visits / shape.visits;
+        let (mut single, call_time) = self.step(slot, shape, notes);
         single.options.chance = chance(share);
-        if let Some(site) = site {
-            let is_slow = site.node.kind() == Kind::Outside && site.call_time > SLOW_PROVIDER;
-            single.options.timeout = is_slow.then(|| time(20.0 * site.call_time));
-            single.options.is_optional = self.home(site.node) != site.node;
-        }
         let (mut step, mut later) = (single.clone(), Vec::new());
         if is_send {
             later.resize(each as usize - 1, single.clone());
         } else if each > 1.0 {
             step.options.each = Some(Each::Times(each as u32));
-            step.options.at_once = Some(at_once as u32);
+            // Lookups of one key miss together only if they run together.
+            step.options.at_once = Some(if is_lookup { each } else { at_once } as u32);
         }
+        let mut steps = vec![step];
         if !is_whole {
             single.options.chance = chance(share * count.fract());
-            later.push(single);
+            if slot.at_once() > 1.0 { steps.push(single) } else { later.push(single) }
         }
-        let call_time = match slot.target {
-            Target::Call(callee) => self.shapes[callee].duration,
-            _ => site.map_or(self.network, |it| it.call_time),
-        };
-        let rest =
-            slot.usage.time / slot.at_once() - slot.usage.visits * count * call_time / at_once;
-        Fitted { step: Some(step), later, rest }
+        let rest = slot.usage.time / slot.at_once()
+            - slot.usage.visits * count * call_time / slot.at_once();
+        Fitted { steps, later, rest }
     }
 
-    fn verb(&self, slot: &Slot, notes: &mut Notes) -> Verb {
-        let name = |node| self.site(node).name.clone();
-        let data = |node| self.site(self.home(node)).data.clone();
-        match slot.target {
-            Target::Call(callee) => Verb::Call(self.addresses[callee].clone()),
-            Target::Send(callee, queue) => {
-                Verb::Send { to: self.addresses[callee].clone(), via: name(queue) }
+    /// The step for one call of a slot, and its mean time in the model.
+    fn step(&self, slot: &Slot, shape: &Shape, notes: &mut Notes) -> (Step, f64) {
+        let plain = |verb| Step { verb, options: Options::default() };
+        let (usage, node) = match slot.target {
+            Target::Call(callee) => {
+                return (
+                    plain(Verb::Call(self.addresses[callee].clone())),
+                    self.shapes[callee].duration,
+                );
             }
-            Target::Write(node) if slot.at_once() == 1.0 || node.kind() != Kind::Store => {
-                Verb::Write { data: data(node), to: name(node), is_new: false }
+            Target::Send(job, queue) => {
+                return (
+                    plain(Verb::Send { to: self.addresses[job].clone(), via: self.name(queue) }),
+                    self.network,
+                );
             }
-            Target::Read(node) | Target::Write(node) => {
-                notes.count(notes::PARALLEL_WRITE, (slot.target == Target::Write(node)).into());
-                Verb::Read { data: data(node), from: name(node), or_else: None }
+            Target::Data(usage, node) => (usage, node),
+        };
+        let (part, own, span) =
+            (self.name(node), self.contents.own(node), &self.system.spans[slot.span]);
+        let copied = self.contents.copied(node);
+        let matters = slot.usage.time > TOLERANCE * shape.visits * shape.duration;
+        let verb = match usage {
+            Use::Read => Verb::Read {
+                data: copied.filter(|_| !self.is_written(node)).unwrap_or(own),
+                from: part,
+                or_else: None,
+            },
+            Use::Write => Verb::Write { data: own, to: part, is_new: false },
+            Use::Drop => Verb::Drop { data: copied.unwrap_or(own), from: part },
+            Use::Lookup(at) => {
+                let lookup = &self.lookups[usize::from(at)];
+                let verb = Verb::Read {
+                    data: self.contents.name(lookup.data),
+                    from: part,
+                    or_else: Some(self.name(lookup.home)),
+                };
+                let (options, miss_time) = self.timing(lookup.home, lookup.miss_times, true);
+                return (
+                    Step { verb, options },
+                    self.call_time(node) + miss_time * lookup.misses / lookup.reads,
+                );
             }
+        };
+        notes.count(
+            notes::NEEDED_CACHE,
+            node.kind() == Kind::Cache && span.access != Access::Push,
+            span,
+        );
+        notes.count(
+            notes::PARALLEL_WRITE,
+            (usage, node.kind()) == (Use::Write, Kind::Store) && slot.at_once() > 1.0,
+            span,
+        );
+        let (options, call_time) = self.timing(node, slot.times, matters);
+        (Step { verb, options }, call_time)
+    }
+
+    /// The options that give a call its traced times, and its mean time with them.
+    fn timing(&self, node: Node, times: Times, matters: bool) -> (Options, f64) {
+        let (usual, work) = (self.call_time(node), (times.mean - self.network).max(1.0));
+        let is_slow = node.kind() == Kind::Outside && times.mean > SLOW_PROVIDER;
+        let options =
+            Options { timeout: is_slow.then(|| time(20.0 * times.mean)), ..Options::default() };
+        let spread = match times.spread(work) {
+            Spread::Normal(deviation) if matters => Some(deviation),
+            Spread::None if matters => Some(time(0.0)),
+            _ => None,
+        };
+        if spread.is_none() && (times.mean - usual).abs() <= TOLERANCE * times.mean {
+            return (options, usual);
         }
+        (Options { takes: Some(time(work)), spread, ..options }, work + self.network)
     }
 }
 

@@ -1,24 +1,31 @@
-//! The spans of Jaeger, Zipkin v2 and OTLP. Each span shows its format by the key of its id.
+//! The spans of Jaeger, Zipkin v2, OTLP and Python's console exporter. Each span shows its format by the key of its id.
 
-use super::conventions::{Attributes, Label, role};
+use super::attributes::Attributes;
 use super::hash;
 use super::json::{Json, Sink, Treatment};
-use crate::span::{Id, Interval, Names, Role, Span};
+use super::meaning::{Meanings, role};
+use crate::conventions::keys::Key;
+use crate::span::{Access, Id, Interval, Recording, Role, Span};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::time::UNIX_EPOCH;
 
+/// The spans between two reports of progress.
+const PROGRESS_SPANS: usize = 2_000;
 /// A span that is longer than a day has a wrong clock or a wrong unit.
 const DURATION_MAX: f64 = 86_400e6;
 
-#[derive(Default)]
-pub struct Reader {
-    pub spans: Vec<Span>,
-    pub names: Names,
+pub struct Reader<'a> {
+    pub recording: Recording,
     pub has_zipkin_v1: bool,
-    /// What each span name says, so that a name is examined once.
-    labels: BTreeMap<String, Label>,
+    meanings: Meanings,
+    text: &'a str,
+    progress: &'a dyn Fn(f64),
 }
 
-impl Sink for Reader {
+impl Sink for Reader<'_> {
     fn treatment(&self, key: &str) -> Treatment {
         match key {
             "data" | "result" | "trace" | "traces" | "batches" | "spans" => Treatment::Stream,
@@ -30,7 +37,7 @@ impl Sink for Reader {
     }
 
     fn position(&self) -> usize {
-        self.spans.len()
+        self.recording.spans.len()
     }
 
     fn take(&mut self, object: &Json<'_>, from: usize) {
@@ -40,32 +47,68 @@ impl Sink for Reader {
             self.otlp(object);
         } else if object.get("id").is_there() && object.get("traceId").is_there() {
             self.zipkin(object);
+        } else if object.get("context").get("span_id").is_there() {
+            self.console(object);
+        }
+        // A key that is borrowed from the text shows how far that is read.
+        if self.position() == from + 1
+            && from.is_multiple_of(PROGRESS_SPANS)
+            && let Some((Cow::Borrowed(key), _)) = object.fields().first()
+        {
+            (self.progress)(
+                (key.as_ptr().addr() - self.text.as_ptr().addr()) as f64 / self.text.len() as f64,
+            );
         }
         self.name_services(object, from);
     }
 }
 
-impl Reader {
+impl<'a> Reader<'a> {
+    pub fn new(text: &'a str, progress: &'a dyn Fn(f64)) -> Reader<'a> {
+        Reader {
+            recording: Recording::default(),
+            has_zipkin_v1: false,
+            meanings: Meanings::default(),
+            text,
+            progress,
+        }
+    }
+
     fn jaeger(&mut self, object: &Json<'_>) {
         let (trace, references) = (object.get("traceID"), object.get("references").items());
         let follows = |reference: &Json<'_>| reference.get("refType").text() == "FOLLOWS_FROM";
         let reference = references.iter().find(|it| !follows(it)).or(references.first());
-        let parent = reference.and_then(|it| {
+        let target = |it: &Json<'_>| {
             id(
                 Some(it.get("traceID")).filter(|it| it.is_there()).unwrap_or(trace),
                 it.get("spanID"),
             )
-        });
+        };
+        // OpenTelemetry writes a link to another trace as such a reference.
+        let attributes = Attributes::of(object.get("tags"));
+        let is_linked = references.iter().all(follows)
+            && matches!(
+                role(&attributes[Key::SpanKind]),
+                Role::Server | Role::Consumer | Role::Client
+            )
+            && reference.and_then(target).is_some_and(|it| it.0 != number(trace));
+        let reference = reference.filter(|_| !is_linked);
+        let parent = reference.and_then(target);
         let service = object.get("process").get("serviceName");
         let service = if service.is_there() { service } else { object.get("processID") };
         let span = Span {
-            id: (id_hash(trace), id_hash(object.get("spanID"))),
+            id: (number(trace), span_number(object.get("spanID"))),
             parent: parent.or_else(|| id(trace, object.get("parentSpanID"))),
             is_detached: reference.is_some_and(follows),
-            service: self.names.of(service.text()),
+            service: self.recording.names.of(service.text()),
             ..timed(object.get("startTime").number(), object.get("duration").number())
         };
-        self.push(span, object.get("operationName"), &Attributes::of(object.get("tags")));
+        self.push(
+            span,
+            object.get("operationName"),
+            &attributes,
+            references.iter().filter_map(target).filter(|it| Some(*it) != parent).collect(),
+        );
     }
 
     fn zipkin(&mut self, object: &Json<'_>) {
@@ -79,15 +122,18 @@ impl Reader {
         let instant = matches!(role, Role::Producer | Role::Consumer).then_some(0.0);
         let trace = object.get("traceId");
         let span = Span {
-            id: (id_hash(trace), id_hash(object.get("id"))),
+            id: (number(trace), span_number(object.get("id"))),
             parent: id(trace, object.get("parentId")),
-            service: self.names.of(object.get("localEndpoint").get("serviceName").text()),
+            service: self.recording.names.of(object.get("localEndpoint").get("serviceName").text()),
             role,
             ..timed(object.get("timestamp").number(), object.get("duration").number().or(instant))
         };
         let mut attributes = Attributes::of(object.get("tags"));
-        attributes.remote_service = object.get("remoteEndpoint").get("serviceName").text();
-        self.push(span, object.get("name"), &attributes);
+        let remote = object.get("remoteEndpoint");
+        attributes.remote_service = remote.get("serviceName").text();
+        attributes.set(Key::SocketHost, remote.either("ipv4", "ipv6"));
+        attributes.set(Key::SocketPort, remote.get("port"));
+        self.push(span, object.get("name"), &attributes, Vec::new());
     }
 
     fn otlp(&mut self, object: &Json<'_>) {
@@ -103,38 +149,81 @@ impl Reader {
         let start = micros("startTimeUnixNano", "start_time_unix_nano");
         let end = micros("endTimeUnixNano", "end_time_unix_nano");
         let trace = object.either("traceId", "trace_id");
-        // A consumer often begins a trace of its own, with a link to the producer.
-        let link = object.get("links").items().first().filter(|_| role == Role::Consumer);
-        let link = link
-            .and_then(|it| id(it.either("traceId", "trace_id"), it.either("spanId", "span_id")));
         let span = Span {
-            id: (id_hash(trace), id_hash(object.either("spanId", "span_id"))),
-            parent: id(trace, object.either("parentSpanId", "parent_span_id")).or(link),
+            id: (number(trace), span_number(object.either("spanId", "span_id"))),
+            parent: id(trace, object.either("parentSpanId", "parent_span_id")),
             role,
             ..timed(start, start.zip(end).map(|(start, end)| end - start))
         };
-        self.push(span, object.get("name"), &Attributes::of(object.get("attributes")));
+        self.push(
+            span,
+            object.get("name"),
+            &Attributes::of(object.get("attributes")),
+            object.get("links").items().iter().filter_map(context).collect(),
+        );
     }
 
-    fn push(&mut self, mut span: Span, name: &Json<'_>, attributes: &Attributes<'_>) {
-        let name = attributes.masked(name.text());
-        let label = self.labels.get(&*name).copied().unwrap_or_else(|| {
-            *self.labels.entry(name.to_string()).or_insert(Label::of(&name, &mut self.names))
-        });
-        attributes.describe(&mut span, label, &mut self.names);
-        self.spans.push(span);
+    fn console(&mut self, object: &Json<'_>) {
+        let micros = |key| {
+            Some(
+                humantime::parse_rfc3339_weak(object.get(key).text())
+                    .ok()?
+                    .duration_since(UNIX_EPOCH)
+                    .ok()?
+                    .as_micros() as f64,
+            )
+        };
+        let (start, end, own) = (micros("start_time"), micros("end_time"), object.get("context"));
+        let span = Span {
+            id: context(own).unwrap_or_default(),
+            parent: id(own.get("trace_id"), object.get("parent_id")),
+            // Older versions have the attributes of the resource without that key.
+            service: self.recording.names.of(object.get("resource").get("service.name").text()),
+            role: role(object.get("kind").text()),
+            ..timed(start, start.zip(end).map(|(start, end)| end - start))
+        };
+        let links = object.get("links").items().iter().filter_map(|it| context(it.get("context")));
+        self.push(
+            span,
+            object.get("name"),
+            &Attributes::of(object.get("attributes")),
+            links.collect(),
+        );
+    }
+
+    fn push(
+        &mut self,
+        mut span: Span,
+        name: &Json<'_>,
+        attributes: &Attributes<'_>,
+        links: Vec<Id>,
+    ) {
+        let is_producer = [span.role, role(&attributes[Key::SpanKind])].contains(&Role::Producer);
+        span.position = self.position() as u32;
+        self.meanings.describe(&mut span, name.text(), attributes, &mut self.recording.names);
+        // A client's span for sending links to a span for each of its messages.
+        if span.role == Role::Producer && !is_producer && !links.is_empty() {
+            (span.role, span.access) = (Role::Client, Access::Control);
+        }
+        if !links.is_empty() {
+            self.recording.links.push((span.id, links));
+        }
+        self.recording.spans.push(span);
     }
 
     /// Jaeger and OTLP name the services beside the list of spans, before it or after it.
     fn name_services(&mut self, object: &Json<'_>, from: usize) {
-        let (names, spans) = (&mut self.names, &mut self.spans[from..]);
-        let resource = names.of(Attributes::of(object.get("resource").get("attributes")).service);
+        let (names, spans) = (&mut self.recording.names, &mut self.recording.spans[from..]);
+        let resource =
+            names.of(&Attributes::of(object.get("resource").get("attributes"))[Key::Service]);
+        let scope = names.of(object.either("scope", "instrumentationLibrary").get("name").text());
         let mut processes = BTreeMap::new();
         for (key, process) in object.get("processes").fields() {
             processes.insert(names.of(key), names.of(process.get("serviceName").text()));
         }
         for span in spans {
             span.service = processes.get(&span.service).unwrap_or(&span.service).or(resource);
+            span.scope = span.scope.or(scope);
         }
     }
 }
@@ -154,16 +243,27 @@ fn timed(start: Option<f64>, duration: Option<f64>) -> Span {
 
 /// A reference to a span. An empty id and an id of zeros refer to nothing.
 fn id(trace: &Json<'_>, span: &Json<'_>) -> Option<Id> {
-    Some((id_hash(trace), id_hash(span))).filter(|id| id.1 != 0)
+    Some((number(trace), span_number(span))).filter(|id| id.1 != 0)
 }
 
-/// Hexadecimal ids may differ in letter case and in leading zeros. Tempo writes base64.
-fn id_hash(id: &Json<'_>) -> u64 {
-    match (id, id.text()) {
-        (Json::Whole(number), _) => *number,
-        (_, text) if text.ends_with('=') => {
-            hash(text.trim_end_matches('=').trim_start_matches('A').bytes())
-        }
-        (_, text) => hash(text.trim_start_matches('0').bytes().map(|it| it.to_ascii_lowercase())),
-    }
+fn context(object: &Json<'_>) -> Option<Id> {
+    id(object.either("traceId", "trace_id"), object.either("spanId", "span_id"))
+}
+
+/// The halves of an id. Tempo writes base64.
+fn number(id: &Json<'_>) -> [u64; 2] {
+    let number = match (id, id.text()) {
+        (Json::Whole(number), _) => Some(u128::from(*number)),
+        (_, text) if text.ends_with('=') => STANDARD
+            .decode(text)
+            .ok()
+            .map(|bytes| bytes.iter().fold(0, |all, byte| all << 8 | u128::from(*byte))),
+        (_, text) => u128::from_str_radix(text.trim_start_matches("0x"), 16).ok(),
+    };
+    number.map_or_else(|| [0, hash(id.text().bytes())], |it| [(it >> 64) as u64, it as u64])
+}
+
+fn span_number(id: &Json<'_>) -> u64 {
+    let [high, low] = number(id);
+    high.rotate_left(32) ^ low
 }

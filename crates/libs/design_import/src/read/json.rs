@@ -1,7 +1,6 @@
 //! JSON that is handed on while it is parsed. Only the objects that are still open take memory.
 
 use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, SeqAccess, Visitor};
-use serde_json::de::StrRead;
 use std::borrow::Cow;
 use std::fmt;
 
@@ -70,24 +69,26 @@ pub trait Sink {
     fn take(&mut self, object: &Json<'_>, from: usize);
 }
 
-/// Streams the next value of a text, and says whether there was one.
-pub fn read_next(
-    source: &mut serde_json::Deserializer<StrRead<'_>>,
-    sink: &mut dyn Sink,
-) -> serde_json::Result<bool> {
-    // `Deserializer::end` counts all lines for its error, which would take quadratic time for JSON lines.
-    let mut parser = Parser { sink: Some(sink), has_begun: false };
-    match parser.deserialize(source) {
-        Err(why) if why.is_eof() && !parser.has_begun => Ok(false),
-        result => result.map(|_| true),
-    }
+/// Whether a text begins with an object or a list of them, and not with a line of a log such as `[INFO] ready`.
+pub fn begins(text: &str) -> bool {
+    let mut signs = text.chars().filter(|it| !it.is_whitespace());
+    matches!(
+        (signs.next(), signs.next()),
+        (Some('{'), None | Some('"' | '}')) | (Some('['), None | Some('{' | '[' | ']' | '"'))
+    )
+}
+
+/// Streams the first value of a text, and returns its length.
+pub fn read(text: &str, sink: &mut dyn Sink) -> serde_json::Result<usize> {
+    let mut source = serde_json::Deserializer::from_str(text);
+    Parser { sink: Some(sink) }.deserialize(&mut source)?;
+    Ok(source.into_iter::<IgnoredAny>().byte_offset())
 }
 
 /// Without a sink it keeps the value.
 #[derive(Default)]
 struct Parser<'s> {
     sink: Option<&'s mut dyn Sink>,
-    has_begun: bool,
 }
 
 impl<'a> DeserializeSeed<'a> for &mut Parser<'_> {
@@ -134,7 +135,6 @@ impl<'a> Visitor<'a> for &mut Parser<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'a>>(self, mut list: A) -> Result<Json<'a>, A::Error> {
-        self.has_begun = true;
         let mut items = Vec::new();
         while let Some(item) = list.next_element_seed(&mut *self)? {
             // No format has a list of anything else that matters.
@@ -146,7 +146,6 @@ impl<'a> Visitor<'a> for &mut Parser<'_> {
     }
 
     fn visit_map<A: MapAccess<'a>>(self, mut map: A) -> Result<Json<'a>, A::Error> {
-        self.has_begun = true;
         let from = self.sink.as_ref().map_or(0, |sink| sink.position());
         let (mut fields, mut keeper) = (Vec::new(), Parser::default());
         while let Some(Json::Text(key)) = map.next_key_seed(&mut keeper)? {

@@ -1,14 +1,10 @@
 //! The name of an operation without ids, queries and hosts. In doubt, a word is left out.
 
-use std::borrow::Cow;
+use crate::conventions::is_among;
 
 /// The words that a path may have after a collection, where any other word is taken for an id.
 const ACTIONS: &str = "add all checkout compose count create delete edit find get list login logout me new read \
     register search update write";
-
-pub fn is_among(word: &str, words: &str) -> bool {
-    words.split(' ').any(|it| it.eq_ignore_ascii_case(word))
-}
 
 /// Whether an attribute's key suggests that its value identifies a person or a record.
 pub fn is_identifying(key: &str) -> bool {
@@ -25,28 +21,36 @@ pub fn is_sql(name: &str) -> bool {
             && words.any(|word| is_among(word, "from into set table"))
 }
 
-fn is_placeholder(segment: &str) -> bool {
-    segment.starts_with(['{', ':', '<', '[', '*'])
+pub fn is_placeholder(segment: &str) -> bool {
+    segment.starts_with(['{', ':', '<', '[', '(', '*'])
 }
 
-/// A name whose path is masked where a route such as `/users/{name}` has placeholders.
-pub fn by_route<'a>(name: &'a str, route: &str) -> Cow<'a, str> {
-    if name.ends_with(route) {
-        return name.into();
-    }
-    let mut masks = route.split('/').map(is_placeholder);
-    let masked = name.split('/').map(|it| if masks.next() == Some(false) { it } else { "*" });
-    masked.collect::<Vec<_>>().join("/").into()
+/// Whether a piece of a name has a digit, and is no version.
+pub fn is_numbered(piece: &str) -> bool {
+    piece.contains(|it: char| it.is_ascii_digit()) && !(piece.len() < 4 && piece.starts_with('v'))
 }
 
-/// The harmless words of a span's name, with spaces between them.
-pub fn operation(name: &str) -> String {
+/// The service in the name of an RPC, such as `shop.v1.Cart/AddItem`, without its package.
+pub fn rpc_service(name: &str) -> Option<&str> {
+    let (service, method) = name.rsplit(' ').next()?.trim_start_matches('/').split_once('/')?;
+    let short = service.rsplit('.').next()?;
+    let is_service = short.starts_with(char::is_uppercase)
+        && (short != service || !name.contains(' '))
+        || short.ends_with("service") && short != service;
+    (is_service && stem(short) == Some(short) && stem(method) == Some(method)).then_some(short)
+}
+
+/// The harmless words of a span's name, with spaces between them. A route has placeholders for its ids.
+pub fn operation(name: &str, is_route: bool) -> String {
     let end = name.find(['?', '=', '\'', '"', '`', '(', ';', '\n']).unwrap_or(name.len());
     let head = name[..end].trim_end_matches("_server").replace("::", ".");
     let mut kept = Vec::new();
     for word in head.split_whitespace().take(4) {
+        // Celery names a job after its function.
+        let word =
+            word.strip_prefix("run/").and_then(|it| it.rsplit_once('.')).map_or(word, |it| it.1);
         if word.contains('/') {
-            kept.extend(path(word));
+            kept.extend(path(word, is_route));
             break;
         }
         // A key of a cache has its value after a colon.
@@ -61,7 +65,7 @@ pub fn operation(name: &str) -> String {
 }
 
 /// The fixed segments of a path, a URL or a gRPC method.
-fn path(word: &str) -> impl Iterator<Item = &str> {
+fn path(word: &str, is_route: bool) -> impl Iterator<Item = &str> {
     let (path, hosts) = word.split_once("://").map_or((word, 0), |it| (it.1, 1));
     let path = path.split('#').next().unwrap_or(path);
     let mut is_id = false;
@@ -70,7 +74,7 @@ fn path(word: &str) -> impl Iterator<Item = &str> {
             is_plain(segment) && !segment.contains('.') && (!is_id || is_among(segment, ACTIONS));
         let is_collection = segment.ends_with('s')
             || is_among(segment, "u user account customer profile tenant session token");
-        is_id = is_kept && is_collection;
+        is_id = is_kept && is_collection && !is_route;
         is_kept
     })
 }

@@ -11,7 +11,8 @@ fn gives(traces: &[&str], texts: &[&str]) -> String {
     for text in texts {
         assert!(all.contains(text), "no {text} in {all}");
     }
-    assert!(imported.latencies.iter().all(|it| it.difference().unwrap().abs() < 0.1), "{all}");
+    let mut means = imported.flows.iter().filter_map(|it| it.rows.last());
+    assert!(means.all(|it| (it.modelled.unwrap() / it.traced - 1.0).abs() < 0.1), "{all}");
     imported.text
 }
 
@@ -43,7 +44,7 @@ fn a_dead_cache_sends_its_reads_to_the_store() {
 fn a_store_keeps_its_slow_and_its_fast_queries() {
     let fast = "1 0 a.x SERVER 0 3; 2 1 a.q CLIENT 0 2 db.statement=UPDATE";
     let slow = "1 0 a.y SERVER 0 21; 2 1 a.q CLIENT 0 20 db.query.text=SELECT";
-    gives(&[fast, slow], &["write db-data to db\"", "from db each 10 at-once 1"]);
+    gives(&[fast, slow], &["write db-data to db takes 1.75ms", "from db takes 19.8ms"]);
 }
 
 #[test]
@@ -78,7 +79,10 @@ fn each_flaw_is_repaired_and_named() {
 #[test]
 fn deep_and_wide_traces_are_cut_to_the_limits_and_keep_their_time() {
     let link = |n: usize| format!("{n} {} s{}.x SERVER 0 {};", n - 1, n % 40, 2_001 - n);
-    gives(&[&(1..=2_000).map(link).collect::<String>()], &["Left out 16 of 40 services"]);
+    gives(
+        &[&(1..=2_000).map(link).collect::<String>()],
+        &["Left out 16 of 40 services", "calls to parts without room"],
+    );
     let wide: String = (2..1_500).map(|n| format!("{n} 1 b.x SERVER {n} 1;")).collect();
     gives(&[&(wide + "1 0 a.x SERVER 0 1500")], &["each 1000 at-once 1", "498 calls beyond"]);
 }

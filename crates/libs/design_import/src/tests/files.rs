@@ -21,6 +21,12 @@ pub const OTLP: [&str; 2] = [
 "startTimeUnixNano":"1000000","endTimeUnixNano":"4000000"}]}]}]}"#,
 ];
 
+const CONSOLE: &str = r#"{"name":"y","context":{"trace_id":"0x0f","span_id":"0x02"},"kind":"SpanKind.SERVER",
+"parent_id":"0x01","start_time":"2026-01-01T00:00:00.000000Z","end_time":"2026-01-01T00:00:00.001000Z",
+"resource":{"attributes":{"service.name":"b"}}}
+{"name":"x","context":{"trace_id":"0x0f","span_id":"0x01"},"kind":"SpanKind.SERVER","parent_id":null,
+"start_time":"2025-12-31T23:59:59.999000Z","end_time":"2026-01-01T00:00:00.002000Z","resource":{"service.name":"a"}}"#;
+
 fn gzip(text: &str) -> Vec<u8> {
     let mut packed = Vec::new();
     GzEncoder::new(text.as_bytes(), Compression::fast()).read_to_end(&mut packed).unwrap();
@@ -33,7 +39,17 @@ fn each_form_of_a_trace_gives_the_same_design() {
     assert!(expected.text.contains("call b.y"), "{}", expected.text);
     let marked = ["\u{feff}", JAEGER].concat();
     let wide = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for file in [marked.into_bytes(), wide, OTLP.map(gzip).concat()] {
+    let logged = [
+        "[INFO] ready",
+        OTLP[0],
+        "GET / {200}",
+        &["web-1 | ", &OTLP[1].replace('\n', "")].concat(),
+        "bye",
+    ]
+    .join("\n");
+    for file in
+        [CONSOLE.into(), logged.into_bytes(), marked.into_bytes(), wide, OTLP.map(gzip).concat()]
+    {
         assert_eq!(import(file).unwrap().text, expected.text);
     }
     let cut = import([OTLP[0], OTLP[1], &JAEGER[..200]].join("\r\n")).unwrap();
@@ -45,7 +61,10 @@ fn a_refusal_names_its_cause() {
     let cycle = zipkin(1, "1 2 a.x - 0 1; 2 1 a.x - 0 1").to_string();
     for (file, cause) in [
         (&b" \n"[..], "empty"),
-        (b"format = 1", "not JSON"),
+        (b"a,b", "not JSON"), (b"format = 1", "is a design"),
+(br#"{"traces":[{"traceID":"1","rootServiceName":"a","spanSet":{"spans":[{"spanID":"2"}]}}]}"#, "Tempo: fetch"),
+(br#"{"resourceMetrics":[]}"#, "metrics"), (b"{\n  traceId: 'ab',\n}", "console exporter: export the traces as OTLP"),
+(b"\n\xff\x01\n\x0cservice.name", "protobuf"), (b"ready\n{}\n{\"a\" 1}", "invalid at line 3"),
         (b"\n\xff\x01\0\x12", "not text: export traces"),
         (br#"{"data":[]}"#, "no spans"),
         (b"[\n{]", "line 2"),
@@ -68,6 +87,7 @@ fn ids_and_queries_are_cut_from_names() {
         ("GET /v2/users/ada/orders/{id}", "GET v2 users orders"),
         ("POST https://ada:pw@shop/users/login#ada", "POST users login"),
         ("/cart/abcd-1f2e-beef/deadbeefcafe", "cart"),
+        ("run/shop.tasks.send_receipt", "send_receipt"),
         ("order-4711", "order"),
         ("GetCartV2 7", "GetCartV2"),
         ("mail ada@example.org", "mail"),
@@ -77,6 +97,6 @@ fn ids_and_queries_are_cut_from_names() {
         ("shop.v1.Cart/AddItem", "AddItem"),
         ("org.shop.Cart::add(ada)", "Cart.add"),
     ] {
-        assert_eq!(redact::operation(name), kept);
+        assert_eq!(redact::operation(name, false), kept);
     }
 }

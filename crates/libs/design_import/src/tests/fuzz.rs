@@ -35,7 +35,10 @@ fn any_spans_with_a_root_give_a_design_without_their_values() {
                 &format!("{id} {parent} s{service}.x {kind} {start} {length} {tag};");
         }
         let imported = of_traces(&[&traces[0], &traces[1]]).unwrap();
-        assert!(imported.latencies.iter().all(|it| it.difference().is_some()), "{imported:?}");
+        assert!(
+            imported.flows.iter().all(|it| it.rows.last().unwrap().modelled.is_some()),
+            "{imported:?}"
+        );
         assert!(!format!("{imported:?}").contains("secret"));
     });
 }

@@ -2,27 +2,72 @@
 
 use std::fs::File;
 use std::io::{self, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use labs_whiteboard::command;
+use clap::Args;
+use design_import::Correction;
 
 use crate::command::output::{bad_input, note, print, printable};
 
 /// The whole file is held in memory, unpacked.
 const BYTES_MAX: u64 = 1 << 30;
 
-pub fn run(path: &Path) -> anyhow::Result<ExitCode> {
-    let (name, bytes) = match path.to_str() {
-        Some("-") => ("standard input".to_owned(), read(io::stdin())),
-        _ => (path.display().to_string(), File::open(path).and_then(read)),
-    };
-    let imported =
-        bytes.map_err(|why| why.to_string()).and_then(|it| command::import(&it, BYTES_MAX));
-    let (design, report) = imported.map_err(|why| bad_input(format!("{name}: {why}")))?;
-    print(&design)?;
-    note(printable(&report));
-    Ok(ExitCode::SUCCESS)
+/// Make a design from traces that Jaeger, Zipkin or OpenTelemetry has exported.
+///
+/// The design goes to standard output. Standard error compares each flow in the traces and in the
+/// model, and lists what was guessed, merged or dropped. The options correct that. Each can be
+/// repeated, and takes the names of the design without corrections.
+///
+/// Exit codes: 0 when a design is printed, 64 when the file or a correction cannot be used.
+#[derive(Debug, Args)]
+pub struct Import {
+    /// JSON or JSON lines, also in gzip, up to 1 GiB. `-` is standard input.
+    file: PathBuf,
+    /// Make a part a service, store, cache, queue or outside.
+    #[arg(long, value_name = "PART=KIND", value_parser = pair)]
+    kind: Vec<(String, String)>,
+    /// Give all calls of a part to another, which is the same server.
+    #[arg(long, value_name = "PART=OTHER", value_parser = pair)]
+    merge: Vec<(String, String)>,
+    /// Leave a flow out, such as a health check.
+    #[arg(long, value_name = "FLOW")]
+    leave_out: Vec<String>,
+}
+
+fn pair(text: &str) -> Result<(String, String), &'static str> {
+    let (name, value) = text.split_once('=').ok_or("put “=” between the two words")?;
+    Ok((name.trim().to_owned(), value.trim().to_owned()))
+}
+
+impl Import {
+    pub fn run(self) -> anyhow::Result<ExitCode> {
+        let merges = self.merge.into_iter().map(|(part, other)| Correction::Merge(part, other));
+        let kinds = self.kind.into_iter().map(|(part, kind)| Correction::Kind(part, kind));
+        let corrections: Vec<_> = merges
+            .chain(kinds)
+            .chain(self.leave_out.into_iter().map(Correction::LeaveOut))
+            .collect();
+        let (name, bytes) = match self.file.to_str() {
+            Some("-") => ("standard input".to_owned(), read(io::stdin())),
+            _ => (self.file.display().to_string(), open(&self.file).and_then(read)),
+        };
+        let imported = bytes
+            .map_err(|why| why.to_string())
+            .and_then(|it| design_import::import(&it, BYTES_MAX, &corrections, &|_| {}));
+        let imported = imported.map_err(|why| bad_input(format!("{name}: {why}")))?;
+        print(&imported.text)?;
+        note(printable(&imported.report()));
+        Ok(ExitCode::SUCCESS)
+    }
+}
+
+fn open(path: &Path) -> io::Result<File> {
+    let file = File::open(path)?;
+    if file.metadata()?.len() > BYTES_MAX {
+        return Err(io::Error::other("the file has more than 1 GiB: export fewer traces"));
+    }
+    Ok(file)
 }
 
 fn read(source: impl Read) -> io::Result<Vec<u8>> {

@@ -51,17 +51,7 @@ enum Action {
         json: bool,
     },
 
-    /// Make a design from traces that Jaeger, Zipkin or OpenTelemetry has exported.
-    ///
-    /// The design goes to standard output. Rates, sizes and keys are marked as guesses. Standard
-    /// error compares the traced latency with the idle model's, and names flaws of the traces.
-    ///
-    /// Exit codes: 0 when a design is printed, 64 when the file cannot be used.
-    Import {
-        /// JSON or JSON lines, also in gzip, up to 1 GiB. `-` is standard input.
-        file: PathBuf,
-    },
-
+    Import(import::Import),
     /// Search every order of two requests and one fault for a lost, duplicate or stale write.
     ///
     /// The requests use the same key. For a broken law, the command prints the shortest
@@ -100,7 +90,7 @@ impl Design {
     pub fn run(self) -> anyhow::Result<ExitCode> {
         match self.action {
             Action::Judge { file, json } => judge(&open(&file)?, json),
-            Action::Import { file } => import::run(&file),
+            Action::Import(import) => import.run(),
             Action::Check { file, budgets, means, json } => {
                 let file = open(&file)?;
                 if !command::has_flows(&file.text).map_err(|why| file.refuse(why))? {

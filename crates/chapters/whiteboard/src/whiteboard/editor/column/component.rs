@@ -1,7 +1,7 @@
 //! The column's own state: the judgement that is under way, the latest verdict, and the version before.
 
 use super::estimate::Estimate;
-use super::standing::{Standing, standing};
+use super::standing::{Standing, in_words, standing};
 use super::tools::{Tools, save_text};
 use crate::whiteboard::briefs::judge;
 use crate::whiteboard::briefs::{self, Brief};
@@ -225,7 +225,7 @@ impl Column {
                 .child(save.text("Save it as a file"))
         });
         let judged = self.judged.as_ref().filter(|it| it.0 == text);
-        let lines: Rc<[Line]> = judged.map(|it| it.1.lines.as_slice().into()).unwrap_or_default();
+        let goals = judged.map(|it| in_words(&it.1)).unwrap_or_default();
         tag!(div, class: "board-foot")
             .maybe(too_long)
             .maybe(self.refusal.as_ref().map(|why| {
@@ -233,7 +233,7 @@ impl Column {
             }))
             .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
             .child(html! {
-                <Tools {design} {text} {lines} start={self.start.clone()} before={self.before.clone()}
+                <Tools {design} {text} {goals} start={self.start.clone()} before={self.before.clone()}
                     advice={self.own_brief().map(|it| (it.hint, html! { <Estimate brief={it} /> }))}
                     on_text={&self.on_text} request={&props.request} />
             })

@@ -8,6 +8,8 @@ mod standing;
 mod tools;
 mod traces;
 
+pub use traces::WORK;
+
 use crate::whiteboard::briefs::judge::board;
 use crate::whiteboard::model::Whiteboard;
 use component::Column;
@@ -21,7 +23,7 @@ use yew::prelude::*;
 
 pub static SIDE: Chunk<Side> = chunk!(page_tools_whiteboard: Side = Side {
     draw,
-    styles: &[super::STYLE, include_str!("style.css"), include_str!("traces.css")],
+    styles: &[super::STYLE, include_str!("style.css"), include_str!("traces/style.css")],
     differences: between,
 });
 

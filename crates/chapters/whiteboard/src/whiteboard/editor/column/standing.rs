@@ -5,6 +5,7 @@ use crate::whiteboard::briefs::judge::UNPROVED;
 use design_sim::goals::{Goal, Line};
 use design_sim::verdict::{SEEDS, Searched, Verdict};
 use lab_kit::view::side::Request;
+use std::rc::Rc;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -131,11 +132,28 @@ fn row(line: &Line, certainty: Certainty) -> Tag {
         .child(tag!(span, class: "unseen").text(state))
 }
 
+/// A verdict for a write-up: whether each goal is met, and its words.
+pub fn in_words(verdict: &Verdict) -> Rc<[(bool, String)]> {
+    let goals = verdict.lines.iter().zip(&verdict.searched).map(|(line, searched)| {
+        let doubt = if *searched == Searched::Unfinished {
+            format!(" ({UNPROVED})")
+        } else {
+            String::new()
+        };
+        (line.is_met, format!("{}: {}{doubt}", line.text, line.value))
+    });
+    goals.chain(verdict.outage.iter().map(|it| (false, format!("Recovery. {}", it.0)))).collect()
+}
+
 /// The causes of a miss, the scope and the caveats. After an edit they fade and stay, so the editor does not move.
 fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
     let paragraph = |text: &String| tag!(p).text(text.clone());
     let scope = (!verdict.lines.is_empty()).then(|| {
-        let search = if verdict.scope.is_empty() { "" } else { " and a search" };
+        let search = if verdict.scope.is_empty() {
+            ""
+        } else {
+            ", and a search has judged the goals on data"
+        };
         let text = format!("Each figure is the worst of {} runs{search}.", SEEDS.len());
         if verdict.caveats.is_empty() && verdict.scope.is_empty() {
             return tag!(p, class: "scope-line").text(text);

@@ -1,11 +1,11 @@
 //! The row of folds below the button that judges: advice, another start, *Compare*, and exports.
 
 use super::component::Written;
-use super::traces;
+use super::traces::{self, Import};
 use crate::whiteboard::model::Whiteboard;
 use design::edit::task::empty_board;
 use design::{Design, export};
-use design_sim::goals::Line;
+
 use gloo::events::EventListener;
 use lab_kit::view::side::Request;
 use lab_kit::web::{download, file};
@@ -20,8 +20,8 @@ use yew::prelude::*;
 pub struct ToolsProps {
     pub design: Rc<Design>,
     pub text: Rc<str>,
-    /// The goals as they were judged. There are none before a verdict on this text.
-    pub lines: Rc<[Line]>,
+    /// Whether each goal is met, and its words. There are none before a verdict on this text.
+    pub goals: Rc<[(bool, String)]>,
     /// The start of the task.
     pub start: Option<Written>,
     /// The text before the latest change.
@@ -56,8 +56,8 @@ pub struct Tools {
     button: NodeRef,
     /// Why the latest file was not opened.
     complaint: Option<String>,
-    /// The progress of an import, and then its report.
-    report: Option<Html>,
+    /// The file that is being imported.
+    traces: Option<File>,
     _drops: Vec<EventListener>,
 }
 
@@ -72,7 +72,7 @@ pub enum Msg {
     OpenDesign(File),
     Read(Result<String, String>),
     OpenTraces(File),
-    Imported(String, Html),
+    Imported(Option<String>),
     Compare(Rc<str>),
     Save(Format),
 }
@@ -99,7 +99,7 @@ impl Component for Tools {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
-        (self.complaint, self.report) = (None, None);
+        (self.complaint, self.traces) = (None, None);
         match msg {
             Msg::Toggle(fold) => {
                 self.open = Some(fold).filter(|fold| self.open != Some(*fold));
@@ -110,13 +110,7 @@ impl Component for Tools {
                 return true;
             }
             Msg::OpenTraces(file) if props.start.is_none() => {
-                self.show(tag!(p).text(format!("Reading {}…", file.name())).into());
-                ctx.link().send_future(async move {
-                    match traces::read(&file).await {
-                        Ok((text, report)) => Msg::Imported(text, report),
-                        Err(why) => refusal(&file, &why),
-                    }
-                });
+                self.traces = Some(file);
                 return true;
             }
             Msg::OpenTraces(file) => {
@@ -132,11 +126,7 @@ impl Component for Tools {
                 });
                 return true;
             }
-            Msg::Imported(text, report) => {
-                props.on_text.emit(text);
-                self.show(report);
-                return true;
-            }
+            Msg::Imported(text) => text.into_iter().for_each(|it| props.on_text.emit(it)),
             Msg::Close => {}
             Msg::Start { is_empty } => props.on_text.emit(match (&props.start, is_empty) {
                 (Some((_, text)), false) => text.to_string(),
@@ -171,18 +161,18 @@ impl Component for Tools {
             tag!(div).key(name).child(button).maybe(contents)
         });
         let escape = |event: KeyboardEvent| (event.key() == "Escape").then_some(Msg::Close);
-        tag!(div, class: "board-folds")
+        let folds = tag!(div, class: "board-folds")
             .pressed(ctx.link().batch_callback(escape))
-            .children(folds)
-            .into()
+            .children(folds);
+        let import = self
+            .traces
+            .clone()
+            .map(|file| html! { <Import {file} on_end={ctx.link().callback(Msg::Imported)} /> });
+        [Html::from(folds), import.unwrap_or_default()].into_iter().collect::<Html>()
     }
 }
 
 impl Tools {
-    fn show(&mut self, report: Html) {
-        (self.open, self.report) = (Some(Fold::New), Some(report));
-    }
-
     fn contents(&self, ctx: &Context<Self>, fold: Fold) -> Vec<Tag> {
         let props = ctx.props();
         let button = |name: &'static str, msg: Msg| {
@@ -194,11 +184,6 @@ impl Tools {
             Fold::Hint => vec![Some(tag!(p).text(hint))],
             Fold::Estimate => vec![Some(tag!(div).child(estimate))],
             Fold::New => vec![
-                Some(
-                    tag!(div, role: "status", class: self.report.is_none().then_some("unseen"))
-                        .maybe(self.report.clone()),
-                ),
-                self.report.as_ref().map(|_| button("Close the report", Msg::Close)),
                 Some(button("Start from an empty board", Msg::Start { is_empty: true })),
                 start
                     .map(|_| button("Go back to the first design", Msg::Start { is_empty: false })),
@@ -272,9 +257,7 @@ fn save(props: &ToolsProps, format: Format) {
             download::save(&name(design, "mmd"), "text/plain", &export::mermaid(design))
         }
         Format::Markdown => {
-            let line = |line: &Line| (line.is_met, [&line.text, ": ", &line.value].concat());
-            let goals: Vec<_> = props.lines.iter().map(line).collect();
-            let markdown = export::markdown(design, &goals, &address(text));
+            let markdown = export::markdown(design, &props.goals, &address(text));
             download::save(&name(design, "md"), "text/markdown", &markdown);
         }
     }

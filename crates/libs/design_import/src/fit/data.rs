@@ -1,0 +1,114 @@
+//! The data sets. Traces show no keys, so their numbers are chosen to give each lookup its hit ratio.
+//!
+//! All keys of a data set are equally popular. A warm cache holds the share 1 − exp(−T / keys) of each, with one T for
+//! all. So the keys are inversely proportional to −ln(1 − hit ratio), and the entries are the sum of what is held.
+
+use crate::naming::Namespace;
+use crate::parts::{Node, Parts};
+use design::{DATA_MAX, DataSet, Keys, Kind};
+
+const KEYS: f64 = 10_000.0;
+/// The keys of the largest of several data sets in one cache. Many keys keep the hit ratios from drifting in a run.
+const SHARED_KEYS: f64 = 50_000.0;
+/// The keys of what a cache holds beside its copies.
+const OWN_KEYS: f64 = 100.0;
+/// Lookups share a data set if their miss ratios differ by at most this share.
+const ALIKE: f64 = 0.1;
+
+struct Set {
+    name: String,
+    home: Node,
+    cache: Option<Node>,
+    hit_ratio: f64,
+    /// A bit for each flow that looks it up. A request has one key, so its second lookup would always hit.
+    flows: u32,
+}
+
+pub struct Contents<'a> {
+    sets: Vec<Set>,
+    parts: &'a Parts,
+    namespace: Namespace,
+}
+
+impl<'a> Contents<'a> {
+    /// One data set for each of these parts.
+    pub fn new(holders: &[Node], parts: &'a Parts) -> Contents<'a> {
+        let mut contents = Contents { sets: Vec::new(), parts, namespace: Namespace::default() };
+        holders.iter().for_each(|it| _ = contents.push(*it));
+        contents
+    }
+
+    fn push(&mut self, home: Node) -> usize {
+        let name = self.namespace.add(&[self.parts.name(home), " data"].concat(), "");
+        self.sets.push(Set { name, home, cache: None, hit_ratio: 0.0, flows: 0 });
+        self.sets.len() - 1
+    }
+
+    /// The data set for a lookup, if there is room.
+    pub fn add(&mut self, cache: Node, home: Node, hit_ratio: f64, flows: u32) -> Option<usize> {
+        let is_alike = |it: &Set| {
+            it.cache == Some(cache)
+                && it.flows & flows == 0
+                && (it.hit_ratio - hit_ratio).abs() <= ALIKE * (1.0 - hit_ratio)
+        };
+        let known =
+            self.sets.iter().position(|it| it.home == home && (it.cache.is_none() || is_alike(it)));
+        let at = known.or_else(|| (self.sets.len() < DATA_MAX).then(|| self.push(home)))?;
+        let set = &mut self.sets[at];
+        if set.cache.replace(cache).is_none() {
+            set.hit_ratio = hit_ratio;
+        }
+        set.flows |= flows;
+        Some(at)
+    }
+
+    pub fn name(&self, set: usize) -> String {
+        self.sets[set].name.clone()
+    }
+
+    /// The name of a part's own data set.
+    pub fn own(&self, node: Node) -> String {
+        self.name(
+            self.sets.iter().position(|it| it.home == node).expect("each holder has a data set"),
+        )
+    }
+
+    /// The name of the first data set that a cache has copies of.
+    pub fn copied(&self, cache: Node) -> Option<String> {
+        self.in_cache(cache).next().map(|it| it.name.clone())
+    }
+
+    fn in_cache(&self, cache: Node) -> impl Iterator<Item = &Set> {
+        self.sets.iter().filter(move |it| it.cache == Some(cache))
+    }
+
+    fn keys(&self, set: &Set) -> f64 {
+        let weight = |it: &Set| -1.0 / libm::log(1.0 - it.hit_ratio.clamp(0.02, 0.999));
+        match set.cache.filter(|it| self.in_cache(*it).count() > 1) {
+            Some(cache) => (SHARED_KEYS * weight(set)
+                / self.in_cache(cache).map(weight).fold(0.0, f64::max))
+            .round(),
+            None if set.home.kind() == Kind::Cache && self.copied(set.home).is_some() => OWN_KEYS,
+            None => KEYS,
+        }
+    }
+
+    /// The entries of a cache with lookups.
+    pub fn entries(&self, cache: Node, has_own_data: bool) -> Option<u64> {
+        let copies =
+            self.in_cache(cache).map(|it| it.hit_ratio * self.keys(it)).reduce(|a, b| a + b)?;
+        Some((copies + if has_own_data { OWN_KEYS } else { 0.0 }).round().max(1.0) as u64)
+    }
+
+    pub fn data_sets(&self) -> impl Iterator<Item = DataSet> {
+        self.sets.iter().map(|set| {
+            let keys = Keys::Counted {
+                count: self.keys(set) as u32,
+                zipf: 0.0,
+                followers: 0,
+                celebrity: 0,
+            };
+            DataSet { is_guess: true, ..DataSet::new(&set.name, keys) }
+        })
+    }
+}
