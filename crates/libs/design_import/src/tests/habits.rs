@@ -26,7 +26,7 @@ fn shown(traces: &[&str]) -> String {
 
 #[test]
 fn commands_and_statements_read_or_write() {
-    let (cache, store): (fn(&str) -> _, fn(&str) -> _) = (verbs::of_cache, verbs::of_store);
+    let [cache, store] = [verbs::of_cache, verbs::of_store];
     for (read, access, texts) in [
         (cache, Access::Write, "HINCRBY ? ?|zrem|GET a\nINCR b|evalsha"),
         (cache, Access::Read, "GET update|redis.hgetall|get_multi|MULTI\nGET a\nEXEC"),
