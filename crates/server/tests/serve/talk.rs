@@ -76,11 +76,12 @@ impl Client {
 
     /// The next message of the protocol.
     pub async fn tell(&mut self) -> Result<Tell, Over> {
+        let start = std::time::Instant::now();
         loop {
             match timeout(PATIENCE, self.0.next()).await.expect("the server says nothing") {
                 Some(Ok(Message::Text(text))) => return Ok(serde_json::from_str(&text).unwrap()),
                 Some(Ok(Message::Close(frame))) => return Err(Over(frame)),
-                Some(Ok(_)) => {}
+                Some(Ok(_)) => assert!(start.elapsed() < 3 * PATIENCE, "the server only pings"),
                 Some(Err(_)) | None => return Err(Over(None)),
             }
         }

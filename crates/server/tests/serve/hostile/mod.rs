@@ -222,6 +222,10 @@ async fn joins_have_bounds_for_connections_rooms_and_the_server() {
     for name in ["a", "b", "c"] {
         let mut person = Client::connect(ground.address(), "/ws/chat").await.unwrap();
         person.ask(&join("room-1", name, None)).await;
+        // Otherwise the last one may overtake another.
+        if people.len() < 2 {
+            person.until(|tell| matches!(tell, Tell::Welcome(_)).then_some(())).await.unwrap();
+        }
         people.push(person);
     }
     let (why, text) = refusal(&mut people[2]).await;
