@@ -82,6 +82,11 @@ test("a copied link opens its shift through the static page, on a phone", async 
   await title(page, "The editor does not load");
   await page.keyboard.press("Space");
   await page.waitForURL(/canva-2024\?at=\d+$/);
+  await press(page, "Take the call");
+  for (const part of [".oc-diagram", ".oc-actions button:last-of-type"]) {
+    const { y, height } = await page.locator(part).boundingBox();
+    assert.ok(y >= 0 && y + height <= PHONE.viewport.height, `${part} is in sight`);
+  }
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -139,3 +139,22 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
   assert.deepEqual(complaints, []);
   await close();
 });
+
+test("two fingers zoom the board, and move no part that they are on", async () => {
+  const { page, complaints, close } = await open(browser, { ...STILL, ...PHONE });
+  await openLab(page, site, "tab=play", "whiteboard");
+  await page.getByText("Try: drag “Database” onto db").waitFor();
+  const { x, y, width } = await onBoard(page, "api,").boundingBox();
+  const screen = await page.context().newCDPSession(page);
+  const touch = (type, ...offsets) =>
+    screen.send("Input.dispatchTouchEvent", { type, touchPoints: offsets.map((by, id) => ({ id, x: x + by, y: y + 10 })) });
+  await touch("touchStart", 10);
+  await touch("touchStart", 10, 70);
+  await touch("touchMove", -20, 100);
+  await touch("touchEnd");
+  await until(async () => Math.abs((await onBoard(page, "api,").boundingBox()).width / width - 2) < 0.1);
+  assert.equal(await onBoard(page, "Tidy up").getAttribute("aria-disabled"), "true");
+  assert.equal(await page.locator(".wb-try").count(), 0);
+  assert.deepEqual(complaints, []);
+  await close();
+});

@@ -45,7 +45,9 @@ pub fn listen(element: &Element, on: Callback<Drag>) -> Vec<EventListener> {
             }
             let event: &PointerEvent = event.unchecked_ref();
             let here = Place::new(event.client_x().into(), event.client_y().into());
+            // A second finger cancels the drag, and begins none.
             match (kind, held.take()) {
+                ("pointerdown", Some(_)) if !event.is_primary() => on.emit(Drag::Cancel),
                 ("pointerdown", _) if event.button() == 0 => {
                     // It fails only for a pointer that is gone.
                     let _ = target.set_pointer_capture(event.pointer_id());

@@ -256,7 +256,12 @@ impl Overload<'_> {
             it.at < from + nanos(crate::gauges::WINDOW)
                 && it.lasts.is_none_or(|lasts| it.at + lasts + nanos(AFTERMATH) > from)
         };
-        let is_there = |it: &Outage| matches!(it.trouble, Trouble::Death(part) | Trouble::Slowdown(part, _) | Trouble::Pause(part) if part == self.found.part);
+        let is_there = |it: &Outage| match it.trouble {
+            Trouble::Death(part) | Trouble::Slowdown(part, _) | Trouble::Pause(part) => {
+                part == self.found.part
+            }
+            _ => false,
+        };
         self.case.model.plan.outages.iter().filter(is_near).max_by_key(|it| (is_there(it), it.at))
     }
 
@@ -268,6 +273,10 @@ impl Overload<'_> {
             Root::Capacity(_, Cause::Cores) => "it has too few cores for its load.".to_owned(),
             Root::Capacity(_, Cause::Threads) => {
                 "it has too few threads for calls that take so long.".to_owned()
+            }
+            Root::Capacity(_, Cause::Lock { .. }) => {
+                bottleneck_words(model, self.found)
+                    + ". It is a hot key, so more cores or shards do not help."
             }
             Root::Capacity(..) => bottleneck_words(model, self.found) + ".",
             Root::Slow(part) => {

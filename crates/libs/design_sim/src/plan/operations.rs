@@ -101,7 +101,12 @@ impl Builder<'_> {
             Subject::Part(name) => (self.part(name), Vec::new()),
             Subject::Flow(name) => (0, Vec::from_iter(plan.source(self.flow(name)).op)),
             Subject::Endpoint(address) => {
-                let is_own = |op: &OpId| matches!(plan.op(*op).caller, Caller::Step { endpoint, .. } if self.design.endpoints[usize::from(endpoint)].address == *address);
+                let is_own = |op: &OpId| match plan.op(*op).caller {
+                    Caller::Step { endpoint, .. } => {
+                        self.design.endpoints[usize::from(endpoint)].address == *address
+                    }
+                    _ => false,
+                };
                 let steps: Vec<_> = all()
                     .filter(is_own)
                     .filter(|op| matches!(plan.op(*op).action, Action::Limit(_)) == is_limit)

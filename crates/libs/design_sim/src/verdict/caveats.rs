@@ -24,12 +24,14 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
     let caveats = [
         (
             has_part(|it| it.get(Setting::Autoscale) > 0),
-            "A new machine is always to be had here, and is at full speed after its start-up. The price is that of the greatest size.",
+            "A new machine is always to be had here, and is at full speed after its \
+                start-up. The price is that of the greatest size.",
         ),
         (!design.actions.is_empty(), "An action always succeeds here, and what it adds is free."),
         (
             has_step(|it| it.options.is_single_flight),
-            "All machines share one flight for a key here, without a call. A real one is often for each machine.",
+            "All machines share one flight for a key here, without a call. A real one is \
+                often for each machine.",
         ),
         (
             has_step(|it| it.options.is_once),
@@ -45,7 +47,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_part(|it| it.get(Setting::Stalls) > 0),
-            "A stall hits one call here. A real one often stops a whole machine, so a hedge needs a replica.",
+            "A stall hits one call here. A real one often stops a whole machine, so a \
+                hedge needs a replica.",
         ),
         (
             has_part(|it| it.get(Setting::Replicas) > 0 && it.get(Setting::Sync) == 1),
@@ -82,7 +85,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_part(|it| it.kind == Kind::Gateway),
-            "A push finds its user’s gateway without a call here, and users notice a broken connection at once.",
+            "A push finds its user’s gateway without a call here, and users notice a \
+                broken connection at once.",
         ),
         (
             has_step(|it| matches!(it.verb, Verb::Poll { .. })),
@@ -90,7 +94,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_sizes,
-            "Bytes need no CPU here, and pass only the link of the called machine. Filling a cache and storing new records are free.",
+            "Bytes need no CPU here, and pass only the link of the called machine. \
+                Filling a cache and storing new records are free.",
         ),
         (
             design.run.regions.len() > 1,
@@ -125,7 +130,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_cache_step(|it| it.options.is_if_free),
-            "A hold whose request has failed blocks its key until it expires. No goal counts those whom it turns away.",
+            "A hold whose request has failed blocks its key until it expires. No goal \
+                counts those whom it turns away.",
         ),
         (
             has_cache_step(|it| it.options.each == Some(Each::Shard)),
@@ -137,11 +143,13 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_cache_step(|it| matches!(it.verb, Verb::Drop { .. })),
-            "A slow read can put an old value back after a drop. That takes three requests, so the search misses it.",
+            "A slow read can put an old value back after a drop. That takes three \
+                requests, so the search misses it.",
         ),
         (
             has_client_job,
-            "The client queues the job after its upload, and never vanishes in between. A real system must clean up such files.",
+            "The client queues the job after its upload, and never vanishes in between. \
+                A real system must clean up such files.",
         ),
         (
             has_cached_write,

@@ -261,10 +261,12 @@ impl<'a> Writer<'a> {
         let (op, (verb, object)) = (self.model.plan.op(id), self.model.op_words(id));
         match (op.caller, op.action) {
             (Caller::Flow(_), Action::Run { .. }) => "try".to_owned(),
+            (Caller::Part(_), Action::Run { .. }) => format!("run job “{object}”"),
             (Caller::Step { .. }, Action::Run { .. }) => {
                 [verb, " ", self.model.part_name(op.part)].concat()
             }
             _ if op.options.each == Some(Each::Link) => "send a link".to_owned(),
+            (_, Action::Send { .. }) => format!("send job “{object}”"),
             (_, Action::Change(change)) if change.is_new => [verb, " new ", object].concat(),
             _ if object.is_empty() => verb.to_owned(),
             _ => [verb, " ", object].concat(),
@@ -304,7 +306,9 @@ impl<'a> Writer<'a> {
                     }
                     _ => "",
                 };
-                [verb, " ", &model.record_name(data, bar.key), rest].concat()
+                let to =
+                    if matches!(op.action, Action::Change(it) if it.is_add) { " to" } else { "" };
+                format!("{verb}{to} {} #{}{rest}", model.data_name(data), bar.key + 1)
             }
             _ => self.step_name(bar.op),
         };

@@ -123,16 +123,20 @@ fn drained(backlog: f64) -> f64 {
 }
 
 pub const RETRY_LIMIT: &[&str] = &[
-    "A database does 300 queries a second, and each is retried once after 1 s. The paper’s limit is 150 a second.",
-    "Nothing is fitted. The trigger lasts 3 s and not 10 s, so that the backlog can drain within the run.",
+    "A database does 300 queries a second, and each is retried once after 1 s. The \
+        paper’s limit is 150 a second.",
+    "Nothing is fitted. The trigger lasts 3 s and not 10 s, so that the backlog can \
+        drain within the run.",
 ];
 pub const CACHE_LIMIT: &[&str] = &[
-    "A cache with 90 % hits is lost. The database does 300 queries a second, which is the paper’s limit.",
+    "A cache with 90 % hits is lost. The database does 300 queries a second, which is \
+        the paper’s limit.",
     "We chose 100,000 equally popular keys, and a time-out of 1 s on the read.",
 ];
 const TRIGGERS: &[&str] = &[
     "As in the paper, clients wait for 3 s and retry four times. The scale is smaller.",
-    "The usual load of 38 % is fitted to the four outcomes. Factors are whole, so 75 % less CPU stands for the paper’s 78 %.",
+    "The usual load of 38 % is fitted to the four outcomes. Factors are whole, so 75 % \
+        less CPU stands for the paper’s 78 %.",
 ];
 
 /// The share of runs that recover, by the paper of HotOS 2021.

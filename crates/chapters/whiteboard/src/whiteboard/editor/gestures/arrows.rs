@@ -61,10 +61,12 @@ impl Choices {
     pub fn opening(board: &Board, arrow: &Arrow) -> Choices {
         let mut choices = Choices::none(board, "Choose the step to change");
         if let Some(flow) = arrow.flow {
-            offer!(choices, "The requests of the clients", [] move |edit| edit.place = Some(Place::Panel(Thing::Flow(flow))));
+            offer!(choices, "The requests of the clients",
+                [] move |edit| edit.place = Some(Place::Panel(Thing::Flow(flow))));
         }
         for &spot in &arrow.spots {
-            offer!(choices, named(&board.design, spot), [] move |edit| edit.place = Some(Place::Step(spot)));
+            offer!(choices, named(&board.design, spot),
+                [] move |edit| edit.place = Some(Place::Step(spot)));
         }
         choices
     }
@@ -75,17 +77,21 @@ impl Choices {
         match *target {
             Target::Ground => {}
             Target::Flow(at) => {
-                offer!(choices, format!("Delete {}", design.flows[at].name), [] move |edit| edit.remove_flow(at))
+                offer!(choices, format!("Delete {}", design.flows[at].name),
+                    [] move |edit| edit.remove_flow(at))
             }
             Target::Part(at) => {
-                offer!(choices, format!("Delete {}", design.parts[at].name), [] move |edit| edit.remove_part(at))
+                offer!(choices, format!("Delete {}", design.parts[at].name),
+                    [] move |edit| edit.remove_part(at))
             }
             Target::Arrow(ref arrow) => {
                 if let Some(flow) = arrow.flow {
-                    offer!(choices, "Disconnect the clients", [] move |edit| edit.design.flows[flow].to = None);
+                    offer!(choices, "Disconnect the clients",
+                        [] move |edit| edit.design.flows[flow].to = None);
                 }
                 for &spot in &arrow.spots {
-                    offer!(choices, format!("Delete in {}", named(design, spot)), [] move |edit| drop(edit.take(spot)));
+                    offer!(choices, format!("Delete in {}", named(design, spot)),
+                        [] move |edit| drop(edit.take(spot)));
                 }
             }
         }
@@ -106,7 +112,8 @@ impl Choices {
                 })
             }
             (Kind::Service, None) if !spots.is_empty() => {
-                offer!(self, "Put the service in between", [name, spots] move |edit| spots.iter().for_each(|it| edit.delegate(*it, &name)));
+                offer!(self, "Put the service in between",
+                    [name, spots] move |edit| spots.iter().for_each(|it| edit.delegate(*it, &name)));
             }
             (Kind::Cache, None) => {
                 spots.iter().for_each(|it| self.cache_for(*it, name, spots.len() > 1))
@@ -147,10 +154,12 @@ impl Choices {
         match &step.verb {
             Verb::Read { data, from, or_else: None } => {
                 if !step.options.is_direct {
-                    offer!(self, format!("Read {data} from the cache first{within}"), [cache] move |edit| edit.put_cache(spot, cache.clone()));
+                    offer!(self, format!("Read {data} from the cache first{within}"),
+                        [cache] move |edit| edit.put_cache(spot, cache.clone()));
                 }
                 if design.part(from).is_some_and(|it| it.kind == Kind::Blobs) {
-                    offer!(self, format!("Let clients read {data} from a CDN{within}"), [cache] move |edit| {
+                    offer!(self, format!("Let clients read {data} from a CDN{within}"),
+                        [cache] move |edit| {
                         edit.set_cache(spot, Some(cache.clone()));
                         edit.set_direct(spot, true);
                     });
@@ -160,7 +169,8 @@ impl Choices {
                 self.refuse(named(&design, spot), "This read has a cache already.")
             }
             Verb::Write { data, .. } if design.data_set(data).is_some_and(|it| !it.is_durable) => {
-                offer!(self, format!("Keep {data} in the cache alone"), [cache, data] move |edit| edit.keep_in_memory(&data, cache.clone()));
+                offer!(self, format!("Keep {data} in the cache alone"),
+                    [cache, data] move |edit| edit.keep_in_memory(&data, cache.clone()));
             }
             _ => self.refuse(named(&design, spot), "A cache stands in front of a read."),
         }

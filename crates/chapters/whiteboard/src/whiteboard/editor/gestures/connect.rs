@@ -90,7 +90,8 @@ impl Choices {
         for to in endpoints(design, service).into_iter().map(|at| &design.endpoints[at].address) {
             self.step(format!("Call {to}"), endpoint, Step::plain(Verb::Call(to.clone())), None);
         }
-        offer!(self, format!("Call a new endpoint in {service}"), [service] move |edit| call_new(edit, endpoint, &service));
+        offer!(self, format!("Call a new endpoint in {service}"),
+            [service] move |edit| call_new(edit, endpoint, &service));
     }
 
     fn jobs(&mut self, design: &Design, endpoint: usize, via: &str) {
@@ -226,12 +227,14 @@ impl Choices {
         let data = &set.name;
         if let Some(home) = design.home(data).filter(|it| it.name != *part) {
             if home.kind == *kind {
-                offer!(self, format!("Move {data} here from {}", home.name), [data, part] move |edit| edit.rehome(&data, part.clone()));
+                offer!(self, format!("Move {data} here from {}", home.name),
+                    [data, part] move |edit| edit.rehome(&data, part.clone()));
             }
             return;
         }
         let keep = |choices: &mut Choices, verb: &str, promise| {
-            offer!(choices, [verb, data].concat(), [data, part] move |edit| edit.keep_at(endpoint, promise, &data, part.clone()));
+            offer!(choices, [verb, data].concat(),
+                [data, part] move |edit| edit.keep_at(endpoint, promise, &data, part.clone()));
         };
         let repeat = |choices: &mut Choices, label, promise: Promise, each| {
             choices.step(label, endpoint, promise.step(data, part.clone()), Some(each))

@@ -153,8 +153,10 @@ impl Choices {
         };
         if kind == Kind::Store {
             self.question = "Add a replica or a shard".into();
-            offer!(self, "Add a replica: a copy of all keys", [] move |edit| raise(edit, Setting::Replicas));
-            offer!(self, "Add a shard: it takes some of the keys", [] move |edit| raise(edit, Setting::Shards));
+            offer!(self, "Add a replica: a copy of all keys",
+                [] move |edit| raise(edit, Setting::Replicas));
+            offer!(self, "Add a shard: it takes some of the keys",
+                [] move |edit| raise(edit, Setting::Shards));
         } else if !kind.is_managed() {
             offer!(self, "Add a machine", [] move |edit| raise(edit, Setting::Machines));
         }
@@ -210,7 +212,8 @@ impl Choices {
                 });
             }
         }
-        offer!(self, format!("Clients with a new endpoint in {name}"), [name] move |edit| _ = edit.new_flow("visit", &name));
+        offer!(self, format!("Clients with a new endpoint in {name}"),
+            [name] move |edit| _ = edit.new_flow("visit", &name));
     }
 
     /// Clients and a part.
@@ -223,12 +226,14 @@ impl Choices {
         self.question = "Choose where the requests go".into();
         let entry = design.endpoints.iter().position(|it| Some(&it.address) == clients.to.as_ref());
         if let Some(entry) = entry.filter(|at| design.endpoints[*at].address.service != *name) {
-            offer!(self, format!("Move {} to {name}, with its steps", clients.name), [name] move |edit| {
+            offer!(self, format!("Move {} to {name}, with its steps", clients.name),
+                [name] move |edit| {
                 edit.readdress(entry, &|it| it.service.clone_from(&name));
                 edit.place = Some(Place::Outline(entry));
             });
         }
-        offer!(self, format!("Send {} to a new endpoint in {name}", clients.name), [name] move |edit| edit.serve(flow, &name));
+        offer!(self, format!("Send {} to a new endpoint in {name}", clients.name),
+            [name] move |edit| edit.serve(flow, &name));
         let is_job = |at: usize| {
             design.steps().any(|it| matches!(&it.verb, Verb::Send { to, .. } if *to == design.endpoints[at].address))
         };
@@ -236,7 +241,8 @@ impl Choices {
             endpoints(&design, name).into_iter().filter(|at| Some(*at) != entry && !is_job(*at))
         {
             let to = &design.endpoints[other].address;
-            offer!(self, format!("Send {} to {to}", clients.name), [to] move |edit| edit.design.flows[flow].to = Some(to.clone()));
+            offer!(self, format!("Send {} to {to}", clients.name),
+                [to] move |edit| edit.design.flows[flow].to = Some(to.clone()));
         }
     }
 }

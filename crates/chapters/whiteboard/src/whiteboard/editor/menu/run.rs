@@ -81,18 +81,25 @@ fn goals(form: &mut Form, goals: Goals) {
         if !matters && value.is_none() {
             continue;
         }
-        let (help, first) =
-            if scale == count { ("At most.", 0) } else { ("At most, a month.", 500) };
+        let (help, first) = if scale == count {
+            ("The most that one run may have.", 0)
+        } else {
+            ("The most that a month may cost.", 500)
+        };
         form.option((label, help), (value, first, scale), move |edit, it| {
             *bound(&mut edit.design.run.goals) = it.map(|it| it as u32);
         });
     }
     let recovers = (goals.recovers.map(Span::as_micros), 30 * SECOND, PAUSE);
-    form.option(("Recovery", "At most so long after the last fault."), recovers, |edit, it| {
-        edit.design.run.goals.recovers = it.map(Span::micros);
-    });
+    form.option(
+        ("Recovery", "The time it may take after the last fault."),
+        recovers,
+        |edit, it| {
+            edit.design.run.goals.recovers = it.map(Span::micros);
+        },
+    );
     let lag = (goals.lag.map(Span::as_micros), 5 * SECOND, TIME);
-    form.option(("Wait of a job", "At most."), lag, |edit, it| {
+    form.option(("Wait of a job", "The longest time that a job may wait."), lag, |edit, it| {
         edit.design.run.goals.lag = it.map(Span::micros);
     });
 }

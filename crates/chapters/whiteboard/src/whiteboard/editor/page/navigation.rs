@@ -47,6 +47,7 @@ impl Editor {
     pub(super) fn unfold(&mut self, fold: Fold) {
         let was_text = self.fold == Some(Fold::Text);
         self.fold = (self.fold != Some(fold)).then_some(fold);
+        self.reveal = self.fold.map(|_| "div:has(> .editor-folds)");
         (self.viewpoint.menu, self.shows_more) = (None, false);
         match self.fold {
             Some(Fold::Text) => self.focus.push(focus::HEADING.to_owned()),

@@ -89,9 +89,12 @@ pub fn draw(
     let above = canvas.pick(room, 0.0);
     let view = Rect { y: view.y - above, height: view.height + above, ..view };
     let style = format!("--wide:{}px", length(view.width));
-    tag!(svg, class: "picture", role: if choice.is_some() { "group" } else { "img" }, "aria-label": reading.summary.clone(), style: style, viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "))
-.child(feedback_loop(&shapes, canvas)).child(board.draw(reading, None))
-.child(tag!(g).children(buttons))
+    tag!(svg, class: "picture", role: if choice.is_some() { "group" } else { "img" },
+        "aria-label": reading.summary.clone(), style: style,
+        viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "))
+    .child(feedback_loop(&shapes, canvas))
+    .child(board.draw(reading, None))
+    .child(tag!(g).children(buttons))
 }
 
 /// A number beside each shape, and a bow from each number to the next. Bows turn one way, so two make a ring.

@@ -150,10 +150,17 @@ impl Component for Desk {
         let on_chart =
             ctx.link().callback(|event: MouseEvent| Msg::ChartAt(event.client_x().into()));
         let side = Side { session, host, send };
-        let main = tag!(main, id: "main", class: "oc", "data-act": session.address.act as u32 + 1, "data-working": session.has_work())
-.child(tag!(nav, class: "oc-acts", "aria-label": "Acts").children(acts))
-.child(tag!(div, class: "oc-side").key(session.address.act as u32).child(side.head(&self.heading.0)).child(side.body()))
-.child(Stage { session, send }.draw(&self.charts, on_chart));
+        let main = tag!(main, id: "main", class: "oc",
+            "data-act": session.address.act as u32 + 1, "data-working": session.has_work())
+        .child(tag!(nav, class: "oc-acts", "aria-label": "Acts").children(acts))
+        .child(
+            tag!(div,
+    class: "oc-side")
+            .key(session.address.act as u32)
+            .child(side.head(&self.heading.0))
+            .child(side.body()),
+        )
+        .child(Stage { session, send }.draw(&self.charts, on_chart));
         tag!(div).child((host.masthead)(vec![copy])).child(main).into()
     }
 

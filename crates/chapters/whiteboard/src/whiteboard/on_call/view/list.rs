@@ -15,7 +15,8 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 pub const QUESTION: &str = "Can you stop a real outage?";
-pub const LEAD: &str = "Each case is a simulation after a public account. Stop the outage, see what would have happened otherwise, and then mend the design. A shift takes about three minutes.";
+pub const LEAD: &str = "Each case is a simulation after a public account. Stop the outage, see what would have \
+    happened otherwise, and then mend the design. A shift takes about three minutes.";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {

@@ -96,11 +96,11 @@ impl Side<'_> {
                     .child(self.button("go", "See what happened", Press::Act(Act::Review)))
                     .child(self.button("", "Try again", Press::Again))
             });
-        // On a phone, charts and actions fill the second screen.
+        // On a phone, board, charts and actions fill the second screen.
         let to_actions = (session.address.act == Act::Stop).then(|| {
             tag!(button, class: "go oc-down").text("Take the call").on_click(|_| {
-                if let Ok(Some(charts)) = gloo::utils::document().query_selector(".oc-time") {
-                    charts.scroll_into_view();
+                if let Ok(Some(board)) = gloo::utils::document().query_selector(".oc-board") {
+                    board.scroll_into_view();
                 }
             })
         });
@@ -185,9 +185,12 @@ impl Side<'_> {
             (_, Some(later)) => format!("comes at {}", clock(later.at)),
             _ => format!("takes {duration} s"),
         };
-        tag!(button, "aria-disabled": (!session.can_act()).then_some("true"), style: left.map(|it| format!("--done:{}%", 100 - 100 * it / duration)))
-.child(tag!(b).text(case.button(action).to_owned())).text(" ").child(tag!(span).text(note))
-.clicked(self.send.reform(move |_| Press::Do(action)))
+        tag!(button, "aria-disabled": (!session.can_act()).then_some("true"),
+            style: left.map(|it| format!("--done:{}%", 100 - 100 * it / duration)))
+        .child(tag!(b).text(case.button(action).to_owned()))
+        .text(" ")
+        .child(tag!(span).text(note))
+        .clicked(self.send.reform(move |_| Press::Do(action)))
     }
 
     fn stop(&self, body: Tag) -> Tag {

@@ -46,9 +46,11 @@ impl Stage<'_> {
                 .text("Press a part to see its settings and its charts."),
             Some(stop) => tag!(p, class: "oc-inspect").text(describe(&reading.model.design, stop)),
         };
+        let tone = if reading.headline.tone == Tone::Lost { " tone-lost" } else { "" };
         let upper = tag!(section, class: "oc-board wb-picture", "aria-label": "Board")
-.child(tag!(p, class: if reading.headline.tone == Tone::Lost { "oc-headline tone-lost" } else { "oc-headline" }).text(headline))
-.child(tag!(div, class: "oc-diagram").maybe(diagram)).child(below);
+            .child(tag!(p, class: ["oc-headline", tone].concat()).text(headline))
+            .child(tag!(div, class: "oc-diagram").maybe(diagram))
+            .child(below);
         let drawn = area.is_seen().then(|| {
             if session.shows_request {
                 request(&reading, area)
@@ -81,18 +83,35 @@ impl Stage<'_> {
     fn player(&self, area: Rect) -> Tag {
         let (session, shown) = (self.session, self.session.shown());
         let (at, end) = (shown.second(), shown.shift.model.design.run.seconds);
-        let slider = tag!(input, "type": "range", "aria-label": "Time", "aria-valuetext": clock(at), min: 0_u32, max: end, style: format!("--share:{}%", 100 * at / end));
+        let slider = tag!(input, "type": "range", "aria-label": "Time",
+            "aria-valuetext": clock(at), min: 0_u32, max: end,
+            style: format!("--share:{}%", 100 * at / end));
         let seek = self.send.reform(|event: InputEvent| {
             Press::Seek(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32)
         });
+        let (class, name) =
+            if session.is_playing { ("oc-play", "Pause") } else { ("oc-play go", "Play") };
+        let play = tag!(button, class: class,
+    disabled: shown.is_at_end())
+        .text(name)
+        .clicked(self.send.reform(|_| Press::Play));
         let keys = tag!(div, class: "oc-keys", hidden: session.address.act != Act::Stop)
-.child(tag!(button, class: if session.is_playing { "oc-play" } else { "oc-play go" }, disabled: shown.is_at_end()).text(if session.is_playing { "Pause" } else { "Play" }).clicked(self.send.reform(|_| Press::Play)))
-.children(SPEEDS.map(|it| self.switch(format!("{it}×"), session.speed == it, Press::Speed(it))))
-.child(tag!(button, disabled: shown.is_at_end()).text("Skip to the end").clicked(self.send.reform(move |_| Press::Seek(end))));
-        tag!(div, class: "oc-player", style: format!("--names:{}px", strips::axis(area, 1).start as u32))
-.child(tag!(span).child(tag!(b).text(clock(at))).text(format!(" of {}", clock(end))))
-.child(slider.value(at.to_string().into()).typed(seek))
-.child(keys)
+            .child(play)
+            .children(
+                SPEEDS
+                    .map(|it| self.switch(format!("{it}×"), session.speed == it, Press::Speed(it))),
+            )
+            .child(
+                tag!(button,
+    disabled: shown.is_at_end())
+                .text("Skip to the end")
+                .clicked(self.send.reform(move |_| Press::Seek(end))),
+            );
+        tag!(div, class: "oc-player",
+            style: format!("--names:{}px", strips::axis(area, 1).start as u32))
+        .child(tag!(span).child(tag!(b).text(clock(at))).text(format!(" of {}", clock(end))))
+        .child(slider.value(at.to_string().into()).typed(seek))
+        .child(keys)
     }
 }
 

@@ -97,6 +97,7 @@ pub fn draw(all: &Strips, area: Rect, press: Callback<MouseEvent>) -> Tag {
         .child(marks(all.marks.clone(), x, stack, free))
         .child(tag!(g).children(strips))
         .maybe(ended)
+        .maybe(all.rows.is_empty().then(|| label(stack.centre(), "Simulating…").note().halo()))
         .child(rule("present", x.at(all.now as f64), top, area.height))
         .child(stack.draw("wb-seek", 0.0).clicked(press))
 }

@@ -161,8 +161,9 @@ fn name(row: &Row, strip: Rect, size: Size) -> Label {
     };
     let mut sized = [size, Size::Small].into_iter().map(|size| name(&row.name, size));
     sized.find(|it| it.width() <= room).unwrap_or_else(|| {
-        let is_word =
-            |it: &&str| *it != "new" && !it.bytes().all(|it| it.is_ascii_digit() || it == b',');
+        let is_word = |it: &&str| {
+            *it != "new" && !it.starts_with(|it: char| it == '#' || it.is_ascii_digit())
+        };
         let words: Vec<_> = row.name.split(' ').filter(is_word).collect();
         name(&words.join(" "), Size::Small).within(room, 1)
     })

@@ -183,11 +183,16 @@ impl Component for Charts {
                 }
                 false => button("One request", Tab::Request, request.is_some()),
             });
-        tag!(section, class: "wb-time wb-picture", "aria-label": "Charts", "data-request": request.is_some(), "data-offer": is_offered)
-            .node_ref(self.size.node.clone())
-            .maybe((moment.reading.is_some() && !is_manual).then_some(tabs))
-            .child(tag!(svg, class: "picture", role: "group", width: area.width, height: area.height).maybe(drawn))
-            .into()
+        tag!(section, class: "wb-time wb-picture", "aria-label": "Charts",
+            "data-request": request.is_some(), "data-offer": is_offered)
+        .node_ref(self.size.node.clone())
+        .maybe((moment.reading.is_some() && !is_manual).then_some(tabs))
+        .child(
+            tag!(svg, class: "picture", role: "group", width: area.width,
+                height: area.height)
+            .maybe(drawn),
+        )
+        .into()
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {

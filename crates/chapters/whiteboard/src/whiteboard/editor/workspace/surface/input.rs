@@ -3,8 +3,10 @@
 use super::{Grip, Msg, palette};
 use gloo::events::{EventListener, EventListenerOptions};
 use lab_kit::view::drag;
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement, SvgElement, WheelEvent};
+use web_sys::{Element, HtmlInputElement, PointerEvent, SvgElement, WheelEvent};
 use widgets::circle::Place;
 use widgets::tag::Tag;
 use yew::{Callback, Event, KeyboardEvent, MouseEvent};
@@ -18,7 +20,7 @@ fn place(event: &Event) -> Place {
 }
 
 pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
-    let mut listeners = Vec::new();
+    let mut listeners = pinches(root, send);
     let tools = palette::TOOLS.iter().map(|it| (format!("[data-tool='{}']", it.1), Some(it.0)));
     for (selector, tool) in tools.chain([(".wb-hotspots".to_owned(), None)]) {
         let (Ok(Some(element)), send) = (root.query_selector(&selector), send.clone()) else {
@@ -42,6 +44,32 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
         }
     }));
     listeners
+}
+
+/// Reports the moves of two fingers.
+fn pinches(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
+    let fingers = Rc::new(RefCell::new(Vec::<(i32, Place)>::new()));
+    let listener = |kind: &'static str| {
+        let (fingers, send) = (fingers.clone(), send.clone());
+        EventListener::new(root, kind, move |event| {
+            let pointer: &PointerEvent = event.unchecked_ref();
+            let (id, here, mut down) = (pointer.pointer_id(), place(event), fingers.take());
+            let before = down.iter().position(|it| it.0 == id).map(|nth| down.remove(nth).1);
+            match (kind, before) {
+                ("pointerdown", _) if pointer.is_primary() => down = vec![(id, here)],
+                ("pointerdown", _) => down.push((id, here)),
+                ("pointermove", Some(from)) => {
+                    if let [(_, other)] = down[..] {
+                        send.emit(Msg::Pinch([other, from, here]));
+                    }
+                    down.push((id, here));
+                }
+                _ => {}
+            }
+            fingers.replace(down);
+        })
+    };
+    ["pointerdown", "pointermove", "pointerup", "pointercancel"].map(listener).into()
 }
 
 /// Lets keys and screen readers press an element. A pointer's press comes as a [`drag::Drag`].

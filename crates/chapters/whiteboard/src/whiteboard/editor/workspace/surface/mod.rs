@@ -92,6 +92,8 @@ enum Msg {
     Undo,
     /// Around a place of the window, or else around the middle.
     Zoom(f64, Option<Place>),
+    /// Places of the window: of one finger, and of another before and after its move.
+    Pinch([Place; 3]),
     Fit,
 }
 
@@ -108,6 +110,8 @@ struct Surface {
     /// Why the latest gesture did nothing.
     refusal: Option<String>,
     shows_more: bool,
+    /// Whether anything on the board has been pressed.
+    is_touched: bool,
     /// Whether the latest press came from the keyboard, whose focus must then be led.
     is_by_key: bool,
     /// The selector of what gets the focus after the next drawing.
@@ -132,6 +136,7 @@ impl Component for Surface {
             selected: None,
             refusal: None,
             shows_more: false,
+            is_touched: false,
             is_by_key: true,
             focus: None,
             listeners: Vec::new(),
@@ -161,6 +166,7 @@ impl Component for Surface {
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        self.is_touched |= matches!(msg, Msg::Down(..) | Msg::Press(_));
         match msg {
             Msg::Resized => {
                 self.size.measure();
@@ -198,6 +204,10 @@ impl Component for Surface {
             Msg::Zoom(factor, at) => {
                 let at = at.map_or(self.room().centre(), |at| self.size.within(at));
                 self.viewport = Some(self.viewport().zoomed(at, factor));
+            }
+            Msg::Pinch(places) => {
+                self.viewport =
+                    Some(self.viewport().pinched(places.map(|it| self.size.within(it))));
             }
             Msg::Fit => self.viewport = None,
         }

@@ -4,7 +4,7 @@ use super::map::name;
 use super::{Grip, Mode, Msg, Surface, input};
 use crate::whiteboard::editor::gestures::{Target, endpoints};
 use crate::whiteboard::picture::draw::place;
-use design::Places;
+use design::{Kind, Places, Setting};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use widgets::circle::Place;
@@ -22,8 +22,11 @@ fn at(pixel: Place) -> String {
 impl Surface {
     pub(super) fn buttons(&self, send: &Callback<Msg>) -> Tag {
         let button = |name: &'static str, face: &'static str, msg: Option<Msg>| {
-            tag!(button, "aria-label": name, title: name, "aria-disabled": msg.is_none().then_some("true"))
-                .key(name).text(face).clicked(input::some(send, move |_| msg.clone()))
+            tag!(button, "aria-label": name, title: name,
+                "aria-disabled": msg.is_none().then_some("true"))
+            .key(name)
+            .text(face)
+            .clicked(input::some(send, move |_| msg.clone()))
         };
         let plain = |name, msg| button(name, name, Some(msg));
         let own = match self.selected {
@@ -53,6 +56,17 @@ impl Surface {
             .child(tag!(div).children(general))
     }
 
+    /// One thing to try, until the board is used. A task has its own.
+    pub(super) fn first_try(&self) -> Option<Tag> {
+        let board = self.board();
+        let store = board.design.parts.iter().find(|it| it.kind == Kind::Store)?;
+        let gain = if store.get(Setting::Replicas) == 0 { "replica" } else { "shard" };
+        (!self.is_touched && board.task.is_none()).then(|| {
+            tag!(p, class: "wb-try")
+                .text(format!("Try: drag “Database” onto {}, to add a {gain}.", store.name))
+        })
+    }
+
     pub(super) fn line(&self) -> Tag {
         let over = self.holding().and_then(|it| it.over.as_ref());
         let said = self.holding().and_then(|holding| {
@@ -68,8 +82,9 @@ impl Surface {
             Some(Ok(words.to_owned()))
         });
         let said = said.or(self.refusal.clone().map(Err));
-        tag!(p, class: "wb-line", role: "status", style: over.map(|it| at(it.0)), "data-refused": matches!(said, Some(Err(_))))
-            .maybe(said.map(|(Ok(words) | Err(words))| words))
+        tag!(p, class: "wb-line", role: "status", style: over.map(|it| at(it.0)),
+            "data-refused": matches!(said, Some(Err(_))))
+        .maybe(said.map(|(Ok(words) | Err(words))| words))
     }
 
     pub(super) fn question(&self, send: &Callback<Msg>) -> Option<Tag> {
@@ -98,10 +113,13 @@ impl Surface {
         });
         let close =
             tag!(button, "aria-label": "Cancel").text("×").clicked(send.reform(|_| Msg::Cancel));
-        Some(tag!(div, class: "wb-question", role: "dialog", "aria-label": question.text.clone(), style: at(question.pixel))
+        Some(
+            tag!(div, class: "wb-question", role: "dialog",
+            "aria-label": question.text.clone(), style: at(question.pixel))
             .child(tag!(p).text(question.text.clone()).child(close))
             .maybe(endpoints)
-            .child(tag!(div, class: "wb-answers").children(answers)))
+            .child(tag!(div, class: "wb-answers").children(answers)),
+        )
     }
 
     pub(super) fn name_field(&self, send: &Callback<Msg>) -> Option<Tag> {
@@ -111,7 +129,8 @@ impl Surface {
             |event: &Event| Msg::Renamed(event.target_unchecked_into::<HtmlInputElement>().value());
         let name = name(&self.reading.model.design, &self.map.hotspots[nth].target)?;
         // The attribute is only the first value. The property would overwrite the typing in each frame.
-        let field = tag!(input, class: "wb-name", "type": "text", "aria-label": "Name", value: name.to_owned(), style: at(pixel),
+        let field = tag!(input, class: "wb-name", "type": "text", "aria-label": "Name",
+            value: name.to_owned(), style: at(pixel),
             autocapitalize: "off", autocomplete: "off", spellcheck: "false");
         Some(
             field

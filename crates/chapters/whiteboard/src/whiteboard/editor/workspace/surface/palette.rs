@@ -46,11 +46,12 @@ pub fn shape(held: Held) -> Tag {
 pub fn draw(in_hand: Option<Held>, shows_more: bool, send: &Callback<Msg>) -> Tag {
     let tools = |is_rare: bool| {
         TOOLS.into_iter().filter(move |it| it.2.is_some() == is_rare).map(|(held, name, about)| {
-        let button = tag!(button, "data-tool": name, "aria-pressed": (in_hand == Some(held)).to_string())
+            let button = tag!(button, "data-tool": name,
+            "aria-pressed": (in_hand == Some(held)).to_string())
             .child(tag!(svg, viewBox: "-25 -25 50 50", "aria-hidden": "true").child(shape(held)))
             .child(tag!(span).text(name).maybe(about.map(|it| tag!(small).text(it))));
-        input::keyed(button, Grip::Tool(held), send)
-    })
+            input::keyed(button, Grip::Tool(held), send)
+        })
     };
     tag!(div, class: "wb-palette", role: "toolbar", "aria-label": "Palette")
         .children(tools(false))

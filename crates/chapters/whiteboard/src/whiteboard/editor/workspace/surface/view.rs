@@ -18,7 +18,8 @@ use yew::html::onfocus;
 use yew::{Callback, KeyboardEvent};
 
 fn group(class: &'static str, origin: Place, scale: f64) -> Tag {
-    tag!(g, class: class, transform: format!("translate({} {})scale({})", length(origin.x), length(origin.y), fixed(scale, 4)))
+    tag!(g, class: class,
+        transform: format!("translate({} {})scale({})", length(origin.x), length(origin.y), fixed(scale, 4)))
 }
 
 impl Surface {
@@ -31,7 +32,8 @@ impl Surface {
             (self.size.area, self.viewport(), self.room());
         let mut canvas = self.map.diagram.canvas;
         canvas.width = width.max(100.0);
-        let ground = tag!(rect, class: "wb-ground", role: "button", tabindex: "0", "aria-label": "Empty ground", width: width, height: height);
+        let ground = tag!(rect, class: "wb-ground", role: "button", tabindex: "0",
+            "aria-label": "Empty ground", width: width, height: height);
         let hotspots =
             self.map.hotspots.iter().enumerate().map(|(nth, it)| self.hotspot(nth, it, send));
         let hotspots = tag!(g, class: "wb-hotspots")
@@ -43,23 +45,37 @@ impl Surface {
         );
         let invitation =
             label(room.centre(), words).colour(Colour::Soft).within(room.width - 40.0, 3);
-        let picture = tag!(svg, class: "picture", role: "group", "aria-label": self.reading.summary.clone(), width: width, height: height,
+        let key = key(&self.reading, room.at(0.0, 1.0).moved(4.0, canvas.pick(20.0, -4.0)));
+        // The two share a corner.
+        let first_try = self.first_try().filter(|_| key.is_none());
+        let picture = tag!(svg, class: "picture", role: "group",
+    "aria-label": self.reading.summary.clone(), width: width, height: height,
             viewBox: format!("0 0 {} {}", length(width), length(height)))
-            .child(hotspots)
-            .child(group("", view.origin, view.scale).child(self.map.diagram.draw(&self.reading, Some(act))))
-            .child(Rect { height: 34.0, ..self.size.area }.draw("wb-banner", 0.0)).child(headline(&self.reading, canvas))
-            .maybe(key(&self.reading, room.at(0.0, 1.0).moved(4.0, canvas.pick(20.0, -4.0))))
-            .maybe(self.map.hotspots.is_empty().then_some(invitation))
-            .maybe(self.carried());
-        tag!(div, class: "scene wb-picture wb-board", "data-narrow": !canvas.is_wide, "data-keys": self.is_by_key, "data-holding": self.holding().is_some())
-            .node_ref(self.size.node.clone())
-            .pressed(input::some(send, |event: KeyboardEvent| match event.key().as_str() { "Escape" => Some(Msg::Cancel), "Tab" => Some(Msg::Tabbed), _ => None }))
-            .child(picture)
-            .child(palette::draw(self.holding().map(|it| it.held), self.shows_more, send))
-            .child(self.buttons(send))
-            .child(self.line())
-            .maybe(self.question(send))
-            .maybe(self.name_field(send))
+        .child(hotspots)
+        .child(
+            group("", view.origin, view.scale)
+                .child(self.map.diagram.draw(&self.reading, Some(act))),
+        )
+        .child(Rect { height: 34.0, ..self.size.area }.draw("wb-banner", 0.0))
+        .child(headline(&self.reading, canvas))
+        .maybe(key)
+        .maybe(self.map.hotspots.is_empty().then_some(invitation))
+        .maybe(self.carried());
+        tag!(div, class: "scene wb-picture wb-board", "data-narrow": !canvas.is_wide,
+            "data-keys": self.is_by_key, "data-holding": self.holding().is_some())
+        .node_ref(self.size.node.clone())
+        .pressed(input::some(send, |event: KeyboardEvent| match event.key().as_str() {
+            "Escape" => Some(Msg::Cancel),
+            "Tab" => Some(Msg::Tabbed),
+            _ => None,
+        }))
+        .child(picture)
+        .child(palette::draw(self.holding().map(|it| it.held), self.shows_more, send))
+        .child(self.buttons(send))
+        .child(self.line())
+        .maybe(first_try)
+        .maybe(self.question(send))
+        .maybe(self.name_field(send))
     }
 
     fn hotspot(
@@ -90,17 +106,28 @@ impl Surface {
         };
         // With a thing in the hand, Tab goes only to its targets.
         let order = if holding.is_some() && hint.is_none() { "-1" } else { "0" };
-        let button = tag!(rect, class: "press", role: "button", tabindex: order, "data-hotspot": nth, "aria-label": name.clone(),
+        let button = tag!(rect, class: "press", role: "button", tabindex: order,
+            "data-hotspot": nth, "aria-label": name.clone(),
             "aria-description": hint.or_else(note), x: area.x, y: area.y, width: area.width, height: area.height, rx: 8.0);
         let focused = Rc::new(onfocus::Wrapper::new(send.reform(move |_| Msg::Focused(nth))));
         let plus = self.plus(nth).map(|area| {
             let (at, said) = (area.centre(), ["Connect ", &name.replace(", service", "")].concat());
-            let lines = path(&[('M', &[at.x - 4.0, at.y]), ('h', &[8.0]), ('m', &[-4.0, -4.0]), ('v', &[8.0])]);
-            let button = tag!(circle, class: "press", role: "button", tabindex: order, "aria-label": said, cx: at.x, cy: at.y, r: area.width / 2.0);
+            let lines = path(&[
+                ('M', &[at.x - 4.0, at.y]),
+                ('h', &[8.0]),
+                ('m', &[-4.0, -4.0]),
+                ('v', &[8.0]),
+            ]);
+            let button = tag!(circle, class: "press", role: "button", tabindex: order,
+                "aria-label": said, cx: at.x, cy: at.y, r: area.width / 2.0);
             tag!(g, class: "wb-plus c-soft")
                 .child(tag!(circle, class: "f-outline", cx: at.x, cy: at.y, r: 8.0))
                 .child(tag!(path, class: "wb-lines", d: lines))
-                .child(input::keyed(button.child(tag!(title).text("Drag to a part, to use it")), Grip::Plus(nth), send))
+                .child(input::keyed(
+                    button.child(tag!(title).text("Drag to a part, to use it")),
+                    Grip::Plus(nth),
+                    send,
+                ))
         });
         tag!(g, class: class)
             .maybe(way.map(|it| tag!(path, class: "wb-reach", d: self.map.diagram.ways[it].draw())))

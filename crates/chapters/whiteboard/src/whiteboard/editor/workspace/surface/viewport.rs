@@ -33,6 +33,13 @@ impl Viewport {
         Place::new((pixel.x - self.origin.x) / self.scale, (pixel.y - self.origin.y) / self.scale)
     }
 
+    /// One of two fingers moves. What is midway between them stays there.
+    pub fn pinched(self, [other, from, to]: [Place; 3]) -> Viewport {
+        let midway = |it: Place| Place::new(it.x.midpoint(other.x), it.y.midpoint(other.y));
+        let factor = other.distance(to).max(1.0) / other.distance(from).max(1.0);
+        Viewport::showing(self.place(midway(from)), midway(to), self.zoomed(other, factor).scale)
+    }
+
     /// What is at this pixel stays there.
     pub fn zoomed(self, pixel: Place, factor: f64) -> Viewport {
         Viewport::showing(self.place(pixel), pixel, (self.scale * factor).clamp(SCALES.0, SCALES.1))
