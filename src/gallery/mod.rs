@@ -230,7 +230,10 @@ fn done(lab: &Listing) -> Option<String> {
 
 /// A stored picture, in both themes. That of the other theme is not displayed, and so it is not loaded.
 pub fn still(name: &str) -> [Tag; 2] {
-    ["light", "dark"].map(|theme| tag!(img, class: theme, loading: "lazy", alt: "", src: ["cards/", name, "-", theme, ".webp"].concat()))
+    ["light", "dark"].map(|theme| {
+        tag!(img, class: theme, loading: "lazy", alt: "",
+        src: ["cards/", name, "-", theme, ".webp"].concat())
+    })
 }
 
 /// One lab: its picture, its name, its question, the minutes of its story.

@@ -3,6 +3,7 @@
 use super::Ask;
 use crate::session::{BY_EVENTS, Handling, Msg, Session};
 use kernel::{Machine, Recipe, Run, Time};
+use lab_kit::Entry;
 use lab_kit::guide::{Assignment, Directions, Goal, Judging, Practice, Ruling, name_of};
 use std::rc::Rc;
 
@@ -71,7 +72,7 @@ impl Attempt {
         Some(attempt)
     }
 
-    /// Shows what a repair is to prevent: the step that breaks its law, or else the figures of the whole run.
+    /// Shows what a repair is to prevent: the step at which it happens, or else the figures of the whole run.
     fn show_break(&self, session: &mut Session) {
         let mut goals = self.goals.iter().map(|(goal, _)| goal);
         let is_to_cause = goals.clone().any(|goal| matches!(goal, Goal::Break(_) | Goal::See(_)));
@@ -80,7 +81,10 @@ impl Attempt {
         }
         let Ok(mut run) = self.played(self.start.clone(), session) else { return };
         let entry = session.entry();
-        let broken = goals.find_map(|goal| goal.decided_at(entry, &run).ok()?);
+        let broken = goals.find_map(|goal| match *goal {
+            Goal::AtMost(key, 0.0) => first_count(entry, &run, key),
+            _ => goal.decided_at(entry, &run).ok()?,
+        });
         if broken
             .filter(|_| entry.practice.task_topic.is_none())
             .is_none_or(|step| run.seek(step).is_ok())
@@ -240,6 +244,15 @@ impl Attempt {
         run.advance(Time::END, self.task.with(|task| task.steps));
         Ok(run)
     }
+}
+
+/// The first step at which a figure is above zero, if it is so at the end of a run.
+fn first_count(entry: &Entry, run: &Run, key: &str) -> Option<u64> {
+    let counts =
+        |run: &Run| run.machine().figures().iter().any(|it| it.key == key && it.value > Some(0.0));
+    let mut again = entry.start(run.recipe().clone()).ok().filter(|_| counts(run))?;
+    while !counts(&again) && again.playhead().step < run.playhead().step && again.step() {}
+    Some(again.playhead().step)
 }
 
 /// Shows a run from a step to where a goal is decided. A picture of the whole run is shown at its end.

@@ -3,6 +3,7 @@
 use super::attempt::Stand;
 use super::shown::Tasked;
 use crate::panels::laws::signed;
+use kernel::Verdict;
 use lab_kit::guide::{Finding, Goal};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -18,9 +19,25 @@ pub(super) fn checklist(task: &Tasked) -> Tag {
             row(("tone-ok", "✓", "met"), words, value, note)
         }
         Some(Finding { value, note, .. }) => row(("tone-lost", "✕", "missed"), words, value, note),
+        None if is_missed_here(task, goal) => {
+            row(("tone-lost", "✕", "missed in this run"), words, &value_so_far(task, goal), "")
+        }
         None => row(("tone-soft", "○", "not judged yet"), words, &value_so_far(task, goal), ""),
     });
     tag!(ul, class: "goals", "aria-label": "Goals").children(rows)
+}
+
+/// Whether the picture's run shows what the goal forbids.
+fn is_missed_here(task: &Tasked, goal: &Goal<'_>) -> bool {
+    match *goal {
+        Goal::Keep(name) => task.laws.iter().any(|it| {
+            it.name == name && matches!(it.verdict, Verdict::Broken(_) | Verdict::Seen(_))
+        }),
+        Goal::AtMost(key, 0.0) => {
+            task.figures.iter().any(|it| it.key == key && it.value > Some(0.0))
+        }
+        _ => false,
+    }
 }
 
 fn value_so_far(task: &Tasked, goal: &Goal<'_>) -> String {

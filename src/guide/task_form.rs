@@ -113,10 +113,18 @@ fn made(lab: LabRef, shown: &Shown) -> Tag {
         Err(why) => tag!(p, class: "error").text(sentence(why)),
         Ok((code, ask)) => {
             let address = share::address(&Route::lab(lab.card.slug).guided([TASK, code].concat()));
-            let link = tag!(input, "type": "text", readonly: true, "aria-label": "Link to the task");
+            let link =
+                tag!(input, "type": "text", readonly: true, "aria-label": "Link to the task");
             let judge = tag!(p, class: "empty")
-                .text("Solve it once yourself: not every task has a solution. Learners send the link of their solution back. ")
-                .child(tag!(a, href: Route::Teach.write(), target: "_blank").text("Judge a whole class"));
+                .text(
+                    "Solve it once yourself: not every task has a solution. Learners send \
+                    the link of their solution back. ",
+                )
+                .child(
+                    tag!(a, href: Route::Teach.write(),
+                    target: "_blank")
+                    .text("Judge a whole class"),
+                );
             tag!(div)
                 .child(tag!(a, href: address.clone()).text(ask.clone()))
                 .child(link.value(address.clone().into()))

@@ -20,13 +20,17 @@ pub fn sentence(text: &str) -> String {
     if text.ends_with(['.', '?', '!']) { text } else { text + "." }
 }
 
+const UNITS: [&str; 14] =
+    ["%", "‰", "µs", "ms", "s", "/s", "min", "seconds", "minutes", "hours", "kB", "KB", "MB", "GB"];
+
 /// The words of a text, between which a line may end. A number and its unit are one word.
 pub fn words_with_units(text: &str) -> Vec<&str> {
     let (mut words, mut start) = (Vec::new(), 0);
     for (at, _) in text.match_indices(' ') {
-        let next = text[at + 1..].split([' ', '.', ',', ':', ')']).next().unwrap_or_default();
+        let next =
+            text[at + 1..].split([' ', '.', ',', ':', ';', '?', ')']).next().unwrap_or_default();
         let is_number = text[..at].ends_with(|last: char| last.is_ascii_digit());
-        if !is_number || !["%", "‰", "µs", "ms", "s", "min", "kB", "MB", "GB"].contains(&next) {
+        if !is_number || !UNITS.contains(&next) {
             words.push(&text[start..at]);
             start = at + 1;
         }
@@ -42,18 +46,7 @@ pub fn truth(is_so: bool) -> &'static str {
 
 /// A text in which no line breaks between a number and its unit.
 pub fn with_units_joined(text: &str) -> String {
-    let mut joined = String::new();
-    for (nth, word) in text.split(' ').enumerate() {
-        let is_unit = ["s", "ms", "µs", "min", "%", "KB", "MB", "GB"]
-            .contains(&word.trim_end_matches(['.', ',', ':', ';', '?', ')']));
-        let space = if is_unit && joined.ends_with(|it: char| it.is_ascii_digit()) {
-            "\u{a0}"
-        } else {
-            " "
-        };
-        joined.extend([if nth > 0 { space } else { "" }, word]);
-    }
-    joined
+    Vec::from_iter(words_with_units(text).into_iter().map(|it| it.replace(' ', "\u{a0}"))).join(" ")
 }
 
 #[cfg(test)]

@@ -65,12 +65,14 @@ fn judge() -> Tag {
              Paste the links here, also straight from a spreadsheet. They are judged in this browser, and sent nowhere."))
         .child(class)
         .child(tag!(details, class: "folded").child(tag!(summary).text("The same on the command line"))
-        .child(paragraph("The README of Faultline says how to install the program. It takes one link, or a file of links."))
+        .child(paragraph("The README of Faultline says how to install the program. It takes one link, or \
+            a file of links."))
         .child(listing("The command", command)).child(paragraph("The program prints:")).child(listing("The output", teaching::VERDICT.to_owned())))
 }
 
 fn offline() -> Tag {
-    let absent = "This browser cannot keep the labs here. It needs the released site, over HTTPS or on localhost.";
+    let absent = "This browser cannot keep the labs here. It needs the released site, over HTTPS or \
+        on localhost.";
     section("4. Work offline")
         .child(paragraph(
             "A lab that you have visited opens without a connection. \

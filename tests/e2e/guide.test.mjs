@@ -159,7 +159,8 @@ test("a task lists its goals from the start, and Judge ticks them", async () => 
   const signs = () => goals.locator(".sign").allTextContents();
   await openLab(page, site, "task=refuse-nobody", "snowflake");
   await goals.first().getByText("No request is refused").waitFor();
-  assert.deepEqual(await signs(), ["○", "○", "○", "○"]);
+  assert.deepEqual(await signs(), ["✕", "○", "○", "○"]);
+  assert.equal(await goals.first().locator("b").textContent(), "1", "it opens on the first refusal");
   await press(page, "Judge");
   await says(page, "1 of 4 goals is missed.");
   assert.deepEqual(await signs(), ["✕", "✓", "✓", "✓"]);

@@ -27,7 +27,7 @@ test("Play opens on the lab's own preset, by events, with knob and field in sigh
   const { page, complaints, close } = await open(browser, STILL);
   await openLab(page, site, "story=1");
   await tab(page, "Play");
-  assert.equal(await page.locator(".presets select").inputValue(), "A fourth shard joins the ring");
+  assert.equal(await page.locator(".presets select").inputValue(), "Before and after s4 joins");
   assert.equal(await page.getByLabel("Speed", { exact: true }).inputValue(), "Events");
   const tops = [];
   for (const part of ["#knob-strategy", "#own-field", "#actions-title", "#laws-title"]) {

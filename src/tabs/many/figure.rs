@@ -52,13 +52,16 @@ impl Shown {
 }
 
 impl What {
-    /// The first metric for which a formula holds in these runs, or else the first of all.
+    /// The first metric for which a formula holds in these runs, or else the first of all. A design that works
+    /// answers as many requests as it gets, so its latency says more.
     pub fn first(entry: &Entry, sheet: &Sheet) -> What {
         let recipe = sheet.plan.recipe(0, 0);
         let has_formula = |info: &MetricInfo| {
             entry.formulas_of(info.key).any(|formula| formula.of(&recipe).is_ok())
         };
-        What::Metric(sheet.metrics.iter().position(has_formula).unwrap_or(0))
+        let latency =
+            sheet.metrics.iter().position(|it| entry.document == Some("design") && it.key == "p99");
+        What::Metric(latency.or_else(|| sheet.metrics.iter().position(has_formula)).unwrap_or(0))
     }
 }
 

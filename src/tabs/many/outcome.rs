@@ -21,7 +21,10 @@ pub fn question(entry: &Entry, sheet: &Sheet, shown: Shown) -> String {
             let metric = capital(sheet.metrics[metric].label);
             match turned {
                 Some(turned) => ["How does “", &metric, "” change with “", &turned, "”?"].concat(),
-                None => ["What does “", &metric, "” come to over many runs?"].concat(),
+                None => {
+                    let subject = entry.document.unwrap_or("system");
+                    format!("What is “{metric}” over many runs of your {subject}?")
+                }
             }
         }
     }

@@ -81,7 +81,7 @@ impl Lab for Transport {
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("lose a packet", "Which protocol fills the hole, and when?");
+        ("lose a second packet", "Which protocol fills the holes, and when?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("client opens");
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const COVERAGE: Coverage = trials::COVERAGE;

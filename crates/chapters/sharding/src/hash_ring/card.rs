@@ -94,7 +94,13 @@ impl Lab for HashRing {
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         (
             "Shards join and leave",
-            &["a-fourth-on-the-ring", "eight-on-a-ring", "three-and-a-fourth", "the-report"],
+            &[
+                "before-and-after",
+                "a-fourth-on-the-ring",
+                "eight-on-a-ring",
+                "three-and-a-fourth",
+                "the-report",
+            ],
         ),
         (
             "Even load",

@@ -143,7 +143,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "grow-cheaply",
-        ask: "A fourth shard is about to join. Choose a strategy under which no key moves between \
+        ask: "A fourth shard joins. Choose a strategy under which no key moves between \
               the three old shards.",
         task: Task {
             from: "three-and-a-fourth",
@@ -229,7 +229,7 @@ pub(super) const SCENARIO: Scenario =
     Scenario::new("shards keys weights lookups points", &[Work::Count("answered")]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "a-fourth-on-the-ring",
+    preset: "before-and-after",
     knob: "strategy",
     tested_by: &[
         (
@@ -254,6 +254,6 @@ pub(super) const GUIDE: Guide = Guide {
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,
-    paced: &["a-fourth-on-the-ring"],
+    paced: &["before-and-after", "a-fourth-on-the-ring"],
     ..lesson::GUIDE
 };

@@ -40,4 +40,11 @@ lab_kit::presets! { super::card::KNOBS;
         "shards=3&virtual-nodes=1&points=seed&lookups=1&seed=4c49",
         "Three shards share the keys. Then s4 joins, and takes keys from one neighbour only.",
         &[(1, 0, "lookup:amy"), (7, 2_000_000, "add:1")];
+    "before-and-after", "Before and after s4 joins",
+        "shards=3&virtual-nodes=1&points=seed&lookups=0&seed=4c49",
+        "Three shards share the keys. Then s4 joins, and takes keys from one neighbour only. Watch \
+         amy move, while gus and fred stay.",
+        &[(1, 0, "lookup:gus"), (3, 1_000_000, "lookup:fred"), (5, 2_000_000, "lookup:amy"),
+          (7, 3_000_000, "add:1"), (8, 4_000_000, "lookup:gus"), (10, 5_000_000, "lookup:fred"),
+          (12, 6_000_000, "lookup:amy")];
 }

@@ -52,8 +52,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("everything"), Said("misses"), Skip, Said("level 4")],
         Stage,
-        "Here B has missed every write, so its empty ranges have equal hashes. Nothing is ruled out: B compares 31 \
-         hashes, and still needs all 16 keys.",
+        "Here B has missed every write, so each of its hashes differs from A’s. Nothing is ruled \
+         out: B compares 31 hashes, and A must still send all 16 keys.",
     ),
 ];
 

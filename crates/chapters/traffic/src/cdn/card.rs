@@ -66,7 +66,10 @@ impl Lab for Cdn {
     });
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Edges and the origin", &["two-edges", "six-edges", "no-edge", "shield", "by-hand"]),
+        (
+            "Edges and the origin",
+            &["three-visitors", "two-edges", "six-edges", "no-edge", "shield", "by-hand"],
+        ),
         ("Crowds and failures", &["flash-crowd", "stampede", "scan", "modulo", "origin-down"]),
         (
             "Lifetimes and purges",
@@ -100,7 +103,7 @@ impl Lab for Cdn {
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("stop the busiest edge", "How long do its visitors wait then?");
+        ("stop the busiest edge", "Then let Raj ask again. How long does he wait?");
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const GRIDS: &'static [Grid] = GRIDS;

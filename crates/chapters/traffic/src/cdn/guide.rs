@@ -223,7 +223,7 @@ pub(super) const SCENARIO: Scenario =
     Scenario::new("objects zipf requests changes edges=0", &[Work::Count("served")]);
 
 pub(super) const PLAY: Play = Play {
-    preset: "two-edges",
+    preset: "three-visitors",
     knob: "edges",
     tested_by: &[
         (NOT_TOO_OLD, &[Seen(CACHED)]),
@@ -253,6 +253,7 @@ pub(super) const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: SHIELDS,
     paced: &[
+        "three-visitors",
         "two-edges",
         "vary-ignored",
         "authorization-ignored",

@@ -90,4 +90,9 @@ lab_kit::presets! { super::knobs::KNOBS;
     "two-edges", "Two edges, one picture", "edges=2&requests=2&objects=1&seed=1",
         "Each edge fetches the picture once, and then answers from its copy. People far from an \
          edge still wait long.";
+    "three-visitors", "Three visitors, one picture", "edges=2&requests=0&objects=1&seed=1",
+        "Raj, Mei and Ada ask for the same picture. The first request at each edge is a miss, and \
+         the next is a hit.",
+        &[(1, 0, "ask 4 1"), (6, 400_000, "ask 3 1"), (9, 600_000, "ask 1 1"),
+          (14, 900_000, "ask 1 1")];
 }

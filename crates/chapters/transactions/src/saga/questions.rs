@@ -15,9 +15,12 @@ const CHECK: &[CheckQuestion] = &[
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&crashes=1&drops=1")
         .with_cures(&[
-            Cure::new("A compensation is resent until it is acknowledged", "mistake=one-try").between("Resend the compensation", "Send it once"),
-            Cure::new("A service answers only when its step is on disk", "mistake=hasty").between("Store, then answer", "Answer, then store"),
-            Cure::new("A service remembers what it has compensated", "mistake=no-tombstone").between("Remember compensations", "Forget compensations"),
+            Cure::new("A compensation is resent until it is acknowledged", "mistake=one-try")
+                .between("Resend the compensation", "Send it once"),
+            Cure::new("A service answers only when its step is on disk", "mistake=hasty")
+                .between("Store, then answer", "Answer, then store"),
+            Cure::new("A service remembers what it has compensated", "mistake=no-tombstone")
+                .between("Remember compensations", "Forget compensations"),
         ])
         .with_caveat("An order stays half done while a server is down. Every compensation succeeds in this model."),
     CheckQuestion::new("meanwhile", "Can an order be half done for a while, even without a fault?", "An order \
@@ -28,7 +31,8 @@ const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("twice", "Can a resent request take a second dish for the same order?", STEPS_ONCE)
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&drops=1&copies=1")
-        .with_cures(&[Cure::new("A service remembers the order’s number, its idempotency key", "mistake=keyless").between("With an idempotency key", "Without a key")]),
+        .with_cures(&[Cure::new("A service remembers the order’s number, its idempotency key", "mistake=keyless")
+            .between("With an idempotency key", "Without a key")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

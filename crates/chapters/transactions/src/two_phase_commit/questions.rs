@@ -15,9 +15,12 @@ const CHECK: &[CheckQuestion] = &[
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&crashes=1")
         .with_cures(&[
-            Cure::new("The coordinator logs its decision before it sends it", "mistake=hasty").between("Log the decision first", "Send the decision first"),
-            Cure::new("A service that has voted yes waits for the decision", "mistake=impatient").between("Wait for the decision", "Decide alone"),
-            Cure::new("All services vote before any of them commits", "protocol=none").between("Two-phase commit", "No protocol"),
+            Cure::new("The coordinator logs its decision before it sends it", "mistake=hasty")
+                .between("Log the decision first", "Send the decision first"),
+            Cure::new("A service that has voted yes waits for the decision", "mistake=impatient")
+                .between("Wait for the decision", "Decide alone"),
+            Cure::new("All services vote before any of them commits", "protocol=none")
+                .between("Two-phase commit", "No protocol"),
         ]),
     CheckQuestion::new("blocked", "Can a coordinator crash block every service?", "A coordinator crash blocks \
         every service")
@@ -28,7 +31,8 @@ const CHECK: &[CheckQuestion] = &[
         rider is lost or duplicated")
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&copies=1")
-        .with_cures(&[Cure::new("A service applies each decision only once", "mistake=repeating").between("Apply once", "Apply each time")]),
+        .with_cures(&[Cure::new("A service applies each decision only once", "mistake=repeating")
+            .between("Apply once", "Apply each time")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

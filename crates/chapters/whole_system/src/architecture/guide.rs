@@ -70,7 +70,7 @@ const STORY: &[Stop] = &[
         grown!("users=250000&spike=2", "servers=4&caches=0"),
         Look::Topic(DESIGNS[1]),
         "A load balancer spreads those 250,000 users over four servers, and all are served. The users double \
-         again. The database answers every read, and is overloaded.",
+         again. The database gets every read, and is overloaded.",
     ),
     Stop::new(
         grown!("users=500000&spike=2", "servers=4"),

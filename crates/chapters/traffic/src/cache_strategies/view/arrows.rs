@@ -252,7 +252,10 @@ fn flow(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
     ];
     let line = |(edge, nth, _, words): (Edge, usize, bool, String)| {
         let lane = layout.lane(edge, nth);
-        tag!(g).child(layout.words(&lane, words).bold()).child(arrow(lane.way).colour(Colour::Soft))
+        tag!(g)
+            .maybe(layout.leader(&lane).filter(|_| !words.is_empty()))
+            .child(layout.words(&lane, words).bold())
+            .child(arrow(lane.way).colour(Colour::Soft))
     };
     let down = || layout.lane(Edge::CacheDatabase, 0).way;
     let way = |edge| if edge == Edge::CacheDatabase { down() } else { layout.lane(edge, 1).way };

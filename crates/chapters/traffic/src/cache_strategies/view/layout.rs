@@ -1,7 +1,7 @@
 //! The places of the four parties, and the ways between them.
 
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Colour, Icon, Label, Rect, Size, Tile, icon, label};
+use widgets::diagram::{Canvas, Colour, Fill, Icon, Label, Rect, Size, Tile, icon, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -117,6 +117,18 @@ impl Layout {
         let way =
             Way::straight(place(x, start), corner).then(Way::straight(corner, place(store.x, y)));
         Lane { way, badge: corner, words: place(80.0, y - 13.0), edge }
+    }
+
+    /// The line from an arrow to its words, which a phone stacks beside all arrows of an edge.
+    pub fn leader(&self, lane: &Lane) -> Option<Tag> {
+        let line = Way::straight(lane.badge, lane.words).draw();
+        (!self.canvas.is_wide).then(|| {
+            tag!(g, class: Colour::Soft.class())
+                .child(tag!(path, stroke: "currentcolor", "stroke-dasharray": "1 2", d: line))
+                .child(
+                    Rect::around(lane.badge, 4.0, 4.0).draw(Fill::Solid.class(Colour::Soft), 0.0),
+                )
+        })
     }
 
     /// The words of an arrow.

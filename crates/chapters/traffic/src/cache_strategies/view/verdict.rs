@@ -32,10 +32,10 @@ pub fn middle(frame: &Frame<'_, CacheStrategies>, layout: &Layout) -> Tag {
     });
     let is_free = settings.strategy == Strategy::CacheAside
         || !is_traffic && !has_arrow && state.requests.is_empty();
-    // Arrows between cache and database take the middle.
+    // Arrows between cache and database take the middle. On a phone, so do the words of traffic.
     let aside =
         if is_traffic { layout.canvas.pick(0.0, 40.0) } else { layout.canvas.pick(104.0, 60.0) };
-    let at = at.moved(if is_free { 0.0 } else { aside }, 0.0);
+    let at = at.moved(if is_free && !is_traffic { 0.0 } else { aside }, 0.0);
     let number = |count: u32, words: &str, colour| {
         figure(at.moved(0.0, layout.canvas.pick(-14.0, 2.0)), count.to_string(), words, colour)
     };
