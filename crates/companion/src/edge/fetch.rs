@@ -1,5 +1,7 @@
 //! Asking the origin on behalf of everybody who wants the same.
 
+use std::sync::Arc;
+
 use axum::http::{Method, StatusCode, header};
 use http_body::Body as _;
 use http_cache::policy::range::{self, Part};
@@ -9,7 +11,7 @@ use super::fields::Map;
 use super::flights::{Boarding, Coming, Company, Flight, How, Landed};
 use super::origin::Failure;
 use super::receive::{Wanted, is_fault};
-use super::store::{Found, Key};
+use super::store::Found;
 use super::stored::{Stored, not_modified, response, wants_all, whole_range};
 use super::upload::Upload;
 use super::{Answered, Asked, Body, Edge};
@@ -34,8 +36,9 @@ impl Edge {
                         return self.serve(stored, asked, None);
                     }
                     Reuse::Revalidating => {
-                        self.refresh(asked, found.key);
-                        return self.serve(stored, asked, Some("stale-while-revalidate"));
+                        let stored = Arc::clone(stored);
+                        self.refresh(asked, found);
+                        return self.serve(&stored, asked, Some("stale-while-revalidate"));
                     }
                     Reuse::Validate
                         if stored.is_origin_spared(now_ms)
@@ -57,15 +60,17 @@ impl Edge {
                 && !wants_all(headers);
             let private_until_ms = found.private_until_ms;
             let is_own = wants_part || private_until_ms.is_some();
-            is_personal |= found.stored.is_some_and(|stored| stored.terms.is_never_fresh());
+            is_personal |=
+                found.stored.as_ref().is_some_and(|stored| stored.terms.is_never_fresh());
             let is_alone = wait == WAITS_MAX
                 || is_own
                 || is_personal
                 || Wishes::of(&Map(headers)).no_store
                 || headers.contains_key(header::AUTHORIZATION);
             let company = if is_alone { Company::Nobody } else { Company::Fresh(now_ms) };
-            match self.0.flights.board(found.key, headers.clone(), company) {
-                Boarding::First(flight) => {
+            match self.board(asked, found, company) {
+                None => {}
+                Some(Boarding::First(flight)) => {
                     if is_alone {
                         self.fetch_alone(&flight, asked, Wanted { is_own, private_until_ms }).await;
                     } else {
@@ -73,7 +78,7 @@ impl Edge {
                     }
                     return self.land(&flight, asked, why).await;
                 }
-                Boarding::Joined(flight) => {
+                Some(Boarding::Joined(flight)) => {
                     let landed = flight.landed().await;
                     is_personal = landed.is_personal(self.0.clock.now_ms());
                     if !is_personal && let Some(answered) = self.join(&flight, landed, asked, why) {
@@ -84,6 +89,20 @@ impl Edge {
         }
         // The last round is alone, and so the first.
         self.fail(Failure::Disconnected, Forwarded::UriMiss)
+    }
+
+    /// Joins or opens a fetch; none if the store has changed since this was `found`.
+    pub(super) fn board(
+        &self,
+        asked: Asked<'_>,
+        found: Found,
+        company: Company,
+    ) -> Option<Boarding> {
+        let Asked { site, path, headers, .. } = asked;
+        self.0.flights.board(found.key, headers, company, || {
+            let current = self.0.store.find(site, path.as_str(), headers, self.0.clock.now_ms());
+            current.stored.as_ref().map(Arc::as_ptr) != found.stored.as_ref().map(Arc::as_ptr)
+        })
     }
 
     /// Answers with what is stored.
@@ -105,9 +124,8 @@ impl Edge {
     }
 
     /// Validates what is stored while it goes on answering, unless another request does so already.
-    fn refresh(&self, asked: Asked<'_>, key: Key) {
-        let boarding = self.0.flights.board(key, asked.headers.clone(), Company::Any);
-        if let Boarding::First(flight) = boarding {
+    fn refresh(&self, asked: Asked<'_>, found: Found) {
+        if let Some(Boarding::First(flight)) = self.board(asked, found, Company::Any) {
             self.fetch_shared(&flight, Asked { interim: None, ..asked });
         }
     }

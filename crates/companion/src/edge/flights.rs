@@ -181,7 +181,16 @@ pub enum Boarding {
 
 impl Flights {
     /// Joins the fetch for this key where it will do, or opens one.
-    pub fn board(&self, key: Key, asked: HeaderMap, company: Company) -> Boarding {
+    ///
+    /// Another fetch may have ended since the caller looked into the store. If `has_store_changed` says so, no
+    /// fetch for others is opened, and the caller looks again. Nothing is kept while it runs.
+    pub fn board(
+        &self,
+        key: Key,
+        asked: &HeaderMap,
+        company: Company,
+        has_store_changed: impl FnOnce() -> bool,
+    ) -> Option<Boarding> {
         let mut open = lock(&self.open);
         let is_fit = |flight: &&Arc<Flight>| match company {
             Company::Nobody => false,
@@ -189,22 +198,17 @@ impl Flights {
             Company::Any => true,
         };
         if let Some(flight) = open.by_key.get(&key).filter(is_fit) {
-            return Boarding::Joined(Arc::clone(flight));
+            return Some(Boarding::Joined(Arc::clone(flight)));
         }
-        let flight = Arc::new(Flight {
-            key,
-            asked,
-            detail: OnceLock::new(),
-            withheld: OnceLock::new(),
-            is_void: AtomicBool::new(false),
-            landed: SetOnce::new(),
-            own: Mutex::default(),
-        });
-        if company != Company::Nobody {
+        let is_shared = company != Company::Nobody;
+        if is_shared && has_store_changed() {
+            return None;
+        }
+        let flight = open.add(key, asked.clone());
+        if is_shared {
             open.by_key.insert(flight.key.clone(), Arc::clone(&flight));
         }
-        open.all.insert(place(&flight), Arc::clone(&flight));
-        Boarding::First(flight)
+        Some(Boarding::First(flight))
     }
 
     /// The number of purges so far.
@@ -214,8 +218,7 @@ impl Flights {
 
     /// Opens a flight for a request that was sent after so many purges. Any later one overtakes it.
     pub fn board_late(&self, key: Key, asked: HeaderMap, purges: u64) -> Arc<Flight> {
-        let (Boarding::First(flight) | Boarding::Joined(flight)) =
-            self.board(key, asked, Company::Nobody);
+        let flight = lock(&self.open).add(key, asked);
         flight.is_void.fetch_or(purges != self.purges(), Ordering::Relaxed);
         flight
     }
@@ -257,6 +260,20 @@ impl Flights {
 }
 
 impl Open {
+    fn add(&mut self, key: Key, asked: HeaderMap) -> Arc<Flight> {
+        let flight = Arc::new(Flight {
+            key,
+            asked,
+            detail: OnceLock::new(),
+            withheld: OnceLock::new(),
+            is_void: AtomicBool::new(false),
+            landed: SetOnce::new(),
+            own: Mutex::default(),
+        });
+        self.all.insert(place(&flight), Arc::clone(&flight));
+        flight
+    }
+
     fn seclude(&mut self, flight: &Arc<Flight>) {
         if self.by_key.get(&flight.key).is_some_and(|own| Arc::ptr_eq(own, flight)) {
             self.by_key.remove(&flight.key);
@@ -291,7 +308,7 @@ mod tests {
                 |_| true,
                 || {
                     let late = scope.spawn(|| {
-                        flights.board(key, HeaderMap::new(), Company::Fresh(0));
+                        flights.board(key, &HeaderMap::new(), Company::Fresh(0), || false);
                         is_gone.load(Ordering::Relaxed)
                     });
                     sleep(Duration::from_millis(50));

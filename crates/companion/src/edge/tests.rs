@@ -6,6 +6,7 @@ use clap::Parser;
 use http_body_util::BodyExt;
 use tokio_util::sync::CancellationToken;
 
+use super::flights::{Boarding, Company};
 use super::*;
 use crate::metrics::Metrics;
 
@@ -53,4 +54,19 @@ async fn what_is_read_when_the_store_has_it_no_more_still_counts() {
     assert!((1_048_576..=2 * 1_048_576).contains(&bytes), "{bytes}");
     drop(held);
     assert!(second_answer(&edge, 40).await.1, "there is room again");
+}
+
+#[tokio::test]
+async fn a_miss_just_before_another_fetch_ends_opens_no_second_fetch() {
+    let edge = edge(&[]).await;
+    let path = PathAndQuery::from_static("/bytes/0?size=100k&cache-control=max-age=600");
+    let (method, site, headers) = (&Method::GET, "http://", &HeaderMap::new());
+    let asked = Asked { method, site, path: &path, headers, interim: None, login: None };
+    let now_ms = edge.0.clock.now_ms();
+    let find = || edge.0.store.find(site, path.as_str(), headers, now_ms);
+    let miss = find();
+    assert!(second_answer(&edge, 0).await.1);
+    assert!(edge.board(asked, miss, Company::Fresh(now_ms)).is_none());
+    let validation = edge.board(asked, find(), Company::Fresh(now_ms));
+    assert!(matches!(validation, Some(Boarding::First(_))));
 }
