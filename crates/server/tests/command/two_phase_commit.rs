@@ -16,8 +16,14 @@ fn law<'a>(json: &'a Value, name: &str) -> &'a Value {
     &laws.iter().find(|law| law["law"] == name).expect("the law is judged")["verdict"]
 }
 
+/// While a forced write takes longer than the time-out, every order rightly aborts. Such a run must hold too,
+/// but says nothing about commits.
 #[test]
 fn orders_come_out_whole_whoever_is_killed() {
+    assert!((0..30).any(|_| commits_of_a_checked_run() > 0), "no run commits an order");
+}
+
+fn commits_of_a_checked_run() -> u64 {
     let folder = TempDir::new().unwrap();
     let keep = folder.path().join("kept");
     let args = ["--orders", "20", "--kills", "6", "--seed", "3", "--json", "--keep"];
@@ -28,13 +34,13 @@ fn orders_come_out_whole_whoever_is_killed() {
     let number = |key: &str| json[key].as_u64().unwrap_or_else(|| panic!("{key}: {json}"));
     assert_eq!((number("orders"), number("kills"), number("restarts")), (20, 6, 6));
     assert_eq!(number("committed") + number("aborted"), 20);
-    assert!(number("committed") > 0 && number("records_forced") >= number("committed") * 3);
+    assert!(number("records_forced") >= number("committed") * 3, "{json}");
     assert!(number("entries") > 100 && number("messages_heard") <= number("messages_sent"));
     assert_eq!((&json["at_rest"], &json["holds"]), (&true.into(), &true.into()));
     assert_eq!((&json["refused"], &json["first_wrong"]), (&Value::Null, &Value::Null));
     assert_eq!(law(&json, "No order is both committed and aborted"), "holds");
     assert_eq!(law(&json, "In the end no service is in doubt or holds a lock"), "holds");
-    assert_eq!(law(&json, "An order is committed everywhere"), "seen");
+    assert!(number("committed") == 0 || law(&json, "An order is committed everywhere") == "seen");
     for node in ["Coordinator", "InventoryService", "DeliveryService", "Customers"] {
         for kind in ["log", "journal"] {
             assert!(keep.join(format!("{node}.{kind}")).is_file(), "{node}.{kind}");
@@ -43,6 +49,7 @@ fn orders_come_out_whole_whoever_is_killed() {
     assert_eq!(holders(folder.path()), Vec::<PathBuf>::new());
     // What is kept is not written over.
     refused(&args, b"", "holds files already: name an empty folder");
+    number("committed")
 }
 
 #[test]

@@ -230,7 +230,7 @@ mod tests {
             stream.set_read_timeout(Some(SOON)).unwrap();
             // It may be hung up on before all is said.
             let _ = stream.write_all(text.as_bytes());
-            let end = stream.read(&mut [0]);
+            let end = stream.read_to_end(&mut Vec::new());
             let is_end = match &end {
                 Ok(bytes) => *bytes == 0,
                 Err(error) => error.kind() == io::ErrorKind::ConnectionReset,
