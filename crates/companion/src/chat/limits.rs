@@ -105,7 +105,7 @@ pub struct ChatLimits {
     )]
     pub outbox_frames: u32,
 
-    /// Maximum size of a send queue, in bytes.
+    /// Maximum size of a send queue, in bytes. Its largest frame does not count.
     #[arg(
         long,
         env = "FAULTLINE_OUTBOX_BYTES",

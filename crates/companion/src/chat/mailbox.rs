@@ -24,6 +24,9 @@ pub struct Mailbox {
 #[derive(Debug, Default)]
 struct Inside {
     outbox: Outbox<Utf8Bytes>,
+    /// The bytes of the largest waiting frame, which do not count. A welcome with many missed messages can be
+    /// larger than the space, and says nothing about its reader's speed.
+    largest: usize,
     end: Option<Farewell>,
 }
 
@@ -47,7 +50,9 @@ impl Mailbox {
             return false;
         }
         let was_empty = inside.outbox.is_empty();
-        let bytes = frame.len();
+        let largest = if was_empty { 0 } else { inside.largest };
+        let bytes = frame.len().min(largest);
+        inside.largest = frame.len().max(largest);
         if inside.outbox.put(frame, bytes, self.space) {
             drop(inside);
             if was_empty {
@@ -107,5 +112,22 @@ impl Mailbox {
     /// What stands here is whole after every statement.
     fn lock(&self) -> MutexGuard<'_, Inside> {
         self.inside.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_large_frame_leaves_the_space_to_the_others() {
+        for sizes in [[5_000, 60, 40], [60, 5_000, 40], [60, 40, 5_000]] {
+            let mailbox = Mailbox::new(Space { frames: 10, bytes: 100 });
+            let put = |bytes| mailbox.put("x".repeat(bytes).into());
+            assert!(sizes.into_iter().all(put));
+            assert_eq!(mailbox.rest().len(), 3);
+            assert!(sizes.into_iter().all(put));
+            assert!(!put(1));
+        }
     }
 }
