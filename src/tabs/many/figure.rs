@@ -52,16 +52,14 @@ impl Shown {
 }
 
 impl What {
-    /// The first metric for which a formula holds in these runs, or else the first of all. A design that works
-    /// answers as many requests as it gets, so its latency says more.
+    /// The metric that the lab names, or the first for which a formula holds in these runs, or else the first of all.
     pub fn first(entry: &Entry, sheet: &Sheet) -> What {
         let recipe = sheet.plan.recipe(0, 0);
         let has_formula = |info: &MetricInfo| {
             entry.formulas_of(info.key).any(|formula| formula.of(&recipe).is_ok())
         };
-        let latency =
-            sheet.metrics.iter().position(|it| entry.document == Some("design") && it.key == "p99");
-        What::Metric(latency.or_else(|| sheet.metrics.iter().position(has_formula)).unwrap_or(0))
+        let named = sheet.metrics.iter().position(|it| entry.own_metric == Some(it.key));
+        What::Metric(named.or_else(|| sheet.metrics.iter().position(has_formula)).unwrap_or(0))
     }
 }
 

@@ -263,7 +263,7 @@ impl ManyTab {
     fn prefer_own_design(&self, ctx: &Context<Self>) {
         if self.question.is_some()
             && ctx.props().has_own_run
-            && ctx.props().lab.document == Some("design")
+            && ctx.props().lab.own_metric.is_some()
         {
             ctx.link().send_message(ManyMsg::AskOwnRun);
         }

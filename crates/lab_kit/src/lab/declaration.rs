@@ -74,6 +74,9 @@ pub trait Lab: Model {
     /// The key under which a link carries the [text](crate::document) that a person writes, where the lab has one.
     #[doc(hidden)]
     const DOCUMENT: Option<&'static str> = None;
+    /// The metric with which *Many runs* opens on a person's own text. Without one it opens on a question.
+    #[doc(hidden)]
+    const OWN_METRIC: Option<&'static str> = None;
     /// The judge of tasks on that text.
     #[doc(hidden)]
     const JUDGE: Option<TextJudge> = None;

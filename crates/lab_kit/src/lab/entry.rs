@@ -103,6 +103,8 @@ pub struct Entry {
     pub zeros: &'static [(&'static str, &'static str)],
     #[doc(hidden)]
     pub document: Option<&'static str>,
+    #[doc(hidden)]
+    pub own_metric: Option<&'static str>,
     /// A split page has none. There the code is in a chunk.
     pub(crate) judge: Option<TextJudge>,
     scenario: Scenario,
@@ -225,6 +227,7 @@ impl Entry {
             choices: L::CHOICES,
             zeros: L::ZEROS,
             document: L::DOCUMENT,
+            own_metric: L::OWN_METRIC,
             judge: if cfg!(feature = "split") { None } else { L::JUDGE },
             scenario: L::SCENARIO,
             trials: if cfg!(target_arch = "wasm32") { &[] } else { L::TRIALS },

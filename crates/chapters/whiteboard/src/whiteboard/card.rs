@@ -55,6 +55,8 @@ impl Lab for Whiteboard {
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const EDITED_KNOBS: usize = 1;
     const DOCUMENT: Option<&'static str> = Some("design");
+    /// A design that works answers as many requests as it gets, so its latency says more.
+    const OWN_METRIC: Option<&'static str> = Some("p99");
     const JUDGE: Option<lab_kit::guide::TextJudge> = Some(super::briefs::judge::deliberate);
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[

@@ -111,7 +111,7 @@ fn refute(key: &str, cheats: &[Cheat]) {
     }
 }
 
-brief!(short_links, "short-links", misses ["answered", "p99"], because "the writes of clicks 1 take turns in db",
+brief!(short_links, "short-links", misses ["answered", "p99"], because "the writes of clicks 1 take turns in db. It is a hot key",
     solved by "batch", "split"; &[
     (&[(", \"add clicks to db once\"", "")], "lost"),
     (&[("add clicks to db once", "add clicks to db once timeout 5ms optional")], "lost"),
