@@ -43,7 +43,7 @@ const STORY: &[Stop] = &[
         &[From("by-hand&cues="), Do("say 2"), Rest, Do("say 1"), Rest],
         Look::Stage,
         "Bob sends B1, and Ada answers A1. The server stores each message in its log, then \
-         sends it to both. Two check marks are the acknowledgement: it is stored.",
+         sends it to both. A check mark is the acknowledgement: it is stored.",
     ),
     Stop::new(
         &[

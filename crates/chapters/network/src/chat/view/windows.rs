@@ -16,8 +16,11 @@ use widgets::tag;
 use widgets::tag::Tag;
 
 const ORIGIN: Place = Place { x: 0.0, y: 0.0 };
-/// The width of the ticks in a bubble.
-const TICKS: f64 = 25.0;
+/// The width of the status sign in a bubble.
+const STATUS: f64 = 25.0;
+/// The signs of messengers. They keep two check marks for a message that has reached its reader.
+const CHECK_MARK: &str = "m3 0 3.5 3.5 7-9";
+const CLOCK: &str = "m3-1a6 6 0 0 0 12 0a6 6 0 0 0-12 0m6-3v3h2.5";
 
 /// The inside of a window, and the sizes of what stands there.
 struct Pane<'a> {
@@ -125,7 +128,7 @@ impl Pane<'_> {
         tag!(g).child(tag!(path, class: "hairline", d: rules)).child(words.colour(Colour::Soft))
     }
 
-    /// A bubble: at the right and with ticks for the window's owner, at the left for others.
+    /// A bubble: at the right and with a status for the window's owner, at the left for others.
     fn bubble(&self, name: Name, mark: Mark, copies: usize) -> Tag {
         let (is_own, height) = (name.0 == self.who, self.bubble_height());
         let (fill, paint) = match mark {
@@ -134,24 +137,23 @@ impl Pane<'_> {
             _ if is_own => (Fill::Solid, colour(name.0)),
             _ => (Fill::Wash, colour(name.0)),
         };
-        let (pad, ticks) =
-            (height * 0.3, if is_own && mark != Mark::Missing { TICKS } else { 0.0 });
+        let (pad, status) =
+            (height * 0.3, if is_own && mark != Mark::Missing { STATUS } else { 0.0 });
         let number = conversation::number(self.frame, self.who, name, copies);
         let id =
             conversation::numbered(self.frame, name, number.filter(|_| self.rect.width > 120.0));
         let id = label(Place::new(pad, height / 2.0), id).size(self.note).bold().start();
         let words =
             label(Place::new(pad + id.width() + 6.0, height / 2.0), text(name)).size(self.text);
-        let bare = id.width() + ticks + 2.0 * pad;
+        let bare = id.width() + status + 2.0 * pad;
         let words = Some(words).filter(|words| {
             self.rect.width > 120.0 && bare + words.width() + 4.0 <= self.rect.width
         });
         let width = bare + words.as_ref().map_or(0.0, |words| words.width() + 7.0);
         let is_acknowledged = fill == Fill::Solid || mark == Mark::Gone;
-        let ticks = (ticks > 0.0).then(|| {
+        let status = (status > 0.0).then(|| {
             let start = path(&[('M', &[width - pad - 16.0, height / 2.0 + 1.0])]);
-            let strokes =
-                if is_acknowledged { "l3.5 3.5 7-9m-3 8 1 1 7-9" } else { "m3 0 3.5 3.5 7-9" };
+            let strokes = if is_acknowledged { CHECK_MARK } else { CLOCK };
             tag!(path, class: ["tick-marks ", paint.class()].concat(), d: start + strokes)
         });
         let outline = outline(width, height, is_own);
@@ -164,7 +166,7 @@ impl Pane<'_> {
         .child(tag!(path, class: fill.class(paint), d: outline))
         .child(id.colour(paint))
         .maybe(words.map(Label::start))
-        .maybe(ticks);
+        .maybe(status);
         tag!(g, class: if is_wrong(mark) { "bubble wrong" } else { "bubble" }).child(bubble)
     }
 

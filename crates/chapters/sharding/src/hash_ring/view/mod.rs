@@ -133,8 +133,17 @@ fn Stage(StageProps { still, look_ups, hand }: &StageProps) -> Html {
             .size(Size::Small)
             .within(72.0, 1)
             .halo();
-        let is_named =
-            look_ups.len() <= 2 && (40.0..still.canvas.width - 40.0).contains(&at.x) && at.y > 24.0;
+        // On the ring, a look-up passes behind the tiles, whose names stay readable.
+        let is_near_tile = |room: f64| {
+            has_circle && rects.iter().any(|it| it.covers(&Rect::around(at, room, room)))
+        };
+        if is_near_tile(1.0) {
+            return None;
+        }
+        let is_named = look_ups.len() <= 2
+            && !is_near_tile(44.0)
+            && (40.0..still.canvas.width - 40.0).contains(&at.x)
+            && at.y > 24.0;
         let dot = message_dot(at, 9.0, Fill::Outline, still.shown.colour(look_up.to));
         Some(tag!(g).key(look_up.number).child(dot).maybe(is_named.then_some(name)))
     };

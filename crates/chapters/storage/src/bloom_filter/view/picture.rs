@@ -110,24 +110,25 @@ fn title(settings: &Settings, layout: &Layout) -> Tag {
     };
     let (slots, memory) = (things(settings.slots(), one, many), bytes(settings.bytes().into()));
     let (count, is_far) = (settings.slots(), settings.slots() > NEAR_MAX);
+    if !layout.canvas.is_wide && is_far {
+        let at = layout.filter.at(0.0, 1.0).moved(0.0, 21.0);
+        let title = label(at, format!("{kind}: {slots}, {memory}"));
+        return tag!(g).child(title.size(Size::Small).bold().start());
+    }
     if !layout.canvas.is_wide {
-        let title = match is_far {
-            true => label(
-                layout.filter.at(0.0, 1.0).moved(0.0, 21.0),
-                format!("{kind}: {slots}, {memory}"),
-            )
-            .start(),
-            false => {
-                let at =
-                    Place::new(layout.filter.right(), layout.cell(count - 1, count).bottom() + 9.0);
-                label(at, format!("{kind}, {memory}")).end()
-            }
+        let (right, top) = (layout.filter.right(), layout.cell(count - 1, count).bottom() + 2.0);
+        let line = |(nth, text): (usize, &str)| {
+            let top = top + 14.0 * nth as f64;
+            let words =
+                label(Place::new(right, top + 7.0), text.to_owned()).size(Size::Small).bold().end();
+            // Lines pass behind the words, and not between their letters.
+            let plate = Rect::new(right - words.width(), top, words.width(), 14.0);
+            tag!(g).child(plate.draw("plate", 3.0)).child(words)
         };
-        let title = title.size(Size::Small).bold();
-        // Lines pass behind the words, and not between their letters.
-        let top = layout.cell(count - 1, count).bottom() + 2.0;
-        let plate = Rect::new(layout.filter.right() - title.width(), top, title.width(), 14.0);
-        return tag!(g).maybe((!is_far).then(|| plate.draw("plate", 3.0))).child(title);
+        // A narrow title covers fewer lines.
+        let has_three_rows = top + 42.0 <= layout.database().y;
+        let rows = kind.splitn(if has_three_rows { 2 } else { 1 }, ' ').chain([&*memory]);
+        return tag!(g).children(rows.enumerate().map(line));
     }
     let at =
         Place::new(8.0, if is_far { layout.filter.y } else { layout.filter.centre().y - 14.0 });

@@ -107,7 +107,10 @@ fn notable(frame: &Frame<'_, MessageQueue>, fact: &Fact) -> Option<Note> {
             let rest = hidden.map(|it| format!(", and the queue keeps {it} hidden"));
             Some((fact.words() + &rest.unwrap_or_default(), Colour::Lost))
         }
-        Fact::Ignored { .. } => Some((fact.words(), Colour::Ok)),
+        Fact::Ignored { worker, message } => Some((
+            format!("worker {worker} writes {message} again: the database ignores the duplicate"),
+            Colour::Wait,
+        )),
         _ => matches!(fact.about().tone, Tone::Lost | Tone::Wait).then(|| plain(fact)),
     }
 }

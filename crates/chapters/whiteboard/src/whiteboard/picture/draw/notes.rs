@@ -69,9 +69,7 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
         None if reading.model.design.flows[usize::from(flow)].is_guess => {
             (vec![both("guess", &rate), rate], Colour::Soft)
         }
-        None if crowd.online > 0 => {
-            (worded(&count(crowd.online), &[" users online", " users", ""]), Colour::Soft)
-        }
+        None if crowd.online > 0 => (worded(&count(crowd.online), &[" online", ""]), Colour::Soft),
         None => (vec![rate], Colour::Soft),
     }
 }
@@ -205,7 +203,7 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
             vec![both("bottleneck", &load), "bottleneck".to_owned(), load]
         }
         (Kind::Gateway, ..) => {
-            worded(&count(group.sum(|it| it.connections)), &[" connections", " users", ""])
+            worded(&count(group.sum(|it| it.connections)), &[" connections", " open", ""])
         }
         (_, Some(hits), _) if is_guess || is_cdn(plan, part) => {
             vec![both(&size, &hits) + " hits", size]
