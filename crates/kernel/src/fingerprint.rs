@@ -5,6 +5,9 @@
 //! every discriminant as 64 bits; one multiplication then serves up to eight of them. Mixing is
 //! the folded 128-bit multiplication of wyhash (Wang Yi), which has no output bit that only
 //! depends on higher input bits.
+//!
+//! A write of no bytes is a *gap*: the place of a value that is left out, so that older links keep their
+//! fingerprints. A link's fingerprint ignores gaps. That of a search records where each one is.
 
 use crate::time::{Span, Time};
 use std::hash::{Hash, Hasher};
@@ -35,6 +38,14 @@ pub struct Fingerprint {
     /// Packed bits behind a leading one, which says how many there are.
     word: u64,
     instants: Instants,
+    gaps: Gaps,
+}
+
+/// What a fingerprint does with a write of no bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Gaps {
+    Ignored,
+    Recorded,
 }
 
 /// A word without bits.
@@ -50,7 +61,13 @@ impl Fingerprint {
     /// An empty fingerprint that reads instants in the given way.
     #[inline]
     pub fn new(instants: Instants) -> Fingerprint {
-        Fingerprint { hash: START, word: NO_BITS, instants }
+        Fingerprint { hash: START, word: NO_BITS, instants, gaps: Gaps::Ignored }
+    }
+
+    /// An empty fingerprint for a search.
+    #[inline]
+    pub(crate) fn with_gaps(instants: Instants) -> Fingerprint {
+        Fingerprint { gaps: Gaps::Recorded, ..Fingerprint::new(instants) }
     }
 
     /// The fingerprint of one value, with instants as dates.
@@ -70,10 +87,10 @@ impl Fingerprint {
     /// A fingerprint that has read a state, and may read more. Never inlined: as the one place that
     /// hashes a state, it takes the whole derived `Hash` in, and the hasher lives in registers.
     #[inline(never)]
-    pub(crate) fn after(state: &impl Hash, instants: Instants) -> Fingerprint {
-        let mut hasher = Fingerprint::new(instants);
+    pub(crate) fn after(state: &impl Hash, instants: Instants, gaps: Gaps) -> Fingerprint {
+        let mut hasher = Fingerprint { gaps, ..Fingerprint::new(instants) };
         state.hash(&mut hasher);
-        Fingerprint { instants, ..hasher }
+        Fingerprint { instants, gaps, ..hasher }
     }
 
     /// Packs a value below `2^bits`, with `bits` below 64.
@@ -124,6 +141,10 @@ impl Hasher for Fingerprint {
 
     #[cfg_attr(not(target_arch = "wasm32"), inline)]
     fn write(&mut self, bytes: &[u8]) {
+        if bytes.is_empty() && self.gaps == Gaps::Recorded {
+            // No value is mixed by this factor, so none can be mistaken for a gap.
+            (self.hash, self.word) = (fold(self.hash ^ self.word, START), NO_BITS);
+        }
         let mut chunks = bytes.chunks_exact(8);
         for chunk in &mut chunks {
             let mut word = [0; 8];

@@ -6,7 +6,7 @@ mod measure;
 use crate::chart::{self, Survey};
 use crate::check::{self, Explore};
 use crate::cx::{Core, Cx};
-use crate::fingerprint::{Fingerprint, Instants};
+use crate::fingerprint::{Fingerprint, Gaps, Instants};
 use crate::law::{Bag, Change, Kind, LawInfo, Mark, Test, Verdict, Watch};
 use crate::machine::{ActionOffer, EventOffer, Halt, Line, Machine, Offers};
 use crate::metric::{Figure, Metric, MetricInfo};
@@ -360,7 +360,7 @@ impl<M: Model> Machine for World<M> {
     }
 
     fn fingerprint(&self) -> u64 {
-        let mut hasher = Fingerprint::after(&self.state, Instants::Dates);
+        let mut hasher = Fingerprint::after(&self.state, Instants::Dates, Gaps::Ignored);
         self.core.now.hash(&mut hasher);
         self.core.draws.hash(&mut hasher);
         (self.step, self.mishaps, self.mishap_due).hash(&mut hasher);

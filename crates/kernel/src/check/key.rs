@@ -1,7 +1,7 @@
 //! What a search knows a state by.
 
 use crate::agenda::{Agenda, Booked};
-use crate::fingerprint::{Fingerprint, Instants};
+use crate::fingerprint::{Fingerprint, Gaps, Instants};
 use crate::law::Bag;
 use crate::model::{Model, Search, Until};
 use crate::oracle::Purse;
@@ -51,7 +51,7 @@ impl<'a, M: Model> Keyed<'a, M> {
     /// The fingerprint, given the sum of the bookings' shares.
     #[inline(always)]
     pub(super) fn print_with(&self, bag: impl FnOnce() -> u64) -> u64 {
-        let mut hasher = Fingerprint::after(self.state, self.instants());
+        let mut hasher = Fingerprint::after(self.state, self.instants(), Gaps::Recorded);
         u64::from_le_bytes(self.spent).hash(&mut hasher);
         match self.search {
             Search::Untimed => {}
@@ -76,7 +76,7 @@ fn share<E: Hash>(
     instants: Instants,
     now: Option<Time>,
 ) -> u64 {
-    let mut hasher = Fingerprint::new(instants);
+    let mut hasher = Fingerprint::with_gaps(instants);
     booked.event.hash(&mut hasher);
     if let Some(now) = now {
         booked.due.max(now).hash(&mut hasher);

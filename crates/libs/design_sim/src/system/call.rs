@@ -232,10 +232,11 @@ pub struct Wait {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Retries(pub u16);
 
-/// The fingerprints of links have it as a byte. Only manual traffic hashes it, and has few.
+/// The fingerprints of links have it as a byte. For a search, a gap stands for each 256 beyond that.
 impl Hash for Retries {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         hasher.write_u8(self.0 as u8);
+        (0..self.0 >> 8).for_each(|_| hasher.write(&[]));
     }
 }
 
