@@ -4,7 +4,7 @@ use crate::naming::Namespace;
 use crate::visits::{Operation, System, Target, Visit};
 use design::FLOWS_MAX;
 use kernel::{order, rng};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Fewer visits show no difference.
 const VISITS_MIN: f64 = 5.0;
@@ -27,14 +27,29 @@ pub fn of(system: &System) -> Vec<Flow> {
         requests.entry(visit.operation).or_default().push(at);
     }
     let has_id = |visit: usize| system.spans[system.visits[visit].span].form.has_id;
+    // A proxy's flow has the name of what it forwards to, and its own span says nothing about that.
+    let long_name = |visit: usize| {
+        let (span, name) =
+            (&system.spans[system.visits[visit].span], system.visits[visit].operation.name);
+        if span.name == name { span.form.long_name.or(name) } else { name }
+    };
+    let key = |visit: usize| (system.visits[visit].operation.name, has_id(visit));
+    let mut namesakes = BTreeMap::<_, (BTreeSet<_>, BTreeSet<_>)>::new();
+    for (operation, requests) in &requests {
+        let (long_names, services) = namesakes.entry(key(requests[0])).or_default();
+        long_names.insert(long_name(requests[0]));
+        services.insert(operation.service);
+    }
     let mut namespace = Namespace::default();
     let flow = |requests: Vec<usize>| {
         let (visit, operation) = (requests[0], system.visits[requests[0]].operation);
-        let text = system.names.text(operation.name);
+        let (long_names, services) = &namesakes[&key(visit)];
+        let text =
+            system.names.text(if long_names.len() > 1 { long_name(visit) } else { operation.name });
         let name = match namespace.has(text) {
             true if has_id(visit) => [text, "by id"].join(" "),
-            true => [system.parts.name(operation.service), text].join(" "),
-            false => text.to_owned(),
+            true if services.len() > 1 => [system.parts.name(operation.service), text].join(" "),
+            _ => text.to_owned(),
         };
         Flow { name: namespace.add(&name, "request"), visit, requests }
     };

@@ -78,6 +78,8 @@ pub struct Form {
     pub has_path: bool,
     /// Whether it has an id, or a placeholder for one.
     pub has_id: bool,
+    /// The name of a request with all else that may be said of it, for when another flow has the same name.
+    pub long_name: Name,
 }
 
 /// The ids of a trace and a span. One that is neither hexadecimal nor base64 is hashed.

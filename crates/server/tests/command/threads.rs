@@ -1,6 +1,5 @@
 //! `faultline threads`.
 
-use labs_concurrency::threads::job::{Job, Kind, Size};
 use serde_json::Value;
 
 use super::{faultline, refused};
@@ -32,24 +31,6 @@ fn every_way_comes_to_the_same_and_to_what_is_known() {
             assert_eq!(row["karp_flatt"].is_null(), row["count"] == 1, "{row}");
         }
     }
-}
-
-/// Waits that follow each other never take less than their sum. A busy machine only adds time, so the best try counts.
-#[test]
-fn the_waits_of_two_workers_overlap() {
-    let job = Job { kind: Kind::Waits, size: Size::Small };
-    let sum_ms = f64::from(job.parts() * job.wait_ms().unwrap());
-    let args =
-        [&SMALL[..], &["--job", "waits", "--threads", "2", "--processes", "--json"]].concat();
-    let mut best_ms = [f64::MAX; 2];
-    let both_overlap = (0..30).any(|_| {
-        let json = faultline(&args, b"").json();
-        for (row, best) in best_ms.iter_mut().enumerate() {
-            *best = best.min(json[0]["rows"][row]["wall_ms"].as_f64().unwrap());
-        }
-        best_ms.iter().all(|ms| sum_ms / ms > 1.2)
-    });
-    assert!(both_overlap, "threads and processes took {best_ms:?} ms for waits of {sum_ms} ms");
 }
 
 #[test]

@@ -62,6 +62,7 @@ impl Label {
             is_declared,
             has_path: head.contains('/') && !head.contains('*'),
             has_id: has_placeholder || !pieces.clone().all(|it| is_kept(&it)),
+            long_name: Name::NONE,
         };
         let mut telling =
             name.split([' ', '.', '_']).filter(|it| it.len() > 2 && !is_among(it, PLAIN_WORDS));
@@ -169,9 +170,9 @@ impl Meanings {
             )
         };
         // One route may serve several operations, as that of GraphQL does.
-        if !route.is_empty() && !name.contains('/') {
-            label.form.exact ^= of(&attributes.masked(name), false).form.template;
-        }
+        let operation =
+            (!route.is_empty() && !name.contains('/')).then(|| of(&attributes.masked(name), false));
+        label.form.exact ^= operation.map_or(0, |operation| operation.form.template);
         let path = attributes.first(&[Key::Path, Key::Url]);
         if role == Role::Server && route.is_empty() && !label.form.has_path && !path.is_empty() {
             label.form = Form { has_path: false, ..of(&attributes.masked(path), false).form };
@@ -180,6 +181,9 @@ impl Meanings {
         let details = hash(details.iter().flat_map(|key| attributes[*key].bytes()));
         label.form.exact ^= details ^ hash(attributes[Key::Destination].bytes());
         label.form.template ^= details;
+        if role == Role::Server {
+            label.form.long_name = long_name(label, operation, attributes, names);
+        }
         label
     }
 
@@ -219,6 +223,31 @@ impl Meanings {
             .or_else(|| Some((verbs::of_http(&attributes[Key::HttpMethod])?, Name::NONE)))
             .unwrap_or_default()
     }
+}
+
+/// Method, service of an RPC, name, operation within the route, and the usual words of the path, each once.
+fn long_name(
+    label: Label,
+    operation: Option<Label>,
+    attributes: &Attributes<'_>,
+    names: &mut Names,
+) -> Name {
+    let method = words(&attributes[Key::HttpMethod]).filter(|word| verbs::of_http(word).is_some());
+    let own = [
+        label.is_rpc.then_some(label.callee),
+        Some(label.name),
+        operation.map(|operation| operation.name),
+    ];
+    let own = own.into_iter().flatten().flat_map(|name| names.text(name).split(' '));
+    let path = if label.form.has_path { "" } else { attributes.first(&[Key::Path, Key::Url]) };
+    let mut all: Vec<&str> = Vec::new();
+    for word in method.take(1).chain(own).chain(redact::usual_segments(path)) {
+        if !all.iter().any(|known| known.eq_ignore_ascii_case(word)) {
+            all.push(word);
+        }
+    }
+    let text = all.join(" ");
+    names.of(&text)
 }
 
 fn stated_product(role: Role, attributes: &Attributes<'_>) -> Option<Product> {

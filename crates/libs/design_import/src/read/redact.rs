@@ -6,6 +6,20 @@ use crate::conventions::is_among;
 const ACTIONS: &str = "add all checkout compose count create delete edit find get list login logout me new read \
     register search update write";
 
+/// The things that many sites have paths for, in the singular.
+const RESOURCES: &str = "account admin article auth basket booking cart catalog categories category chat comment \
+    config customer dashboard document download event export feed file health home image inventory invoice item job \
+    message metric notification order page payment photo post price product profile project recommendation report \
+    review session setting shipping signup status stock subscription tag task team ticket upload user video webhook";
+
+/// The segments of a request's own path that are usual words. Any other may be a person's name.
+pub fn usual_segments(url: &str) -> impl Iterator<Item = &str> {
+    path(url.split('?').next().unwrap_or(url), false).filter(|segment| {
+        let forms = [*segment, segment.trim_end_matches('s')];
+        is_among(segment, ACTIONS) || forms.iter().any(|form| is_among(form, RESOURCES))
+    })
+}
+
 /// Whether an attribute's key suggests that its value identifies a person or a record.
 pub fn is_identifying(key: &str) -> bool {
     let ends = ["id", "Id", "ID", "key", "token", "email"];

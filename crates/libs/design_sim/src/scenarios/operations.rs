@@ -103,9 +103,12 @@ fn a_stuck_machine_is_out_after_three_probes_and_back_after_one() {
 #[test]
 fn no_spare_machine_answers_when_all_others_are_out() {
     let text = edited(shipped!("probe"), "slow api", "slow all api").replace("\"1s\"", "'30s'");
-    let played =
-        play(&with_action(&text.replace("rate = 10", "rate = 2"), "set api machines 8", 59));
-    assert!((48..59).all(|second| played.at(second, Quantity::Answers) == 0.0));
+    let text = edited(&edited(&text, "rate = 10", "rate = 2"), "seconds = 60", "seconds = 100");
+    let played = play(&with_action(&text, "set api machines 8", 59));
+    let is_answering = |second| played.at(second, Quantity::Answers) > 0.0;
+    // Before the fault, while both machines are out, and once the spare ones have started.
+    let phases = [1..10, 48..59, 60..100].map(|mut seconds| seconds.any(is_answering));
+    assert_eq!(phases, [true, false, true]);
 }
 
 #[test]

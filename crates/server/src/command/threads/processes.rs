@@ -13,7 +13,7 @@ use std::time::Instant;
 use anyhow::{Context, bail};
 use labs_concurrency::threads::job::{Job, Kind, Part, SIDE, Size};
 
-use super::sharing::{Run, Shared, ms, run, side_by_side};
+use super::sharing::{Run, ms, run, share_out};
 
 /// What a process says when it has started.
 const READY: u8 = b'!';
@@ -30,18 +30,9 @@ pub fn processes(job: Job, count: u32) -> anyhow::Result<Run> {
         worker.wait_until_ready()?;
     }
     let start_ms = ms(launched);
-    let shared = Shared::new(job);
     // Each process has a thread here, which only hands out, waits and takes back.
-    let feed = |worker: &mut Worker| {
-        while let Some(part) = shared.take() {
-            shared.put(part, worker.ask(job, part)?);
-        }
-        Ok(())
-    };
-    let feed = &feed;
-    let tasks = workers.iter_mut().map(|worker| move || feed(worker)).collect();
-    let (_, wall_ms) = side_by_side(tasks)?;
-    Ok(Run { wall_ms, start_ms, results: shared.results() })
+    let feeders = workers.iter_mut().map(|worker| move |part| worker.ask(job, part));
+    Ok(Run { start_ms, ..share_out(job, feeders)? })
 }
 
 /// The other side: does every part that standard input asks for, until it ends.

@@ -19,7 +19,7 @@ pub struct Run {
 }
 
 /// The parts of a job that nobody has taken yet, and the places for what comes of them.
-pub struct Shared {
+struct Shared {
     job: Job,
     next: AtomicU32,
     done: Vec<OnceLock<Part>>,
@@ -27,26 +27,26 @@ pub struct Shared {
 
 impl Shared {
     /// All parts of a job.
-    pub fn new(job: Job) -> Shared {
+    fn new(job: Job) -> Shared {
         let done = (0..job.parts()).map(|_| OnceLock::new()).collect();
         Shared { job, next: AtomicU32::new(0), done }
     }
 
     /// Takes the next part; `None` where all are taken.
-    pub fn take(&self) -> Option<u32> {
+    fn take(&self) -> Option<u32> {
         // Only the number itself is agreed on: what is shared beside it has locks of its own.
         let part = self.next.fetch_add(1, Ordering::Relaxed);
         (part < self.job.parts()).then_some(part)
     }
 
     /// Puts in its place what came of a part.
-    pub fn put(&self, part: u32, done: Part) {
+    fn put(&self, part: u32, done: Part) {
         // Nobody else has taken this part, so the place is empty.
         let _ = self.done[part as usize].set(done);
     }
 
     /// The results, once everybody is done.
-    pub fn results(&self) -> Vec<u32> {
+    fn results(&self) -> Vec<u32> {
         self.done.iter().map(|place| place.get().map_or(0, |part| part.result)).collect()
     }
 }
@@ -72,14 +72,27 @@ pub fn alone(job: Job) -> Run {
 /// # Errors
 /// When the system starts no further thread.
 pub fn threads(job: Job, count: u32) -> anyhow::Result<Run> {
-    let shared = Shared::new(job);
-    let work = || {
-        while let Some(part) = shared.take() {
-            shared.put(part, run(job, part));
+    share_out(job, (0..count).map(|_| move |part| Ok(run(job, part))))
+}
+
+/// Has all workers do parts at the same time, each on a thread of its own, until none is left.
+///
+/// # Errors
+/// When the system starts no further thread, or a worker fails.
+pub fn share_out<W>(job: Job, workers: impl Iterator<Item = W>) -> anyhow::Result<Run>
+where
+    W: FnMut(u32) -> anyhow::Result<Part> + Send,
+{
+    let shared = &Shared::new(job);
+    let tasks = workers.map(|mut worker| {
+        move || {
+            while let Some(part) = shared.take() {
+                shared.put(part, worker(part)?);
+            }
+            Ok(())
         }
-        Ok(())
-    };
-    let (start_ms, wall_ms) = side_by_side((0..count).map(|_| work).collect())?;
+    });
+    let (start_ms, wall_ms) = side_by_side(tasks.collect())?;
     Ok(Run { wall_ms, start_ms, results: shared.results() })
 }
 
@@ -88,7 +101,7 @@ pub fn threads(job: Job, count: u32) -> anyhow::Result<Run> {
 ///
 /// # Errors
 /// When the system starts no further thread, or what a task says.
-pub fn side_by_side<T>(tasks: Vec<T>) -> anyhow::Result<(f64, f64)>
+fn side_by_side<T>(tasks: Vec<T>) -> anyhow::Result<(f64, f64)>
 where
     T: FnOnce() -> anyhow::Result<()> + Send,
 {
@@ -119,6 +132,8 @@ pub fn ms(then: Instant) -> f64 {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::{Condvar, Mutex};
+
     use labs_concurrency::threads::job::{Kind, Size};
 
     use super::*;
@@ -129,19 +144,27 @@ mod tests {
             let job = Job { kind, size: Size::Small };
             let alone = alone(job);
             assert_eq!(alone.results.len(), job.parts() as usize);
+            // A sleep never ends early.
+            assert!(alone.wall_ms >= f64::from(job.parts() * job.wait_ms().unwrap_or(0)));
             assert_eq!(threads(job, 3).unwrap().results, alone.results, "{kind:?}");
         }
     }
 
     #[test]
-    fn waits_wait_at_once() {
+    fn all_workers_are_within_a_part_at_once() {
         let job = Job { kind: Kind::Waits, size: Size::Small };
-        let alone = alone(job).wall_ms;
-        assert!(alone >= f64::from(job.parts() * job.wait_ms().unwrap()));
-        // Four at once take a quarter of the time. On a machine with other work a thread may wake
-        // late, so half of it will do, and of a few tries the best counts.
-        let shared = (0..5).map(|_| threads(job, 4).unwrap().wall_ms).fold(f64::MAX, f64::min);
-        assert!(shared < alone / 2.0, "{shared} ms by four, {alone} ms by one");
+        let (arrived, signal) = (Mutex::new(0), Condvar::new());
+        // No part ends before four have begun. The limit only ends a test that has failed.
+        let worker = |part| {
+            let mut count = arrived.lock().unwrap();
+            *count += 1;
+            signal.notify_all();
+            let waited =
+                signal.wait_timeout_while(count, Duration::from_mins(2), |count| *count < 4);
+            anyhow::ensure!(!waited.unwrap().1.timed_out(), "part {part} ran without the others");
+            Ok(job.run(part))
+        };
+        assert_eq!(share_out(job, [worker; 4].into_iter()).unwrap().results, [1; 12]);
     }
 
     #[test]
