@@ -12,7 +12,7 @@ use crate::shell::styles;
 use crate::terms;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::still::{self, DrawPart};
-use lab_kit::view::workspace::Workspace;
+use lab_kit::view::Scene;
 use lab_kit::{Chunk, Missing, chunk};
 use wasm_bindgen_futures::spawn_local;
 use widgets::tag;
@@ -29,7 +29,7 @@ pub struct Controls {
     pub(super) side: Layout<Option<Vec<Html>>>,
     pub(super) panels: Layout<[Option<Html>; 4]>,
     pub(super) heading: Layout<Option<Tag>>,
-    pub(super) workspace: Layout<Option<Workspace>>,
+    pub(super) board: fn(&LabPage, &Context<LabPage>, &Session, &Scene) -> Option<Html>,
     pub(super) plan: Layout<Option<Tag>>,
     pub(super) transport: fn(&LabPage, &Context<LabPage>, &Session, bool) -> Html,
     pub(super) details: Layout<[Html; 3]>,
@@ -60,7 +60,7 @@ static CONTROLS: Chunk<&'static Controls> = chunk!(page_controls: &'static Contr
     side: LabPage::side_controls,
     panels: LabPage::panel_contents,
     heading: LabPage::heading,
-    workspace: LabPage::workspace,
+    board: LabPage::board,
     plan: LabPage::plan,
     transport: LabPage::transport,
     details: LabPage::detail_contents,

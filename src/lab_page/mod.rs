@@ -35,6 +35,7 @@ use lab_kit::view::Callbacks;
 use lab_kit::view::lazy::Draw;
 use lab_kit::view::side::Request;
 use lab_kit::view::space_time::Wish as StoryWish;
+use lab_kit::view::workspace::SharedState;
 use lab_kit::{Chunk, Missing, Unbuildable, chunk};
 use show::Show;
 use std::rc::Rc;
@@ -90,6 +91,7 @@ pub struct LabPage {
     on_want: Callback<AttrValue>,
     on_request: Callback<Request>,
     hand: Callbacks,
+    shared: SharedState,
     /// The help sheet.
     sheet: NodeRef,
     frame: Option<AnimationFrame>,
@@ -179,6 +181,7 @@ impl Component for LabPage {
             on_want: ctx.link().callback(PageMsg::Real),
             on_request: ctx.link().callback(PageMsg::Side),
             hand,
+            shared: SharedState::default(),
             sheet: NodeRef::default(),
             frame: None,
             frame_ms: None,

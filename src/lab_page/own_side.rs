@@ -9,9 +9,10 @@ use crate::shell::{browser, styles};
 use crate::ui::tab_row::Tab;
 use crate::worker;
 use kernel::link::{self, document::Document};
+use lab_kit::view::Scene;
 use lab_kit::view::lazy::coming;
 use lab_kit::view::side::{Request, Surroundings};
-use lab_kit::view::workspace::Workspace;
+use lab_kit::view::workspace::{SharedState, Workspace};
 use lab_kit::web::real::Hire;
 use widgets::tag;
 use yew::prelude::*;
@@ -56,7 +57,24 @@ impl LabPage {
         self.show.last_side.borrow_mut().clone_from(&drawn);
         let hire = Hire { slug: lab.card.slug, start: worker::hire };
         let drawn = html! { <ContextProvider<Hire> context={hire}>{drawn}</ContextProvider<Hire>> };
-        Some(tag!(div, class: "own-side").child(drawn).into())
+        Some(tag!(div, class: "own-side").child(self.with_shared_state(drawn)).into())
+    }
+
+    /// The board, while it takes the place of the lab's picture.
+    pub(super) fn board(
+        &self,
+        ctx: &Context<Self>,
+        session: &Session,
+        scene: &Scene,
+    ) -> Option<Html> {
+        let draw = self.workspace(ctx, session)?.board;
+        Some(self.with_shared_state(draw(session.run().machine(), scene)))
+    }
+
+    /// Column, board or charts, with the state that the three share.
+    pub(super) fn with_shared_state(&self, drawn: Html) -> Html {
+        let context = self.shared.clone();
+        html! { <ContextProvider<SharedState> {context}>{drawn}</ContextProvider<SharedState>> }
     }
 
     /// The board and the charts, while they stand beside the column.

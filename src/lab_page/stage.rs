@@ -30,12 +30,11 @@ impl LabPage {
         let run = session.run();
         let scene = self.scene(run.playhead().at, self.show.width);
         let topic = self.guide.gesture_topic(session).or(self.guide.topic());
+        let board = || (self.controls?.board)(self, ctx, session, &scene);
         // Before its width is known a picture would be laid out twice.
-        let workspace = self.controls.and_then(|it| (it.workspace)(self, ctx, session));
-        let picture = match (self.show.width, workspace) {
-            (0, _) => tag!(div, class: "stage-blank").into(),
-            (_, Some(workspace)) => (workspace.board)(run.machine(), &scene),
-            _ => (session.entry().picture)(run.machine(), &scene, topic),
+        let picture = match self.show.width {
+            0 => tag!(div, class: "stage-blank").into(),
+            _ => board().unwrap_or_else(|| (session.entry().picture)(run.machine(), &scene, topic)),
         };
         tag!(section, class: "stage", "aria-label": "Stage")
             .child(self.still(Part::Notices(self.show.reading.notices.clone())))
@@ -91,7 +90,7 @@ impl LabPage {
         let by_time = Timeline { at, reach: reach.at, least, marks, ghosts, on: &self.on };
         let charts = self
             .workspace(ctx, session)
-            .map(|it| by_time.charts(it, std::slice::from_ref(session)));
+            .map(|it| self.with_shared_state(by_time.charts(it, std::slice::from_ref(session))));
         let ruler = if let [_, .., last] = &run.recipe().cues[..]
             && (reach.at.max(last.at) == Time::ZERO || is_all_cued(reach.step.max(last.step)))
         {

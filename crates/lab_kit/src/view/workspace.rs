@@ -2,7 +2,31 @@
 
 use super::Scene;
 use kernel::{Machine, Run, Time};
+use std::any::Any;
+use std::cell::OnceCell;
+use std::rc::Rc;
 use yew::{Callback, Html};
+
+/// The state that a lab's column, board and charts share. The page owns it, and each finds it in its context.
+#[derive(Clone, Default)]
+pub struct SharedState(Rc<OnceCell<Rc<dyn Any>>>);
+
+impl SharedState {
+    /// The state, which begins as its default.
+    ///
+    /// # Panics
+    /// When a lab asks for two types.
+    pub fn get<T: Any + Default>(&self) -> Rc<T> {
+        let state = self.0.get_or_init(|| Rc::new(T::default()));
+        state.clone().downcast().expect("a lab shares one type")
+    }
+}
+
+impl PartialEq for SharedState {
+    fn eq(&self, other: &SharedState) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
 
 /// Gives a machine the text of another, if both texts make the same run.
 pub type Relabel = fn(&dyn Machine, &dyn Machine) -> Option<Box<dyn Machine>>;

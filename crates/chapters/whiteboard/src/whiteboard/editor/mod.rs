@@ -7,11 +7,11 @@
 mod amount;
 mod board;
 #[cfg(feature = "view")]
-mod channels;
-#[cfg(feature = "view")]
 pub mod column;
 mod gestures;
 mod history;
+#[cfg(feature = "view")]
+mod hub;
 mod menu;
 mod options;
 #[cfg(feature = "view")]

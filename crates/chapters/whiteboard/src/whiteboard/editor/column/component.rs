@@ -7,7 +7,7 @@ use crate::whiteboard::briefs::judge;
 use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
 use crate::whiteboard::editor::board::Board;
-use crate::whiteboard::editor::channels::{self, ToCharts, ToEditor};
+use crate::whiteboard::editor::hub::{Hub, ToCharts, ToEditor};
 use design::edit::Edit;
 use design::{Design, Fault};
 use design_sim::goals::Line;
@@ -49,6 +49,7 @@ pub struct ColumnProps {
 }
 
 pub struct Column {
+    hub: Rc<Hub>,
     /// The brief whose rules hold.
     brief: Option<&'static Brief>,
     /// The start of the page's task, or else that of the brief.
@@ -86,6 +87,7 @@ impl Component for Column {
         }
         let of_brief = |it: &Brief| Some((Rc::new(Design::read(it.text).ok()?), it.text.into()));
         Column {
+            hub: Hub::of(ctx),
             brief,
             start: props.task.clone().or_else(|| brief.and_then(of_brief)),
             judging: None,
@@ -218,7 +220,9 @@ impl Column {
         let solved =
             self.own_brief().filter(|_| verdict.is_met()).map(|it| Request::Solved(it.key));
         shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));
-        channels::send(&channels::CHARTS, ToCharts::Judged);
+        if let Some(charts) = self.hub.charts.listener() {
+            charts.emit(ToCharts::Judged);
+        }
         self.judged = Some((props.text.clone(), verdict));
         // A user who has gone on to type keeps the focus.
         let focused = gloo::utils::document().query_selector(":is(input, textarea, select):focus");
@@ -235,8 +239,10 @@ impl Column {
             |edit: &mut Edit| edit.design.run.faults.extend(props.hand_faults.iter().cloned());
         let kept = props.hand_faults.first().and_then(|_| board.edit(&keep).ok()).map(Rc::new);
         let button = kept.map(|edit| {
+            let hub = self.hub.clone();
             tag!(button, class: "plain").text("Add this fault to the design").on_click(move |_| {
-                channels::send(&channels::EDITOR, ToEditor::Apply(edit.clone()));
+                let editor = hub.editor.listener().expect("the column draws the editor");
+                editor.emit(ToEditor::Apply(edit.clone()));
             })
         });
         tag!(p, class: "board-by-hand", hidden: props.hand_faults.is_empty())

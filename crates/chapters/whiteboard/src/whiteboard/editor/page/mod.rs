@@ -9,8 +9,8 @@ mod outline;
 mod panel;
 mod versions;
 
-use super::channels::{self, ToCharts, ToEditor};
 use super::history::History;
+use super::hub::{Hub, Subscription, ToCharts, ToEditor};
 use super::text_editor::Problem;
 use super::viewpoint::{Menu, Viewpoint};
 use design::Design;
@@ -103,6 +103,8 @@ pub struct Editor {
     /// After the next drawing, this selector is scrolled into sight.
     reveal: Option<&'static str>,
 
+    hub: Rc<Hub>,
+    _messages: Subscription<ToEditor>,
     _keys: EventListener,
 }
 
@@ -127,6 +129,7 @@ impl Component for Editor {
     fn create(cx: &Context<Editor>) -> Editor {
         let Props { design, text, .. } = cx.props();
         let first = Version { design: design.clone(), text: text.clone() };
+        let hub = Hub::of(cx);
         let mut editor = Editor {
             history: KEPT.take().unwrap_or_else(|| History::new(first)),
             sent: Vec::new(),
@@ -143,9 +146,10 @@ impl Component for Editor {
             focus: Vec::new(),
             reveal: None,
 
+            _messages: hub.editor.listen(cx.link().callback(Msg::Board)),
+            hub,
             _keys: listen_to_keys(cx.link().callback(|msg| msg)),
         };
-        channels::EDITOR.set(Some(cx.link().callback(Msg::Board)));
         editor.arrive(cx.props());
         editor
     }
@@ -217,10 +221,12 @@ impl Component for Editor {
     }
 
     fn rendered(&mut self, cx: &Context<Editor>, _: bool) {
-        channels::SHOWN.set((cx.props().task.clone(), self.viewpoint.endpoint));
-        let chosen =
-            if let Some(Menu::Panel(thing)) = self.viewpoint.menu { Some(thing) } else { None };
-        channels::send(&channels::CHARTS, ToCharts::Chosen(chosen));
+        self.hub.task.replace(cx.props().task.clone());
+        if self.hub.viewpoint.replace(self.viewpoint) != self.viewpoint
+            && let Some(charts) = self.hub.charts.listener()
+        {
+            charts.emit(ToCharts::ViewpointChanged);
+        }
         focus::give(&std::mem::take(&mut self.focus));
         if let Some(selector) = self.reveal.take() {
             focus::reveal(selector);

@@ -3,9 +3,9 @@
 use super::layout::{Drawing, truth};
 use super::{Msg, focus};
 use crate::whiteboard::editor::board::Board;
+use crate::whiteboard::editor::menu;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::editor::wording::{Word, notes, sentence, words};
-use crate::whiteboard::editor::{channels, menu};
 use design::edit::{Edit, Spot, Thing};
 use lab_kit::measure::numbers::amount;
 use std::rc::Rc;
@@ -57,12 +57,12 @@ impl Drawing<'_> {
             .pressed(self.keys(spots.len(), None));
         let service =
             self.board.design.parts.iter().take_while(|it| it.name != address.service).count();
-        let connect = tag!(button)
-            .text("Read, write or call a part")
-            .on_click(move |_| channels::send(&channels::BOARD, service));
+        let connect = self.editor.hub.board.listener().map(|board| {
+            tag!(button).text("Read, write or call a part").on_click(move |_| board.emit(service))
+        });
         let menu = || {
             tag!(div, class: "editor-menu")
-                .child(tag!(div, class: "editor-action").child(connect))
+                .child(tag!(div, class: "editor-action").maybe(connect))
                 .child(self.fields(menu::add(&self.board, index)))
         };
         let unread = menu::unread(&self.board).map(|it| tag!(p, class: "editor-note").text(it));

@@ -2,7 +2,7 @@
 
 mod rows;
 
-use crate::whiteboard::editor::channels::{self, ToCharts};
+use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts};
 use crate::whiteboard::model::Whiteboard;
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::size::Measured;
@@ -90,7 +90,8 @@ struct Charts {
     tracks: Vec<Track>,
     size: Measured,
     tab: Tab,
-    chosen: Option<Thing>,
+    hub: Rc<Hub>,
+    _messages: Subscription<ToCharts>,
     /// The instant of the latest press.
     pressed: Option<u64>,
 }
@@ -107,8 +108,13 @@ impl Component for Charts {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Charts {
-        channels::CHARTS.set(Some(ctx.link().callback(Msg::Heard)));
-        Charts { tracks: ctx.props().moment.0.tracks.clone(), ..Charts::default() }
+        let hub = Hub::of(ctx);
+        Charts {
+            tracks: ctx.props().moment.0.tracks.clone(),
+            _messages: hub.charts.listen(ctx.link().callback(Msg::Heard)),
+            hub,
+            ..Charts::default()
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
@@ -136,7 +142,7 @@ impl Component for Charts {
                 self.pressed = Some(at);
                 ctx.props().seek.emit(Time::from_micros(at / 1_000));
             }
-            Msg::Heard(ToCharts::Chosen(thing)) => self.chosen = thing,
+            Msg::Heard(ToCharts::ViewpointChanged) => {}
             Msg::Heard(ToCharts::Judged) => self.tab = Tab::Time,
         }
         true
@@ -152,7 +158,7 @@ impl Component for Charts {
                 let press =
                     ctx.link().callback(|event: MouseEvent| Msg::Press(event.client_x().into()));
                 let all = Strips {
-                    rows: rows::rows(&self.tracks, self.chosen),
+                    rows: rows::rows(&self.tracks, self.hub.chosen()),
                     room: rows::ROWS,
                     marks: rows::marks(&self.tracks),
                     now: moment.now,
@@ -211,7 +217,7 @@ impl Charts {
 
     fn waterfall(&self, reading: &Reading, now: u64) -> Tag {
         let (area, top) = (self.size.area, if reading.model.plan.is_manual { 0.0 } else { HEAD });
-        let flow = match self.chosen {
+        let flow = match self.hub.chosen() {
             Some(Thing::Flow(flow)) if flow < reading.model.design.flows.len() => flow as u8,
             _ => telling_flow(reading),
         };

@@ -5,8 +5,8 @@ use super::map::{Map, contains};
 use super::viewport::Viewport;
 use super::{Grip, Mode, Surface};
 use crate::whiteboard::editor::board::Board;
-use crate::whiteboard::editor::channels::{self, ToEditor};
 use crate::whiteboard::editor::gestures::{Choices, Held, Target};
+use crate::whiteboard::editor::hub::ToEditor;
 use crate::whiteboard::editor::menu::as_name;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::picture::graph::Thing;
@@ -54,10 +54,6 @@ fn hint(choices: &Choices) -> Option<Result<String, String>> {
         (None, _) if choices.endpoint.is_none() => Err(choices.edit(choices.all.first()?).err()?),
         _ => Ok(choices.question.clone()),
     })
-}
-
-fn shown_endpoint() -> usize {
-    channels::SHOWN.with_borrow(|it| it.1)
 }
 
 fn selector(hotspot: usize) -> String {
@@ -132,7 +128,10 @@ impl Surface {
             .chain([&Target::Ground])
             .filter(|it| !matches!(grip, Grip::Plus(_)) || matches!(it, Target::Part(_)));
         let hints = targets.filter_map(|it| {
-            Some((it.clone(), hint(&Choices::of(&board, held, it, shown_endpoint()))?))
+            Some((
+                it.clone(),
+                hint(&Choices::of(&board, held, it, self.hub.viewpoint.get().endpoint))?,
+            ))
         });
         self.mode =
             Mode::Holding(Holding { held, grip, hints: hints.collect(), over: None, start });
@@ -216,7 +215,7 @@ impl Surface {
             (_, Grip::Hotspot(nth)) => self.select(nth),
             (_, Grip::Ground) => {
                 self.selected = None;
-                channels::send(&channels::EDITOR, ToEditor::Close);
+                self.send(ToEditor::Close);
             }
         }
     }
@@ -235,8 +234,8 @@ impl Surface {
         }
     }
 
-    fn open(&self, menu: Menu) {
-        channels::send(&channels::EDITOR, ToEditor::Open(menu, self.is_by_key));
+    fn open(&mut self, menu: Menu) {
+        self.send(ToEditor::Open(menu, self.is_by_key));
     }
 
     fn release(&mut self, holding: &Holding, target: &Target, at: Place) {
@@ -244,7 +243,8 @@ impl Surface {
         if let (Grip::Hotspot(nth), Target::Ground) = (holding.grip, target) {
             return self.move_to(nth, at);
         }
-        let choices = Choices::of(&self.board(), holding.held, target, shown_endpoint());
+        let choices =
+            Choices::of(&self.board(), holding.held, target, self.hub.viewpoint.get().endpoint);
         self.ask(&choices, Some((holding.held, target.clone())), self.viewport().pixel(at));
     }
 
@@ -348,8 +348,11 @@ impl Surface {
     }
 
     pub(super) fn apply(&mut self, edit: Result<Edit, String>) {
-        self.refusal =
-            edit.map(|it| channels::send(&channels::EDITOR, ToEditor::Apply(Rc::new(it)))).err();
+        self.refusal = None;
+        match edit {
+            Ok(edit) => self.send(ToEditor::Apply(Rc::new(edit))),
+            Err(why) => self.refusal = Some(why),
+        }
     }
 
     pub(super) fn delete(&mut self, nth: usize) {

@@ -12,8 +12,8 @@ mod view;
 mod viewport;
 
 use crate::whiteboard::editor::board::Board;
-use crate::whiteboard::editor::channels::{self, ToEditor};
 use crate::whiteboard::editor::gestures::{Held, Target};
+use crate::whiteboard::editor::hub::{Hub, Subscription, ToEditor};
 use crate::whiteboard::model::Whiteboard;
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::size::Measured;
@@ -117,6 +117,8 @@ struct Surface {
     /// The selector of what gets the focus after the next drawing.
     focus: Option<String>,
     listeners: Vec<EventListener>,
+    hub: Rc<Hub>,
+    _messages: Subscription<usize>,
 }
 
 impl Component for Surface {
@@ -125,7 +127,7 @@ impl Component for Surface {
 
     fn create(ctx: &Context<Self>) -> Surface {
         let reading = ctx.props().reading.0.clone();
-        channels::BOARD.set(Some(ctx.link().callback(Msg::Connect)));
+        let hub = Hub::of(ctx);
         Surface {
             map: Map::new(&reading, ctx.props().canvas, &pins(&reading.model.design)),
             reading,
@@ -140,6 +142,8 @@ impl Component for Surface {
             is_by_key: true,
             focus: None,
             listeners: Vec::new(),
+            _messages: hub.board.listen(ctx.link().callback(Msg::Connect)),
+            hub,
         }
     }
 
@@ -200,7 +204,7 @@ impl Component for Surface {
                 self.viewport = None;
                 self.apply(self.board().edit(&|edit| edit.design.places = Places::default()));
             }
-            Msg::Undo => channels::send(&channels::EDITOR, ToEditor::Undo),
+            Msg::Undo => self.send(ToEditor::Undo),
             Msg::Zoom(factor, at) => {
                 let at = at.map_or(self.room().centre(), |at| self.size.within(at));
                 self.viewport = Some(self.viewport().zoomed(at, factor));
@@ -232,9 +236,17 @@ impl Component for Surface {
 
 impl Surface {
     fn board(&self) -> Board {
-        Board {
-            design: self.reading.model.design.clone(),
-            task: channels::SHOWN.with_borrow(|it| it.0.clone()),
+        Board { design: self.reading.model.design.clone(), task: self.hub.task.borrow().clone() }
+    }
+
+    /// Sends a message to the editor. It is not kept for a later editor, which may have another design.
+    fn send(&mut self, message: ToEditor) {
+        match self.hub.editor.listener() {
+            Some(editor) => editor.emit(message),
+            None => {
+                self.refusal =
+                    Some("The design is still loading. Try again in a moment.".to_owned())
+            }
         }
     }
 

@@ -1,0 +1,94 @@
+//! The state that column, board and charts share, and their messages. The page draws the three apart.
+
+use super::viewpoint::{Menu, Viewpoint};
+use design::Design;
+use design::edit::{Edit, Thing};
+use lab_kit::view::workspace::SharedState;
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+use yew::{Callback, Component, Context};
+
+/// What the board asks of the editor, which owns the design and its history.
+#[derive(Clone)]
+pub enum ToEditor {
+    Apply(Rc<Edit>),
+    /// Opens a menu, and with `true` gives it the focus.
+    Open(Menu, bool),
+    Close,
+    Undo,
+}
+
+/// A reason to draw again. Charts that come later miss nothing: they read the hub, and open on their first tab.
+pub enum ToCharts {
+    ViewpointChanged,
+    Judged,
+}
+
+/// The shared state. It lives as long as the lab's page.
+#[derive(Default)]
+pub struct Hub {
+    /// The editor's task, and what it shows. Only the editor writes them.
+    pub task: RefCell<Option<Rc<Design>>>,
+    pub viewpoint: Cell<Viewpoint>,
+    pub editor: Port<ToEditor>,
+    /// Begins to connect the service with this index.
+    pub board: Port<usize>,
+    pub charts: Port<ToCharts>,
+}
+
+impl Hub {
+    /// The hub of a component's page. *Compare* has no editor, so its charts get an empty one.
+    pub fn of(ctx: &Context<impl Component>) -> Rc<Hub> {
+        let context = ctx.link().context::<SharedState>(Callback::noop());
+        context.map(|(state, _)| state.get()).unwrap_or_default()
+    }
+
+    /// The thing whose panel is open.
+    pub fn chosen(&self) -> Option<Thing> {
+        if let Some(Menu::Panel(thing)) = self.viewpoint.get().menu { Some(thing) } else { None }
+    }
+}
+
+/// The address of a component that may not be on the page.
+pub struct Port<T>(RefCell<Weak<Callback<T>>>);
+
+/// A component listens for as long as it keeps this.
+pub type Subscription<T> = Rc<Callback<T>>;
+
+impl<T> Default for Port<T> {
+    fn default() -> Self {
+        Port(RefCell::default())
+    }
+}
+
+impl<T> Port<T> {
+    #[must_use]
+    pub fn listen(&self, listener: Callback<T>) -> Subscription<T> {
+        let subscription = Rc::new(listener);
+        self.0.replace(Rc::downgrade(&subscription));
+        subscription
+    }
+
+    /// The component that listens. A sender must decide what happens without one.
+    pub fn listener(&self) -> Option<Callback<T>> {
+        self.0.borrow().upgrade().as_deref().cloned()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_port_leads_to_the_latest_component_until_that_is_gone() {
+        let (page, heard) = (SharedState::default(), Rc::new(Cell::new(0)));
+        let (hub, sink) = (|| page.get::<Hub>(), heard.clone());
+        let old = hub().board.listen(Callback::noop());
+        let new = hub().board.listen(Callback::from(move |service| sink.set(service)));
+        drop(old);
+        hub().board.listener().unwrap().emit(7);
+        assert_eq!(heard.get(), 7);
+        drop(new);
+        assert!(hub().board.listener().is_none());
+    }
+}
