@@ -1,4 +1,4 @@
-//! Gathers the interview cards and the searched lines of all labs. Keeps what the linker knows of the program, where
+//! Gathers the interview cards and the searched lines of all lessons. Keeps what the linker knows of the program, where
 //! it is to be taken apart into chunks.
 
 use std::path::{Path, PathBuf};
@@ -32,29 +32,14 @@ fn gather() -> io::Result<(String, String)> {
             let slug = lab.file_name().unwrap_or_default().to_string_lossy().replace('_', "-");
             cards +=
                 &format!("{slug}\n{}\n", sections(&lesson, |title| title == "in an interview"));
-            let story = story(&fs::read_to_string(lab.join("guide.rs"))?);
             let lesson = sections(&lesson, |title| {
                 !matches!(title, "sources" | "what to do next" | "remember")
             });
             let paragraphs: Vec<_> = lesson.lines().filter(|line| line.ends_with('.')).collect();
-            lines += &format!("{slug}\n{story}#\n{}\n\n", paragraphs.join("\n"));
+            lines += &format!("{slug}\n{}\n\n", paragraphs.join("\n"));
         }
     }
     Ok((cards, lines))
-}
-
-/// A line for each stop of the constant `STORY`: the last text in it.
-fn story(guide: &str) -> String {
-    let code = guide
-        .lines()
-        .skip_while(|line| !line.contains("const STORY"))
-        .take_while(|line| *line != "];");
-    let code: String = code.map(|line| line.trim().trim_end_matches('\\')).collect();
-    code.split("Stop::new(")
-        .skip(1)
-        .filter_map(|stop| stop.rsplit('"').nth(1))
-        .flat_map(|say| [say, "\n"])
-        .collect()
 }
 
 /// The folders in a folder, by name.

@@ -11,6 +11,7 @@ use lab_kit::view::lazy::Draw;
 use lab_kit::web::browser::session_storage;
 use lab_kit::{Chunk, chunk, document};
 use labs::on_call::{self, Host, SLUG};
+use labs::roles::{self, Role};
 use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use widgets::tag;
@@ -68,7 +69,7 @@ fn open_task(address: &str, task: &str, solution: Option<&str>, on_failure: Call
 }
 
 async fn task_route(task: &str, solution: String, origin: &str) -> Result<Route, String> {
-    let lab = labs::listed(labs::interview::OWN_DESIGN_LAB).ok_or("this site lacks it")?;
+    let lab = roles::lab(Role::DesignBoard).ok_or("this site lacks it")?;
     let entry = arrive(lab).await.map_err(|why| why.to_string())?;
     let task = Assignment::set_on_text(entry, entry.run(task)?.recipe())?;
     if let Some(storage) = session_storage() {

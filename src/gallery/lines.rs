@@ -3,10 +3,9 @@
 use crate::shell::route::{Route, STORY};
 use labs::finder::{self, Entry};
 
-/// What `build.rs` takes from the labs. Each has a line with its slug, one for each stop, the line [`LESSON`], and
-/// one for each paragraph. An empty line ends it.
+/// What `build.rs` takes from the lessons. Each has a line with its slug, and one for each paragraph.
+/// An empty line ends it.
 static LINES: &str = include_str!(concat!(env!("OUT_DIR"), "/lines.txt"));
-const LESSON: &str = "#";
 
 /// A line that has the words of a search.
 #[derive(Debug, PartialEq)]
@@ -53,9 +52,8 @@ fn all(slug: &str) -> impl Iterator<Item = Line> + use<> {
         .unwrap_or_default()
         .lines()
         .skip(1);
-    let story = (1..).zip(lines.clone().take_while(|line| *line != LESSON));
-    let lesson =
-        lines.skip_while(|line| *line != LESSON).skip(1).flat_map(|it| it.split_inclusive(". "));
+    let story = (1..).zip(labs::stories::of(slug));
+    let lesson = lines.flat_map(|it| it.split_inclusive(". "));
     story
         .map(|(stop, text)| Line { text, stop: Some(stop) })
         .chain(lesson.map(|text| Line { text: text.trim_ascii(), stop: None }))

@@ -12,6 +12,7 @@ use crate::ui::lab_ref::LabRef;
 use lab_kit::Listing;
 use labs::LABS;
 use labs::path::{LEVELS, Level};
+use labs::roles::{self, Role};
 use search::{Found, Search, SearchMsg};
 use std::rc::Rc;
 use thumb::{THUMB, ThumbProps};
@@ -108,7 +109,7 @@ impl Gallery {
             .child(tag!(p, class: "empty", role: "status").text(count))
             .maybe(found.is_none().then(on_call))
             .maybe(found.is_none().then(ways));
-        tag!(div, class: "hero").child(words).maybe(found.is_none().then(start))
+        tag!(div, class: "hero").child(words).maybe(found.is_none().then(start).flatten())
     }
 
     /// The card of a lab, which plays under the pointer.
@@ -135,26 +136,19 @@ fn link(route: &Route, text: &'static str) -> Tag {
     tag!(a, href: route.write()).text(text)
 }
 
-/// The first story that is still to be seen, and the two labs at the end of the path, which take one's own work.
+/// The first story that is still to be seen, and the labs that have a shortcut.
 fn calls() -> Tag {
     let next =
         LABS.iter().position(|lab| !Progress::of(lab.card.slug).has(progress::STORY)).unwrap_or(0);
     let call =
         [if next == 0 { "Start here: " } else { "Go on here: " }, LABS[next].card.title].concat();
-    let own = |(lab, (name, run)): (&Listing, (&'static str, &str))| {
-        tag!(a, class: "button", href: Route::lab(lab.card.slug).write() + run).text(name)
-    };
+    let shortcuts = roles::all().filter_map(|(lab, role)| {
+        let Role::Shortcut(label, query) = role else { return None };
+        Some(tag!(a, class: "button", href: Route::lab(lab.card.slug).write() + query).text(label))
+    });
     tag!(div, class: "calls")
         .child(tag!(a, class: "button", href: Route::lab(LABS[next].card.slug).write()).text(call))
-        .children(
-            LABS[LABS.len() - 2..]
-                .iter()
-                .zip([
-                    ("Draw your own design", "?example=empty&seed=1"),
-                    ("Write your own protocol", "?tab=play"),
-                ])
-                .map(own),
-        )
+        .children(shortcuts)
 }
 
 fn on_call() -> Tag {
@@ -163,13 +157,15 @@ fn on_call() -> Tag {
         .child(tag!(p).child(tag!(b).text("On call: ")).text("stop eight real outages"))
 }
 
-/// The first lab at the stop that stands for it, where a thing can be dragged.
-fn start() -> Tag {
-    let live =
-        THUMB.here().map(|draw| draw(ThumbProps { lab: LabRef(&LABS[0]), is_touchable: true }));
-    tag!(figure, class: "start")
-        .child(tag!(div, class: "thumb").children(still("start")).maybe(live))
-        .child(tag!(figcaption).text("Drag s4 around the ring. Which keys move?"))
+/// The hero's lab at the stop that stands for it, where a thing can be dragged.
+fn start() -> Option<Tag> {
+    let (lab, caption) = roles::all().find_map(|(lab, role)| match role {
+        Role::Hero(caption) => Some((LabRef(lab), caption)),
+        _ => None,
+    })?;
+    let live = THUMB.here().map(|draw| draw(ThumbProps { lab, is_touchable: true }));
+    let picture = tag!(div, class: "thumb").children(still("start")).maybe(live);
+    Some(tag!(figure, class: "start").child(picture).child(tag!(figcaption).text(caption)))
 }
 
 /// A way for each kind of reader.
@@ -193,7 +189,8 @@ fn path() -> Tag {
         let link = tag!(a, href: format!("#chapter-{number}")).text(level.name);
         chapters = chapters.child(tag!(li).child(link));
     }
-    let goal = LABS.last().map(|lab| card(lab, false).child(tag!(em).text("Where the path ends")));
+    let goal = roles::lab(Role::EndOfPath)
+        .map(|lab| card(lab, false).child(tag!(em).text("Where the path ends")));
     tag!(nav, class: "path beside", id: "path", "aria-label": "Chapters")
         .child(chapters)
         .maybe(goal)

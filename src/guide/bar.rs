@@ -15,6 +15,7 @@ use crate::ui::words::sentence;
 use crate::ways::place::Place;
 use lab_kit::guide::{Look, Ruling};
 use labs::path::{LEVELS, Level};
+use labs::roles::{self, Role};
 use widgets::diagram::Colour;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -279,7 +280,8 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let planned = Place::of(lab.card.slug, None).filter(|_| !is_embed);
     let questions = &lab.0.questions;
     let proof = questions.check.get(questions.proof()).filter(|_| !is_embed);
-    let attempt = if lab.document == Some("script") { "Write a script" } else { "Try a challenge" };
+    let judges_code = roles::has(lab.card.slug, Role::CodeJudge);
+    let attempt = if judges_code { "Write a script" } else { "Try a challenge" };
     let ways = [
         proof.map(|_| ask("Prove it", Ask::Tab("check"))),
         guide.challenges.first().map(|it| ask(attempt, Ask::Task(it.key.to_owned()))),

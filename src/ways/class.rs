@@ -149,12 +149,12 @@ impl Class {
         let row = |(submission, mark): (&Submission, &Result<Mark, Unjudged>)| {
             let [who, verdict, moves, reason] = marking::cells(submission, mark);
             let tone = mark.as_ref().map_or("tone-soft", |it| {
-                if it.ruling.outcome.is_solved() { "tone-ok" } else { "tone-lost" }
+                if it.outcome.is_solved() { "tone-ok" } else { "tone-lost" }
             });
             // It leads into this site and to this task, whatever the pasted link names.
             let href =
                 mark.as_ref().ok().zip(marking::split(&submission.link)).map(|(mark, (_, run))| {
-                    Route::run(mark.lab, run).guided([TASK, &mark.task.code].concat()).write()
+                    Route::run(mark.lab, run).guided([TASK, &mark.code].concat()).write()
                 });
             tag!(tr)
                 .child(

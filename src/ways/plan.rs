@@ -5,6 +5,7 @@ use super::place::{Step, follow};
 use crate::gallery::{card, still};
 use crate::shell::route::Route;
 use labs::interview::{Brief, DAYS, Day};
+use labs::roles::{self, Role};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -25,7 +26,7 @@ pub fn plan() -> Tag {
 
 /// The way on after the plan.
 fn afterwards() -> Tag {
-    let lab = labs::listed(labs::interview::OWN_DESIGN_LAB).map(|lab| lab.card);
+    let lab = roles::lab(Role::DesignBoard).map(|lab| lab.card);
     let link = |card: labs::Card| tag!(a, href: Route::lab(card.slug).write()).text(card.title);
     tag!(p)
         .text("Afterwards, rehearse with designs of your own. The lab ")

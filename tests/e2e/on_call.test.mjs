@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { launch, open } from "./support/chromium.mjs";
+import { natively } from "./support/lab.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { viewport: { width: 390, height: 844 }, colorScheme: "dark" };
@@ -44,7 +45,9 @@ test("a shift is lost, won by going back, explained, and its design mended", asy
   await press(page, "retry only once");
   await press(page, "Skip to the end");
   await title(page, "The shift is won");
-  await page.waitForURL(/square-2017\?do=restart-auth:30,cap-retries:60&at=180$/);
+  await page.waitForURL(/square-2017\?v=1&do=restart-auth:30,cap-retries:60&at=180&fp=[\da-f]{4}$/);
+  const { won, notices } = natively(["replay", page.url()]);
+  assert.deepEqual({ won, notices }, { won: true, notices: [] });
   await press(page, "See what happened");
   await page.getByText(/Restart auth\. Without it, the shift ends about the same/).waitFor();
   await page.getByText(/only once\. Without it, the shift is lost: the system does not recover/).waitFor();
@@ -73,7 +76,11 @@ test("a copied link opens its shift through the static page, on a phone", async 
   await title(page, "The shift is won");
   await press(page, "Copy link");
   await page.getByText("is copied").waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  assert.equal(copied.slice(0, -4), `${link.replace("?", "?v=1&")}&fp=`);
+  assert.equal(await page.getByRole("alert").count(), 0);
+  await page.goto(copied.replace("stop:40", "stop:41"));
+  await page.getByRole("alert").filter({ hasText: "this run differs" }).waitFor();
   for (const act of ["2 What happened", "3 Prevent it"]) {
     await press(page, act);
     await assertAccessible(page);
@@ -81,7 +88,7 @@ test("a copied link opens its shift through the static page, on a phone", async 
   await page.goto(`${site}lab/on-call/canva-2024/`);
   await title(page, "The editor does not load");
   await page.keyboard.press("Space");
-  await page.waitForURL(/canva-2024\?at=\d+$/);
+  await page.waitForURL(/canva-2024\?v=1&at=\d+&fp=/);
   await press(page, "Take the call");
   for (const part of [".oc-diagram", ".oc-actions button:last-of-type"]) {
     const { y, height } = await page.locator(part).boundingBox();
@@ -117,6 +124,8 @@ test("a team's own file is refused with its cause, or plays from its link with i
   await page.waitForURL(/at=140/);
   await page.reload();
   await title(page, "The shift is won");
+  assert.equal(await page.getByRole("alert").count(), 0);
+  assert.equal(natively(["judge", page.url()]).solved, true);
   assert.deepEqual(complaints, []);
   await close();
 });

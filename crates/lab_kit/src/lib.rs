@@ -18,6 +18,8 @@
 pub mod answer;
 pub mod check;
 pub mod chunk;
+#[doc(hidden)]
+pub mod golden;
 pub mod guide;
 mod lab;
 pub mod measure;
@@ -30,9 +32,9 @@ pub mod web;
 pub use chunk::{Chunk, Missing};
 #[doc(hidden)]
 pub use lab::applied::in_words;
-#[doc(hidden)]
-pub use lab::declaration::Illustration;
 pub use lab::declaration::{Card, Lab, Lesson, PinnedTrace, Preset, ReadData};
+#[doc(hidden)]
+pub use lab::declaration::{Illustration, Role};
 #[doc(hidden)]
 pub use lab::document;
 pub use lab::entry::{Entry, Listed, Unbuildable};

@@ -71,7 +71,7 @@ fn pinned(entry: &Entry) -> &Preset {
 }
 
 /// Every lab's opening run is the one in its `trace.txt`. Where it is meant to change, raise the
-/// model's version and let `UPDATE_TRACES=1 cargo test --package labs --test golden` write it.
+/// model's version and let `cargo xtask update` write it.
 #[test]
 fn opening_runs_are_as_they_were() {
     compare_openings(false);
@@ -86,7 +86,7 @@ fn compare_openings(with_scripts: bool) {
         let name = format!("{} {}", entry.card.slug, preset.key);
         let text = trace.expect("the models keep the rules").text(&name);
         let file = format!("{}/trace.txt", entry.card.slug.replace('-', "_"));
-        assert_eq!(text, files::golden(&file, &text), "{file}");
+        files::compare(&file, &text);
     }
 }
 
@@ -116,7 +116,7 @@ fn compare_measurements(with_scripts: bool) {
         let sheet = Sheet::new(entry, &plan, &table, &*machine);
         let text = sheet.per_seed() + "\n" + &sheet.summary();
         let file = format!("{}/measured.csv", entry.card.slug.replace('-', "_"));
-        assert_eq!(text, files::golden(&file, &text), "{file}");
+        files::compare(&file, &text);
     }
 }
 
@@ -139,20 +139,14 @@ mod scripts {
 /// Golden files as they stand in the labs' folders.
 #[cfg(not(target_arch = "wasm32"))]
 mod files {
-    use std::{env, fs, path::Path};
+    use std::{fs, path::Path};
 
-    /// What stands in a golden file, after it was written anew where the environment asks for it.
-    pub fn golden(file: &str, fresh: &str) -> String {
+    pub fn compare(file: &str, fresh: &str) {
         let chapters = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../chapters"));
         let mut paths =
             chapters.unwrap().map(|chapter| chapter.unwrap().path().join("src").join(file));
         let path = paths.find(|path| path.with_file_name("card.rs").exists()).expect(file);
-        if env::var_os("UPDATE_TRACES").is_some() {
-            fs::write(&path, fresh).unwrap_or_else(|error| panic!("{file}: {error}"));
-        }
-        fs::read_to_string(&path).unwrap_or_else(|error| {
-            panic!("{file}: {error}; UPDATE_TRACES=1 lets this test write it")
-        })
+        lab_kit::golden::compare(path, fresh);
     }
 }
 
@@ -163,11 +157,10 @@ mod files {
 
     static CHAPTERS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../chapters");
 
-    /// What stands in a golden file.
-    pub fn golden(file: &str, _: &str) -> String {
+    pub fn compare(file: &str, fresh: &str) {
         let mut files =
             CHAPTERS.dirs().filter_map(|it| it.get_file(it.path().join("src").join(file)));
         let text = files.next().and_then(|found| found.contents_utf8());
-        text.unwrap_or_else(|| panic!("there is no {file}")).to_owned()
+        assert_eq!(text, Some(fresh), "{file}");
     }
 }

@@ -86,6 +86,15 @@ impl List {
         broken.map(|(name, _)| name.as_str()).collect()
     }
 
+    /// Those of the named additions that are new, or have gained more than a trait.
+    pub fn grown_among<'a>(&'a self, names: &BTreeSet<String>, released: &Self) -> Vec<&'a str> {
+        let grown = self.0.iter().filter(|(name, facts)| {
+            names.contains(*name)
+                && !(released.has(name) && facts.iter().all(|fact| fact.starts_with(IS)))
+        });
+        grown.map(|(name, _)| name.as_str()).collect()
+    }
+
     /// What went and what came of the named items, for a reader.
     pub fn diff<'a>(went: &Self, came: &Self, names: impl Iterator<Item = &'a str>) -> String {
         let mut text = String::new();
@@ -120,5 +129,19 @@ impl fmt::Display for List {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_closed_item_may_gain_a_trait_and_nothing_else() {
+        let released = List::parse("struct A\nstruct B\n");
+        let added =
+            List::parse("struct A\n    is Copy\nstruct B\n    fn B::new()\nmod c\nmod open\n");
+        let closed = ["struct A", "struct B", "mod c"].map(str::to_owned).into();
+        assert_eq!(added.grown_among(&closed, &released), ["mod c", "struct B"]);
     }
 }

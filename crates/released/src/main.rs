@@ -3,12 +3,14 @@
 //!
 //! | list | holds | written by |
 //! | --- | --- | --- |
-//! | `released.txt` | what was public at commit cbc77f03 | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
-//! | `added.txt` | what is public beyond that, so that it shows in a diff | `UPDATE_API=1 cargo xtask test api` |
+//! | `released.txt` | what was public at commit 2d6ad6df | `API_RELEASE=CHECKOUT cargo xtask test api`, with a checkout of that commit |
+//! | `added.txt` | what is public beyond that, so that it shows in a diff | `cargo xtask update api` |
 //!
 //! A module or crate under `#[doc(hidden)]` is *internal*, unless `released.txt` lists it. It serves our own crates,
 //! and is in neither list. An item in it is public only by a re-export, and no public signature may name any other.
 //! All other hidden items count as public: released paths and exported macros lead to them.
+//!
+//! A chapter gets no further public item, method, field or variant. What is released of it stays.
 //!
 //! An item may move to another module or crate if its paths stay. A signature stays as it is written, but for the
 //! names of its parameters.
@@ -21,6 +23,7 @@ mod facts;
 mod list;
 mod paths;
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::{env, fs};
 
@@ -30,6 +33,8 @@ use rustdoc_types::{Crate, FORMAT_VERSION};
 
 const RELEASED: &str = "released.txt";
 const ADDED: &str = "added.txt";
+/// How the name of a chapter's crate begins.
+const CHAPTER: &str = "labs_";
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = env::args().skip(1).collect();
@@ -42,7 +47,7 @@ fn main() -> Result<()> {
         "update" => write(&additions(json, lists)?, &lists.join(ADDED)),
         "release" => {
             let path = lists.join(RELEASED);
-            write(&public_items(json, &read(&path)?)?, &path)
+            write(&public_items(json, &read(&path)?)?.0, &path)
         }
         _ => bail!("there is no task `{task}`; the tasks are check, update and release"),
     }
@@ -51,7 +56,7 @@ fn main() -> Result<()> {
 /// What is public beyond the release. It is an error if anything of the release is broken.
 fn additions(json: &Path, lists: &Path) -> Result<List> {
     let released = read(&lists.join(RELEASED))?;
-    let public = public_items(json, &released)?;
+    let (public, of_chapters) = public_items(json, &released)?;
     let added = public.without(&released);
     let broken = released.broken_by(&public);
     ensure!(
@@ -59,6 +64,13 @@ fn additions(json: &Path, lists: &Path) -> Result<List> {
         "programs that use the release would break. Keep these items as they were, and add new ones \
          beside them.\n\n{}",
         List::diff(&released.without(&public), &added, broken.into_iter())
+    );
+    let refused = added.grown_among(&of_chapters, &released);
+    ensure!(
+        refused.is_empty(),
+        "no new item of a chapter is public. Make these private, or move them into a new module under \
+         `#[doc(hidden)]`.\n\n{}",
+        List::diff(&List::default(), &added, refused.into_iter())
     );
     println!("  {} released items are kept; {} are new or have grown", released.len(), added.len());
     Ok(added)
@@ -70,14 +82,15 @@ fn is_current(added: &List, path: &Path) -> Result<()> {
     ensure!(
         gone.is_empty() && new.is_empty(),
         "{ADDED} is out of date. Make these items private, or list them with \
-         `UPDATE_API=1 cargo xtask test api`.\n\n{}",
+         `cargo xtask update api`.\n\n{}",
         List::diff(&gone, &new, gone.names().chain(new.names()))
     );
     Ok(())
 }
 
-/// The items of all crates that a folder describes. Those of the release keep its names for them.
-fn public_items(json: &Path, released: &List) -> Result<List> {
+/// The items of all crates that a folder describes, and the names of the chapters' own. Those of the release keep its
+/// names for them.
+fn public_items(json: &Path, released: &List) -> Result<(List, BTreeSet<String>)> {
     let mut crates = Vec::new();
     for entry in fs::read_dir(json).with_context(|| format!("could not read {}", json.display()))? {
         let path = entry?.path();
@@ -87,7 +100,14 @@ fn public_items(json: &Path, released: &List) -> Result<List> {
     }
     ensure!(!crates.is_empty(), "rustdoc has described no crate in {}", json.display());
     let (names, mut list) = paths::name_items(&crates, released)?;
+    // Modules are known by their paths alone.
+    let is_in_chapter = |name: &&str| name.starts_with(&format!("mod {CHAPTER}"));
+    let mut of_chapters: BTreeSet<_> =
+        list.names().filter(is_in_chapter).map(str::to_owned).collect();
     for (krate, names) in crates.into_iter().zip(&names) {
+        if krate.index[&krate.root].name.as_ref().is_some_and(|name| name.starts_with(CHAPTER)) {
+            of_chapters.extend(names.own.values().cloned());
+        }
         facts::add(krate, names, &json.join("renamed.tmp"), &mut list)?;
     }
     let text = list.to_string();
@@ -97,7 +117,7 @@ fn public_items(json: &Path, released: &List) -> Result<List> {
         "public items name internal ones. Make the first internal too, or re-export the second.\n\n{}",
         leaks.join("\n")
     );
-    Ok(list)
+    Ok((list, of_chapters))
 }
 
 fn read_crate(path: &Path) -> Result<Crate> {

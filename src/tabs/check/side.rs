@@ -10,6 +10,7 @@ use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use lab_kit::check::findings::{Count, Findings, From};
 use lab_kit::check::words;
+use labs::roles::{self, Role};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -29,9 +30,10 @@ impl CheckTab {
             Inquiry::Form if is_stale => "Can the system of the last search break a law?",
             Inquiry::Form => "Can the system in the picture break a law?",
         };
+        let judges_code = roles::has(props.lab.card.slug, Role::CodeJudge);
         let text = match (props.inquiry, props.lab.document) {
-            (Inquiry::OwnRun, Some("script")) => {
-                "Does this one search break your script?".to_owned()
+            (Inquiry::OwnRun, Some(key)) if judges_code => {
+                ["Does this one search break your ", key, "?"].concat()
             }
             (Inquiry::OwnRun, Some(key)) => ["Can your ", key, " break a law?"].concat(),
             _ => text.to_owned(),
@@ -83,7 +85,7 @@ impl CheckTab {
         tag!(section, class: "side check", "aria-label": "Check")
             .maybe(unknown)
             .child(question(text))
-            .maybe((props.lab.document == Some("script") && answering.is_none()).then(|| {
+            .maybe((judges_code && answering.is_none()).then(|| {
                 tag!(p, class: "soft").text("For a verdict, press “Check” below the editor.")
             }))
             .child(

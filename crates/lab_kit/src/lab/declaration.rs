@@ -13,6 +13,22 @@ use crate::question::Questions;
 use kernel::sweep::Length;
 use kernel::{Knob, Model};
 
+/// A use that the site has for a lab. The page finds such labs by their roles, and names none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Role {
+    /// Its picture plays at the top of the front page, with this caption.
+    Hero(&'static str),
+    /// The front page has a button for it: the label, and the query of the link.
+    Shortcut(&'static str, &'static str),
+    /// The front page shows it as the end of the path.
+    EndOfPath,
+    /// Other pages open their designs in it.
+    DesignBoard,
+    /// It judges the user's code. That verdict takes many searches, so a single search gives none.
+    CodeJudge,
+}
+
 /// A model with all that a page and a command line need to offer it.
 pub trait Lab: Model {
     /// Name, question, chapter.
@@ -106,6 +122,9 @@ pub trait Lab: Model {
     const FORMULAS: &'static [Formula] = &[];
     /// What the lab's small picture shows, in a line: the gallery says it under the pointer.
     const PICTURE: &'static str = "";
+    /// What the site uses it for, beyond its own page.
+    #[doc(hidden)]
+    const ROLES: &'static [Role] = &[];
 
     /// The model that these knob values (in the order of [`Lab::KNOBS`], within their ranges) and
     /// these data make.

@@ -4,7 +4,7 @@
 //! somebody wants the lab.
 
 use crate::chunk::{Chunk, Missing};
-use crate::{Card, Entry, Lab};
+use crate::{Card, Entry, Lab, Role};
 
 /// A lab of the list.
 #[derive(Clone, Copy)]
@@ -13,6 +13,8 @@ pub struct Listing {
     pub card: Card,
     /// What its small picture shows, in a line; it may be empty.
     pub picture: &'static str,
+    #[doc(hidden)]
+    pub roles: &'static [Role],
     /// All the rest.
     rest: &'static Chunk<&'static Entry>,
 }
@@ -21,7 +23,7 @@ impl Listing {
     /// The listing of a lab whose entry is in this chunk.
     #[doc(hidden)]
     pub const fn of<L: Lab>(rest: &'static Chunk<&'static Entry>) -> Listing {
-        Listing { card: L::CARD, picture: L::PICTURE, rest }
+        Listing { card: L::CARD, picture: L::PICTURE, roles: L::ROLES, rest }
     }
 
     /// All of the lab, where it is here already.
@@ -59,6 +61,13 @@ macro_rules! chapter {
         /// Each lab's slug, and its search words.
         pub const SEARCH_WORDS: &[(&str, &str)] =
             &[$((<$folder::$model as $crate::Lab>::CARD.slug, $words)),+];
+
+        #[doc(hidden)]
+        pub mod stories {
+            /// The sentences of each lab's story.
+            pub const ALL: &[&[&str]] =
+                &[$($crate::lines!(<super::$folder::$model as $crate::Lab>::GUIDE.story)),+];
+        }
 
         /// The labs, in the order of learning. Each lab's chunk has the name of its folder.
         pub static LABS: &[$crate::Listing] = &[$({

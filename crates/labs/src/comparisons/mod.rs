@@ -3,8 +3,8 @@
 //! `table.tsv` is generated from the labs' trials, tallies and grids, so the page lists it without loading a lab.
 //! No lab's chunk carries its trials, and a worker loads a lab only to compute one of its rows.
 //!
-//! The test `numbers_are_current` computes each row again. It writes the file with
-//! `UPDATE_NUMBERS=1 cargo test -p labs --test labs numbers`.
+//! The test `numbers_match_their_golden_file` computes each row again. It writes the file with
+//! `cargo xtask update`.
 
 mod task;
 

@@ -1,5 +1,6 @@
 //! The verdict on one link, or the reason why it gets none.
 
+pub mod shift;
 pub mod submissions;
 mod table;
 
@@ -10,38 +11,54 @@ use std::fmt::{self, Display};
 use kernel::Recipe;
 use kernel::link::{self, Limits, Link, Notice, Short};
 use lab_kit::Entry;
-use lab_kit::guide::{Assignment, Ruling};
+use lab_kit::guide::{Assignment, Finding, Outcome, Ruling};
 use labs_own_protocol::verdict::TESTED;
 
-use crate::Listing;
+use crate::roles::{self, Role};
+use crate::{Listing, on_call};
 
 /// A judged link.
 pub struct Mark {
     pub lab: &'static str,
-    pub task: Assignment,
-    /// The words of the task's goals.
+    /// What tells its task from the lab's others, and what that task asks.
+    pub code: String,
+    pub ask: String,
+    /// The words of the task's goals, and how each came out.
     pub goals: Vec<String>,
-    pub ruling: Ruling,
+    pub findings: Vec<Finding>,
+    pub outcome: Outcome,
+    /// Which of the three verdicts a script has.
+    pub standing: Option<&'static str>,
+    /// The number of seeds that were tried, and a sentence on what was tried.
+    pub seeds: u64,
+    pub scope: String,
+    /// The address of the run that misses a goal, where that is not the solution's own run.
+    pub missed: Option<String>,
 }
 
 /// The verdict on a script that is neither wrong nor proved.
 const ONLY_TESTED: &str = "tested, not proved";
 
 impl Mark {
-    /// Which of the three verdicts a script has.
-    pub fn standing(&self) -> Option<&'static str> {
-        crate::find(self.lab)
-            .filter(|entry| entry.document == Some("script") && !self.ruling.words.is_empty())?;
-        Some(match &self.ruling {
+    fn new(lab: &'static str, task: &Assignment, goals: Vec<String>, ruling: Ruling) -> Mark {
+        let is_script = roles::has(lab, Role::CodeJudge) && !ruling.words.is_empty();
+        let standing = is_script.then(|| match &ruling {
             ruling if ruling.outcome.is_solved() => "proved within bounds",
             ruling if ruling.findings.iter().all(|it| it.value == TESTED) => ONLY_TESTED,
             _ => "wrong",
-        })
-    }
-
-    /// The address of the run that misses a goal, where that is not the solution's own run.
-    pub fn missed(&self) -> Option<String> {
-        self.ruling.missed.as_ref().map(|link| format!("#/lab/{}?{link}", self.lab))
+        });
+        Mark {
+            lab,
+            code: task.code.clone(),
+            ask: task.ask.clone(),
+            goals,
+            standing,
+            seeds: ruling.seeds,
+            scope: ruling.scope(),
+            missed: ruling.missed.map(|link| format!("#/lab/{lab}?{link}")),
+            findings: ruling.findings,
+            outcome: ruling.outcome,
+        }
     }
 }
 
@@ -128,6 +145,12 @@ impl Marker {
             false => Unjudged::Missing,
         })?;
         let unknown = || damaged(format!("there is no lab “{slug}”"));
+        if shift::address(&slug, &text).is_some() {
+            return Err(Unjudged::OtherTask(format!(
+                "the task is in a lab, the solution in {}",
+                on_call::SLUG
+            )));
+        }
         let slug = crate::listed(&slug).ok_or_else(unknown)?.card.slug;
         if let Some(lab) = self.lab.map(|it| it.card.slug).filter(|lab| *lab != slug) {
             return Err(Unjudged::OtherTask(format!(
@@ -149,7 +172,7 @@ impl Marker {
             // A task on a design has no checklist: its goals come with the ruling.
             let listed = task.checklist(entry).map_err(damaged)?.into_iter().map(|it| it.1);
             let goals = listed.chain(ruling.words.iter().cloned()).collect();
-            Ok(Mark { lab: slug, task: task.clone(), goals, ruling })
+            Ok(Mark::new(slug, &task, goals, ruling))
         };
         Ok(Box::new(move || Some(judging.advance()?.map_err(damaged).and_then(&mut mark))))
     }

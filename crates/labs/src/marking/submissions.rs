@@ -2,7 +2,7 @@
 //!
 //! A link is recognised by its form, so its column needs no particular name or place.
 
-use percent_encoding::percent_decode_str;
+use percent_encoding::{CONTROLS, percent_decode_str, utf8_percent_encode};
 use tables::{Row, Rows, Separator};
 
 /// The start of a link's fragment.
@@ -34,7 +34,7 @@ struct Record {
 
 /// The submissions of a text, in its order.
 pub fn read(text: &str) -> Vec<Submission> {
-    let text = text.replace("&amp;", "&");
+    let text = encode_moves(&text.replace("&amp;", "&"));
     let mut submissions = Vec::new();
     for Record { line, who, mut links } in table(&text).unwrap_or_else(|| list(&text)) {
         let who = if who.is_empty() { format!("line {line}") } else { who };
@@ -46,6 +46,30 @@ pub fn read(text: &str) -> Vec<Submission> {
         }));
     }
     submissions
+}
+
+/// Percent-encodes the moves of each shift, as in `do=grow:35,stop:70`. Their commas end neither link nor cell.
+fn encode_moves(text: &str) -> String {
+    let mut encoded = String::with_capacity(text.len());
+    for mut rest in text.split_inclusive(['?', '&']) {
+        let mut separator = ("do=", "do=");
+        while let Some((first, after)) = rest.strip_prefix(separator.0).and_then(split_move) {
+            encoded += separator.1;
+            encoded.extend(utf8_percent_encode(first, CONTROLS));
+            (rest, separator) = (after, (",", "%2C"));
+        }
+        encoded += rest;
+    }
+    encoded
+}
+
+/// The move that a text begins with, and the rest. A time of day is none.
+fn split_move(text: &str) -> Option<(&str, &str)> {
+    let (name, time) = text.split_once(':')?;
+    let rest = time.trim_start_matches(|sign: char| sign.is_ascii_digit());
+    let is_name = name.starts_with(|sign: char| !sign.is_ascii_digit())
+        && name.chars().all(|sign| sign.is_alphanumeric() || "-_%".contains(sign));
+    (is_name && rest.len() < time.len()).then(|| text.split_at(text.len() - rest.len()))
 }
 
 /// Whether a character can be part of a link that the page wrote.

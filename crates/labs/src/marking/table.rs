@@ -2,7 +2,6 @@
 
 use super::submissions::Submission;
 use super::{Mark, ONLY_TESTED, Unjudged};
-use lab_kit::guide::Ruling;
 use tables::write::{Reader, cell};
 
 /// The titles of the [`cells`].
@@ -10,7 +9,7 @@ pub const COLUMNS: [&str; 4] = ["who", "verdict", "moves", "reason"];
 
 /// One row.
 pub fn cells(submission: &Submission, mark: &Result<Mark, Unjudged>) -> [String; 4] {
-    let moves = mark.as_ref().map(|it| it.ruling.outcome.moves.join("; ")).unwrap_or_default();
+    let moves = mark.as_ref().map(|it| it.outcome.moves.join("; ")).unwrap_or_default();
     [submission.who.clone(), standing(mark).to_owned(), moves, reason(mark).unwrap_or_default()]
 }
 
@@ -42,7 +41,7 @@ pub fn summary<'a>(marks: impl Iterator<Item = &'a Result<Mark, Unjudged>> + Clo
 
 pub fn verdict(mark: &Result<Mark, Unjudged>) -> &'static str {
     match mark {
-        Ok(mark) if mark.ruling.outcome.is_solved() => "solved",
+        Ok(mark) if mark.outcome.is_solved() => "solved",
         Ok(_) => "not solved",
         Err(Unjudged::Damaged(_)) => "damaged",
         Err(Unjudged::Missing) => "no link",
@@ -52,13 +51,13 @@ pub fn verdict(mark: &Result<Mark, Unjudged>) -> &'static str {
 
 /// The verdict in the table. A script has one of three.
 fn standing(mark: &Result<Mark, Unjudged>) -> &'static str {
-    mark.as_ref().ok().and_then(Mark::standing).unwrap_or(verdict(mark))
+    mark.as_ref().ok().and_then(|mark| mark.standing).unwrap_or(verdict(mark))
 }
 
 /// The reason for any verdict but “solved”.
 pub fn reason(mark: &Result<Mark, Unjudged>) -> Option<String> {
-    let Ruling { outcome, findings, .. } = match mark {
-        Ok(mark) => &mark.ruling,
+    let Mark { outcome, findings, .. } = match mark {
+        Ok(mark) => mark,
         Err(why) => return Some(why.to_string()),
     };
     // A broken law leaves the others undecided, so a goal with a cause comes first.

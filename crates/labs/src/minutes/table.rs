@@ -1,4 +1,4 @@
-// Written by `UPDATE_MINUTES=1 cargo test -p labs --test labs minutes`.
+// Written by `cargo xtask update`.
 &[
     2, // hash-ring
     2, // snowflake

@@ -7,7 +7,7 @@ use lab_kit::Entry;
 use lab_kit::guide::{Schedule, Stop};
 
 tests! {
-    all_labs: minutes_are_current;
+    all_labs: minutes_match_their_golden_file;
 }
 
 const TABLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/minutes/table.rs");
@@ -34,17 +34,8 @@ fn minutes(entry: &Entry) -> u32 {
     (seconds / 60.0).round() as u32
 }
 
-fn minutes_are_current() -> Result<(), String> {
-    const COMMAND: &str = "UPDATE_MINUTES=1 cargo test -p labs --test labs minutes";
+fn minutes_match_their_golden_file() {
     let row = |entry: &Entry| format!("    {}, // {}\n", minutes(entry), entry.card.slug);
     let rows = labs::entries().map(row).collect::<Vec<_>>().concat();
-    let table = format!("// Written by `{COMMAND}`.\n&[\n{rows}]\n");
-    if std::env::var_os("UPDATE_MINUTES").is_some() {
-        return std::fs::write(TABLE, table).map_err(|why| why.to_string());
-    }
-    let listed = std::fs::read_to_string(TABLE).expect("the table can be read");
-    match table.lines().zip(listed.lines()).find(|(new, old)| new != old) {
-        None if !listed.is_empty() => Ok(()),
-        differing => Err(format!("the table is out of date: {differing:?}. {COMMAND} writes it")),
-    }
+    lab_kit::golden::compare(TABLE, &format!("// Written by `cargo xtask update`.\n&[\n{rows}]\n"));
 }

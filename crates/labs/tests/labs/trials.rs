@@ -121,7 +121,7 @@ fn hold(trial: Trial, entry: &'static Entry, sights: &mut BTreeSet<usize>) -> Re
         }
         Trial::Differs(trial, _) => hold(*trial, entry, sights),
         Trial::All(trials) => trials.iter().try_for_each(|trial| hold(*trial, entry, sights)),
-        // The test `numbers_are_current` judges these.
+        // The test `numbers_match_their_golden_file` judges these.
         Trial::Published(_) | Trial::Formulas(..) => Ok(()),
         _ => Err("no test tries this kind".to_owned()),
     }

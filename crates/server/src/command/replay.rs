@@ -1,5 +1,7 @@
 //! `faultline replay`: a link's run, without a browser.
 
+mod shift;
+
 use std::fmt::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -22,6 +24,8 @@ use super::script;
 ///
 /// A law holds or is BROKEN. Some laws only ask whether something happens: they are seen or not
 /// seen. An open law cannot be judged at this moment of the run.
+///
+/// A link of On call gives the moves of its shift, and how the whole shift ends.
 ///
 /// Exit codes: 0 when the run ends as the link says. 1 when it does not: one of its knobs is unknown,
 /// one of its user actions cannot happen, or the final state differs. 64 when the input is not a link.
@@ -60,6 +64,10 @@ struct Replayed {
 impl Replay {
     /// Replays the link.
     pub fn run(self) -> anyhow::Result<ExitCode> {
+        let (path, query) = address(&self.link, self.lab.as_deref())?;
+        if let Some(address) = labs::marking::shift::address(&path, &query) {
+            return shift::replay(&address, self.json);
+        }
         let replayed = self.replay()?;
         if self.json {
             print_json(&replayed.json())?;

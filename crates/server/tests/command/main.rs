@@ -14,6 +14,7 @@ mod labs;
 mod leftovers;
 mod limit_req;
 #[cfg(unix)]
+mod on_call;
 mod one_seat;
 #[path = "../common/port.rs"]
 mod port;

@@ -6,17 +6,19 @@ use std::collections::BTreeMap;
 use super::faultline;
 
 /// Every command with its flags.
-const FLAGS: [&str; 4] = [
+const FLAGS: [&str; 5] = [
     include_str!("../released/e6e8a32/flags.txt"),
     include_str!("../released/d4c6b59/flags.txt"),
     include_str!("../released/d0872f40/flags.txt"),
     include_str!("../released/cbc77f03/flags.txt"),
+    include_str!("../released/2d6ad6df/flags.txt"),
 ];
 /// Links with a task, each with the exit code of `faultline judge`.
-const TASKS: [&str; 3] = [
+const TASKS: [&str; 4] = [
     include_str!("../released/d4c6b59/tasks.tsv"),
     include_str!("../released/d0872f40/tasks.tsv"),
     include_str!("../released/cbc77f03/tasks.tsv"),
+    include_str!("../released/2d6ad6df/tasks.tsv"),
 ];
 /// Commands on the files of that release, each with the keys that it prints.
 const KEYS: &str = include_str!("../released/cbc77f03/keys.tsv");

@@ -8,7 +8,7 @@ use kernel::{Knob, Span};
 use lab_kit::check::{Coverage, Small, Trial};
 use lab_kit::guide::{Guide, Play, Practice, Scenario, TextJudge};
 use lab_kit::question::Questions;
-use lab_kit::{Card, Data, Illustration, Lab, Lesson, PinnedTrace, Preset, document};
+use lab_kit::{Card, Data, Illustration, Lab, Lesson, PinnedTrace, Preset, Role, document};
 
 lab_kit::presets! { Knobs::KNOBS;
     "broadcast", "Broadcast", "exercise=broadcast&requests=4&seed=9",
@@ -48,6 +48,8 @@ impl Lab for OwnProtocol {
         check: Some("Can any order of messages, timers and faults break this script?"),
     };
     const PICTURE: &'static str = "Three servers run your code, and a search finds what breaks it.";
+    const ROLES: &'static [Role] =
+        &[Role::CodeJudge, Role::EndOfPath, Role::Shortcut("Write your own protocol", "?tab=play")];
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const EDITED_KNOBS: usize = 2;
     const DOCUMENT: Option<&'static str> = Some("script");

@@ -10,7 +10,7 @@ use lab_kit::check::Trial;
 use lab_kit::guide::Guide;
 use lab_kit::intake::Intake;
 use lab_kit::measure::Formula;
-use lab_kit::{Card, Data, Lab, Lesson, Preset, ReadData};
+use lab_kit::{Card, Data, Lab, Lesson, Preset, ReadData, Role};
 
 use super::action::Action;
 use super::cluster::Cluster;
@@ -84,6 +84,7 @@ impl Lab for HashRing {
              or crash?",
         ),
     };
+    const ROLES: &'static [Role] = &[Role::Hero("Drag s4 around the ring. Which keys move?")];
     const KNOBS: &'static [Knob] = KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("weights", &["equal", "1, 2, 3 in turn", "one heavy shard"]),

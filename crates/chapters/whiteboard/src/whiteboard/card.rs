@@ -14,7 +14,7 @@ use lab_kit::check::{Coverage, Small, Trial};
 use lab_kit::guide::{Guide, Play, Practice, Scenario};
 use lab_kit::measure::Formula;
 use lab_kit::question::Questions;
-use lab_kit::{Card, Data, Illustration, Lab, Lesson, PinnedTrace, Preset, document};
+use lab_kit::{Card, Data, Illustration, Lab, Lesson, PinnedTrace, Preset, Role, document};
 
 lab_kit::presets! { Knobs::KNOBS;
     "example", "Short links with a queue", "seed=1",
@@ -52,6 +52,8 @@ impl Lab for Whiteboard {
     };
     const PICTURE: &'static str =
         "Requests flow through a design that you draw, and its bottleneck shows.";
+    const ROLES: &'static [Role] =
+        &[Role::DesignBoard, Role::Shortcut("Draw your own design", "?example=empty&seed=1")];
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const EDITED_KNOBS: usize = 1;
     const DOCUMENT: Option<&'static str> = Some("design");

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock};
 
 tests! {
-    each_lab: numbers_are_current;
+    each_lab: numbers_match_their_golden_file;
     all_labs: sixty_numbers_are_published_and_each_row_has_its_source;
     all_labs: a_mean_agrees_within_its_interval_and_the_rounding;
 }
@@ -29,7 +29,7 @@ pub fn computed(entry: &'static Entry, task: Task<'_>) -> Result<Found, String> 
     slot.get_or_init(|| task.compute(entry)).clone()
 }
 
-fn numbers_are_current(entry: &'static Entry) -> Vec<Result<(), String>> {
+fn numbers_match_their_golden_file(entry: &'static Entry) -> Vec<Result<(), String>> {
     let rows = rows::of(entry);
     let lines: Vec<_> = rows.iter().flatten().map(String::as_str).collect();
     let _alone = FILE.lock();
@@ -38,16 +38,16 @@ fn numbers_are_current(entry: &'static Entry) -> Vec<Result<(), String>> {
     let (listed, others): (Vec<_>, Vec<_>) =
         table.lines().partition(|line| slug(line) == entry.card.slug);
     let mut results: Vec<_> = rows.iter().map(|row| row.clone().map(drop)).collect();
-    if std::env::var_os("UPDATE_NUMBERS").is_some() {
+    if lab_kit::golden::is_update() {
         let mut all = [others, lines].concat();
         all.sort_by_key(|line| labs::LABS.iter().position(|lab| lab.card.slug == slug(line)));
         let text: String = all.iter().flat_map(|line| [line, "\n"]).collect();
-        std::fs::write(TABLE, text).expect("the table can be written");
+        lab_kit::golden::compare(TABLE, &text);
     } else if listed != lines {
         let new = lines.iter().find(|line| !listed.contains(line));
         results.push(Err(format!(
             "the table is out of date; its first new row is {new:?}. \
-             UPDATE_NUMBERS=1 cargo test -p labs --test labs numbers writes it"
+             `cargo xtask update` writes it"
         )));
     }
     results

@@ -11,7 +11,7 @@ use clap::Args;
 use tables::Text;
 
 use super::output::{bad_input, find_lab, print, print_json};
-use labs::marking::{self, Marker, Unjudged, submissions};
+use labs::marking::{self, Mark, Marker, Unjudged, shift, submissions};
 
 /// The size limit of a file of links.
 const BYTES_MAX: u64 = 16 << 20;
@@ -22,7 +22,7 @@ const BYTES_MAX: u64 = 16 << 20;
 /// shows. The tab Practice lists a lab's challenges and makes new tasks.
 ///
 /// A repair by knobs must meet its goals under 10 fixed seeds. The verdict gives the range of each figure, and the
-/// link of a run that misses. A solution by actions is judged by its own run.
+/// link of a run that misses. A solution by actions is judged by its own run. So is a shift of On call.
 ///
 /// A file of links gives a table of who, verdict and moves. It may have a link on each line, names beside the
 /// links, or the rows of a spreadsheet as CSV.
@@ -48,14 +48,14 @@ pub struct Judge {
 impl Judge {
     /// Judges the link or the file.
     pub fn run(self) -> anyhow::Result<ExitCode> {
-        let marker = self.task.as_deref().map(marker).transpose()?.unwrap_or_default();
+        let task = self.task.as_deref().map_or(Ok(Task::Own), Task::read)?;
         let is_file = self.link == "-" || Path::new(&self.link).exists();
-        let is_solved = if is_file { self.judge_file(&marker)? } else { self.judge_link(&marker)? };
+        let is_solved = if is_file { self.judge_file(&task)? } else { self.judge_link(&task)? };
         Ok(if is_solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 
-    fn judge_link(&self, marker: &Marker) -> anyhow::Result<bool> {
-        let mark = marker.mark(&self.link).map_err(|why| match why {
+    fn judge_link(&self, task: &Task) -> anyhow::Result<bool> {
+        let mark = task.mark(&self.link).map_err(|why| match why {
             Unjudged::Missing => {
                 bad_input("this is no file, and no link to a lab: a link contains '#/lab/'")
             }
@@ -69,10 +69,10 @@ impl Judge {
         } else {
             print(&report::mark_text(&mark))?;
         }
-        Ok(mark.ruling.outcome.is_solved())
+        Ok(mark.outcome.is_solved())
     }
 
-    fn judge_file(&self, marker: &Marker) -> anyhow::Result<bool> {
+    fn judge_file(&self, task: &Task) -> anyhow::Result<bool> {
         let name = if self.link == "-" { "standard input" } else { &self.link };
         let bytes = self.read().map_err(|why| bad_input(format!("{name}: {why}")))?;
         let text = Text::read(name, &bytes, BYTES_MAX)
@@ -83,17 +83,14 @@ impl Judge {
                 "{name} has no link to a lab: a link contains '#/lab/'"
             )));
         }
-        let rows: Vec<_> = submissions.iter().map(|it| (it, marker.mark(&it.link))).collect();
+        let rows: Vec<_> = submissions.iter().map(|it| (it, task.mark(&it.link))).collect();
         if self.json {
             print_json(&rows.iter().map(report::row_json).collect())?;
         } else {
             print(&report::table(&rows))?;
         }
         match rows.iter().filter(|(_, mark)| mark.is_err()).count() {
-            0 => Ok(rows
-                .iter()
-                .flat_map(|(_, mark)| mark)
-                .all(|mark| mark.ruling.outcome.is_solved())),
+            0 => Ok(rows.iter().flat_map(|(_, mark)| mark).all(|mark| mark.outcome.is_solved())),
             count => Err(bad_input(format!(
                 "{count} of {} could not be judged: ask for those links again",
                 rows.len()
@@ -112,11 +109,35 @@ impl Judge {
     }
 }
 
-/// The marker for the value of `--task`.
-fn marker(task: &str) -> anyhow::Result<Marker> {
-    let lab = marking::split(task).map(|(slug, _)| find_lab(&slug)).transpose()?;
-    let slug = lab.map_or("", |entry| entry.card.slug);
-    Marker::of_task(task, lab).map_err(|why| bad_input(format!("--task in the lab {slug}: {why}")))
+/// What links are judged against.
+enum Task {
+    /// The task that each link names.
+    Own,
+    Lab(Marker),
+    Outage(String),
+}
+
+impl Task {
+    /// Reads the value of `--task`.
+    fn read(task: &str) -> anyhow::Result<Task> {
+        if let Some(address) = shift::address_in(task) {
+            let outage = labs::on_call::task_of(&address).map(Task::Outage);
+            return outage.map_err(|why| bad_input(format!("--task: {why}")));
+        }
+        let lab = marking::split(task).map(|(slug, _)| find_lab(&slug)).transpose()?;
+        let slug = lab.map_or("", |entry| entry.card.slug);
+        let marker = Marker::of_task(task, lab).map(Task::Lab);
+        marker.map_err(|why| bad_input(format!("--task in the lab {slug}: {why}")))
+    }
+
+    fn mark(&self, link: &str) -> Result<Mark, Unjudged> {
+        match self {
+            Task::Own if shift::address_in(link).is_some() => shift::mark(link, None),
+            Task::Own => Marker::default().mark(link),
+            Task::Lab(marker) => marker.mark(link),
+            Task::Outage(task) => shift::mark(link, Some(task)),
+        }
+    }
 }
 
 #[cfg(test)]

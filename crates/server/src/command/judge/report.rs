@@ -18,42 +18,44 @@ fn printable(text: &str) -> String {
 }
 
 pub fn mark_text(mark: &Mark) -> String {
-    let (task, outcome) = (&mark.task, &mark.ruling.outcome);
-    let mut text =
-        format!("{}: {}\n", if outcome.is_solved() { "solved" } else { "NOT SOLVED" }, task.ask);
+    let outcome = &mark.outcome;
+    let mut text = format!(
+        "{}: {}\n",
+        if outcome.is_solved() { "solved" } else { "NOT SOLVED" },
+        printable(&mark.ask)
+    );
     let mut line = |what: &str, words: &str| text += &format!("  {what:<8} {}\n", printable(words));
-    mark.standing().iter().for_each(|words| line("verdict", words));
+    mark.standing.iter().for_each(|words| line("verdict", words));
     outcome.moves.iter().for_each(|words| line("move", words));
-    for (goal, Finding { is_met, value, note, .. }) in mark.goals.iter().zip(&mark.ruling.findings)
-    {
+    for (goal, Finding { is_met, value, note, .. }) in mark.goals.iter().zip(&mark.findings) {
         line(if *is_met { "met" } else { "not met" }, &format!("{goal}: {value}"));
         if !note.is_empty() {
             line("", note);
         }
     }
     outcome.foul.iter().for_each(|foul| line("rule", foul));
-    line("seeds", &mark.ruling.scope());
-    mark.missed().iter().for_each(|link| line("missed", link));
+    line("seeds", &mark.scope);
+    mark.missed.iter().for_each(|link| line("missed", link));
     text
 }
 
 pub fn mark_json(mark: &Mark) -> Value {
-    let (Mark { lab, task, goals, ruling }, outcome) = (mark, &mark.ruling.outcome);
-    let goals = goals.iter().zip(&ruling.findings).zip(&outcome.goals).map(
+    let Mark { lab, ask, goals, findings, outcome, .. } = mark;
+    let goals = goals.iter().zip(findings).zip(&outcome.goals).map(
         |((goal, finding), (met, how))| {
             json!({ "goal": goal, "value": finding.value, "met": met, "outcome": how })
         },
     );
     json!({
         "lab": lab,
-        "task": task.ask,
+        "task": ask,
         "solved": outcome.is_solved(),
-        "standing": mark.standing(),
+        "standing": mark.standing,
         "moves": outcome.moves,
         "foul": outcome.foul,
         "goals": goals.collect::<Vec<_>>(),
-        "seeds": ruling.seeds,
-        "missed": mark.missed(),
+        "seeds": mark.seeds,
+        "missed": mark.missed,
     })
 }
 
@@ -73,8 +75,7 @@ pub fn table(rows: &[Row<'_>]) -> String {
     let mut lines = vec![["who", "task", "verdict", "moves", "reason"].map(str::to_owned).to_vec()];
     for (submission, mark) in rows {
         let number = mark.as_ref().map(|mark| {
-            let known =
-                tasks.iter().position(|it| it.lab == mark.lab && it.task.code == mark.task.code);
+            let known = tasks.iter().position(|it| it.lab == mark.lab && it.code == mark.code);
             tasks.extend(known.is_none().then_some(mark));
             known.map_or(tasks.len(), |at| at + 1).to_string()
         });
@@ -86,8 +87,8 @@ pub fn table(rows: &[Row<'_>]) -> String {
         lines.iter_mut().for_each(|line| _ = line.remove(1));
     }
     let mut text = String::new();
-    for (number, Mark { lab, task, .. }) in (1..).zip(tasks) {
-        text += &format!("task {number}, {lab}: {}\n", task.ask);
+    for (number, Mark { lab, ask, .. }) in (1..).zip(tasks) {
+        text += &format!("task {number}, {lab}: {}\n", printable(ask));
     }
     format!("{text}\n{}\n{}\n", aligned(&lines), marking::summary(rows.iter().map(|row| &row.1)))
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::Replay;
 
-const RELEASES: [&str; 4] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03"];
+const RELEASES: [&str; 5] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df"];
 
 fn sample(path: &str) -> String {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path);
@@ -56,12 +56,28 @@ fn replay_files(folder: &str) -> usize {
 
 #[test]
 fn links_show_the_same_runs() {
-    assert_eq!(replay_links(|lab| lab != "own-protocol"), 444);
+    assert_eq!(replay_links(|lab| lab != "own-protocol"), 456);
 }
 
 #[test]
 fn designs_of_format_1_run_as_they_did() {
     assert_eq!(replay_files("designs/"), 57);
+}
+
+#[test]
+fn shifts_end_as_they_did_by_key_and_with_their_file_in_the_link() {
+    let shifts = rows("2d6ad6df/shifts.tsv");
+    assert_eq!(shifts.len(), 9);
+    for row in &shifts {
+        let address = labs::marking::shift::address_in(&row[0]).unwrap();
+        let (case, query) = address.split_once('?').unwrap();
+        let packed = lab_kit::document::pack(&sample(&format!("2d6ad6df/cases{case}.toml")));
+        for address in [&address, &format!("?{query}&design={packed}")] {
+            let shift = labs::on_call::replay(address).unwrap();
+            assert_eq!([shift.recovery(), shift.ending.failed.to_string()], row[1..], "{case}");
+            assert_eq!(shift.notice, None, "{case}");
+        }
+    }
 }
 
 /// These need the engine.

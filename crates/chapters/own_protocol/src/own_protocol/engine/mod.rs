@@ -19,6 +19,10 @@ mod outcome;
 pub(super) mod outline;
 #[cfg(test)]
 mod tests;
+#[cfg_attr(
+    all(target_arch = "wasm32", not(feature = "view")),
+    allow(unreachable_code, unused_variables, reason = "no instance exists without a host")
+)]
 mod vm;
 
 pub use failure::Failure;

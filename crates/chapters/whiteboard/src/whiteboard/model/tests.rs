@@ -30,13 +30,13 @@ fn digest(example: Example, traffic: Traffic) -> u64 {
 }
 
 #[test]
-fn the_shipped_designs_keep_their_runs() {
+fn the_shipped_designs_keep_their_golden_runs() {
     let line = |example: &Example| {
         let [manual, flows] = [Traffic::Manual, Traffic::Flows].map(|it| digest(*example, it));
         format!("{} {manual:016x} {flows:016x}\n", example.name())
     };
     let lines: String = Example::ALL.iter().map(line).collect();
-    assert!(lines == include_str!("fingerprints.txt"), "\n{lines}");
+    lab_kit::golden::compare("src/whiteboard/model/fingerprints.txt", &lines);
 }
 
 #[test]

@@ -3,13 +3,12 @@
 //! It has three acts in place of a lab's modes, so it is a page of its own and no `Lab`. `design_sim::case` has the
 //! rules. Board, charts and waterfall are the whiteboard's, and the third act is a task there.
 
-#[cfg(any(test, feature = "view"))]
 mod address;
 mod cases;
 #[cfg(test)]
 mod fairness;
-#[cfg(any(test, feature = "view"))]
 mod playback;
+mod replay;
 mod report;
 #[cfg(test)]
 mod tests;
@@ -17,6 +16,7 @@ mod tests;
 mod view;
 
 pub use cases::{CASES, Shipped};
+pub use replay::{Replayed, replay, task_of};
 pub use report::{CaseReport, judge};
 #[cfg(feature = "view")]
 pub use view::{Host, STYLES, Still, draw, stills};

@@ -4,6 +4,7 @@ use design_sim::case::{Ending, Move, SECOND, Shift};
 use design_sim::engine::SLICE;
 use design_sim::plan::nanos;
 use design_sim::simulation::Simulation;
+use kernel::Fingerprint;
 
 const CHECKPOINTS: u64 = 12;
 
@@ -13,6 +14,8 @@ pub struct Playback {
     pub target: u64,
     pub ending: Option<Ending>,
     checkpoints: Vec<Shift>,
+    /// The fingerprint of the state at each whole second so far.
+    fingerprints: Vec<u64>,
     /// The run after its last request. The picture stays at that request.
     rest: Option<Shift>,
 }
@@ -21,7 +24,28 @@ impl Playback {
     pub fn new(model: &Simulation, moves: &[Move], seed: u64, second: u32) -> Playback {
         let shift = Shift::new(model, moves, seed);
         let target = (u64::from(second) * SECOND).min(model.plan.last_request);
-        Playback { checkpoints: vec![shift.clone()], shift, target, ending: None, rest: None }
+        Playback {
+            checkpoints: vec![shift.clone()],
+            fingerprints: vec![Fingerprint::of(&shift.state)],
+            shift,
+            target,
+            ending: None,
+            rest: None,
+        }
+    }
+
+    /// The fingerprint of the state at a second, once the shift has come that far or has ended.
+    pub fn fingerprint(&self, second: u32) -> Option<u64> {
+        let last = self.ending.as_ref().and(self.fingerprints.last());
+        self.fingerprints.get(second as usize).or(last).copied()
+    }
+
+    /// Simulates all the way to the playhead, and returns the fingerprint of its second.
+    pub fn catch_up(&mut self) -> u64 {
+        while self.has_work() {
+            self.step();
+        }
+        self.fingerprint(self.second()).expect("the shift has reached its playhead")
     }
 
     pub fn second(&self) -> u32 {
@@ -37,6 +61,7 @@ impl Playback {
         if self.target < self.shift.now() {
             self.checkpoints.retain(|it| it.now() <= target);
             self.shift.state.clone_from(&self.checkpoints.last().expect("the first is at 0").state);
+            self.fingerprints.truncate((self.shift.now() / SECOND) as usize + 1);
             (self.rest, self.ending) = (None, None);
         }
     }
@@ -55,6 +80,9 @@ impl Playback {
             self.rest.get_or_insert_with(|| self.shift.clone())
         };
         shift.step();
+        if shift.now() == self.fingerprints.len() as u64 * SECOND {
+            self.fingerprints.push(Fingerprint::of(&shift.state));
+        }
         if shift.state.is_over() {
             self.ending = Some(shift.ending());
         } else if (end / CHECKPOINTS * self.checkpoints.len() as u64..end).contains(&shift.now()) {

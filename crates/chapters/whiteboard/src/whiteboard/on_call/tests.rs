@@ -1,13 +1,15 @@
 //! Links keep their runs, and a team's own file is read or refused.
 
-use super::CASES;
 use super::address::{Act, Address};
 use super::playback::Playback;
+use super::{CASES, replay};
 use design::Design;
 use design_sim::case::review::Review;
 use design_sim::case::{Case, SECOND};
 
 use kernel::Fingerprint;
+use kernel::link::Notice;
+use lab_kit::golden;
 
 /// The case that the manual shows.
 pub(super) fn own() -> &'static str {
@@ -22,9 +24,9 @@ pub(super) fn cases() -> impl Iterator<Item = (&'static str, Case)> {
 }
 
 #[test]
-fn each_case_is_whole_and_its_links_keep_their_run() {
-    let mut lines = String::new();
-    for (key, case) in cases() {
+fn each_case_is_whole_and_has_its_golden_run() {
+    let mut lines = include_str!("fingerprints.txt").to_owned();
+    for ((key, case), shipped) in cases().zip(&CASES) {
         assert!(
             (4..=6).contains(&case.buttons.len())
                 && (120..=240).contains(&(case.seconds() - case.alert)),
@@ -47,15 +49,21 @@ fn each_case_is_whole_and_its_links_keep_their_run() {
             settled(&mut playback).ending.as_ref().unwrap().well_at.is_some(),
             "the operators end {key}"
         );
-        lines += &format!("{key} {:016x}\n", Fingerprint::of(&playback.shift.state));
+        let version = format!("{key} {} ", shipped.version);
+        let line = format!("{version}{:016x}\n", Fingerprint::of(&playback.shift.state));
+        if !lines.contains(&version) {
+            lines += &line;
+        }
+        assert!(
+            lines.contains(&line),
+            "{key} has another run, and links rely on it: raise its version"
+        );
     }
-    assert!(lines == include_str!("fingerprints.txt"), "\n{lines}");
+    golden::compare("src/whiteboard/on_call/fingerprints.txt", &lines);
 }
 
 fn settled(playback: &mut Playback) -> &Playback {
-    while playback.has_work() {
-        playback.step();
-    }
+    playback.catch_up();
     playback
 }
 
@@ -108,7 +116,7 @@ fn a_review_tells_useless_decisive_and_harmful_moves_apart() {
 
 #[test]
 fn an_address_holds_a_shift_that_an_operator_could_play() {
-    let again = |text: &str| Address::read(text).map(|it| it.unwrap().write());
+    let again = |text: &str| Address::read(text).map(|it| it.unwrap().write(None));
     let whole = "/square-2017?do=grow:35,cap-retries:70&at=120&seed=4&act=2";
     assert_eq!(again(whole).unwrap(), whole);
     assert_eq!(
@@ -122,6 +130,32 @@ fn an_address_holds_a_shift_that_an_operator_could_play() {
         (Address::read(&link).unwrap().unwrap().act, again(&link).unwrap()),
         (Act::Prevent, link)
     );
+}
+
+#[test]
+fn a_link_tells_when_it_was_cut_or_changed_or_its_case_was() {
+    let pack = lab_kit::document::pack;
+    let text = format!("?do=roll-back:20,calm:55&at=50&design={}", pack(own()));
+    let address = Address::read(&text).unwrap().unwrap();
+    // The player has gone back from a run without moves, and stands within a second.
+    let mut playback = Playback::new(&address.case.model, &[], 1, 90);
+    playback.catch_up();
+    playback.seek(10 * SECOND);
+    playback.shift.moves.clone_from(&address.moves);
+    playback.seek(50 * SECOND + SECOND / 2);
+    let link = address.write(Some(playback.catch_up()));
+    let notice = |link: &str| replay(link).unwrap().notice;
+    assert_eq!(
+        [&text, &link, &link.replace("v=1", "v=0")].map(|link| notice(link)),
+        [None, None, None]
+    );
+    assert_eq!(notice(link.split_once("&fp=").unwrap().0), Some(Notice::Unsealed));
+    let corrected = link.replace(&pack(own()), &pack(&own().replace("rate = ", "rate = 1")));
+    for changed in [&link.replace("calm:55", "calm:56"), &corrected] {
+        assert!(matches!(notice(changed), Some(Notice::Differs { .. })), "{changed}");
+    }
+    let older = notice(&corrected.replace("v=1", "v=0"));
+    assert!(matches!(older, Some(Notice::OtherVersion { made_by: 0, opened_by: 1, .. })));
 }
 
 #[test]

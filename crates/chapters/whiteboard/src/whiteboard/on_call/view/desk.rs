@@ -76,7 +76,7 @@ impl Component for Desk {
             charts: Measured::default(),
             frame: None,
             clock: 0.0,
-            written: (address.write(), 0.0),
+            written: Default::default(),
             heading: Default::default(),
             _keys: EventListener::new_with_options(
                 &gloo::utils::window(),
@@ -107,7 +107,7 @@ impl Component for Desk {
                 session.press(Press::Seek((share * axis.to).round() as u32));
             }
             Msg::Copy => {
-                let link = (host.link)(&session.address.write());
+                let link = (host.link)(&session.link_now());
                 ctx.link().send_future(async move {
                     let words = if clipboard::copy(&link).await {
                         "The link to this shift is copied."
@@ -118,7 +118,7 @@ impl Component for Desk {
                 });
             }
         }
-        let address = session.address.write();
+        let address = session.link().unwrap_or_else(|| self.written.0.clone());
         if address != self.written.0 && now >= self.written.1 + ADDRESS_PAUSE {
             (host.show_address)(&address);
             self.written = (address.clone(), now);

@@ -45,6 +45,8 @@ pub enum Press {
 
 pub struct Session {
     pub address: Address,
+    /// The link that was opened, until its fingerprint is compared.
+    unchecked: Option<Address>,
     pub playback: Playback,
     /// In a later act, the run with nobody on call.
     unattended: Option<Playback>,
@@ -54,6 +56,8 @@ pub struct Session {
     pub chosen: Option<Stop>,
     pub shows_request: bool,
     pub notice: String,
+    /// What is wrong with the opened link.
+    pub warning: String,
     /// Whether the player has made a move, and does not watch those of others.
     is_own: bool,
 }
@@ -65,6 +69,7 @@ impl Session {
             address.act,
         );
         let mut session = Session {
+            unchecked: Some(address.clone()),
             address,
             playback,
             unattended: None,
@@ -74,6 +79,7 @@ impl Session {
             chosen: None,
             shows_request: false,
             notice: String::new(),
+            warning: String::new(),
             is_own: false,
         };
         session.open(act);
@@ -82,6 +88,25 @@ impl Session {
 
     pub fn case(&self) -> &Case {
         &self.address.case
+    }
+
+    /// The address, once the shift has reached the playhead.
+    pub fn link(&self) -> Option<String> {
+        self.playback.fingerprint(self.address.at).map(|state| self.address.write(Some(state)))
+    }
+
+    /// The same, at once.
+    pub fn link_now(&mut self) -> String {
+        self.address.write(Some(self.playback.catch_up()))
+    }
+
+    /// Says so if the opened link was made of another run.
+    fn check_link(&mut self) {
+        self.unchecked.take_if(|opened| opened.moves != self.address.moves);
+        let state = self.unchecked.as_ref().and_then(|opened| self.playback.fingerprint(opened.at));
+        if let Some(notice) = state.and_then(|state| self.unchecked.take()?.notice(state)) {
+            self.warning = format!("Warning: {notice}.");
+        }
     }
 
     /// The run on the board.
@@ -134,6 +159,7 @@ impl Session {
     fn restart(&mut self, moves: Vec<Move>) {
         self.playback.seek(u64::from(self.case().alert) * SECOND);
         (self.address.moves, self.is_own, self.speed) = (moves, false, 1);
+        self.warning.clear();
         self.open(Act::Stop);
     }
 
@@ -183,12 +209,14 @@ impl Session {
         while (0..8).all(|_| self.step()) && now_ms() < until {}
         self.is_playing &= !self.playback.is_at_end();
         self.address.at = self.playback.second();
+        self.check_link();
     }
 
     /// Does a little of the work that is due, if there is any.
     fn step(&mut self) -> bool {
-        match (self.unattended.as_mut().unwrap_or(&mut self.playback), &mut self.review) {
-            (shown, _) if shown.has_work() => shown.step(),
+        match (&mut self.unattended, &mut self.review) {
+            (Some(shown), _) if shown.has_work() => shown.step(),
+            _ if self.playback.has_work() => self.playback.step(),
             (_, Some(review)) if !review.is_done() => review.step(),
             _ => return false,
         }
@@ -196,6 +224,8 @@ impl Session {
     }
 
     pub fn has_work(&self) -> bool {
-        self.shown().has_work() || self.review.as_ref().is_some_and(|it| !it.is_done())
+        self.shown().has_work()
+            || self.playback.has_work()
+            || self.review.as_ref().is_some_and(|it| !it.is_done())
     }
 }

@@ -112,6 +112,10 @@ impl Side<'_> {
                     .text(title.to_owned()),
             )
             .maybe(paragraph(None, &about))
+            .child(
+                tag!(p, class: "error", role: "alert", hidden: session.warning.is_empty())
+                    .text(session.warning.clone()),
+            )
             .maybe(onwards.or(to_actions))
             .maybe(disclaimer(case))
             .child(tag!(p, class: "oc-notice", role: "status").text(session.notice.clone()))
@@ -269,7 +273,10 @@ impl Side<'_> {
     fn prevent(&self, body: Tag) -> Tag {
         let shipped = self.session.address.shipped;
         let open = |class: &'static str, name: String, solution: Option<&'static str>| {
-            let address = self.session.address.write();
+            let address = self
+                .session
+                .address
+                .write(self.session.playback.fingerprint(self.session.address.at));
             let (task, open, on_failure) = (
                 self.session.shown().shift.model.text.clone(),
                 self.host.open_task,

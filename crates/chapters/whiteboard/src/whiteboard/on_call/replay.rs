@@ -1,0 +1,62 @@
+//! The shift of a link, played to its end without a browser.
+
+use super::address::Address;
+use super::playback::Playback;
+use design_sim::case::{Ending, clock};
+use kernel::link::Notice;
+
+/// A shift, and how it has come out.
+pub struct Replayed {
+    /// The case and the seed, as [`task_of`] gives them.
+    pub task: String,
+    pub title: String,
+    pub version: u32,
+    pub seed: u64,
+    /// Each move with its time.
+    pub moves: Vec<String>,
+    pub ending: Ending,
+    /// The fingerprint of the state at the end.
+    pub digest: u64,
+    /// Whether the run was too large, and stopped early.
+    pub is_overrun: bool,
+    pub notice: Option<Notice>,
+}
+
+impl Replayed {
+    /// The time from which on the system stayed well.
+    pub fn recovery(&self) -> String {
+        self.ending.well_at.map_or("never".to_owned(), clock)
+    }
+}
+
+fn read(address: &str) -> Result<Address, String> {
+    Address::read(address)?
+        .ok_or_else(|| "it names no outage: copy it while one is open".to_owned())
+}
+
+/// What all shifts of one task have in common. An address is what follows `#/lab/on-call`.
+pub fn task_of(address: &str) -> Result<String, String> {
+    Ok(read(address)?.task())
+}
+
+/// Plays the whole shift of an address, whichever moment it shows.
+pub fn replay(address: &str) -> Result<Replayed, String> {
+    let address = read(address)?;
+    let Address { case, moves, seed, at, .. } = &address;
+    let mut playback = Playback::new(&case.model, moves, *seed, *at);
+    let notice = address.notice(playback.catch_up());
+    playback.seek(u64::MAX);
+    let digest = playback.catch_up();
+    let moves = moves.iter().map(|made| format!("{} {}", clock(made.at), case.button(made.action)));
+    Ok(Replayed {
+        task: address.task(),
+        title: case.model.design.title.clone(),
+        version: address.version(),
+        seed: *seed,
+        moves: moves.collect(),
+        is_overrun: playback.shift.is_overrun(),
+        ending: playback.ending.expect("the shift was played to its end"),
+        digest,
+        notice,
+    })
+}
