@@ -52,7 +52,7 @@ function chunksAskedBy(page) {
 
 const card = (page, slug) => page.locator(`.cards a.card[href="#/lab/${slug}"]`);
 
-test("every card has a picture without its lab, and plays under the pointer", async () => {
+test("every card has a picture without its lab, which is loaded under the pointer", async () => {
   const { page, complaints, close } = await open(browser);
   const asked = chunksAskedBy(page);
   await page.goto(`${site}#/`);
@@ -65,10 +65,9 @@ test("every card has a picture without its lab, and plays under the pointer", as
     await picture.evaluate((image) => image.decode());
   }
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);
-  for (const slug of slugs) {
-    await card(page, slug).hover();
-    await card(page, slug).locator(".live svg").first().waitFor();
-  }
+  // The visit of each lab plays its own card.
+  await card(page, slugs.at(-1)).hover();
+  await card(page, slugs.at(-1)).locator(".live svg").first().waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

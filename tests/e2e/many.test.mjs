@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { violations } from "./support/axe.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
-import { SLUG, slugs, tab } from "./support/lab.mjs";
+import { SLUG, tab } from "./support/lab.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -259,19 +259,5 @@ test("an address with a run opens the experiment on that run", async () => {
   await page.goto(`${site}#/lab/${SLUG}?tab=many&shards=4&keys=100&seed=7`);
   await page.locator("#many-runs").waitFor();
   assert.equal(await page.locator(".many .answer[data-done]").count(), 0);
-  await close();
-});
-
-test("every lab is measured by an own experiment", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
-  for (const slug of slugs()) {
-    await page.goto(`${site}#/lab/${slug}?many=runs:6`);
-    await page.locator(".many-metrics").waitFor({ state: "detached" });
-    await run(page);
-    await done(page);
-    assert.ok((await page.locator(".many-metrics tbody tr").count()) > 0, slug);
-    assert.match(await page.locator(".many-progress p").first().innerText(), / 6 of 6 runs/, slug);
-  }
-  assert.deepEqual(complaints, []);
   await close();
 });

@@ -1,10 +1,9 @@
 // TCP and UDP: two real data channels, and the routers of a call.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { chromium } from "playwright-core";
 
 import { violations } from "./support/axe.mjs";
-import { LAUNCH_OPTIONS, open } from "./support/chromium.mjs";
+import { launch, open } from "./support/chromium.mjs";
 import { openLab, tab } from "./support/lab.mjs";
 
 // The peers name this machine's addresses directly, so the test needs neither multicast DNS nor a network.
@@ -12,7 +11,7 @@ const LOCAL = ["--disable-features=WebRtcHideLocalIpsWithMdns", "--allow-loopbac
 
 let browser;
 before(async () => {
-  browser = await chromium.launch({ ...LAUNCH_OPTIONS, args: [...LAUNCH_OPTIONS.args, ...LOCAL] });
+  browser = await launch(LOCAL);
 });
 after(() => browser?.close());
 

@@ -7,14 +7,18 @@ use anyhow::{Result, bail};
 use lexopt::prelude::*;
 
 use crate::setup::StdFrom;
+use crate::test::{e2e::Selection, is_stage};
 
 /// The answer to `cargo xtask help`.
 pub const HELP: &str = "\
 cargo xtask serve             build the site and serve it on http://127.0.0.1:3000/
+cargo xtask check             run all that needs no test: format, lints, the project's rules, API, notices
+cargo xtask update [KIND…]    write the generated files again: notices, golden, api
 cargo xtask test              run the tests that need Rust alone: no root, browser or server
-cargo xtask test all          run all the other checks: lints, real databases, views, browsers
+cargo xtask test all          run the checks, and then the other tests: real databases, views, browsers
 cargo xtask test STAGE…       run only these stages; --list names them
 cargo xtask test lab SLUG     run one lab's unit tests, golden traces and the tests of every lab
+cargo xtask test e2e FILE…    run these browser tests on the quick page, or with --release; --lab SLUG visits one lab
 cargo xtask test quick        run what answers within two minutes, while you change something
 cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --seconds 60; --keep renews the corpus
 cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
@@ -30,7 +34,7 @@ cargo xtask bench edge        load-test the HTTP cache, and nginx and Varnish fo
 cargo xtask bench page        measure the time to each lab's first picture and to play, on a slow line
 cargo xtask cache-tests DIR   test the HTTP cache with a checkout of http-tests/cache-tests
 cargo xtask new-lab SLUG CH   create a new lab in the chapter CH, a folder of crates/chapters
-cargo xtask notices           update the licence notices of third-party packages
+cargo xtask screenshot ROUTE… take pictures of the quick page, wide and narrow, light and dark
 cargo xtask pictures          update the pictures in the documentation and in link previews
 cargo xtask film SLUG…        lay the frames of each stop of a story on one sheet; --phone for that width
 cargo xtask setup [--tests]   only install what is missing (with --tests, for `test all` too)
@@ -88,9 +92,11 @@ pub enum Task {
         /// Where the standard library comes from.
         std_from: StdFrom,
     },
-    /// Films the stories of labs.
-    Film {
-        /// The labs, and the options of the script.
+    /// Films the stories of labs, or takes screenshots.
+    Capture {
+        /// The name of the script.
+        script: &'static str,
+        /// The labs or routes, and the options of the script.
         arguments: Vec<String>,
         /// Where the standard library comes from.
         std_from: StdFrom,
@@ -137,8 +143,18 @@ pub enum Task {
     },
     /// Swaps the release build into the served site.
     Optimise,
-    /// Writes the third-party notices.
-    Notices,
+    /// Writes generated files.
+    Update {
+        /// Their kinds; none means all.
+        kinds: Vec<String>,
+    },
+    /// Runs some of the end-to-end tests.
+    TestPage {
+        /// Which.
+        selection: Selection,
+        /// Where the standard library comes from.
+        std_from: StdFrom,
+    },
     /// Names the stages of the tests.
     ListStages,
     /// Runs tests.
@@ -160,17 +176,20 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         return Ok(Task::Tool { name, arguments: args.skip(1).collect() });
     }
     let mut parser = lexopt::Parser::from_args(args);
-    let mut words = Vec::new();
+    let mut words: Vec<String> = Vec::new();
     let mut std_from = StdFrom::default();
     let mut flags = Vec::new();
-    let mut seconds = None;
+    let (mut seconds, mut lab) = (None, None);
     while let Some(arg) = parser.next()? {
         match arg {
             Long("std-from") => std_from = parser.value()?.string()?.parse()?,
             Long("seconds") if words.first().is_some_and(|word| word == "fuzz") => {
                 seconds = Some(parser.value()?.parse::<NonZero<u32>>()?.get());
             }
-            Long(flag @ ("keep" | "tests" | "list" | "labs" | "phone")) => {
+            Long("lab") if words.get(..2).is_some_and(|start| start == ["test", "e2e"]) => {
+                lab = Some(parser.value()?.string()?);
+            }
+            Long(flag @ ("keep" | "tests" | "list" | "labs" | "phone" | "release")) => {
                 flags.push(flag.to_owned())
             }
             Long("help") | Short('h') => return Ok(Task::Help),
@@ -194,7 +213,7 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         (["film", slugs @ ..], [] | ["phone"]) if !slugs.is_empty() => {
             let options = flags.iter().map(|flag| format!("--{flag}"));
             let arguments = slugs.iter().map(|slug| (*slug).to_owned()).chain(options).collect();
-            Ok(Task::Film { arguments, std_from })
+            Ok(Task::Capture { script: "film", arguments, std_from })
         }
         (["bench"], []) => Ok(Task::Bench { std_from }),
         (["bench", "chat"], []) => Ok(Task::BenchChat),
@@ -207,16 +226,24 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
         }),
         (["test", "lab", slug], []) => Ok(Task::TestLab { slug: (*slug).to_owned() }),
         (["fuzz", names @ ..], [] | ["keep"]) => Ok(Task::Fuzz {
-            names: names.iter().map(|name| (*name).to_owned()).collect(),
+            names: owned(names),
             seconds: seconds.unwrap_or(60),
             keep: !flags.is_empty(),
         }),
-        (["notices"], []) => Ok(Task::Notices),
+        (["notices"], []) => Ok(Task::Update { kinds: owned(&words) }),
+        (["update", kinds @ ..], []) => Ok(Task::Update { kinds: owned(kinds) }),
+        (["check"], []) => Ok(Task::Test { stages: owned(&words), std_from }),
+        (["screenshot", routes @ ..], []) if !routes.is_empty() => {
+            Ok(Task::Capture { script: "screenshot", arguments: owned(routes), std_from })
+        }
+        (["test", "e2e", files @ ..], [] | ["release"])
+            if lab.is_some() || !files.iter().all(|word| is_stage(word)) =>
+        {
+            let selection = Selection { files: owned(files), lab, is_release: !flags.is_empty() };
+            Ok(Task::TestPage { selection, std_from })
+        }
         (["test"], ["list"]) => Ok(Task::ListStages),
-        (["test", stages @ ..], []) => Ok(Task::Test {
-            stages: stages.iter().map(|stage| (*stage).to_owned()).collect(),
-            std_from,
-        }),
+        (["test", stages @ ..], []) => Ok(Task::Test { stages: owned(stages), std_from }),
         (words, flags) => {
             let flags = flags.iter().map(|flag| format!(" --{flag}"));
             bail!(
@@ -226,6 +253,10 @@ pub fn parse(args: impl Iterator<Item = OsString>) -> Result<Task> {
             )
         }
     }
+}
+
+fn owned(words: &[&str]) -> Vec<String> {
+    words.iter().map(|word| (*word).to_owned()).collect()
 }
 
 #[cfg(test)]
@@ -255,8 +286,22 @@ mod tests {
     #[test]
     fn a_film_gets_its_labs_and_its_width() {
         let arguments = ["cdn:2", "chat", "--phone"].map(str::to_owned).to_vec();
-        let expected = Task::Film { arguments, std_from: StdFrom::default() };
+        let expected = Task::Capture { script: "film", arguments, std_from: StdFrom::default() };
         assert_eq!(parsed("film cdn:2 --phone chat").unwrap(), expected);
+    }
+
+    #[test]
+    fn a_word_behind_e2e_is_a_file_unless_it_is_a_stage() {
+        let selection = Selection {
+            files: owned(&["all_labs"]),
+            lab: Some("cdn".to_owned()),
+            is_release: false,
+        };
+        let expected = Task::TestPage { selection, std_from: StdFrom::default() };
+        assert_eq!(parsed("test e2e all_labs --lab cdn").unwrap(), expected);
+        for line in ["test e2e", "test e2e size"] {
+            assert!(matches!(parsed(line).unwrap(), Task::Test { .. }), "{line}");
+        }
     }
 
     #[test]
@@ -270,6 +315,7 @@ mod tests {
             "serve --seconds 3",
             "fuzz --seconds 0",
             "test --quick",
+            "test unit --lab cdn",
             "build --labs",
             "setup --std-from x",
         ] {

@@ -52,6 +52,14 @@ pub fn build(project: &Project, profile: Profile) -> Result<PathBuf> {
     program(project)
 }
 
+/// The companion for a script that drives a browser: the one that `FAULTLINE_PROGRAM` names, or else a current one.
+pub fn for_browser(project: &Project) -> Result<PathBuf> {
+    match std::env::var_os("FAULTLINE_PROGRAM") {
+        Some(program) => Ok(std::path::absolute(program)?),
+        None => crate::parts::timed("compile the companion", || build(project, Profile::Dev)),
+    }
+}
+
 /// The program of the companion as it was built last.
 pub fn program(project: &Project) -> Result<PathBuf> {
     let program = project

@@ -89,9 +89,9 @@ fn work() -> Result<ExitCode> {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
             pictures::take(&project, &tools)?;
         }
-        Task::Film { arguments, std_from } => {
+        Task::Capture { script, arguments, std_from } => {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
-            pictures::film(&project, &tools, &arguments)?;
+            pictures::capture(&project, &tools, script, &arguments)?;
         }
         Task::Bench { std_from } => {
             let tools = setup::ensure(&project, Need::SITE, std_from)?;
@@ -106,8 +106,18 @@ fn work() -> Result<ExitCode> {
         Task::BenchEdge => bench::edge(&project)?,
         Task::NewLab { slug, chapter } => new_lab::new_lab(&project, &slug, chapter.as_deref())?,
         Task::Fuzz { names, seconds, keep } => fuzz::fuzz(&project, &names, seconds, keep)?,
-        Task::Notices => notices::write(&project)?,
-        Task::ListStages => test::list(&project)?,
+        Task::Update { kinds } => {
+            let needs = [Need::Node(Packages::Shipped)];
+            let tools = setup::ensure(&project, &needs, setup::StdFrom::default())?;
+            test::update::update(&project, &tools, &kinds)?;
+        }
+        Task::TestPage { selection, std_from } => {
+            let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;
+            if !test::e2e::selected(&project, &tools, &selection)? {
+                return Ok(ExitCode::FAILURE);
+            }
+        }
+        Task::ListStages => test::list(),
         Task::TestLab { slug } => {
             if !test::one_lab(&project, &slug)? {
                 return Ok(ExitCode::FAILURE);

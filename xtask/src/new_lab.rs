@@ -32,7 +32,9 @@ pub fn new_lab(project: &Project, slug: &str, chapter: Option<&str>) -> Result<(
     fs::write(&list, listed)?;
     run::run(project.cargo().args(["fmt", "--package", &format!("labs_{chapter}")]))?;
     let mut golden = crate::test::lab_tests(project, chapter);
-    run::run(golden.args(["--test", "golden"]).env("LAB", slug).env("UPDATE_TRACES", "1"))?;
+    run::run(
+        golden.args(["--test", "golden"]).env("LAB", slug).env(crate::test::update::VARIABLE, "1"),
+    )?;
     println!("Created {}. Next, try `cargo xtask test lab {slug}`.", folder.display());
     Ok(())
 }

@@ -175,7 +175,7 @@ fn text(notices: &[Notice]) -> Result<String> {
     let mut out = String::from(
         "Third-party notices\n\n\
          The page and the companion of Faultline contain the packages below, each under its own\n\
-         licence. This file is written by `cargo xtask notices`; the companion's packages are\n\
+         licence. This file is written by `cargo xtask update`; the companion's packages are\n\
          those of its build for Linux.\n\n",
     );
     let mut texts: BTreeMap<String, Vec<String>> = BTreeMap::new();

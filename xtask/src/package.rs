@@ -42,10 +42,16 @@ pub fn target(project: &Project) -> PathBuf {
 
 /// Makes the archives.
 pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
+    let changes =
+        run::read(tools.command("git").args(["status", "--porcelain", "--untracked-files=no"]))?;
+    ensure!(
+        changes.is_empty(),
+        "the archives are made of the last commit, so commit these first:\n{changes}"
+    );
     must_work("the installed program", &test::try_installing(project, tools)?)?;
     site::for_host(project, tools)?;
-    let program = part("compile the program with the released site inside", "about 2 min", || {
-        program(project, tools, &target(project))
+    let program = part("put the released site into the program", "about a minute", || {
+        test::from_git(project, tools, Some(&project.site()))
     })?;
     let (folder, unpacked) = (project.target.join("archives"), target(project).join("unpacked"));
     for folder in [&folder, &unpacked] {
@@ -82,18 +88,6 @@ fn must_work(what: &str, counts: &Counts) -> Result<()> {
     ensure!(counts.failed == 0, "{what} does not work: {counts}");
     ensure!(counts.skipped == 0, "{what} was not tried, so it is not released");
     Ok(())
-}
-
-/// Builds the program around the site that stands, into a target folder of its own.
-fn program(project: &Project, tools: &Toolbox, target: &Path) -> Result<PathBuf> {
-    run::run(
-        tools
-            .web_command("cargo")
-            .args(["build", "--release", "--locked", "--manifest-path", MANIFEST])
-            .env("CARGO_TARGET_DIR", target)
-            .env(PACK, project.site()),
-    )?;
-    Ok(target.join("release").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
 }
 
 /// Writes an archive with one folder in it; returns its path, and the line with its digest. The files are

@@ -77,11 +77,6 @@ pub fn table() -> String {
     parts.map(|(what, took)| format!("{:>7.1} s  {what}\n", took.as_secs_f64())).collect()
 }
 
-/// A time as exactly as it can be foretold.
-pub fn rounded(seconds: u64) -> String {
-    if seconds < 90 { format!("{seconds} s") } else { format!("{} min", (seconds + 30) / 60) }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,5 +1,6 @@
 //! `cargo xtask pictures`: the pictures of the docs, of the cards and of link previews, taken of the real page.
 //! `cargo xtask film SLUG`: the frames of each stop of a story, on one sheet.
+//! `cargo xtask screenshot ROUTE`: a page on both screens and in both themes.
 //! `cargo xtask bench page`: how long a lab takes to show its first picture, and to be playable.
 
 use std::path::Path;
@@ -7,7 +8,7 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
-use crate::companion::{self, Profile, Running};
+use crate::companion::{self, Running};
 use crate::project::Project;
 use crate::setup::Toolbox;
 use crate::{run, site};
@@ -18,11 +19,11 @@ pub fn take(project: &Project, tools: &Toolbox) -> Result<()> {
     drive(project, tools, &project.site(), script(tools, "pictures.mjs"))
 }
 
-/// Builds the quick site, serves it, and lets the script write the sheets.
-pub fn film(project: &Project, tools: &Toolbox, arguments: &[String]) -> Result<()> {
-    let site = site::for_here(project, tools, || site::quick_bundler(project))?;
-    let mut node = script(tools, "film.mjs");
-    node.arg("--into").arg(project.target.join("film")).args(arguments);
+/// Builds the quick site, serves it, and lets the script of a `name` write into the target folder of that name.
+pub fn capture(project: &Project, tools: &Toolbox, name: &str, arguments: &[String]) -> Result<()> {
+    let site = site::after_edit(project, tools)?;
+    let mut node = script(tools, &format!("{name}.mjs"));
+    node.arg("--into").arg(project.target.join(name)).args(arguments);
     drive(project, tools, &site, node)
 }
 
@@ -53,7 +54,7 @@ fn drive(project: &Project, tools: &Toolbox, site: &Path, mut node: Command) -> 
         bail!("the pictures need Node 20.11 or later, with the packages of package.json");
     }
     let (chromium, _) = tools.chromium().context("the pictures need Chromium with chromedriver")?;
-    let program = companion::build(project, Profile::Dev)?;
+    let program = companion::for_browser(project)?;
     let companion = Running::on_free_port(site, program)?;
     run::run(node.env("FAULTLINE_URL", companion.url()).env("CHROMIUM", chromium))
 }

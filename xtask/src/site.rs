@@ -122,7 +122,15 @@ pub fn release_with(
     thread::scope(|scope| {
         let bundler = scope.spawn(|| built(project, cargo(BUNDLER), BUNDLER));
         let bundler = || bundler.join().expect("a build does not panic");
-        make(project, tools, build, &project.site(), Some(cargo(LAB_PAGES)), bundler)
+        make(
+            project,
+            tools,
+            tools.web_command("cargo"),
+            build,
+            &project.site(),
+            Some(cargo(LAB_PAGES)),
+            bundler,
+        )
     })
 }
 
@@ -156,11 +164,28 @@ pub fn for_host(project: &Project, tools: &Toolbox) -> Result<()> {
     part("compress the files of the site", "about 30 s", || compress_all(project))
 }
 
-/// Finds a site to play with on this machine, or builds one quickly. `bundler` makes it, and may be compiled
-/// meanwhile.
+/// A current site for a contributor. The compiler keeps its caches for the next edit.
+pub fn after_edit(project: &Project, tools: &Toolbox) -> Result<PathBuf> {
+    current_or_quick(project, tools, tools.web_command("cargo"), || quick_bundler(project))
+}
+
+/// A current site to play with on this machine. `bundler` makes it, and may be compiled meanwhile.
 pub fn for_here(
     project: &Project,
     tools: &Toolbox,
+    bundler: impl FnOnce() -> Result<PathBuf>,
+) -> Result<PathBuf> {
+    let mut cargo = tools.web_command("cargo");
+    // Caches for later edits would make the first page wait longer.
+    cargo.env("CARGO_INCREMENTAL", env::var_os("CARGO_INCREMENTAL").unwrap_or("0".into()));
+    current_or_quick(project, tools, cargo, bundler)
+}
+
+/// The released site if it is current, or else the quick one.
+fn current_or_quick(
+    project: &Project,
+    tools: &Toolbox,
+    cargo: Command,
     bundler: impl FnOnce() -> Result<PathBuf>,
 ) -> Result<PathBuf> {
     for build in [Build::Split, Build::Whole] {
@@ -169,7 +194,7 @@ pub fn for_here(
         }
     }
     let site = quick(project);
-    make(project, tools, Build::Quick, &site, None, bundler)?;
+    make(project, tools, cargo, Build::Quick, &site, None, bundler)?;
     Ok(site)
 }
 
@@ -197,6 +222,7 @@ fn is_current(site: &Path, record: &str) -> bool {
 fn make(
     project: &Project,
     tools: &Toolbox,
+    mut compile: Command,
     build: Build,
     site: &Path,
     build_lab_pages: Option<Command>,
@@ -207,12 +233,9 @@ fn make(
         println!("The site is up to date.");
         return Ok(());
     }
-    let mut compile = tools.web_command("cargo");
     compile.args(build.arguments());
     let usual = if build == Build::Quick {
-        // Caches for later edits would make the first page wait longer.
-        compile.env("CARGO_INCREMENTAL", env::var_os("CARGO_INCREMENTAL").unwrap_or("0".into()));
-        "about 2 min".to_owned()
+        "about 2 min the first time".to_owned()
     } else {
         format!("about {RELEASE_MINUTES} min")
     };

@@ -1,7 +1,11 @@
 // Pages in headless Chromium that keep whatever the browser complains about.
-import { chromium } from "playwright-core";
+import { createRequire } from "node:module";
 
+import { count, countLoads } from "./usage.mjs";
 import { PATIENCE_MS } from "./waits.mjs";
+
+// Each file of tests loads Playwright, and `import` takes nearly twice as long for it.
+export const { chromium } = createRequire(import.meta.url)("playwright-core");
 
 export const LAUNCH_OPTIONS = {
   executablePath: process.env.CHROMIUM,
@@ -13,8 +17,9 @@ export const LAUNCH_OPTIONS = {
 // store each lab once more, and answer the requests that a test wants to intercept.
 export const WITH_WORKER = { serviceWorkers: "allow" };
 
-export function launch() {
-  return chromium.launch(LAUNCH_OPTIONS);
+export function launch(flags = []) {
+  count("browser-launches");
+  return chromium.launch({ ...LAUNCH_OPTIONS, args: [...LAUNCH_OPTIONS.args, ...flags] });
 }
 
 // Storage of its own. A lab that plays would keep a core busy with drawing, so a page draws ten pictures
@@ -22,6 +27,7 @@ export function launch() {
 export async function fresh(browser, { everyFrame = false, ...options } = {}) {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
   context.setDefaultTimeout(PATIENCE_MS);
+  countLoads(context);
   if (!everyFrame) {
     await context.addInitScript(drawLess, 80);
   }
@@ -74,6 +80,12 @@ export async function loadAnew(page, site, route) {
 export async function started(page) {
   const loading = '#loading, #static-page, .arriving [role="status"], [data-story-only]';
   await page.waitForFunction((it) => !document.querySelector(it) && globalThis.wasmBindings, loading);
+}
+
+// The pictures are drawn again for the new width, one frame after it is measured.
+export async function resize(page, viewport) {
+  await page.setViewportSize(viewport);
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 }
 
 // Holds back the requests whose addresses match, until the returned function is called.

@@ -1,195 +1,92 @@
-// One visit of each lab, on a wide screen and then on a phone: its story, its picture, its layout, and axe.
+// One visit of each lab, for all its checks. The released site loads it offline, through the lab's static page.
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
 
-import { violations } from "./axe.mjs";
-import { launch, loadAnew, open } from "./chromium.mjs";
-import { slugs } from "./lab.mjs";
+import { cable } from "./cable.mjs";
+import { WITH_WORKER, launch, loadAnew, open, started } from "./chromium.mjs";
+import { follow, labs } from "./lab.mjs";
+import { SCREENS, checkScreen } from "./lab_screens.mjs";
+import { checkOwnExperiment, checkTabs } from "./lab_tabs.mjs";
 
-const site = process.env.FAULTLINE_URL;
+const { FAULTLINE_URL, FAULTLINE_SITE, LAB } = process.env;
+const isRelease = existsSync(join(FAULTLINE_SITE, ".chunks.json"));
+let [browser, page, complaints, line] = [];
 
-const button = (page, name) => page.getByRole("button", { name, exact: true });
-// A search by role looks at the whole page, which costs more than most of what is checked here.
-const playerButton = (page, name) => page.locator(`.transport button[aria-label="${name}"]`);
-
-// Where the controls and the picture begin, and what the buttons say.
-async function places(page, more = "") {
-  const found = await page.locator(`.presets select, .transport button, .stage .fit${more}`).evaluateAll((all) =>
-    all.map((element) => {
-      const { x, y } = element.getBoundingClientRect();
-      return `${element.matches("button") ? element.textContent : ""} ${Math.round(x)} ${Math.round(y)}`;
-    }),
-  );
-  assert.ok(found.length >= 6, `the presets, four buttons and the picture: ${found}`);
-  return found;
+// Runs in each new document: empties the storage, and notes what the page shows before the app has run.
+function beforeApp() {
+  [localStorage, sessionStorage].forEach((storage) => storage.clear());
+  const isVisible = (part) => part.checkVisibility({ visibilityProperty: true }) && part.getBoundingClientRect().height > 0;
+  const visible = (selector) => [...document.querySelectorAll(`#static-page ${selector}`)].filter(isVisible);
+  document.addEventListener("readystatechange", () => {
+    globalThis.staticPage ??= {
+      title: document.title,
+      preview: document.querySelector('[property="og:title"]')?.content,
+      pictures: visible(".fit svg").length,
+      headings: visible(":is(h2, h3)").map((heading) => heading.textContent),
+    };
+  });
 }
 
-// What the first screen of a stop shows: its controls, the picture's share of it, and its labels.
-function firstScreen() {
-  const edges = (element) => element.getBoundingClientRect();
-  const isWithin = (inner, outer) =>
-    inner.left >= outer.left - 2 && inner.right <= outer.right + 2 && inner.top >= outer.top - 2 && inner.bottom <= outer.bottom + 2;
-  const screen = new DOMRect(0, 0, innerWidth, innerHeight);
-  const svg = document.querySelector(".stage .fit svg");
-  const [{ width, height }, scale] = [svg.viewBox.baseVal, svg.getScreenCTM().a];
-  const labels = [...svg.querySelectorAll("text")].filter((text) => text.textContent.trim() && edges(text).width > 0);
-  const size = (text) => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().a, text.getScreenCTM().b);
-  const controls = [...document.querySelectorAll("a[href], button, input, select, summary, [role=button]")];
-  const next = edges(document.querySelector(".guide-keys .go"));
-  return {
-    controls: controls.filter((it) => !svg.contains(it) && edges(it).width > 0 && isWithin(edges(it), screen)).length,
-    share: (width * height * scale ** 2) / (innerWidth * innerHeight),
-    smallest: labels.length > 0 ? Math.min(...labels.map(size)) : 0,
-    outside: labels.filter((text) => !isWithin(edges(text), edges(svg))).map((text) => text.textContent),
-    unseen: [".tabs", ".said", ".guide-keys", ".stage .fit"].filter((it) => !isWithin(edges(document.querySelector(it)), screen)),
-    layout: [next.x, next.y, edges(svg).y].map(Math.round).join(),
-  };
-}
-
-// At every stop, sentence, picture and Next are in view, in the same places. Returns the worst of each measure.
-async function followStory(page, slug, { share, label }) {
-  const at = (stop) => page.locator(".guide[data-look] > h2", { hasText: `${stop} of` });
-  const stops = Number((await at(1).textContent()).match(/\d+$/));
-  assert.ok(stops >= 3, `${stops} stops, and axe runs at the third`);
-  const screens = [];
-  let gestures = 0;
-  for (let stop = 1; stop <= stops; stop += 1) {
-    const guide = page.locator(".guide", { has: page.locator("> h2", { hasText: `${stop} of` }) });
-    if ((await guide.getAttribute("data-waiting")) !== null) {
-      screens.push(await page.evaluate(firstScreen));
-      await page.locator(".guide-touch:visible, .drag-handle").click();
-      gestures += 1;
-    }
-    await at(stop).waitFor();
-    if ((await page.locator(".guide").getAttribute("data-look")) === "part") {
-      await page.locator(".guide-ring").waitFor();
-    }
-    const seen = await page.evaluate(firstScreen);
-    const isClear = seen.controls <= 20 && seen.share >= share && seen.smallest >= label;
-    assert.ok(isClear && seen.outside.length + seen.unseen.length === 0, `stop ${stop}: ${JSON.stringify(seen)}`);
-    assert.equal(await page.locator(".guide-keys .go").textContent(), stop < stops ? "Next" : "Finish");
-    screens.push(seen);
-    if (stop === 3) {
-      assert.deepEqual(await violations(page), []);
-    }
-    await page.keyboard.press("ArrowRight");
-  }
-  await page.locator(".guide", { hasText: "Remember" }).waitFor();
-  assert.equal(gestures, 1);
-  assert.equal(new Set(screens.map((seen) => seen.layout)).size, 1, JSON.stringify(screens));
-  const worst = (key, of) => of(...screens.map((seen) => seen[key]));
-  const percent = Math.round(100 * worst("share", Math.min));
-  return `${slug}: ${worst("controls", Math.max)} controls, picture ${percent} %, labels ${worst("smallest", Math.min).toFixed(1)} px`;
-}
-
-// Shows a route as on a first visit, but in the same document.
-async function follow(page, route) {
-  await page.evaluate(() => void (location.hash = "#/nowhere"));
-  await page.waitForFunction(() => !document.querySelector(".stage"));
-  await page.evaluate((route) => {
-    [localStorage, sessionStorage].forEach((storage) => storage.clear());
-    location.hash = route;
-  }, route);
-}
-
-// Opens the first preset. Under reduced motion it waits at its start.
-async function openRun(page, slug) {
-  await follow(page, `#/lab/${slug}?story=off`);
-  await page.locator(".stage .fit svg").first().waitFor();
-  await playerButton(page, "Play").waitFor();
-}
-
-// Runs in the page: presses Step so many times, and returns what the player and the stage show then.
-async function pressStep(button, presses) {
-  for (let press = 0; press < presses; press += 1) {
-    button.click();
-  }
-  await new Promise((resolve) => setTimeout(resolve));
-  return {
-    step: Number(document.querySelector(".transport .step").textContent.split(" ").at(-1)),
-    hasEnded: button.disabled,
-    drawings: [...document.querySelectorAll(".stage .fit svg:not(svg svg, button svg)")].map((svg) => svg.getAttribute("viewBox")),
-    isBoard: document.querySelector(".wb-time") !== null,
-  };
-}
-
-// Each press is one step, until the run ends. Throughout, the stage is one drawing, of the size of its canvas.
-// A board to draw on has the size of its room.
-async function stepThrough(page, slug, canvas) {
-  await openRun(page, slug);
-  let [pressed, reached] = [0, 0];
-  for (const presses of [0, 5, 15, 40, 60, 100]) {
-    const { step, hasEnded, drawings, isBoard } = await playerButton(page, "Step").evaluate(pressStep, presses);
-    pressed += presses;
-    const isRight = hasEnded ? step > 0 && step >= reached && step <= pressed : step === pressed;
-    assert.ok(isRight, `step ${step} after ${pressed} presses, and the run ${hasEnded ? "has ended" : "goes on"}`);
-    assert.deepEqual(drawings, [isBoard ? drawings[0] : canvas]);
-    reached = step;
+// All labs share one tab, which has compiled the app and axe already.
+async function openTab() {
+  [browser, line] = await Promise.all([launch(), cable(FAULTLINE_URL)]);
+  ({ page, complaints } = await open(browser, { reducedMotion: "reduce", ...(isRelease && WITH_WORKER) }));
+  await page.addInitScript(beforeApp);
+  if (isRelease) {
+    await page.goto(line.site);
+    await page.getByRole("button", { name: "Keep all labs offline" }).click();
+    await page.getByText("All labs open offline").waitFor();
+    // The browser's own cache would hide a file that was not kept.
+    await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
   }
 }
 
-// No control moves once the run plays.
-async function playWide(page) {
-  const more = ", .actions > .row button, .settings button";
-  await page.setViewportSize({ width: 1366, height: 1600 });
-  await page.locator("#knobs-title").hover();
-  const before = await places(page, more);
-  for (const key of ["]", "]", "]", "]", "Space"]) {
-    await page.keyboard.press(key);
+async function loadOffline({ slug, title }) {
+  line.pullOut();
+  try {
+    await page.goto(`${line.site}lab/${slug}/`);
+    await started(page);
+    await page.locator("#app .fit svg").first().waitFor();
+  } finally {
+    line.plugIn();
   }
-  const far = page.locator(".transport .step", { hasText: /step ([2-9]\d|\d{3})/ });
-  await far.or(playerButton(page, "Play again")).first().waitFor();
-  assert.deepEqual(await places(page, more), before);
+  const shown = await page.evaluate(() => globalThis.staticPage);
+  assert.ok(shown.title.startsWith(`${title}: `) && shown.preview.startsWith(title), JSON.stringify(shown));
+  assert.ok(shown.pictures > 0 && shown.headings.includes("In an interview"), JSON.stringify(shown));
 }
 
-// The picture and its player are in view together, and Break it says what it did.
-async function breakOnPhone(page) {
-  // A board stays in sight, and has its player below the sheet of steps.
-  await page.locator(".wb-time + .transport").evaluateAll((players) => players[0]?.scrollIntoView({ block: "end" }));
-  const controls = ["Copy link", "Menu", "Play", "Break it"].map((name) => button(page, name));
-  for (const part of [...controls, page.locator(".stage .fit")]) {
-    const { x, y, width, height } = await part.boundingBox();
-    assert.ok(x + width <= 390 && y + height <= 844, `${part}`);
-  }
-  const before = await places(page);
-  await button(page, "Break it").click();
-  assert.match(await page.locator(".run-caption").innerText(), /Step 1: \S/);
-  assert.deepEqual(await places(page), before);
+// A part of a visit, on a screen.
+function part(name, { width, height, colorScheme }, check) {
+  test(name, async (t) => {
+    complaints.length = 0;
+    await page.mouse.move(0, 0);
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+    await check((note) => t.diagnostic(note));
+    assert.deepEqual(complaints, []);
+  });
 }
-
-// A picture has the `canvas`, and at least a `share` of the window and a size of `label`.
-// `play` gets the page at the start of the first preset.
-const SCREENS = [
-  { width: 1280, height: 800, colorScheme: "light", canvas: "0 0 700 520", share: 0.55, label: 14, play: playWide },
-  { width: 390, height: 844, colorScheme: "dark", canvas: "0 0 340 420", share: 0.5, label: 12, play: breakOnPhone },
-];
 
 // Defines the tests of one half of the labs. Each half has a file, so that they run side by side.
 export function visitLabs(half) {
-  let [browser, page, complaints] = [];
-  // Each lab gets a new document and empty storage in the same tab, which has compiled the app and axe already.
-  before(async () => {
-    browser = await launch();
-    ({ page, complaints } = await open(browser, { reducedMotion: "reduce" }));
-    await page.addInitScript(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
-  });
+  const visited = labs().filter(({ slug }, at) => at % 2 === half && (!LAB || LAB === slug));
+  before(() => visited.length > 0 && openTab());
   after(() => browser?.close());
-  for (const [nth, slug] of slugs().filter((_, at) => at % 2 === half).entries()) {
-    // The screens share the lab's document, and take turns to load it.
+  for (const [nth, lab] of visited.entries()) {
+    const { slug } = lab;
+    const load = () => (isRelease ? loadOffline(lab) : loadAnew(page, line.site, `#/lab/${slug}`));
+    // The screens take turns to load the document.
     for (const [turn, screen] of (nth % 2 ? SCREENS.toReversed() : SCREENS).entries()) {
-      const { width, height, colorScheme, canvas, play } = screen;
-      test(`${slug} at ${width} pixels: story, stage, controls, axe`, async (t) => {
-        complaints.length = 0;
-        await page.mouse.move(0, 0);
-        await page.setViewportSize({ width, height });
-        await page.emulateMedia({ colorScheme });
-        await (turn === 0 ? loadAnew(page, site, `#/lab/${slug}`) : follow(page, `#/lab/${slug}`));
-        t.diagnostic(await followStory(page, slug, screen));
-        await stepThrough(page, slug, canvas);
-        await openRun(page, slug);
-        await play(page);
-        assert.deepEqual(complaints, []);
+      part(`${slug} at ${screen.width} pixels: story, stage, controls, axe`, screen, async (note) => {
+        await (turn === 0 ? load() : follow(page, `#/lab/${slug}`));
+        note(await checkScreen(page, slug, screen));
       });
     }
+    part(`${slug}: its card plays, each tab opens on its answer, an own experiment runs`, SCREENS[0], async (note) => {
+      await checkTabs(page, lab, note);
+      await checkOwnExperiment(page, slug);
+    });
   }
 }

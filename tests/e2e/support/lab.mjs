@@ -23,6 +23,16 @@ export async function openLab(page, site, link = "", slug = SLUG) {
   await page.locator(".stage .fit svg").first().waitFor();
 }
 
+// Shows a route as on a first visit, but in the same document.
+export async function follow(page, route) {
+  await page.evaluate(() => void (location.hash = "#/nowhere"));
+  await page.waitForFunction(() => !document.querySelector(".stage"));
+  await page.evaluate((route) => {
+    [localStorage, sessionStorage].forEach((storage) => storage.clear());
+    location.hash = route;
+  }, route);
+}
+
 export const tab = (page, name) => page.getByRole("tab", { name, exact: true }).click();
 
 // Starts a preset, by its name or by its place in the list.

@@ -5,11 +5,18 @@ use std::path::PathBuf;
 
 use super::{Missing, apt};
 
+/// The names of the headless shell. The first is also Debian's package.
+const SHELLS: [&str; 2] = ["chromium-headless-shell", "chrome-headless-shell"];
+
 /// The step that installs Chromium, where that is possible and needed.
 pub fn missing_chromium() -> Option<Missing<'static>> {
-    let packages = ["chromium", "chromium-driver", "chromium-headless-shell"];
     let is_here = chromium().is_some() && chromedriver().is_some();
-    if is_here { None } else { apt::missing("Chromium", &packages) }
+    if is_here { None } else { apt::missing("Chromium", &["chromium", "chromium-driver"]) }
+}
+
+/// The same for its headless shell, which a machine with Chromium mostly lacks.
+pub fn missing_shell() -> Option<Missing<'static>> {
+    if first(&SHELLS).is_some() { None } else { apt::missing("The headless shell", &SHELLS[..1]) }
 }
 
 /// The same for Firefox.
@@ -24,7 +31,7 @@ pub fn chromium() -> Option<PathBuf> {
 
 /// The same without a window, which takes a fifth less of the processor, or else Chromium itself.
 pub fn headless() -> Option<PathBuf> {
-    first(&["chromium-headless-shell", "chrome-headless-shell"]).or_else(chromium)
+    first(&SHELLS).or_else(chromium)
 }
 
 /// The driver that belongs to it.

@@ -46,7 +46,7 @@ pub enum Need {
     Actionlint,
     Rustfmt,
     Clippy,
-    /// Chromium with its driver.
+    /// Chromium with its driver and its headless shell.
     Chromium,
     /// Firefox with its driver.
     Firefox,
@@ -79,7 +79,7 @@ impl Need {
             Need::Actionlint => [Tool::actionlint().missing(project, true), None],
             Need::Rustfmt => [components::missing("rustfmt", "fmt"), None],
             Need::Clippy => [components::missing("clippy", "clippy"), None],
-            Need::Chromium => [browsers::missing_chromium(), None],
+            Need::Chromium => [browsers::missing_chromium(), browsers::missing_shell()],
             Need::Firefox => [browsers::missing_firefox(), cargo_tools::geckodriver(project)],
             Need::Servers => [servers::missing(), servers::mysql(project)],
         };

@@ -12,14 +12,11 @@ use super::count::Counts;
 use super::{Context, Outcome, is_ci, lints, native, once, one_case};
 use crate::run;
 
-/// The variable that has the list of additions written anew.
-const UPDATE: &str = "UPDATE_API";
-
 /// The variable that names a checkout of the release, and has the list of released items written from it.
 const RELEASE: &str = "API_RELEASE";
 
 /// The commit that is released.
-const COMMIT: &str = "cbc77f03";
+const COMMIT: &str = "2d6ad6df";
 
 /// rustdoc has no warning about any crate.
 pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
@@ -32,15 +29,21 @@ pub fn documentation(context: &Context<'_>) -> Result<Outcome> {
 
 /// Nothing that is released has changed, and what is public beyond it is listed.
 pub fn api(context: &Context<'_>) -> Result<Outcome> {
+    compare(context, "check")
+}
+
+/// The same, but it writes that list.
+pub fn update(context: &Context<'_>) -> Result<Outcome> {
+    compare(context, "update")
+}
+
+fn compare(context: &Context<'_>, task: &str) -> Result<Outcome> {
     if let Some(skipped) = lints::on_other_rust(context)? {
         return Ok(skipped);
     }
     let project = context.project;
-    let (checkout, is_update) = (env::var_os(RELEASE), env::var_os(UPDATE).is_some());
-    ensure!(
-        !is_ci() || (checkout.is_none() && !is_update),
-        "CI compares the lists, and writes none"
-    );
+    let checkout = env::var_os(RELEASE);
+    ensure!(!is_ci() || checkout.is_none(), "CI compares the lists, and writes none");
     let (task, target) = if let Some(checkout) = checkout {
         let root = project.root.join(checkout);
         let head = run::read(Command::new("git").args(["rev-parse", "HEAD"]).current_dir(&root))?;
@@ -50,7 +53,7 @@ pub fn api(context: &Context<'_>) -> Result<Outcome> {
         ("release", target)
     } else {
         describe_workspace(context)?;
-        (if is_update { "update" } else { "check" }, project.target.clone())
+        (task, project.target.clone())
     };
     let (json, lists) = (target.join("doc"), project.root.join("crates/released"));
     one_case(Command::new(program(context, "released")).arg(task).arg(json).arg(lists))
@@ -66,11 +69,11 @@ fn describe_workspace(context: &Context<'_>) -> Result<()> {
 fn describe(context: &Context<'_>, root: &Path, target: &Path) -> Result<()> {
     let mut programs = native::program(native::with_views(context, "build"), "released");
     run::run(programs.args(["--bin", "rustdoc_json"]))?;
-    remove_json(&target.join("doc"))?;
     let mut cargo = context.tools.command("cargo");
     cargo.args(["doc", "--workspace", "--no-deps", "--lib", "--examples"]);
     let metadata = MetadataCommand::new().current_dir(root).no_deps().exec()?;
     let targets = || metadata.packages.iter().flat_map(|package| &package.targets);
+    remove_json(&target.join("doc"), |name| targets().all(|target| target.name != name))?;
     for program in targets().filter(|target| target.is_bin()) {
         // Cargo would give a program of the same name the library's place.
         if !targets().any(|target| target.is_lib() && target.name == program.name) {
@@ -90,11 +93,15 @@ fn program(context: &Context<'_>, name: &str) -> PathBuf {
     context.project.target.join("debug").join(name).with_extension(env::consts::EXE_EXTENSION)
 }
 
-/// Removes the descriptions of an earlier run, or a crate that is gone would seem to be there.
-fn remove_json(folder: &Path) -> Result<()> {
+/// Removes the descriptions of crates that are gone, or they would seem to be there.
+fn remove_json(folder: &Path, is_gone: impl Fn(&str) -> bool) -> Result<()> {
     for entry in fs::read_dir(folder).into_iter().flatten() {
         let path = entry?.path();
-        if path.extension().is_some_and(|end| end == "json") {
+        if path
+            .file_name()
+            .and_then(|name| name.to_str()?.strip_suffix(".json"))
+            .is_some_and(&is_gone)
+        {
             fs::remove_file(path)?;
         }
     }

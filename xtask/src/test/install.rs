@@ -1,5 +1,5 @@
 //! The program that people install: built by `cargo install` from a git address, and run in an empty folder with no
-//! checkout around. That takes ten minutes, so it is tried for a release and not in each run of the tests.
+//! checkout around. That compiles everything again, so it is tried for a release and not in each run of the tests.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,7 +22,7 @@ pub fn install(context: &Context<'_>) -> Result<Outcome> {
 
 /// Installs what is committed, and tries it.
 pub fn try_installing(project: &Project, tools: &Toolbox) -> Result<Counts> {
-    let program = part("install the program", "about 10 min", || from_git(project, tools))?;
+    let program = part("install the program", "10 min or more", || from_git(project, tools, None))?;
     try_program(project, tools, &program)
 }
 
@@ -47,12 +47,15 @@ pub fn try_program(project: &Project, tools: &Toolbox, program: &Path) -> Result
     cases(&mut node, count::in_node_output)
 }
 
-/// Has cargo install it from this repository, as it would from any address. It compiles its own page.
-fn from_git(project: &Project, tools: &Toolbox) -> Result<PathBuf> {
+/// Has cargo install it from this repository, as it would from any address. Without a `site` it compiles its own page.
+pub fn from_git(project: &Project, tools: &Toolbox, site: Option<&Path>) -> Result<PathBuf> {
     let target = package::target(project);
     let (address, root) = (format!("file://{}", project.root.display()), target.join("installed"));
     let mut cargo = tools.web_command("cargo");
-    cargo.args(["install", "--locked", "--git", &address, "faultline", "--root"]).arg(&root);
-    run::run(cargo.env("CARGO_TARGET_DIR", target).env_remove(package::PACK))?;
+    cargo
+        .args(["install", "--locked", "--force", "--git", &address, "faultline", "--root"])
+        .arg(&root);
+    cargo.env_remove(package::PACK).envs(site.map(|site| (package::PACK, site)));
+    run::run(cargo.env("CARGO_TARGET_DIR", target))?;
     Ok(root.join("bin").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
 }

@@ -1,18 +1,22 @@
 //! rustfmt and clippy. Each version of Rust has other rules, so they judge on the pinned one. Continuous integration
 //! chooses its own version, and is judged on any.
 
-use std::path::Path;
+use std::env::consts::EXE_EXTENSION;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
 
 use super::{Context, Outcome, is_ci, one_case};
 use crate::project::PINNED_RUST;
-use crate::setup::WASM_TARGET;
+use crate::setup::{Toolbox, WASM_TARGET};
 use crate::{package, run, setup};
 
 /// What clippy is told behind `--`.
 const DENY: [&str; 2] = ["--deny", "warnings"];
+
+/// The rules for models are applied for wasm32. These packages have code that only this machine compiles.
+const WITH_NATIVE_CODE: [&str; 3] = ["ids", "labs_own_protocol", "queues"];
 
 /// The end of a stage that needs the pinned Rust, if this is another one.
 pub fn on_other_rust(context: &Context<'_>) -> Result<Option<Outcome>> {
@@ -63,26 +67,48 @@ pub fn clippy_native(context: &Context<'_>) -> Result<Outcome> {
     if !setup::cargo_brings("clippy") {
         return Ok(Outcome::Skipped("this toolchain has no clippy".to_owned()));
     }
-    let clippy = |what: &[&str]| {
-        let mut cargo = context.tools.command("cargo");
-        cargo.arg("clippy").args(what).arg("--").args(DENY);
-        cargo
-    };
-    // Without their views the labs are models. What they depend on in the workspace is judged with them.
-    let mut models = clippy(&["--package", "labs", "--lib", "--features", "serde"]);
-    run::run(models.env("CLIPPY_CONF_DIR", context.project.root.join("xtask/models")))?;
-    // This comes last, so that rustdoc finds its work.
-    one_case(&mut clippy(&["--workspace", "--all-targets"]))
+    let mut models = models(context, Toolbox::command)?;
+    models.args(WITH_NATIVE_CODE.iter().flat_map(|package| ["--package", package]));
+    run::run(models.args(["--features", "labs_own_protocol/serde"]))?;
+    one_case(
+        context
+            .tools
+            .command("cargo")
+            .args(["clippy", "--workspace", "--all-targets", "--keep-going", "--"])
+            .args(DENY),
+    )
 }
 
-/// Has a cargo command take the crates as clippy has checked them, and not check them again. These are the
-/// variables that `cargo clippy` sets. With others the command would only take longer.
+/// Clippy with the rules for models. What a package depends on in the workspace is judged with it.
+fn models(context: &Context<'_>, tool: fn(&Toolbox, &'static str) -> Command) -> Result<Command> {
+    let mut cargo = tool(context.tools, "cargo");
+    cargo
+        .args(["check", "--lib"])
+        .env("CLIPPY_CONF_DIR", context.project.root.join("xtask/models"));
+    // Cargo keeps results apart by the driver's path, and not by its rules. Under one path, each set of rules would
+    // have the kernel and all above it checked again.
+    let driver = driver(tool(context.tools, "rustc"), "bin/../bin")?;
+    drive(&mut cargo, &driver);
+    Ok(cargo)
+}
+
+/// Clippy's compiler, in a folder of the toolchain.
+fn driver(mut rustc: Command, folder: &str) -> Result<PathBuf> {
+    let sysroot = run::read(rustc.args(["--print", "sysroot"]))?;
+    Ok(Path::new(&sysroot).join(folder).join("clippy-driver").with_extension(EXE_EXTENSION))
+}
+
+/// Sets the variables that `cargo clippy` sets.
+fn drive(cargo: &mut Command, driver: &Path) {
+    let arguments = DENY.map(|word| format!("{word}__CLIPPY_HACKERY__")).concat();
+    cargo.env("RUSTC_WORKSPACE_WRAPPER", driver).env("CLIPPY_ARGS", arguments);
+}
+
+/// Has a cargo command take the crates as clippy has checked them, and not check them again.
 pub fn reuse_clippy(context: &Context<'_>, cargo: &mut Command) -> Result<()> {
-    let sysroot = run::read(context.tools.command("rustc").args(["--print", "sysroot"]))?;
-    let driver = Path::new(&sysroot).join("bin").join("clippy-driver");
+    let driver = driver(context.tools.command("rustc"), "bin")?;
     if driver.is_file() {
-        let arguments = DENY.map(|word| format!("{word}__CLIPPY_HACKERY__")).concat();
-        cargo.env("RUSTC_WORKSPACE_WRAPPER", driver).env("CLIPPY_ARGS", arguments);
+        drive(cargo, &driver);
     }
     Ok(())
 }
@@ -97,6 +123,13 @@ pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
         let reason = "the toolchain that compiles for wasm32 has no clippy";
         return Ok(Outcome::Skipped(reason.to_owned()));
     }
+    // Without their views the labs are models, and must compile alone.
+    run::run(models(context, Toolbox::web_command)?.args([
+        "--target",
+        WASM_TARGET,
+        "--package",
+        "labs",
+    ]))?;
     one_case(
         tools
             .web_command("cargo")

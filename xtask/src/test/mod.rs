@@ -5,29 +5,31 @@
 
 mod api;
 mod browser;
+mod budget;
 mod changed;
 mod count;
+pub mod e2e;
 mod install;
 mod lab;
 mod lints;
 mod native;
 pub mod programs;
 mod pure_wasm;
-mod shares;
 mod stages;
 mod static_checks;
+pub mod update;
 
 use std::sync::OnceLock;
+use std::thread::Scope;
 use std::time::Instant;
 use std::{env, thread};
 
 use anyhow::{Result, bail};
 pub use count::Counts;
-pub use install::{try_installing, try_program};
+pub use install::{from_git, try_installing, try_program};
 pub use lab::{lab_tests, one_lab};
-use shares::Shares;
-pub use stages::all_needs;
 use stages::{Group, STAGES, Stage};
+pub use stages::{all_needs, is_stage};
 
 use crate::project::Project;
 use crate::setup::{Background, Need, Packages, StdFrom, Toolbox};
@@ -79,31 +81,24 @@ fn is_ci() -> bool {
     env::var_os("CI").is_some()
 }
 
-/// Prints the stages, how long they take, and what they check.
-pub fn list(project: &Project) -> Result<()> {
-    let shares = Shares::committed(project)?;
-    for (group, title) in [
-        (Group::First, "cargo xtask test"),
-        (Group::All, "cargo xtask test all"),
-        (Group::ByName, "only by name"),
-    ] {
-        println!("{title}:");
-        for stage in STAGES.iter().filter(|stage| stage.group == group) {
-            let time = shares.seconds([stage.name]).map(parts::rounded).unwrap_or_default();
-            println!("  {:<14} {time:>6}  {}", stage.name, stage.about);
-        }
+/// Prints the stages, and what they check.
+pub fn list() {
+    let commands = [(Group::Check, "check"), (Group::First, "test"), (Group::All, "test all")];
+    for Stage { name, groups, about, .. } in STAGES {
+        let command = commands.iter().find(|(group, _)| groups.contains(group));
+        println!("{name:<14} {:<9} {about}", command.map_or("by name", |(_, words)| words));
     }
     println!("cargo xtask test quick: {}", stages::QUICK.join(", "));
-    Ok(())
 }
 
 /// Runs the named stages, or those that need Rust alone; the answer is whether nothing failed.
 pub fn test(project: &Project, names: &[String], std_from: StdFrom) -> Result<bool> {
-    let (stages, shares) = (stages::chosen(names)?, Shares::committed(project)?);
+    let stages = stages::chosen(names)?;
     let start = Instant::now();
+    let shared = Shared::default();
     let done = thread::scope(|scope| {
         let setup = Background::start(scope, project, &stages::needs(&stages), std_from)?;
-        run_stages(project, &stages, &shares, setup, std_from)
+        run_stages(scope, project, &shared, &stages, setup, std_from)
     })?;
     let mut total = Counts::default();
     done.iter().for_each(|stage| total += stage.counts.clone());
@@ -118,21 +113,23 @@ pub fn test(project: &Project, names: &[String], std_from: StdFrom) -> Result<bo
         counts.notes.iter().for_each(|note| println!("    {note}"));
         counts.failures.iter().for_each(|name| println!("    failed: {name}"));
     }
-    let group = stages::group(names);
-    if let Some(group) = group {
-        let seconds = done.iter().map(|stage| (stage.name.to_owned(), stage.seconds)).collect();
-        print!("{}", shares.report(project, seconds, group == Group::All)?);
+    match stages::group(names) {
+        Some(Group::First) => print!("{}", what_did_not_run()),
+        Some(Group::All) => {
+            println!("\nNot repeated here: the stage `unit` of `cargo xtask test`.")
+        }
+        _ => {}
     }
-    print!("{}", group.map(|group| what_did_not_run(group, &shares)).unwrap_or_default());
     println!("\ntotal time {:.1} s", start.elapsed().as_secs_f64());
     println!("{total}");
     Ok(total.failed == 0)
 }
 
-fn run_stages(
-    project: &Project,
+fn run_stages<'scope, 'env>(
+    scope: &'scope Scope<'scope, 'env>,
+    project: &'env Project,
+    shared: &'env Shared,
     stages: &[&'static Stage],
-    shares: &Shares,
     mut setup: Background,
     std_from: StdFrom,
 ) -> Result<Vec<Done>> {
@@ -142,15 +139,12 @@ fn run_stages(
         setup.wait_for(&node);
     }
     let mut wants_release = stages.iter().any(|stage| stages::OF_THE_RELEASE.contains(&stage.name));
-    let (mut _released_page, shared, mut done) = (None, Shared::default(), Vec::new());
-    for (index, stage) in stages.iter().enumerate() {
-        let Stage { name, about, needs, run, .. } = **stage;
+    let (mut _released_page, mut beside, mut done) = (None, Vec::new(), Vec::<Done>::new());
+    // Elsewhere an editor may compile into the same folder.
+    let mut builds = is_ci().then(|| budget::Builds::watch(&project.target));
+    for (index, &stage) in stages.iter().enumerate() {
+        let Stage { name, about, needs, .. } = *stage;
         println!("\n== [{}/{}] {name}: {about}", index + 1, stages.len());
-        let left = shares.seconds(stages[index..].iter().map(|stage| stage.name));
-        if let Some((own, left)) = shares.seconds([name]).zip(left) {
-            let (own, left) = (parts::rounded(own), parts::rounded(left));
-            println!("   About {own} the first time on two cores, {left} to the end.");
-        }
         let lack = parts::timed("wait for the set-up", || setup.wait_for(needs));
         let can_release = wants_release && setup.has_ended(Need::SITE);
         let tools = Toolbox::gather(project, std_from)?;
@@ -158,30 +152,51 @@ fn run_stages(
             _released_page = site::compile_ahead(project, &tools)?;
             wants_release = false;
         }
-        let start = Instant::now();
-        let context = Context { project, tools: &tools, shared: &shared };
-        let end = lack.map_or_else(|| run(&context), |why| Ok(Outcome::Skipped(why)));
-        let (counts, verdict) = judge(end, !is_ci() || stages::MAY_BE_SKIPPED.contains(&name));
-        let seconds = start.elapsed().as_secs_f64();
-        println!("== {name}: {verdict} ({seconds:.1} s)");
-        done.push(Done { name, seconds, counts, verdict });
+        let work = move || run_stage(stage, &Context { project, tools: &tools, shared }, lack);
+        if stages::BESIDE_THE_COMPILER.contains(&name) {
+            beside.push(scope.spawn(work));
+        } else {
+            done.push(work());
+        }
+        builds.iter_mut().for_each(|builds| builds.note(name));
+        if ends_checks(&stages[index..]) {
+            done.extend(beside.drain(..).map(|stage| stage.join().expect("no stage panics")));
+            if done.iter().any(|stage| stage.counts.failed > 0) {
+                println!("\nA check has failed, so no test runs.");
+                break;
+            }
+        }
+    }
+    if let Some(builds) = builds {
+        let counts = budget::judge(project, &builds.usage())?;
+        done.push(Done { name: "builds", seconds: 0.0, verdict: counts.to_string(), counts });
     }
     Ok(done)
 }
 
-/// What the other of the two commands runs.
-fn what_did_not_run(group: Group, shares: &Shares) -> String {
-    let others = || STAGES.iter().filter(|stage| ![group, Group::ByName].contains(&stage.group));
-    let time = shares.seconds(others().map(|stage| stage.name)).map(parts::rounded);
-    let title = match group {
-        Group::First => format!(
-            "`cargo xtask test all` adds these, in about {}. It needs Node, browsers and databases",
-            time.unwrap_or_default()
-        ),
-        _ => "Not repeated here, `cargo xtask test` runs these".to_owned(),
-    };
-    let lines = others().map(|stage| format!("  {:<14} {}\n", stage.name, stage.about));
-    format!("\n{title}:\n{}", lines.collect::<String>())
+/// Runs a stage, unless the set-up has named what it lacks.
+fn run_stage(stage: &Stage, context: &Context<'_>, lack: Option<String>) -> Done {
+    let (name, start) = (stage.name, Instant::now());
+    let end = lack.map_or_else(|| (stage.run)(context), |why| Ok(Outcome::Skipped(why)));
+    let (counts, verdict) = judge(end, !is_ci() || stages::MAY_BE_SKIPPED.contains(&name));
+    let seconds = start.elapsed().as_secs_f64();
+    println!("== {name}: {verdict} ({seconds:.1} s)");
+    Done { name, seconds, counts, verdict }
+}
+
+/// Whether the first of these stages is the last check.
+fn ends_checks(stages: &[&Stage]) -> bool {
+    stages.iter().take_while(|stage| stage.groups.contains(&Group::Check)).count() == 1
+}
+
+/// What the second command adds to the first.
+fn what_did_not_run() -> String {
+    let others = STAGES.iter().filter(|stage| {
+        stage.groups.contains(&Group::All) && !stage.groups.contains(&Group::First)
+    });
+    let lines: String =
+        others.map(|stage| format!("  {:<14} {}\n", stage.name, stage.about)).collect();
+    format!("\n`cargo xtask test all` adds these. It needs Node, browsers and databases:\n{lines}")
 }
 
 /// What a stage's end counts, and how it is told. Unless it `may_skip`, what did not run has failed.

@@ -157,6 +157,15 @@ pub fn servers(context: &Context<'_>) -> Result<Outcome> {
     run_chosen(context, of_models(context)?, needs_server)
 }
 
+/// Has each test that compares a golden file write it.
+pub fn write_golden(context: &Context<'_>) -> Result<Outcome> {
+    let programs =
+        of_models(context)?.into_iter().map(|program| Program { is_update: true, ..program });
+    run_chosen(context, programs.collect(), |program, test| {
+        program.source.contains("golden") || test.contains("golden")
+    })
+}
+
 /// The tests that the models' build does not have.
 pub fn views(context: &Context<'_>) -> Result<Outcome> {
     if let Some(why) = lack_of_engine(context) {

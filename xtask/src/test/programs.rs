@@ -27,6 +27,8 @@ pub struct Program {
     /// The folder of its package, in which it runs.
     pub folder: PathBuf,
     pub path: PathBuf,
+    /// Whether its tests write their golden files.
+    pub is_update: bool,
 }
 
 impl Program {
@@ -58,6 +60,7 @@ pub fn compile(project: &Project, cargo: &mut Command) -> Result<Vec<Program>> {
                 source: source.as_str().replace('\\', "/"),
                 folder: artifact.manifest_path.parent().context("a package has a folder")?.into(),
                 path: path.into(),
+                is_update: false,
             });
         }
     }
@@ -82,6 +85,7 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
     let skips = program.path.with_extension("skipped");
     fs::write(&skips, "")?;
     command.current_dir(&program.folder).env(SKIPS, &skips);
+    command.envs(program.is_update.then_some((super::update::VARIABLE, "1")));
     println!("  Running {} tests of {}.", tests.len(), program.source);
     let start = Instant::now();
     let output = command.stdin(Stdio::null()).output()?;

@@ -1,7 +1,5 @@
-//! The crates that know no browser, alone for wasm32: they compile, they depend on nothing of a
-//! browser, and their golden traces are the same there.
-
-use std::process::Command;
+//! The crates that know no browser, alone for wasm32: they depend on nothing of a
+//! browser, and their golden traces are the same there. The stage `clippy-wasm32` compiles them alone.
 
 use anyhow::{Result, bail};
 
@@ -19,11 +17,9 @@ const OF_A_BROWSER: [&str; 5] = ["getrandom", "wasm-bindgen", "web-sys", "js-sys
 /// The test target of each crate whose cases also run in wasm.
 const GOLDEN: &str = "golden";
 
-/// Checks them alone, looks at their dependencies, and runs their golden traces in Node.
+/// Looks at their dependencies, and runs their golden traces in Node.
 pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
     let mut counts = Counts::default();
-    run::run(&mut pure(context, "check"))?;
-    counts += Counts::PASSED;
     for package in PURE {
         let tree = run::read(
             context
@@ -43,21 +39,16 @@ pub fn pure_wasm(context: &Context<'_>) -> Result<Outcome> {
     }
     // With the page they are the very build that its tests run.
     counts += cases(
-        pure(context, "test")
+        context
+            .tools
+            .web_command("cargo")
+            .args(["test", "--target", WASM_TARGET])
+            .args(PURE.iter().flat_map(|package| ["--package", package]))
             .args(["--package", "faultline-app", "--features", "labs/view", "--test", GOLDEN])
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner"),
         count::in_cargo_output,
     )?;
     Ok(Outcome::Counted(counts))
-}
-
-fn pure(context: &Context<'_>, subcommand: &str) -> Command {
-    let mut cargo = context.tools.web_command("cargo");
-    cargo.args([subcommand, "--target", WASM_TARGET]);
-    for package in PURE {
-        cargo.args(["--package", package]);
-    }
-    cargo
 }
 
 /// The first package of a browser in what `cargo tree` prints.

@@ -3,13 +3,15 @@
 use anyhow::{Result, bail};
 
 use super::{Context, Outcome};
-use super::{api, browser, changed, install, lints, native, pure_wasm, static_checks};
+use super::{api, browser, changed, e2e, install, lints, native, pure_wasm, static_checks};
 use crate::setup::{Need, Packages};
+use Group::{All, Check, First};
 
 /// A named part of the tests.
 pub struct Stage {
     pub name: &'static str,
-    pub group: Group,
+    /// The commands that run it. Without any it runs only by its name.
+    pub groups: &'static [Group],
     pub about: &'static str,
     /// What the set-up gets for it. A stage gets nothing else.
     pub needs: &'static [Need],
@@ -23,143 +25,143 @@ pub enum Group {
     First,
     /// `cargo xtask test all`, which continuous integration runs next.
     All,
-    /// Neither.
-    ByName,
+    /// `cargo xtask check`: all that runs no test. `all` begins with these, and ends after them if one fails.
+    Check,
 }
 
 const NODE: Need = Need::Node(Packages::All);
 
-/// All stages. Those that need few tools come first, so that the set-up has time for the others.
+/// All stages. The checks come first, and then those that need few tools, so that the set-up has time for the others.
 pub const STAGES: &[Stage] = &[
     Stage {
         name: "tidy",
-        group: Group::First,
+        groups: &[First, Check, All],
         about: "the project's own rules hold",
         needs: &[],
         run: static_checks::tidy,
     },
     Stage {
-        name: "compile",
-        group: Group::First,
-        about: "the models, the companion and their tests compile",
-        needs: &[],
-        run: native::compile,
-    },
-    Stage {
-        name: "unit",
-        group: Group::First,
-        about: "kernel, libraries, every lab's rules, golden traces, released links, chat, edge and commands",
-        needs: &[],
-        run: native::unit,
-    },
-    Stage {
         name: "fmt",
-        group: Group::All,
+        groups: &[Check, All],
         about: "the code is formatted",
         needs: &[Need::Rustfmt],
         run: lints::format,
     },
     Stage {
         name: "javascript",
-        group: Group::All,
+        groups: &[Check, All],
         about: "the linter and the type checker find nothing in the JavaScript",
         needs: &[NODE],
         run: static_checks::javascript,
     },
     Stage {
         name: "notices",
-        group: Group::All,
+        groups: &[Check, All],
         about: "the third-party notices are current",
         needs: &[NODE],
         run: static_checks::notices,
     },
     Stage {
-        name: "searches",
-        group: Group::All,
-        about: "the labs' long searches and measurements: trials, questions, mistakes, published numbers",
-        needs: &[],
-        run: native::searches,
-    },
-    Stage {
-        name: "loom",
-        group: Group::All,
-        about: "data that threads share, tested in every possible order of their steps",
-        needs: &[],
-        run: native::interleavings,
-    },
-    Stage {
-        name: "views",
-        group: Group::All,
-        about: "the labs' views and pictures, the page's logic, and the tools of the build",
-        needs: &[NODE],
-        run: native::views,
-    },
-    Stage {
-        name: "examples",
-        group: Group::All,
-        about: "the examples in the documentation pass",
-        needs: &[],
-        run: native::examples,
-    },
-    Stage {
         name: "clippy",
-        group: Group::All,
+        groups: &[Check, All],
         about: "clippy over the whole workspace for this machine, warnings are errors",
         needs: &[Need::Clippy],
         run: lints::clippy_native,
     },
     Stage {
+        name: "clippy-wasm32",
+        groups: &[Check, All],
+        about: "clippy over the page, and over the models alone, for wasm32, warnings are errors",
+        needs: &[Need::Clippy, Need::WasmStd],
+        run: lints::clippy_wasm32,
+    },
+    Stage {
         name: "doc",
-        group: Group::All,
+        groups: &[Check, All],
         about: "the documentation builds without a warning",
         needs: &[],
         run: api::documentation,
     },
     Stage {
         name: "api",
-        group: Group::All,
+        groups: &[Check, All],
         about: "released public items keep their signatures, and new ones are listed",
         needs: &[],
         run: api::api,
     },
     Stage {
-        name: "clippy-wasm32",
-        group: Group::All,
-        about: "clippy over the page for wasm32, warnings are errors",
-        needs: &[Need::Clippy, Need::WasmStd],
-        run: lints::clippy_wasm32,
-    },
-    Stage {
         name: "workflows",
-        group: Group::All,
+        groups: &[Check, All],
         about: "actionlint finds nothing in GitHub's workflows",
         needs: &[Need::Actionlint],
         run: static_checks::workflows,
     },
     Stage {
         name: "licences",
-        group: Group::All,
+        groups: &[Check, All],
         about: "third-party packages have allowed licences and known sources",
         needs: &[Need::CargoDeny],
         run: static_checks::licences,
     },
     Stage {
+        name: "compile",
+        groups: &[First, All],
+        about: "the models, the companion and their tests compile",
+        needs: &[],
+        run: native::compile,
+    },
+    Stage {
+        name: "unit",
+        groups: &[First],
+        about: "kernel, libraries, every lab's rules, golden traces, released links, chat, edge and commands",
+        needs: &[],
+        run: native::unit,
+    },
+    Stage {
+        name: "searches",
+        groups: &[All],
+        about: "the labs' long searches and measurements: trials, questions, mistakes, published numbers",
+        needs: &[],
+        run: native::searches,
+    },
+    Stage {
+        name: "loom",
+        groups: &[All],
+        about: "data that threads share, tested in every possible order of their steps",
+        needs: &[],
+        run: native::interleavings,
+    },
+    Stage {
+        name: "views",
+        groups: &[All],
+        about: "the labs' views and pictures, the page's logic, and the tools of the build",
+        needs: &[NODE],
+        run: native::views,
+    },
+    Stage {
+        name: "examples",
+        groups: &[All],
+        about: "the examples in the documentation pass",
+        needs: &[],
+        run: native::examples,
+    },
+    Stage {
         name: "advisories",
-        group: Group::All,
+        groups: &[All],
         about: "no package has a published security advisory",
         needs: &[Need::CargoDeny],
         run: static_checks::advisories,
     },
     Stage {
         name: "servers",
-        group: Group::All,
+        groups: &[All],
         about: "the companion with real Redis, PostgreSQL, MariaDB, MySQL and nginx",
         needs: &[Need::Servers],
         run: native::servers,
     },
     Stage {
         name: "browser",
-        group: Group::All,
+        groups: &[All],
         about: "`wasm-pack test --headless --chrome` passes, and so does `--firefox`",
         needs: &[
             Need::WasmStd,
@@ -173,43 +175,43 @@ pub const STAGES: &[Stage] = &[
     },
     Stage {
         name: "pure-wasm",
-        group: Group::All,
+        groups: &[All],
         about: "kernel and labs need no browser, and have the same golden traces in wasm32",
         needs: &[Need::WasmStd, NODE, Need::WasmBindgen],
         run: pure_wasm::pure_wasm,
     },
     Stage {
         name: "size",
-        group: Group::All,
+        groups: &[All],
         about: "what a first visit loads stays within the budget",
         needs: Need::SITE,
         run: static_checks::size,
     },
     Stage {
         name: "e2e",
-        group: Group::All,
+        groups: &[All],
         about: "end-to-end tests of the built site in Chromium and Firefox",
         needs: &[Need::WasmStd, NODE, Need::Chromium, Need::Firefox],
-        run: browser::end_to_end,
+        run: e2e::whole,
     },
     // Before the release is compiled, Trunk's hook would wait for it. And Trunk replaces the released site.
     Stage {
         name: "trunk",
-        group: Group::All,
+        groups: &[All],
         about: "`trunk serve` serves a page that works",
         needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::Trunk, Need::Chromium],
         run: browser::trunk,
     },
     Stage {
         name: "changed",
-        group: Group::ByName,
+        groups: &[],
         about: "the tests of the labs and packages that have changed",
         needs: &[],
         run: changed::changed,
     },
     Stage {
         name: "install",
-        group: Group::ByName,
+        groups: &[],
         about: "`cargo install` gives a program that works; `cargo xtask package` tries that too",
         needs: Need::SITE_IN_CHROMIUM,
         run: install::install,
@@ -218,6 +220,9 @@ pub const STAGES: &[Stage] = &[
 
 /// The stages of `cargo xtask test quick`, which answer within two minutes on a warm machine.
 pub const QUICK: [&str; 4] = ["tidy", "fmt", "javascript", "changed"];
+
+/// The checks that run beside the following ones. After an edit the compiler mostly uses one core.
+pub const BESIDE_THE_COMPILER: [&str; 4] = ["tidy", "fmt", "javascript", "notices"];
 
 /// The stages that may be skipped in CI: one needs the internet, and one may have nothing to test.
 pub const MAY_BE_SKIPPED: [&str; 2] = ["advisories", "changed"];
@@ -228,20 +233,26 @@ pub const OF_THE_RELEASE: [&str; 2] = ["size", "e2e"];
 /// The group that the words behind `cargo xtask test` mean, unless they name stages.
 pub fn group(names: &[String]) -> Option<Group> {
     match names {
-        [] => Some(Group::First),
-        [name] if name == "all" => Some(Group::All),
+        [] => Some(First),
+        [name] if name == "all" => Some(All),
+        [name] if name == "check" => Some(Check),
         _ => None,
     }
+}
+
+/// Whether a word is the name of a stage.
+pub fn is_stage(word: &str) -> bool {
+    STAGES.iter().any(|stage| stage.name == word)
 }
 
 /// The stages that these words mean, in the order of the list.
 pub fn chosen(names: &[String]) -> Result<Vec<&'static Stage>> {
     if let Some(group) = group(names) {
-        return Ok(STAGES.iter().filter(|stage| stage.group == group).collect());
+        return Ok(STAGES.iter().filter(|stage| stage.groups.contains(&group)).collect());
     }
     let names = if names == ["quick"] { &QUICK.map(str::to_owned)[..] } else { names };
     for name in names {
-        if !STAGES.iter().any(|stage| stage.name == name) {
+        if !is_stage(name) {
             bail!("there is no stage `{name}`; `cargo xtask test --list` names them all");
         }
     }
@@ -280,7 +291,8 @@ mod tests {
 
     #[test]
     fn stages_run_in_the_order_of_the_list() {
-        assert_eq!(names("e2e fmt unit"), ["unit", "fmt", "e2e"]);
+        assert_eq!(names("e2e fmt unit"), ["fmt", "unit", "e2e"]);
+        assert!(names("all").starts_with(&names("check")));
         assert_eq!(names("quick"), QUICK);
     }
 
@@ -308,15 +320,7 @@ mod tests {
         let mut both = [names(""), names("all")].concat();
         named.sort_unstable();
         both.sort_unstable();
+        both.dedup();
         assert_eq!(named, both);
-    }
-
-    #[test]
-    fn each_stage_of_the_two_commands_has_a_committed_share() {
-        let shares = super::super::Shares::committed(&crate::project::Project::locate().unwrap());
-        let shares = shares.unwrap();
-        for name in [names(""), names("all")].concat() {
-            assert!(shares.seconds([name]).is_some(), "xtask/shares.toml lacks {name}");
-        }
     }
 }

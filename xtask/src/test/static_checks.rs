@@ -41,13 +41,13 @@ pub fn notices(context: &Context<'_>) -> Result<Outcome> {
         return Ok(Outcome::Skipped("the packages of package.json are missing".to_owned()));
     }
     if !notices::are_current(context.project)? {
-        bail!("{} is out of date; `cargo xtask notices` updates it", notices::FILE);
+        bail!("{} is out of date; `cargo xtask update notices` writes it", notices::FILE);
     }
     // `cargo install --locked` does not refuse a lock file that lacks something.
     let mut cargo = context.tools.command("cargo");
     cargo.args(["tree", "--locked", "--depth", "0", "--manifest-path", package::MANIFEST]);
     run::read(&mut cargo)
-        .context("`cargo xtask notices` updates the installed program's lock file")?;
+        .context("`cargo xtask update notices` writes the installed program's lock file")?;
     Ok(Outcome::Counted(Counts::PASSED))
 }
 

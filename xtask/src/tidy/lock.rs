@@ -38,9 +38,7 @@ pub fn check(sources: &[Source]) -> Result<Vec<Breach>> {
         .map(|Package { name, version, .. }| Breach {
             path: INSTALLED.to_owned(),
             line: 1,
-            what: format!(
-                "{name} {version} is not in {WORKSPACE}; `cargo xtask notices` writes it"
-            ),
+            what: format!("{name} {version} is not in {WORKSPACE}; `cargo xtask update` writes it"),
         })
         .collect())
 }

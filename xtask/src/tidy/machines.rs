@@ -1,55 +1,73 @@
 //! The workspace means the same on every machine: it names no folder of one of them, and leaves
-//! the choice of package registry to the tools' own settings.
+//! the choice of package registry to the tools' own settings. Both are known by their form.
+
+use std::env;
 
 use super::{Breach, Source, numbered};
 
-// The words are put together here, so that this file does not break its own rule.
-const FOLDERS: [&str; 5] = [
-    concat!("/ho", "me/"),
-    concat!("/ro", "ot/"),
-    concat!("/wo", "rk/"),
-    concat!("/tm", "p/"),
-    concat!("/Use", "rs/"),
-];
+/// Words of the settings with which a package manager is given an address.
+const SETTINGS: [&str; 7] =
+    ["registry", "resolved", "index", "index-url", "extra-index-url", "channel", "deb"];
 
-const HOSTS: [&str; 7] = [
-    concat!("index.crates", ".io"),
-    concat!("static.crates", ".io"),
-    concat!("registry.npmjs", ".org"),
-    concat!("registry.yarnpkg", ".com"),
-    concat!("deb.debian", ".org"),
-    concat!("pypi", ".org"),
-    concat!("artifact", "ory"),
-];
+/// How the files of packages end.
+const PACKAGES: [&str; 5] = [".crate", ".tgz", ".whl", ".deb", ".conda"];
 
-/// Looks through every text file.
+/// Looks through every text file but this one, whose tests are examples.
 pub fn check(sources: &[Source]) -> Vec<Breach> {
-    sources
-        .iter()
-        .flat_map(|source| {
-            numbered(&source.text).filter_map(|(line, text)| {
-                Some(Breach { path: source.path.clone(), line, what: complaint(text)? })
-            })
-        })
-        .collect()
-}
-
-fn complaint(text: &str) -> Option<String> {
-    if let Some(host) = HOSTS.iter().find(|host| text.contains(*host)) {
-        return Some(format!("`{host}` is the host of a package registry"));
+    let folders = env::home_dir().into_iter().chain([env::temp_dir()]);
+    let folders = folders.filter(|folder| folder.parent().is_some());
+    let local: Vec<_> = folders.map(|folder| folder.join("").display().to_string()).collect();
+    let mut breaches = Vec::new();
+    for source in sources.iter().filter(|source| !source.path.ends_with("tidy/machines.rs")) {
+        for (line, text) in numbered(&source.text).filter(|(_, text)| text.contains('/')) {
+            let what = complaint(text, &local);
+            breaches.extend(what.map(|what| Breach { path: source.path.clone(), line, what }));
+        }
     }
-    let folder = FOLDERS.iter().find(|folder| names_folder(text, folder))?;
-    Some(format!("`{folder}` is a folder of one machine"))
+    breaches
 }
 
-/// Whether the text holds the folder as the beginning of a path, not as the middle of one.
-fn names_folder(text: &str, folder: &str) -> bool {
-    text.match_indices(folder).any(|(at, _)| {
-        !text[..at]
-            .chars()
-            .next_back()
-            .is_some_and(|before| before.is_alphanumeric() || "._-~}$)/".contains(before))
+fn complaint(text: &str, local: &[String]) -> Option<String> {
+    let words = text.split([' ', '\t', '"', '\'', '`', '(', '=', ',']);
+    let mut before = "";
+    for word in words.filter(|word| !matches!(*word, "" | ":")) {
+        if is_registry(before, word) {
+            return Some(format!("`{word}` is the address of a package registry"));
+        }
+        if is_of_one_machine(word.trim_start_matches("file://"), local) {
+            return Some(format!("`{word}` is a folder of one machine"));
+        }
+        before = word;
+    }
+    None
+}
+
+/// Whether a word is the address of a package or an index, or the value of a setting for one.
+fn is_registry(before: &str, word: &str) -> bool {
+    word.split_once("://").is_some_and(|(scheme, rest)| {
+        scheme.starts_with("sparse+")
+            || SETTINGS.contains(&before.trim_matches(['-', ':']))
+            || rest.split_once('.').is_some_and(|(label, _)| SETTINGS.contains(&label))
+            || PACKAGES.iter().any(|end| rest.ends_with(end))
     })
+}
+
+/// Whether a word is an absolute path into a checkout, to a user's hidden folder, or into a `local` folder.
+fn is_of_one_machine(word: &str, local: &[String]) -> bool {
+    let is_name = |text: &str| text.starts_with(char::is_alphabetic);
+    let Some((folders, _)) = word
+        .strip_prefix('/')
+        .filter(|path| is_name(path))
+        .map(|path| path.rsplit_once('/').unwrap_or_default())
+    else {
+        return false;
+    };
+    let is_personal = |folder: &str| {
+        matches!(folder, "crates" | "target" | "node_modules")
+            || folder.strip_prefix('.').is_some_and(is_name)
+    };
+    folders.split('/').skip(2).any(is_personal)
+        || local.iter().any(|folder| word.starts_with(folder))
 }
 
 #[cfg(test)]
@@ -58,18 +76,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_folder_and_host_is_found() {
-        for word in FOLDERS.into_iter().chain(HOSTS) {
-            let text = format!("first\nlook at \"{word}thing\"\n");
-            let breaches = check(&[source("a.toml", &text)]);
-            assert_eq!(breaches.len(), 1, "{word}");
-            assert_eq!(breaches[0].line, 2);
+    fn folders_and_registries_are_found_by_their_form() {
+        for text in [
+            &format!("see {}", env::temp_dir().join("notes").display()),
+            "at /any/checkout/crates/kernel/src/lib.rs",
+            "path = \"/any/user/.cache/tool\"",
+            "\"resolved\": \"https://a.example/left-pad\",",
+            "source = \"sparse+https://a.example/\"",
+            "pip install --index-url=https://a.example/simple",
+            "curl https://a.example/tool-1.0.tgz",
+            "from https://registry.example/",
+        ] {
+            let breaches = check(&[source("a.toml", &format!("first\n{text}\n"))]);
+            assert_eq!(Vec::from_iter(breaches.iter().map(|breach| breach.line)), [2], "{text}");
         }
     }
 
     #[test]
-    fn the_same_name_within_a_path_is_allowed() {
-        let text = format!("target{}x and https://example.org{0}y", FOLDERS[3]);
-        assert_eq!(check(&[source("a.md", &text)]), []);
+    fn routes_system_files_and_sources_are_allowed() {
+        let text =
+            "GET /users/17 /usr/bin/env ../crates/kernel/ ~/.cache/a https://a.example/target/b";
+        assert_eq!(check(&[source("a.md", text)]), []);
     }
 }

@@ -47,9 +47,7 @@ fn without_trace(sources: &[Source]) -> Vec<Breach> {
         .map(|path| Breach {
             path,
             line: 1,
-            what: "the lab has no golden trace; `UPDATE_TRACES=1 cargo test --package labs \
-                   --test golden` writes it"
-                .to_owned(),
+            what: "the lab has no golden trace; `cargo xtask update` writes it".to_owned(),
         })
         .collect()
 }
@@ -82,7 +80,8 @@ fn run_of(trace: &str) -> Vec<&str> {
 /// The commits of the main branch up to where the working copy stands.
 struct History<'a> {
     project: &'a Project,
-    tip: String,
+    /// Git's line for each change of any trace.
+    changes: String,
 }
 
 impl<'a> History<'a> {
@@ -98,25 +97,18 @@ impl<'a> History<'a> {
             .iter()
             .find_map(|main| git(&["merge-base", "HEAD", main]).ok())
             .ok_or("there is no main branch to compare with")?;
-        Ok(Self { project, tip })
+        let log = ["log", "--format=", "--raw", "--no-abbrev", "--no-renames", "--diff-filter=AM"];
+        let changes = git(&[&log[..], &[&tip, "--", &format!("*{FILE}")]].concat());
+        Ok(Self { project, changes: changes.map_err(|why| why.to_string())? })
     }
 
     /// Every content that a lab's trace had in a commit that changed it, wherever the lab's folder stood.
     fn versions_of(&self, path: &str) -> Result<Vec<String>> {
         let folder = path.trim_end_matches(FILE).rsplit('/').next().unwrap_or_default();
-        let changes = run::read(git_command(self.project).args([
-            "log",
-            "--format=",
-            "--raw",
-            "--no-abbrev",
-            "--no-renames",
-            "--diff-filter=AM",
-            self.tip.as_str(),
-            "--",
-            &format!("*/{folder}{FILE}"),
-        ]))?;
+        let end = format!("/{folder}{FILE}");
+        let changes = self.changes.lines().filter(|line| line.ends_with(&end));
         // A line has two modes, the old blob, and the new one.
-        let blobs = changes.lines().filter_map(|line| line.split(' ').nth(3));
+        let blobs = changes.filter_map(|line| line.split(' ').nth(3));
         blobs.map(|blob| run::read(git_command(self.project).args(["show", blob]))).collect()
     }
 }

@@ -5,12 +5,24 @@ use super::{Breach, Source, judged, registry};
 
 const SHELL: &str = "src/";
 
-/// Looks for a lab's folder or slug in the shell.
+/// Code that picks a lab by its place in the list, or by the key of its text.
+const BY_OTHER_MEANS: [&str; 5] =
+    ["LABS[0", "LABS[LABS", "LABS.first(", "LABS.last(", "document == Some(\""];
+
+/// Looks for a lab's folder or slug in the shell, and for other means to pick one.
 pub fn shell_names_no_lab(sources: &[Source]) -> Vec<Breach> {
     let folders = folders(sources);
     let mut breaches = Vec::new();
     for source in sources.iter().filter(|source| is_code_below(SHELL, &source.path)) {
         let code = code(&source.text);
+        for (at, _) in BY_OTHER_MEANS.iter().flat_map(|form| code.match_indices(form)) {
+            breaches.push(Breach {
+                path: source.path.clone(),
+                line: line_of(&code, at),
+                what: "the shell picks a lab; let that lab declare a role in `Lab::ROLES`"
+                    .to_owned(),
+            });
+        }
         for folder in &folders {
             let slug = folder.replace('_', "-");
             let mut lines = match is_module_of_list(sources, folder) {
@@ -134,6 +146,8 @@ mod tests {
         for text in [
             "use labs::hash_ring::HashRing;",
             "use labs::{LABS, cdn};",
+            "let own = &LABS[LABS.len() - 2..];",
+            "let is_own = lab.document == Some(\"script\");",
             "use labs::{\n    hash_ring::{HashRing, Kind},\n};",
             "let entry = labs::find(\"hash-ring\");",
             "let entry = labs::find(\"cdn\");",
