@@ -27,7 +27,9 @@ fn shifts_are_judged_alone_and_in_a_table() {
         ("#/lab/saga?task=twice".to_owned(), "other task"),
     ];
     let table = rows.each_ref().map(|(link, _)| format!("Ada,{link},12:30\n")).concat();
-    let marks = faultline(&["judge", "-", "--task", CASE, "--json"], table.as_bytes()).json();
+    let done = faultline(&["judge", "-", "--task", CASE, "--json"], table.as_bytes());
+    assert!(done.err.contains("3 of 5 could not be judged"), "{}", done.err);
+    let marks: serde_json::Value = serde_json::from_str(&done.out).unwrap();
     for (nth, (link, verdict)) in rows.iter().enumerate() {
         assert_eq!(marks[nth]["verdict"], *verdict, "{link}");
     }

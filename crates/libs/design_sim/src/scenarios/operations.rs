@@ -104,9 +104,10 @@ fn a_stuck_machine_is_out_after_three_probes_and_back_after_one() {
 fn no_spare_machine_answers_when_all_others_are_out() {
     let text = edited(shipped!("probe"), "slow api", "slow all api").replace("\"1s\"", "'30s'");
     let text = edited(&edited(&text, "rate = 10", "rate = 2"), "seconds = 60", "seconds = 100");
+    let text = edited(&text, "at 10s", "at 10s for 50s");
     let played = play(&with_action(&text, "set api machines 8", 59));
     let is_answering = |second| played.at(second, Quantity::Answers) > 0.0;
-    // Before the fault, while both machines are out, and once the spare ones have started.
+    // Before the fault, while both machines are out, and after the fault.
     let phases = [1..10, 48..59, 60..100].map(|mut seconds| seconds.any(is_answering));
     assert_eq!(phases, [true, false, true]);
 }

@@ -33,8 +33,8 @@ fn replay_links(is_wanted: fn(&str) -> bool) -> usize {
     for row in &links {
         let [_, preset, link, digest] = &row[..] else { panic!("{row:?}") };
         assert_digest(preset, link, digest);
-        // As it looks once the model's version has been raised. A link that a person wrote has no version.
-        if let Some((head, tail)) = link.split_once("&v=") {
+        // As it looks once the model's version has been raised. Only a fingerprint can show that the run is the same.
+        if let Some((head, tail)) = link.split_once("&v=").filter(|_| link.contains("&fp=")) {
             let older = format!("{head}&v=0{}", tail.trim_start_matches(char::is_numeric));
             assert_digest(preset, &older, digest);
         }
