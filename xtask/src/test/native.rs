@@ -162,7 +162,8 @@ pub fn write_golden(context: &Context<'_>) -> Result<Outcome> {
     let programs =
         of_models(context)?.into_iter().map(|program| Program { is_update: true, ..program });
     run_chosen(context, programs.collect(), |program, test| {
-        program.source.contains("golden") || test.contains("golden")
+        // The tests of commands only read these files, and would meet the old ones.
+        !program.waits() && (program.source.contains("golden") || test.contains("golden"))
     })
 }
 
