@@ -1,23 +1,16 @@
 // Addresses in use: Back, and links that are wrong, mistyped or pasted.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
 import { SLUG, openLab, preset, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const written = (page, part) => page.waitForFunction((part) => location.hash.includes(part), part);
 
 test("Back leads to one's own run that a preset replaced, and then to the gallery", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await page.goto(site);
   await page.locator(`a[href="#/lab/${SLUG}"]`).first().click();
   await page.getByRole("link", { name: "Skip to the content" }).press("Enter");
@@ -38,7 +31,7 @@ test("Back leads to one's own run that a preset replaced, and then to the galler
 
 test("a link that cannot be opened says so above the picture, and names what plays", async () => {
   for (const link of ["shards=99999", "embed&data=ff"]) {
-    const { page, close } = await open(browser, { viewport: { width: 640, height: 400 } });
+    const { page, close } = await newTab({ viewport: { width: 640, height: 400 } });
     await openLab(page, site, link);
     const notice = page.locator(".stage").getByRole("alert");
     assert.match(await notice.innerText(), /shows the preset “Eight on a ring” instead/);
@@ -49,7 +42,7 @@ test("a link that cannot be opened says so above the picture, and names what pla
 });
 
 test("a mistyped lab suggests the nearest, and what sticks to the link is ignored", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.goto(`${site}#/lab/hash-rng?shards=5&amp;utm_source=mail&amp;seed=2a>).`);
   await page.getByRole("link", { name: "Consistent hashing" }).click();
   await page.waitForFunction(() => document.querySelector(".seed input")?.value === "2a");
@@ -58,7 +51,7 @@ test("a mistyped lab suggests the nearest, and what sticks to the link is ignore
 });
 
 test("the address keeps the tab, with the stop of the story or with the run", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   const chosen = (name) => page.getByRole("tab", { name, selected: true }).waitFor();
   await openLab(page, site, "story=3", "two-phase-commit");
   const addresses = [

@@ -1,20 +1,13 @@
 // Design a whole system: parts are added, sized and killed in the picture, and a search finds single points of failure.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { link, openLab, preset } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const SLUG = "architecture";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const picture = (page) => page.locator(".stage .fit svg");
 const spot = (page, name) => picture(page).getByRole("button", { name, exact: true });
@@ -28,7 +21,7 @@ for (const [device, viewport] of [
   ["phone", { width: 390, height: 844 }],
 ]) {
   test(`a part is added, sized, killed and removed on a ${device}`, async () => {
-    const { page, complaints, close } = await open(browser, { viewport });
+    const { page, complaints, close } = await newTab({ viewport });
     await openLab(page, site, "caches=0&database-cores=2&shards=2&users=11000000&seed=1", SLUG);
     await says(page, "The database is overloaded");
     await spot(page, "Add a cache").click();
@@ -59,7 +52,7 @@ for (const [device, viewport] of [
 }
 
 test("the keyboard alone adds a part, sizes it and kills it", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const keys = async (...names) => {
     for (const name of names) {
       await page.keyboard.press(name);
@@ -91,7 +84,7 @@ test("the keyboard alone adds a part, sizes it and kills it", async () => {
 });
 
 test("a single request fails at a dead database", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "traffic=manual&seed=1", SLUG);
   await spot(page, "Database").click();
   await choice(page, "Kill one").click();
@@ -103,7 +96,7 @@ test("a single request fails at a dead database", async () => {
 });
 
 test("under each preset the picture is small, and the database opens its own lab", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "seed=1", SLUG);
   const names = await page.locator(".presets select optgroup option").allTextContents();
   assert.ok(names.length >= 10);
@@ -126,7 +119,7 @@ test("under each preset the picture is small, and the database opens its own lab
 });
 
 test("the search finds the single points of failure, and a link shows each", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "users=2000000&balancers=2&seed=1", SLUG);
   const tool = page.getByRole("region", { name: "Single points of failure" });
   const find = tool.getByRole("button", { name: "Find single points of failure" });
@@ -150,7 +143,7 @@ test("the search finds the single points of failure, and a link shows each", asy
 });
 
 test("a brief tells a failed design why, and a repaired design solves it", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   const tells = (text) => page.locator(".guide").getByText(text).first().waitFor();
   await openLab(page, site, "task=ticket-sale", SLUG);
@@ -181,7 +174,7 @@ test("a brief tells a failed design why, and a repaired design solves it", async
 });
 
 test("the picture of a brief has the judge’s figures, and names each death", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   await openLab(page, site, "task=url-shortener", SLUG);
   await press("Yes");
@@ -202,7 +195,7 @@ test("the picture of a brief has the judge’s figures, and names each death", a
 });
 
 test("a failover counts down, and the picture says what the run gives away", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "users=2000000&replicas=1&failover=30&fault=database&fault-at=1&outage=60&seed=1", SLUG);
   await says(page, /^failover: \d+ s left/);
   await says(page, "shortened: Amazon RDS fails over in 60 to 120 s");

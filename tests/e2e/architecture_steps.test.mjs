@@ -1,25 +1,18 @@
 // The five steps of a design: the estimation sheet's fields and numbers, the other steps, and the Markdown file.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { link, openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const EXAMPLE = "users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1";
 const STEPS = ["Requirements", "Entities", "API", "Structure", "Deep dives"];
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openSteps(design, options) {
-  const opened = await open(browser, options);
+  const opened = await newTab(options);
   await openLab(opened.page, site, design, "architecture");
   const steps = opened.page.getByRole("region", { name: "The design in five steps" });
   await steps.waitFor();

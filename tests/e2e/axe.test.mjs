@@ -1,11 +1,12 @@
 // Every kind of page, in both themes and on both sizes of screen: no violations, nothing cut off.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, loadAnew, open, started } from "./support/chromium.mjs";
+import { loadAnew, started } from "./support/chromium.mjs";
 import { SLUG } from "./support/lab.mjs";
 import { answer } from "./support/searches.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const RUN = "shards=4&keys=1000&seed=7";
@@ -25,13 +26,6 @@ const SIZES = [
   { width: 1280, height: 800 },
   { width: 390, height: 844 },
 ];
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const overflow = (page) =>
   page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - innerWidth));
@@ -39,7 +33,7 @@ const overflow = (page) =>
 for (const colorScheme of ["light", "dark"]) {
   for (const viewport of SIZES) {
     test(`axe finds nothing, ${colorScheme}, ${viewport.width} pixels wide`, async () => {
-      const { page, close } = await open(browser, { colorScheme, viewport, reducedMotion: "reduce" });
+      const { page, close } = await newTab({ colorScheme, viewport, reducedMotion: "reduce" });
       for (const [name, address, sign] of PAGES) {
         await loadAnew(page, site, address);
         await page.locator(sign).first().waitFor();
@@ -52,7 +46,7 @@ for (const colorScheme of ["light", "dark"]) {
 }
 
 test("axe finds nothing in the tabs of a lab, in its sheets, and in the report of a search", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.goto(`${site}#/lab/${SLUG}?strategy=modulo&shards=3&keys=100&seed=1`);
   await started(page);
   for (const tab of ["Lesson", "Practice", "Many runs", "Check"]) {

@@ -1,22 +1,16 @@
 // The blog: what a person does in its picture, and what is marked there; posts from a file and back.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
 // Seven users on three shards, and nothing that goes on by itself but the clocks.
 const CALM = "writes=0&reads=0&patience=0&seed=1";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openLab(page, link) {
   await page.goto(`${site}#/lab/blog?${link || "story=off"}`);
@@ -55,7 +49,7 @@ async function post(page) {
 }
 
 test("what is posted in the picture is on top of a follower's timeline, from its shard", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, CALM);
   await post(page);
   await press(page, "Read the home timeline of Eve");
@@ -72,7 +66,7 @@ test("what is posted in the picture is on top of a follower's timeline, from its
 
 test("by offset a post in between doubles a row, and by cursor it does not", async () => {
   for (const [paging, said, twice] of [["offset", /1 row twice/, 1], ["cursor", /✓ complete.* 2 pages/, 0]]) {
-    const { page, complaints, close } = await open(browser);
+    const { page, complaints, close } = await newTab();
     await openLab(page, `${CALM}&paging=${paging}`);
     await press(page, "Read the home timeline of Eve");
     await until(page, /✓ complete/);
@@ -87,7 +81,7 @@ test("by offset a post in between doubles a row, and by cursor it does not", asy
 });
 
 test("a request is delivered by the keyboard, a crashed shard's page is waited for", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, CALM);
   await press(page, "Read the home timeline of Eve");
   const messages = page.locator(".stage .message .press");
@@ -112,7 +106,7 @@ test("a request is delivered by the keyboard, a crashed shard's page is waited f
 });
 
 test("who follows whom is switched by keys, one switch in the tab order", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, CALM);
   const cell = (name) => page.getByRole("button", { name, exact: true });
   assert.equal(await page.locator('.matrix .cell[tabindex="0"]').count(), 1);
@@ -129,7 +123,7 @@ test("who follows whom is switched by keys, one switch in the tab order", async 
 });
 
 test("posts come from a file whose bad line is named, and go to a file that is read again", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, "reads=0&writes=0&seed=1");
   const lines = [
     '{"user": "zoë", "text": "Grüße, \\"all\\""}',
@@ -167,7 +161,7 @@ test("posts come from a file whose bad line is named, and go to a file that is r
 
 test("the picture is accessible in both themes, with a menu, and on a phone", async () => {
   for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-    const { page, complaints, close } = await open(browser, { viewport });
+    const { page, complaints, close } = await newTab({ viewport });
     await openLab(page, `${CALM}&keys=auto-increment`);
     await press(page, "Read the home timeline of Eve");
     await until(page, /page 1|complete|✕/);

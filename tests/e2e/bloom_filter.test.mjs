@@ -1,22 +1,15 @@
 // Bloom filter: a reader types names into the picture, sizes a filter, and measures a list of names in the tab.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { link, openLab, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("the picture follows a typed name, and the link keeps its sign-up", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "filled=on&visitors=off&seed=fbb2e1&story=off", "bloom-filter");
   const stage = page.locator(".stage");
   const shows = (text) => stage.locator("svg").getByText(text, { exact: true }).waitFor();
@@ -45,7 +38,7 @@ test("the picture follows a typed name, and the link keeps its sign-up", async (
 });
 
 test("a list has as many false positives as the formula says, and a wrong file names its cause", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "", "bloom-filter");
   await tab(page, "For real");
   const panel = page.locator(".bloom-list");

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 /**
@@ -12,18 +12,16 @@ import { until } from "./support/waits.mjs";
  * @param {import("node:test").TestContext} t
  * @param {() => void} [prepare] runs in the page before its scripts
  */
-async function real(t, prepare) {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+async function real(prepare) {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   if (prepare) await page.addInitScript(prepare);
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "cache-strategies");
   await page.getByRole("tab", { name: "For real" }).press("Enter");
   return { page, complaints, panel: page.locator(".caching-real") };
 }
 
-test("write-back loses acknowledged writes, write-through loses none, and no database is left", async (t) => {
-  const { page, complaints, panel } = await real(t);
+test("write-back loses acknowledged writes, write-through loses none, and no database is left", async () => {
+  const { page, complaints, panel } = await real();
   await panel.getByRole("button", { name: "Kill five workers at random times" }).click();
   // All five kills would have to come just after a flush for nothing to be lost.
   await panel.getByRole("group", { name: /write-back, 5 kills lost [1-9]/ }).waitFor();
@@ -41,16 +39,14 @@ test("write-back loses acknowledged writes, write-through loses none, and no dat
   assert.deepEqual(complaints, []);
 });
 
-test("a browser without IndexedDB is told so in place", async (t) => {
-  const { panel } = await real(t, () => Object.defineProperty(globalThis, "indexedDB", { value: undefined }));
+test("a browser without IndexedDB is told so in place", async () => {
+  const { panel } = await real(() => Object.defineProperty(globalThis, "indexedDB", { value: undefined }));
   await panel.getByRole("button", { name: "Start a worker" }).click();
   await panel.getByText("this browser offers no IndexedDB").waitFor();
 });
 
-test("pressing the later set lets the older value arrive last", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("pressing the later set lets the older value arrive last", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   const twoWrites = "workload=manual&mistake=set-after-write&seed=0&cues=A1_A1&at=2.0&v=1";
   await openLab(page, process.env.FAULTLINE_URL, twoWrites, "cache-strategies");
   assert.deepEqual(await violations(page), []);

@@ -1,21 +1,15 @@
 // The content delivery network: caches that fill, an edge that stops, what hands do on the map, and a law
 // that a mistake breaks.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { pause, preset } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openLab(page, link = "") {
   await page.goto(`${site}#/lab/cdn?${link || "story=off"}`);
@@ -26,7 +20,7 @@ async function openLab(page, link = "") {
 const faster = (page) => page.getByLabel("Speed").selectOption({ label: "1×" });
 
 test("caches fill by themselves, and who loses their edge asks the next", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page);
   await faster(page);
   // Half of Europe is answered from Frankfurt.
@@ -41,7 +35,7 @@ test("caches fill by themselves, and who loses their edge asks the next", async 
 });
 
 test("what stands on the map is picked by keys, and does what its menu says", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   // Where only hands ask, the log is not full of others at once.
   await openLab(page, "requests=0&edges=2");
   await page.getByRole("button", { name: "The origin. What can be done" }).press("Enter");
@@ -55,7 +49,7 @@ test("what stands on the map is picked by keys, and does what its menu says", as
 });
 
 test("a message is delivered at once, and what a cache holds is purged, by keys alone", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, "requests=0&edges=1&objects=2");
   await pause(page);
   const log = page.locator("[role=log]");
@@ -84,7 +78,7 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
 });
 
 test("a cache that does not look at Vary answers in another language", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page);
   await preset(page, "Answered in French");
   await page.getByText("Ada gets page 2 in another language").first().waitFor();
@@ -93,7 +87,7 @@ test("a cache that does not look at Vary answers in another language", async () 
 });
 
 test("the stage is accessible in both themes and on a phone", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, "shield=on&lifetime=1&stale=5&changes=1");
   await faster(page);
   await page.getByRole("button", { name: "Break it" }).click();

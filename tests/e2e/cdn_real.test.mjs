@@ -1,20 +1,13 @@
 // The companion's edge, driven from the lab: what it does is what the rules said.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { ask, openCaches } from "./support/caches.mjs";
-import { launch, open } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PANEL = ".cdn-edge";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(PANEL);
 const button = (page, name) => panel(page).getByRole("button", { name, exact: true });
@@ -39,7 +32,7 @@ async function purge(page) {
 const keep = (page, label) => panel(page).getByLabel("It may be kept").selectOption({ label });
 
 test("a page asks the edge, changes what stands behind it, and sees what that does", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page);
   await purge(page);
 
@@ -69,7 +62,7 @@ test("a page asks the edge, changes what stands behind it, and sees what that do
 });
 
 test("neither a switch that is turned meanwhile nor a purge that is refused misleads the rules", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openPanel(page);
   await purge(page);
   const answer = ask(page, PANEL);
@@ -87,7 +80,7 @@ test("neither a switch that is turned meanwhile nor a purge that is refused misl
 });
 
 test("before a person's own origin there are no switches, and a path to ask for", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.route("**/edge/about", async (route) => {
     const about = await (await route.fetch()).json();
     await route.fulfill({ json: { ...about, origin: "https://example.org" } });

@@ -1,24 +1,17 @@
 // A person's own access log under every cache: read and measured in the tab, packed or not.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
 import { openCaches } from "./support/caches.mjs";
-import { launch, open } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const glimpse = readFileSync(
   new URL("../../crates/libs/cache_sim/src/eviction/glimpse.txt", import.meta.url),
 );
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(".cdn-log");
 
@@ -33,7 +26,7 @@ async function measure(page, name, buffer) {
 }
 
 test("the literature's trace has its figures, packed or not, and a bad log says what is wrong", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const sent = [];
   await openCaches(page, site, ".cdn-log");
   page.on("request", (request) => sent.push(`${request.method()} ${request.url()}`));

@@ -1,19 +1,13 @@
 // The chat room on the stage: a person says something, cuts and crashes, and nobody loses anything.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { pause, preset } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openChat(page, link) {
   await page.goto(`${site}#/lab/chat?${link || "story=off"}`);
@@ -22,7 +16,7 @@ async function openChat(page, link) {
 }
 
 test("who is pressed says something, and it waits until it is stored", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openChat(page, "people=2&servers=1&talk=0&seed=1");
   await pause(page);
   const ada = page.locator(".chat .person").first();
@@ -37,7 +31,7 @@ test("who is pressed says something, and it waits until it is stored", async () 
 });
 
 test("whoever breaks it sees people come back, and no law broken", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openChat(page, "seed=1");
   await page.getByRole("button", { name: "Break it" }).click();
   await page.locator(".chat .server.down").waitFor();
@@ -49,7 +43,7 @@ test("whoever breaks it sees people come back, and no law broken", async () => {
 });
 
 test("a message that is doubled is marked, and the page passes axe on a phone", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.setViewportSize({ width: 390, height: 844 });
   await openChat(page, "seed=1");
   await preset(page, "Resent, seen twice");
@@ -60,7 +54,7 @@ test("a message that is doubled is marked, and the page passes axe on a phone", 
 });
 
 test("who hears something of another room has it marked", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openChat(page, "seed=1");
   await preset(page, "Broadcast to every room");
   await page.locator(".chat .bubble.wrong").first().waitFor();

@@ -1,25 +1,19 @@
 // The Check tab of the built site: a search in a worker, and the way to a breach.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { WITH_WORKER, launch, open } from "./support/chromium.mjs";
+import { WITH_WORKER } from "./support/chromium.mjs";
 import { link, step, tab } from "./support/lab.mjs";
 import { allow, begin, openCheck, searchWithoutEnd, seenMore } from "./support/searches.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 // Small enough that no search takes long.
 const MODULO = "strategy=modulo&shards=3&keys=100&seed=1";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("the search finds how modulo hashing moves keys without need, and shows it", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openCheck(page, site, MODULO);
   await begin(page).click();
   const report = page.locator(".check-report");
@@ -49,7 +43,7 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
 });
 
 test("a small ring is proved, and the report says within what", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openCheck(page, site, "shards=2&keys=100&virtual-nodes=2&seed=1");
   await allow(page, 0, "Changes of the members", "Crashes of shards or zones");
   await begin(page).click();
@@ -61,7 +55,7 @@ test("a small ring is proved, and the report says within what", async () => {
 });
 
 test("what was seen has a sample, which is watched as a run", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openCheck(page, site, "shards=3&keys=100&virtual-nodes=2&replicas=2&seed=1");
   await begin(page).click();
   const report = page.locator(".check-report");
@@ -85,7 +79,7 @@ test("what was seen has a sample, which is watched as a run", async () => {
 });
 
 test("a search that is too large says so before it stops at its limit", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openCheck(page, site, "shards=6&keys=2000&replicas=3&seed=1");
   await allow(page, 9, "Changes of the members", "Look-ups");
   await page.getByLabel("Most states").selectOption({ label: "1,000,000" });
@@ -100,7 +94,7 @@ test("a search that is too large says so before it stops at its limit", async ()
 });
 
 test("a large system stops at the limit of memory, and its small system is proved after that", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openCheck(page, site, "story=off", "cdn");
   const small = page.getByRole("radio", { name: /^A small system/ });
   assert.ok(await small.isChecked());
@@ -123,7 +117,7 @@ test("a large system stops at the limit of memory, and its small system is prove
 });
 
 test("while a worker searches the page answers, and a cancelled search can be begun again", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await searchWithoutEnd(page, site);
   const before = await step(page);
   await page.getByRole("button", { name: "Step", exact: true }).click();
@@ -142,7 +136,7 @@ test("while a worker searches the page answers, and a cancelled search can be be
 });
 
 test("a worker that does not start is said, and the search can be tried again", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.route("**/worker.js", (route) => route.abort());
   await openCheck(page, site, MODULO);
   await begin(page).click();
@@ -157,7 +151,7 @@ test("a worker that does not start is said, and the search can be tried again", 
 
 test("the worker starts under a sub-path of plain files too", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
-  const { page, complaints, close } = await open(browser, WITH_WORKER);
+  const { page, complaints, close } = await newTab(WITH_WORKER);
   await page.goto(host.url);
   await page.waitForFunction(() => crossOriginIsolated);
   await openCheck(page, host.url, MODULO);

@@ -1,29 +1,22 @@
 // The questions of the tab Check, and whose run each tab shows.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { SLUG, labs, link, openLab, step, tab } from "./support/lab.mjs";
 import { answer, begin } from "./support/searches.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const STILL = { reducedMotion: "reduce" };
 const [FIRST, SECOND] = labs().find((lab) => lab.slug === SLUG).questions.check;
 const OWN = "Check my run from Play";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const press = (page, name) => page.getByRole("button", { name }).click();
 const asks = (page, text) => page.locator(".check .question", { hasText: text }).waitFor();
 
 test("a proof shows both variants, and the faulty run can be played on", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "story=1");
   await tab(page, "Check");
   assert.equal(await answer(page), "No. But after one change, it can.");
@@ -45,7 +38,7 @@ test("a proof shows both variants, and the faulty run can be played on", async (
 });
 
 test("another question is one press away, takes the focus, and has an address", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "tab=check");
   await answer(page);
   await press(page, SECOND.text);
@@ -64,7 +57,7 @@ test("another question is one press away, takes the focus, and has an address", 
 });
 
 test("a changed run is offered as a question, and waits in Play while other tabs have the stage", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "story=1");
   await tab(page, "Play");
   await page.locator("select#knob-strategy").selectOption("jump");
@@ -85,7 +78,7 @@ test("a changed run is offered as a question, and waits in Play while other tabs
 });
 
 test("the story's run comes along only by Play on from here", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=1");
   await tab(page, "Play");
   await page.waitForURL(/seed=/);
@@ -97,7 +90,7 @@ test("the story's run comes along only by Play on from here", async () => {
 });
 
 test("a knob below a question turns the tab into a search of one's own", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "tab=check");
   await answer(page);
   await page.getByText("Search with your own settings").click();

@@ -1,24 +1,17 @@
 // The stage that labs of servers share: what a person does in the picture, by pointer and by keys.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openServers } from "./support/lab.mjs";
 import { begin } from "./support/searches.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
 // Two services, orders at a fixed seed, nothing lost.
 const CALM = "services=2&order-every=300&seed=7";
 const WORK = '.net .message .press[aria-label^="work on order 1, from Coordinator"]';
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 // Stops the time and goes to a step.
 async function goTo(page, step) {
@@ -62,7 +55,7 @@ const says = (page, server) =>
   page.locator(".cluster .server", { hasText: server }).locator(".status").textContent();
 
 test("a server is crashed in the picture, loses its memory, keeps its log, and comes back", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openServers(page, site, CALM);
   const step = await goUntil(page, ".cluster .log .record");
   const server = page.locator(".cluster .server:has(.log .record)").first();
@@ -89,7 +82,7 @@ test("a server is crashed in the picture, loses its memory, keeps its log, and c
 });
 
 test("a message is delivered, doubled and dropped by the keyboard", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openServers(page, site, CALM);
   const step = await goUntil(page, WORK, 2);
   const works = page.locator(WORK);
@@ -121,7 +114,7 @@ test("a message is delivered, doubled and dropped by the keyboard", async () => 
 });
 
 test("a link is cut one way and stalled the other, and says so; what dies there leaves a cross", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openServers(page, site, CALM);
   const step = await goUntil(page, WORK, 2);
   const link = thing(page, "Link Coordinator – InventoryService");
@@ -154,7 +147,7 @@ test("a link is cut one way and stalled the other, and says so; what dies there 
 });
 
 test("a timer rings when its clock is pressed, and what is held says for how long", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openServers(page, site, CALM);
   const clock = '.net .press[aria-label^="Customers: the next order"]';
   const step = await goUntil(page, clock);
@@ -170,7 +163,7 @@ test("a timer rings when its clock is pressed, and what is held says for how lon
 
 test("the picture is accessible in both themes, with and without a menu, and on a phone", async () => {
   for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-    const { page, complaints, close } = await open(browser, { viewport });
+    const { page, complaints, close } = await newTab({ viewport });
     await openServers(page, site, `${CALM}&services=3&cooperative=on`);
     await goTo(page, 9);
     for (const colorScheme of ["light", "dark"]) {
@@ -194,7 +187,7 @@ test("the picture is accessible in both themes, with and without a menu, and on 
 });
 
 test("seven nodes and their messages play in a picture that is not drawn anew", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openServers(page, site, "services=5&cooperative=on&order-every=100&at-once=4&riders=8&dishes=4&seed=7");
   await page.waitForFunction(() => document.querySelectorAll(".net .message").length >= 5);
   const servers = await page.locator(".cluster .server").elementHandles();
@@ -206,7 +199,7 @@ test("seven nodes and their messages play in a picture that is not drawn anew", 
 });
 
 test("two crashes and two losses are proved in the tab", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const small = "dishes=1&stock=1&riders=1&at-once=1&order-every=0&patience=0&back-after=0&refusals=100";
   await openServers(page, site, `tab=check&${small}&seed=1`);
   for (const [budget, limit] of [["Crashes", 2], ["Messages lost", 2], ["Orders", 1]]) {

@@ -1,21 +1,15 @@
 // Compare: two runs under one transport.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { openLab, pause, save } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("a run is laid beside another, and the address is the link to both", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await pause(page);
   await page.getByRole("button", { name: "Compare" }).first().click();
@@ -63,7 +57,7 @@ test("a run is laid beside another, and the address is the link to both", async 
 
 test("a mistake is compared with its cure, within the width, with a link and files", async () => {
   const permissions = ["clipboard-read", "clipboard-write"];
-  const { page, complaints, close } = await open(browser, { permissions, reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ permissions, reducedMotion: "reduce" });
   await openLab(page, site, "mistake=hasty&seed=1", "two-phase-commit");
   await page.getByRole("button", { name: "Compare" }).click();
   await page.locator(".compare-side h2", { hasText: "mistake: none" }).waitFor();

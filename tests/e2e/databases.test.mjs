@@ -1,25 +1,18 @@
 // SQL or NoSQL: questions, stores and the mix are pressed in the picture.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const picture = (page) => page.locator(".stage .fit svg");
 const press = (page, name) => picture(page).getByRole("button", { name, exact: true }).click();
 
 test("a question lights pages, and a store opens with the same question", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "requests=0&seed=1", "databases");
   await press(page, "Ask for the sum");
   await picture(page).getByText("★ 3 pages").waitFor();
@@ -32,7 +25,7 @@ test("a question lights pages, and a store opens with the same question", async 
 });
 
 test("the mix changes the ranking, and goes into the link", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "compare=ranking&mix-sum=50&requests=0&seed=1", "databases");
   await picture(page).getByText("1. Documents").waitFor();
   await press(page, "More: sum");
@@ -45,7 +38,7 @@ test("the mix changes the ranking, and goes into the link", async () => {
 });
 
 test("the story has no buttons at first, and counts the pages of the same orders in both trees", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await page.goto(`${site}#/lab/databases?story=1`);
   await picture(page).getByText("a full scan").waitFor();
   assert.equal(await picture(page).getByRole("button").count(), 0);

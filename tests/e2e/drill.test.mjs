@@ -3,13 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
-test("workers get their weights' shares, take at least the model's time, and can be stopped", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("workers get their weights' shares, take at least the model's time, and can be stopped", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "load-balancing");
   await page.getByRole("tab", { name: "For real" }).press("Enter");
   const panel = page.locator(".drill");

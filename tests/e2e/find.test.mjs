@@ -1,21 +1,14 @@
 // The front page's search finds labs, terms and pages. The lists of terms and numbers keep a filter in the address.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function visit(address) {
-  const opened = await open(browser, { reducedMotion: "reduce" });
+  const opened = await newTab({ reducedMotion: "reduce" });
   await opened.page.goto(site + address);
   return opened;
 }

@@ -1,18 +1,12 @@
 // A grid on the Check tab: every cell is judged in the worker and laid beside what is published.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openGrids(page) {
   await page.goto(`${site}#/lab/blocking-queue?story=off`);
@@ -25,7 +19,7 @@ const judge = (grid) => grid.getByRole("button", { name: "Check all 48 combinati
 const cell = (grid, name) => grid.getByRole("button", { name: new RegExp(`^${name}:`) });
 
 test("the computed grid is the published law, and a cell opens its shortest deadlock", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const grid = (await openGrids(page)).first();
   await judge(grid).click();
   await grid.locator(".grid-summary [role=status]", { hasText: "48 combinations" }).waitFor();
@@ -50,7 +44,7 @@ test("the computed grid is the published law, and a cell opens its shortest dead
 });
 
 test("with a lock that is handed over eight cells differ, and the page says which and why", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   const grid = (await openGrids(page)).nth(1);
   await judge(grid).click();
   const summary = grid.locator(".grid-summary");
@@ -63,7 +57,7 @@ test("with a lock that is handed over eight cells differ, and the page says whic
 });
 
 test("arrow keys walk the grid, and a cancelled grid can be judged again", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   const grid = (await openGrids(page)).first();
   await grid.locator(".cell").first().focus();
   await page.keyboard.press("ArrowDown");

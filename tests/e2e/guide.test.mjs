@@ -2,21 +2,14 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "two-phase-commit";
 const STILL = { reducedMotion: "reduce" };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).last().click();
 const says = (page, hasText) => page.locator(".guide", { hasText }).waitFor();
@@ -35,7 +28,7 @@ async function stepUntil(page, words) {
 }
 
 test("a story plays to its stop, is a link, plays on, is left for Play, and is resumed", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "story=2", LAB);
   await page.locator(".guide[data-look]:not([data-underway])").waitFor();
   await page.keyboard.press("Space");
@@ -52,7 +45,7 @@ test("a story plays to its stop, is a link, plays on, is left for Play, and is r
 });
 
 test("the end of a story leads to the proof and to the interview card, and the lesson prints alone", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Prove it");
   await page.locator(".check .answer", { hasText: /^No\. But after one change/ }).waitFor();
@@ -66,7 +59,7 @@ test("the end of a story leads to the proof and to the interview card, and the l
 });
 
 test("Prove it asks the question that proves the right system, also where that is not the first", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=end", "one-seat");
   await says(page, "With fencing tokens on reads and writes, can a seat be sold twice?");
   await press(page, "Prove it");
@@ -75,7 +68,7 @@ test("Prove it asks the question that proves the right system, also where that i
 });
 
 test("Break it says what protected the system, and offers to remove that", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=3", LAB);
   await press(page, "Play on from here");
   await press(page, "Break it");
@@ -86,7 +79,7 @@ test("Break it says what protected the system, and offers to remove that", async
 });
 
 test("a line of Try this is ticked off once it was seen, a search once it has a result", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "", LAB);
   await tab(page, "Practice");
   await press(page, "Try 1: A lost vote");
@@ -106,7 +99,7 @@ test("a line of Try this is ticked off once it was seen, a search once it has a 
 });
 
 test("a line of Try this says in full why a law broke", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "", LAB);
   await tab(page, "Practice");
   await press(page, /^Try 4:/);
@@ -117,7 +110,7 @@ test("a line of Try this says in full why a law broke", async () => {
 });
 
 test("a task whose run has ended gets no verdict before Judge", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Try a challenge");
   await press(page, "Yes");
@@ -130,7 +123,7 @@ test("a task whose run has ended gets no verdict before Judge", async () => {
 });
 
 test("a challenge is guessed, solved, and counted on the path", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Try a challenge");
   assert.equal(await page.locator(".actions:visible").count(), 0);
@@ -154,7 +147,7 @@ test("a challenge is guessed, solved, and counted on the path", async () => {
 });
 
 test("a task lists its goals from the start, and Judge ticks them", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const goals = page.getByRole("list", { name: "Goals" }).getByRole("listitem");
   const signs = () => goals.locator(".sign").allTextContents();
   await openLab(page, site, "task=refuse-nobody", "snowflake");
@@ -170,7 +163,7 @@ test("a task lists its goals from the start, and Judge ticks them", async () => 
 });
 
 test("progress that a release has stored is shown", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await page.addInitScript((stored) => Object.assign(localStorage, stored), JSON.parse(released("progress.json")));
   await page.goto(site);
   assert.match(await page.locator('.cards a[href="#/lab/failover"] small').textContent(), /^✓.*1 solved$/);
@@ -184,7 +177,7 @@ test("progress that a release has stored is shown", async () => {
 
 test("a teacher makes a task of a run, and marks what a learner solves in a frame", async () => {
   const permissions = ["clipboard-read", "clipboard-write"];
-  const { page, complaints, close } = await open(browser, { ...STILL, permissions });
+  const { page, complaints, close } = await newTab({ ...STILL, permissions });
   await openLab(page, site, "story=1", LAB);
   await press(page, "Play on from here");
   await page.getByRole("tab", { name: "Practice" }).click();
@@ -213,7 +206,7 @@ test("a teacher makes a task of a run, and marks what a learner solves in a fram
 });
 
 test("a teacher chooses the knobs, and a system that stops working is not repaired", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201&v=1&fp=9197", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
   await press(page, "Set a task for others");
@@ -242,7 +235,7 @@ test("a teacher chooses the knobs, and a system that stops working is not repair
 });
 
 test("the gallery finds labs by words, and leads to the next story and to the end of the path", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await page.goto(site);
   await page.getByLabel("Search the labs").fill("Philosophers");
   assert.equal(await page.locator(".cards a.card").getAttribute("href"), "#/lab/threads?story=5");

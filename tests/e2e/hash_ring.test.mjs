@@ -3,13 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
-test("a key is looked up, and its shard is killed and removed in the picture", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("a key is looked up, and its shard is killed and removed in the picture", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "shards=4&virtual-nodes=1&lookups=0&points=seed&seed=4c49");
   const says = (text) => page.locator(".hash-ring-picture .count").getByText(text).waitFor();
   const choose = async (name) => {

@@ -1,24 +1,17 @@
 // Isolation levels: statements run by a press on their column, and the reader's own transactions are in the address.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { link, openLab, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const picture = (page) => page.locator(".stage .fit svg");
 
 test("presses on the two columns make write skew, and serializable refuses the same order", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   for (const [level, verdict] of [
     ["snapshot", "No cook is on duty"],
     ["serializable", "Bob was refused"],
@@ -37,7 +30,7 @@ test("presses on the two columns make write skew, and serializable refuses the s
 });
 
 test("own transactions get their weakest level, and their address opens them again", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "program=own&engine=locks", "isolation");
   const tools = page.locator(".isolation-tools");
   const choose = (name, label) => tools.getByRole("combobox", { name }).selectOption({ label });
@@ -70,7 +63,7 @@ test("own transactions get their weakest level, and their address opens them aga
 });
 
 test("the tables of Hermitage and Berenson come out of the search", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "", "isolation");
   await tab(page, "Check");
   for (const [nth, cells] of [39, 52, 65, 96].entries()) {

@@ -1,22 +1,16 @@
 // A lab as a newcomer meets it: play it, break it, send the moment on; by mouse and by keyboard.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { SLUG, link, openLab, pause, preset, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { loaded } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("from the gallery into a lab; broken, a law says where and why", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.goto(`${site}#/`);
   await started(page);
   await page.locator(`a[href="#/lab/${SLUG}"]`).first().click();
@@ -36,7 +30,7 @@ test("from the gallery into a lab; broken, a law says where and why", async () =
 });
 
 test("a reloaded link, and Back, show the same moment", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.waitForFunction(() => /at=[2-9]\./.test(location.hash));
   await page.getByRole("button", { name: "Break it" }).click();
@@ -58,7 +52,7 @@ test("a reloaded link, and Back, show the same moment", async () => {
 });
 
 test("everything on a lab's page is reached by keyboard and has a name", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.keyboard.press("Space");
   await page.getByRole("button", { name: "Play", exact: true }).waitFor();
@@ -94,7 +88,7 @@ test("everything on a lab's page is reached by keyboard and has a name", async (
 });
 
 test("a choice that was made by hand follows the next preset", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   const strategy = page.locator("select#knob-strategy");
   await strategy.selectOption("modulo");
@@ -106,7 +100,7 @@ test("a choice that was made by hand follows the next preset", async () => {
 });
 
 test("the skip link leads to the content", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site);
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
@@ -115,7 +109,7 @@ test("the skip link leads to the content", async () => {
 });
 
 test("a link of an older model that comes out otherwise says so, and leads to the release that made it", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.route("**/v/by-model/hash-ring-1.txt", (route) => route.fulfill({ body: "0.0.9\n" }));
   await openLab(page, site, "shards=4&seed=7&cues=1A&at=2.500000&v=1&fp=0000");
   const notices = page.locator(".notices");

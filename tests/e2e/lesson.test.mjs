@@ -1,18 +1,12 @@
 // The story's pictures in a lesson.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openLesson(page, slug) {
   await page.goto(`${site}#/lab/${slug}?tab=lesson`);
@@ -20,7 +14,7 @@ async function openLesson(page, slug) {
 }
 
 test("a picture is drawn when it comes into sight, moves no text, and leads to its stop", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLesson(page, "two-phase-commit");
   const figures = page.locator("#app .lesson figure");
   await figures.first().getByText("All have promised").waitFor();
@@ -39,7 +33,7 @@ test("a picture is drawn when it comes into sight, moves no text, and leads to i
 });
 
 test("on a dark phone a picture has a name, fits, and takes no focus", async () => {
-  const { page, close } = await open(browser, { viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+  const { page, close } = await newTab({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
   await openLesson(page, "bloom-filter");
   const picture = page.locator("#app .lesson").getByRole("img", { name: /^A Bloom filter is a row of bits/ });
   await picture.scrollIntoViewIfNeeded();

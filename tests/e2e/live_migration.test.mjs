@@ -3,13 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
-test("a row and the steps are pressed, and clients that move before the copy miss rows", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("a row and the steps are pressed, and clients that move before the copy miss rows", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "plan=by-hand&seed=1&at=0.0", "live-migration");
   const picture = page.locator(".migration");
   const step = (number) => picture.getByRole("button", { name: `Step ${number}:` });
@@ -23,10 +21,8 @@ test("a row and the steps are pressed, and clients that move before the copy mis
   assert.deepEqual(complaints, []);
 });
 
-test("the steps stand in the order that the run takes, and the one that is too early says so", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page } = await open(browser, { reducedMotion: "reduce" });
+test("the steps stand in the order that the run takes, and the one that is too early says so", async () => {
+  const { page } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "mistake=copy-first&seed=6&at=1.600000", "live-migration");
   const first = page.locator(".migration [role=button]").first();
   await page.locator(".migration").getByText("before step 1").waitFor();

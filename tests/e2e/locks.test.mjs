@@ -1,24 +1,17 @@
 // Two-phase locking: presses on the lanes close a cycle of waits, and the allocator's states are the published ones.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const picture = (page) => page.locator(".stage .fit svg");
 
 test("presses on the lanes make a deadlock, and an abort ends it", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "workload=crossed&transactions=2&mistake=ignore-deadlocks", "locks");
   const step = (name) =>
     picture(page)
@@ -35,7 +28,7 @@ test("presses on the lanes make a deadlock, and an abort ends it", async () => {
 });
 
 test("the allocator has the published number of states", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "workload=allocator&transactions=3", "locks");
   await page.getByRole("tab", { name: "Check" }).click();
   const tally = page.getByRole("region", { name: "SimpleAllocator with three clients and two rows" });

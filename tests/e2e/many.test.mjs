@@ -2,24 +2,18 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { promisify } from "node:util";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { answer, done, openMany, openQuestion, run, unfold, word } from "./support/experiments.mjs";
 import { SLUG, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const program = process.env.FAULTLINE_PROGRAM;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function save(page, name) {
   const coming = page.waitForEvent("download");
@@ -38,7 +32,7 @@ const sweep = (page, ...options) => command("--from", page.url(), "--csv", "-", 
 const other = (page, name) => page.locator(".many .other-questions").getByRole("button", { name }).press("Enter");
 
 test("a question has the answer and the files that the command line gives", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openQuestion(page, "moved");
   const json = JSON.parse(await command("--question", "moved", "--json"));
   assert.equal(await answer(page), json.answer);
@@ -58,7 +52,7 @@ test("a question has the answer and the files that the command line gives", asyn
 });
 
 test("another question takes the place of the running one, and an answer is kept", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openQuestion(page, "nothing");
   assert.match(await page.locator(".many [role=alert]").innerText(), /no question “nothing”.*points, moved/);
   assert.match(await page.locator(".many .question").innerText(), /^How many points/);
@@ -75,7 +69,7 @@ test("another question takes the place of the running one, and an answer is kept
 });
 
 test("a dot opens its run in Play, and Back returns to the chart", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openQuestion(page, "half-done", "two-phase-commit");
   const said = await answer(page);
   await page.locator(".many-dot").first().focus();
@@ -91,7 +85,7 @@ test("a dot opens its run in Play, and Back returns to the chart", async () => {
 });
 
 test("on a phone, answer and chart are on the first screen, and no label covers another", async () => {
-  const { page, close } = await open(browser, { viewport: { width: 390, height: 844 } });
+  const { page, close } = await newTab({ viewport: { width: 390, height: 844 } });
   await openQuestion(page, "blocked", "two-phase-commit");
   await answer(page);
   const chart = await page.locator(".many-chart").boundingBox();
@@ -106,7 +100,7 @@ test("on a phone, answer and chart are on the first screen, and no label covers 
 });
 
 test("a run that was changed in Play is offered as a question", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await page.goto(`${site}#/lab/${SLUG}?shards=4&keys=100&seed=7`);
   await started(page);
   await tab(page, "Many runs");
@@ -119,7 +113,7 @@ test("a run that was changed in Play is offered as a question", async () => {
 });
 
 test("the tab and the command line give the same results, byte for byte", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   // Nature kills and adds shards, so that laws break and every metric has something to measure.
   await openMany(page, "runs:100,turn:shards:2:5:4,nature:0:0:2000000,length:0:-:300");
   await run(page);
@@ -134,7 +128,7 @@ test("the tab and the command line give the same results, byte for byte", async 
 });
 
 test("a turned knob gives a curve, a point of it a distribution, and the address the experiment", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openMany(page, "runs:100");
   await page.getByLabel("What is turned").selectOption({ label: "Shards" });
   for (const [name, value] of [["From", "2"], ["To", "6"]]) {
@@ -167,7 +161,7 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
 });
 
 test("while workers run the page answers; cancelled, it keeps what came in", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const moreThan = (runs) =>
     page.waitForFunction((runs) => document.querySelector(".many-progress progress")?.value > runs, runs);
   await openMany(page, "runs:100000");
@@ -191,7 +185,7 @@ test("while workers run the page answers; cancelled, it keeps what came in", asy
 });
 
 test("ten thousand runs of a thousand steps all come in", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openMany(page, "runs:10000,unjudged,length:0:-:1000");
   await run(page);
   await done(page);
@@ -200,7 +194,7 @@ test("ten thousand runs of a thousand steps all come in", async () => {
 });
 
 test("a law that breaks is watched in the first run in which it does", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openMany(page, "runs:100,nature:0:0:500000,length:0:-:300");
   await run(page);
   await done(page);
@@ -215,7 +209,7 @@ test("a law that breaks is watched in the first run in which it does", async () 
 });
 
 test("an experiment in the address that is none is told in place", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openMany(page, "runs:many,gibberish");
   assert.match(await page.locator(".many [role=alert]").first().innerText(), /“runs:many” is no part of an experiment/);
   await run(page);
@@ -225,7 +219,7 @@ test("an experiment in the address that is none is told in place", async () => {
 });
 
 test("two runs are compared under the same seeds", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const side = (shards) => encodeURIComponent(`shards=${shards}&keys=100&virtual-nodes=1&seed=7`);
   await page.goto(`${site}#/compare/${SLUG}?a=${side(2)}&b=${side(8)}&many=runs:100,unjudged`);
   await started(page);
@@ -240,7 +234,7 @@ test("two runs are compared under the same seeds", async () => {
 });
 
 test("an empty picture says why it is empty, and what it advises helps", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.goto(`${site}#/lab/commit-race?many=runs:10,show:two_commit_rate&seed=3&cues=3.1Scrash%200`);
   await page.getByLabel(/^Repeat the user action/).waitFor();
   await run(page);
@@ -255,7 +249,7 @@ test("an empty picture says why it is empty, and what it advises helps", async (
 });
 
 test("an address with a run opens the experiment on that run", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await page.goto(`${site}#/lab/${SLUG}?tab=many&shards=4&keys=100&seed=7`);
   await page.locator("#many-runs").waitFor();
   assert.equal(await page.locator(".many .answer[data-done]").count(), 0);

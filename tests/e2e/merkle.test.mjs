@@ -3,13 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
-test("two CSV files are compared, whatever their order and encoding", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("two CSV files are compared, whatever their order and encoding", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, process.env.FAULTLINE_URL, "seed=1", "merkle");
   await page.getByRole("tab", { name: "For real" }).click();
   const panel = page.locator(".two-files");

@@ -1,32 +1,25 @@
 // The page “Check our numbers” lists the labs' figures, and a worker computes them again.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const rows = (page, text) => page.locator(".figure-row", { hasText: text });
 const show = (page, name) => page.getByRole("navigation").getByRole("link", { name }).click();
 const status = (page, text) => page.getByRole("status").filter({ hasText: text }).waitFor();
 
 async function openNumbers(address, options) {
-  const opened = await open(browser, options);
+  const opened = await newTab(options);
   await opened.page.goto(`${site}#/numbers${address}`);
   await rows(opened.page).first().waitFor();
   return opened;
 }
 
 test("the front page leads to sixty published numbers, and to the reason of each that differs", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.goto(site);
   await page.getByRole("link", { name: "Check our numbers" }).click();
   await rows(page).first().waitFor();

@@ -1,22 +1,15 @@
 // On call: the three acts from the front page, a shift as a link, the static pages, and a team's own case.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { natively } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { viewport: { width: 390, height: 844 }, colorScheme: "dark" };
 const OWN = /```toml\n([^`]+)/.exec(readFileSync(new URL("../../docs/on-call.md", import.meta.url), "utf8"))[1];
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const press = (page, name) => page.getByRole("button", { name }).first().click();
 const title = (page, name) => page.locator("#app").getByRole("heading", { level: 1, name }).waitFor();
@@ -28,7 +21,7 @@ async function assertAccessible(page) {
 }
 
 test("a shift is lost, won by going back, explained, and its design mended", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.goto(site);
   await page.getByRole("link", { name: "On call: stop" }).click();
   await title(page, "Can you stop");
@@ -70,7 +63,7 @@ test("a shift is lost, won by going back, explained, and its design mended", asy
 });
 
 test("a copied link opens its shift through the static page, on a phone", async () => {
-  const { page, complaints, close } = await open(browser, { ...PHONE, permissions: ["clipboard-read", "clipboard-write"] });
+  const { page, complaints, close } = await newTab({ ...PHONE, permissions: ["clipboard-read", "clipboard-write"] });
   const link = `${site}lab/on-call/twilio-2013/#/lab/on-call/twilio-2013?do=stop:40,rebuild:50,start:130&at=200`;
   await page.goto(link);
   await title(page, "The shift is won");
@@ -99,7 +92,7 @@ test("a copied link opens its shift through the static page, on a phone", async 
 });
 
 test("each case has a page that reads without JavaScript", async () => {
-  const { page, close } = await open(browser, { javaScriptEnabled: false });
+  const { page, close } = await newTab({ javaScriptEnabled: false });
   await page.goto(`${site}lab/on-call/`);
   const paths = await Promise.all((await page.locator("a.card").all()).map((card) => card.getAttribute("href")));
   assert.equal(paths.length, 8);
@@ -113,7 +106,7 @@ test("each case has a page that reads without JavaScript", async () => {
 });
 
 test("a team's own file is refused with its cause, or plays from its link with its text as text", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const choose = (text) => page.getByLabel("Open a case").setInputFiles({ name: "sale.toml", mimeType: "", buffer: Buffer.from(text) });
   await page.goto(`${site}#/lab/on-call`);
   await choose(OWN.replace("calm at", "clam at"));

@@ -1,21 +1,14 @@
 // A person's own file in the page: previewed, read as chosen, shown at once, and saved again.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { link, openLab, pause } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const SHEET = Buffer.from("\ufeffID;E-Mail\r\n1;zoë@a.example\r\n2;=b@a.example\r\n3;c@a.example\r\n", "utf16le");
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(".own-data");
 const says = (page, text) => panel(page).getByText(text).waitFor();
@@ -23,7 +16,7 @@ const load = (page, name, buffer) =>
   panel(page).locator("input[type=file]").setInputFiles({ name, mimeType: "", buffer });
 
 test("a column is chosen in a preview, and the link opens with the file or its download", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "seed=1");
   await load(page, "people.csv", SHEET);
   await says(page, /does not say which column holds the keys/);
@@ -39,7 +32,7 @@ test("a column is chosen in a preview, and the link opens with the file or its d
   const saved = await readFile(await (await coming).path());
   assert.match(saved.toString(), /^key,shard\nzoë@a.example,.*\n'=b@/);
   for (const file of [SHEET, saved]) {
-    const other = await open(browser);
+    const other = await newTab();
     await openLab(other.page, site, link(page).toString());
     await load(other.page, "again.csv", file);
     await says(other.page, /3 keys/);
@@ -55,7 +48,7 @@ test("a column is chosen in a preview, and the link opens with the file or its d
 });
 
 test("an access log gives its addresses as keys, and a table of weights gives shards", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "seed=1");
   const line = (path) => `::1 - - [03/Mar/2025:09:00:00 +0100] "GET /${path} HTTP/1.1" 200 5\n`;
   await load(page, "access.log", Buffer.from(["a", "b", "a"].map(line).join("")));

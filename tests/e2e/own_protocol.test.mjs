@@ -1,23 +1,17 @@
 // A script as a learner and a teacher use it: typed, checked, stepped through, solved, kept and handed on.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { launch, loadAnew, open, started } from "./support/chromium.mjs";
+import { loadAnew, started } from "./support/chromium.mjs";
 import { natively, openLab, step, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "own-protocol";
 const STILL = { reducedMotion: "reduce", viewport: { width: 1280, height: 800 } };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const shipped = (name) =>
   readFileSync(new URL(`../../crates/chapters/own_protocol/scripts/${name}.js`, import.meta.url), "utf8");
@@ -50,7 +44,7 @@ async function assertInSight(page, selector) {
 }
 
 test("an exercise fails, is stepped through, solved and ticked, and leads to the next", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "task=unique-ids", LAB);
   await shows(page, OPENING);
   const entries = await page.evaluate(() => history.length);
@@ -100,7 +94,7 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
 });
 
 test("typing shows a syntax error, can be undone, and survives a reload; a link leaves the draft alone", async () => {
-  const { page, complaints, close } = await open(browser, { ...STILL, colorScheme: "dark" });
+  const { page, complaints, close } = await newTab({ ...STILL, colorScheme: "dark" });
   await openLab(page, site, "exercise=unique-ids&seed=1", LAB);
   await field(page).press("Control+Home");
   // These are keys of the page too.
@@ -147,7 +141,7 @@ test("typing shows a syntax error, can be undone, and survives a reload; a link 
 });
 
 test("a runaway script gets its message, its link opens elsewhere, and what it prints stays text", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const markup = "<img id=printed src=x>";
   const runaway = `function start(node) {
   console.log("${markup}");
@@ -162,7 +156,7 @@ function request(node, req) {
   await marked(page, "failed");
   await page.waitForURL(/cues=/);
 
-  const other = await open(browser, STILL);
+  const other = await newTab(STILL);
   await other.page.goto(page.url());
   await shows(other.page, runaway);
   await marked(other.page, "failed");
@@ -180,7 +174,7 @@ function request(node, req) {
 });
 
 test("an edit cancels a check, and each press gives the verdict of the command", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const raft = shipped("replicated-log/solution");
   await openLab(page, site, `exercise=replicated-log&${script(raft)}`, LAB);
   await press(page, "Check");
@@ -206,7 +200,7 @@ test("an edit cancels a check, and each press gives the verdict of the command",
 });
 
 test("the tab Check searches the user's script, and a teacher makes a task of it", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const own = "function request(node, req) {\n  node.reply(req, { id: 4711 });\n}\n";
   await openLab(page, site, "exercise=unique-ids&seed=1", LAB);
   await field(page).fill(own);
@@ -218,7 +212,7 @@ test("the tab Check searches the user's script, and a teacher makes a task of it
   await tab(page, "Practice");
   await press(page, "Set a task for others");
   await press(page, "Make the task");
-  const learner = await open(browser, STILL);
+  const learner = await newTab(STILL);
   await learner.page.goto(await page.getByLabel("Link to the task").inputValue());
   await shows(learner.page, own);
   await field(learner.page).fill(SOLUTION);
@@ -231,7 +225,7 @@ test("the tab Check searches the user's script, and a teacher makes a task of it
 });
 
 test("on a phone the story's end leads to the editor, which comes before the picture", async () => {
-  const { page, complaints, close } = await open(browser, { ...STILL, viewport: { width: 390, height: 844 } });
+  const { page, complaints, close } = await newTab({ ...STILL, viewport: { width: 390, height: 844 } });
   await openLab(page, site, "story=end", LAB);
   await press(page, "Write a script");
   await shows(page, OPENING);
@@ -249,7 +243,7 @@ test("on a phone the story's end leads to the editor, which comes before the pic
 });
 
 test("only this lab's column asks for the editor, and without it a plain field works", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   let asked = 0;
   await page.route("**/editor/**", (route) => (asked++, route.abort()));
   await openLab(page, site, "", "whiteboard");
@@ -267,7 +261,7 @@ test("only this lab's column asks for the editor, and without it a plain field w
 });
 
 test("a counterexample scrolls to its handler, and the reference opens beside the code", async () => {
-  const { page, close } = await open(browser, { ...STILL, viewport: { width: 1280, height: 800 } });
+  const { page, close } = await newTab({ ...STILL, viewport: { width: 1280, height: 800 } });
   await openLab(page, site, "task=pay-once", LAB);
   await page.locator("script-editor textarea").waitFor();
   await check(page, /^✕ No/);
@@ -282,7 +276,7 @@ test("a counterexample scrolls to its handler, and the reference opens beside th
 });
 
 test("a script that is only tested says so, and earns no tick", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, `exercise=atomic-commit&${script(shipped("atomic-commit/unproved"))}`, LAB);
   await check(page, /^Tested, but not proved\./);
   assert.equal(await page.getByRole("button", { name: /, solved$/ }).count(), 0);

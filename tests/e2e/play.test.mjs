@@ -1,20 +1,13 @@
 // The tab Play as a newcomer finds it: a correct system, the main knob in sight, and no tick without a test.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const STILL = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 
@@ -24,7 +17,7 @@ async function isInSight(locator) {
 }
 
 test("Play opens on the lab's own preset, by events, with knob and field in sight above the laws", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "story=1");
   await tab(page, "Play");
   assert.equal(await page.locator(".presets select").inputValue(), "Before and after s4 joins");
@@ -41,7 +34,7 @@ test("Play opens on the lab's own preset, by events, with knob and field in sigh
 });
 
 test("a law says that it is not tested until the run has done what it speaks of", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "tab=play");
   const law = page.locator(".side .laws li", { hasText: "When shards leave" });
   await press(page, "Step");
@@ -53,7 +46,7 @@ test("a law says that it is not tested until the run has done what it speaks of"
 });
 
 test("the paste box is one press from the ring, and leads back to it", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "tab=play");
   await press(page, "Paste your own data ↓");
   const box = page.locator(".own-data textarea:focus");
@@ -65,7 +58,7 @@ test("the paste box is one press from the ring, and leads back to it", async () 
 });
 
 test("an id that is typed beside the picture is decoded in sight", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "tab=play", "snowflake");
   const pasted = page.locator(".flake-decoder").getByLabel("Paste an id");
   await pasted.waitFor();
@@ -80,11 +73,11 @@ test("an id that is typed beside the picture is decoded in sight", async () => {
 });
 
 test("actions that come later have their buttons from the start, and a lab without any has no heading", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   await openLab(page, site, "tab=play", "locks");
   assert.ok(await page.locator(".actions > .row button").first().isDisabled());
   await close();
-  const other = await open(browser, STILL);
+  const other = await newTab(STILL);
   await openLab(other.page, site, "tab=play", "textbook-two-phase-commit");
   await other.page.locator("#laws-title").waitFor();
   assert.equal(await other.page.locator(".actions:visible").count(), 0);

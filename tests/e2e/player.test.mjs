@@ -1,23 +1,16 @@
 // The player and what stands around it: within reach, over nothing, and still under the hand.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, preset } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 test("Space plays and pauses wherever the focus is, except in a field", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await page.locator(".run-caption", { hasText: "Your own run" }).waitFor();
   const caption = await page.locator(".run-caption").innerText();
@@ -35,7 +28,7 @@ test("Space plays and pauses wherever the focus is, except in a field", async ()
 });
 
 test("at 200 % zoom the picture and its player fit the window, and nothing covers the picture", async () => {
-  const { page, close } = await open(browser, { viewport: { width: 640, height: 400 } });
+  const { page, close } = await newTab({ viewport: { width: 640, height: 400 } });
   await openLab(page, site, "", "two-phase-commit");
   await preset(page, "Two-phase commit");
   await page.locator(".transport").evaluate((player) => player.scrollIntoView({ block: "end" }));
@@ -48,7 +41,7 @@ test("at 200 % zoom the picture and its player fit the window, and nothing cover
 });
 
 test("an action that is gone leaves the other buttons in their places", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "task=both-copies");
   const buttons = page.locator(".actions > .row button");
   const third = () => Promise.all([buttons.nth(2).innerText(), buttons.nth(2).boundingBox()]);
@@ -62,7 +55,7 @@ test("an action that is gone leaves the other buttons in their places", async ()
 });
 
 test("a run that has ended says so, and can be played again", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "program=two-locks&threads=2&quantum=6&seed=3", "threads");
   await page.locator(".run-caption", { hasText: "The run has ended: 1 law is broken." }).waitFor();
   await page.getByLabel("Speed", { exact: true }).selectOption({ index: 0 });

@@ -1,20 +1,14 @@
 // The blocking queue on the stage: a person is its scheduler, breaks it, and sees that it fits.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, loadAnew, open } from "./support/chromium.mjs";
+import { loadAnew } from "./support/chromium.mjs";
 import { pause, step } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PIPELINE = "stages=4&producers=8&when-full=drop-oldest&lock=hand-over&seed=1";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openQueue(page, link = "seed=7") {
   await loadAnew(page, site, `#/lab/blocking-queue?${link}`);
@@ -22,7 +16,7 @@ async function openQueue(page, link = "seed=7") {
 }
 
 test("a thread that is pressed takes its next line, by mouse and by keyboard", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openQueue(page);
   await pause(page);
   const before = await step(page);
@@ -46,7 +40,7 @@ test("a thread that is pressed takes its next line, by mouse and by keyboard", a
 });
 
 test("whoever breaks it sees the lock stay locked", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openQueue(page);
   await page.getByRole("button", { name: "Break it" }).click();
   await page.getByLabel("Speed", { exact: true }).selectOption({ label: "2×" });
@@ -60,7 +54,7 @@ test("whoever breaks it sees the lock stay locked", async () => {
 for (const colorScheme of ["light", "dark"]) {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
     test(`axe finds nothing and nothing is cut off, ${colorScheme}, ${viewport.width} wide`, async () => {
-      const { page, close } = await open(browser, { colorScheme, viewport, reducedMotion: "reduce" });
+      const { page, close } = await newTab({ colorScheme, viewport, reducedMotion: "reduce" });
       for (const link of ["seed=7", PIPELINE]) {
         await openQueue(page, link);
         await pause(page);

@@ -1,21 +1,15 @@
 // The blocking queue between real workers: nothing is lost, close lets everybody go, and a thread
 // that dies with the lock holds everybody up until the lock is taken over.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { hasWorkers, until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(".queue-real");
 const button = (page, name) => panel(page).getByRole("button", { name, exact: true });
@@ -82,7 +76,7 @@ const rows = (page, heading) =>
     .evaluateAll((rows) => rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
 
 test("of a million items none is lost, doubled, torn or out of order", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, site);
   await button(page, "Check 1 million items").click();
   await said(page, /All threads have ended|lost/);
@@ -100,7 +94,7 @@ test("of a million items none is lost, doubled, torn or out of order", async () 
 });
 
 test("the fast side waits for the slow one, and close lets everybody go", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await start(page);
   // Consumers rest longer than producers: the queue fills, and producers wait.
   await shows(page, "P1", "sleeps");
@@ -116,7 +110,7 @@ test("the fast side waits for the slow one, and close lets everybody go", async 
 });
 
 test("who dies with nothing in hand holds nobody up", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await start(page);
   await button(page, "Kill, holding nothing: C1").click();
   await shows(page, "C1", "killed");
@@ -134,7 +128,7 @@ for (const [victim, fellow, lock] of [
   ["C1", "C2", "exit"],
 ]) {
   test(`${victim} dies with the lock: all wait until it is taken over`, async () => {
-    const { page, complaints, close } = await open(browser);
+    const { page, complaints, close } = await newTab();
     await start(page);
     await moves(page);
     await button(page, `Kill with the lock in hand: ${victim}`).click();
@@ -158,7 +152,7 @@ for (const [victim, fellow, lock] of [
 }
 
 test("the ring is compared with messages, item by item and in batches", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, site);
   for (const side of ["Producers", "Consumers"]) {
     await panel(page).locator("label", { hasText: side }).locator("select").selectOption("1");
@@ -176,7 +170,7 @@ test("the ring is compared with messages, item by item and in batches", async ()
 });
 
 test("the panel is accessible, whatever has happened on it", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await start(page);
   assert.deepEqual(await violations(page), [], "running");
   await button(page, "Kill with the lock in hand: P1").click();
@@ -192,7 +186,7 @@ test("the panel is accessible, whatever has happened on it", async () => {
 
 test("without shared memory that is said in place", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, host.url);
   assert.match(await panel(page).getByRole("note").innerText(), /no shared memory.*Cross-Origin/s);
   assert.equal(await panel(page).getByRole("button", { name: "Start" }).count(), 0);

@@ -1,25 +1,18 @@
 // Rate limiting: a reader sends requests in the picture, and replays an access log in the tab.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, pause, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const line = (client, time) => `${client} - - [03/Mar/2025:${time}] "POST /login HTTP/1.1" 401 5\n`;
 
 test("the buttons in the picture send the same requests to all five algorithms", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "traffic=none&window=60&seed=1&story=off", "rate-limiter");
   await pause(page);
   await page.getByRole("button", { name: "Send 8", exact: true }).click();
@@ -31,7 +24,7 @@ test("the buttons in the picture send the same requests to all five algorithms",
 });
 
 test("a log is replayed under each algorithm, and a log without times or clients says so", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "", "rate-limiter");
   await tab(page, "For real");
   const panel = page.locator(".limited-log");

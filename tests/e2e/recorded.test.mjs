@@ -1,17 +1,10 @@
 // Labs that need a terminal show a recorded result, and say how to get the program.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
-
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 for (const [lab, command] of [
   ["isolation", "isolation"],
@@ -21,7 +14,7 @@ for (const [lab, command] of [
   ["index-pages", "index-bench"],
 ]) {
   test(`${lab} shows a recorded result and its command on the first screen`, async () => {
-    const { page, complaints, close } = await open(browser, { viewport: { width: 1280, height: 800 } });
+    const { page, complaints, close } = await newTab({ viewport: { width: 1280, height: 800 } });
     await page.goto(`${process.env.FAULTLINE_URL}#/lab/${lab}?tab=real`);
     await started(page);
     const screen = page.locator(".real-screen");

@@ -1,24 +1,18 @@
 // What the release of commit cbc77f03 left in browsers and in bookmarks opens whole.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, loadAnew, open } from "./support/chromium.mjs";
+import { loadAnew } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const DRAFTS = JSON.parse(
   readFileSync(new URL("../../crates/server/tests/released/cbc77f03/drafts.json", import.meta.url), "utf8"),
 );
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("drafts of a design and of a script open whole, and so do the pages of the ways in", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   for (const [route, name] of [["interview", /interview/i], ["interview/cards", /cards/i], ["teach", /teach/i]]) {
     await page.goto(`${site}#/${route}`);
     await page.getByRole("heading", { level: 1, name }).waitFor();

@@ -1,20 +1,12 @@
 // The scope of a verdict on the tabs Check and Many runs, and what follows a proof.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
 import { allow, begin } from "./support/searches.mjs";
-
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
+import { newTab } from "./support/tabs.mjs";
 
 async function openTab(address, tab) {
-  const visit = await open(browser);
+  const visit = await newTab();
   await visit.page.goto(new URL(`#/lab/${address}&tab=${tab}`, process.env.FAULTLINE_URL).href);
   return { ...visit, report: visit.page.locator(".check-report") };
 }

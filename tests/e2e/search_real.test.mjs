@@ -1,22 +1,15 @@
 // Full-text search: a reader's own files are indexed in a worker and searched, and so are own queries in the picture.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openPanel() {
-  const opened = await open(browser);
+  const opened = await newTab();
   await openLab(opened.page, site, "", "search");
   await tab(opened.page, "For real");
   const panel = opened.page.locator(".own-texts");
@@ -112,7 +105,7 @@ test("the index stays after a refusal, a file without text and a cancel", async 
 });
 
 test("a query is composed in the picture or typed beside it, and the link keeps it", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   const shows = (summary) => page.getByRole("group", { name: summary }).waitFor();
   await openLab(page, site, "at=16.9600000", "search");
   await page.getByRole("button", { name: /^AND: change the query/ }).click();
@@ -134,7 +127,7 @@ test("a query is composed in the picture or typed beside it, and the link keeps 
 });
 
 test("the story ranks by bars, and a press on a hit shows its factors", async () => {
-  const { page, complaints, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, "story=5", "search");
   const shown = (words) => page.locator(".stage text:visible", { hasText: words });
   await shown("BM25 prefers text 3").waitFor();

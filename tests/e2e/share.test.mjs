@@ -1,23 +1,16 @@
 // Handing a run on: its link, its file, its picture, and a frame in somebody else's page.
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, pause, preset, save } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const RUN = "shards=4&keys=1000&seed=7";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 test("the copied link is the moment that is seen", async () => {
-  const { page, close } = await open(browser, { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page, close } = await newTab({ permissions: ["clipboard-read", "clipboard-write"] });
   await openLab(page, site, RUN);
   await pause(page);
   await page.getByRole("button", { name: "Copy link" }).first().click();
@@ -30,7 +23,7 @@ test("the copied link is the moment that is seen", async () => {
 });
 
 test("without a clipboard the link is there to be copied by hand", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await page.addInitScript(() => Object.defineProperty(navigator, "clipboard", { value: undefined }));
   await openLab(page, site, RUN);
   await pause(page);
@@ -46,7 +39,7 @@ test("without a clipboard the link is there to be copied by hand", async () => {
 });
 
 test("a saved run opens again at its moment", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, RUN);
   await page.getByRole("button", { name: "Break it" }).click();
   await pause(page);
@@ -80,7 +73,7 @@ test("a saved run opens again at its moment", async () => {
 });
 
 test("the picture stands alone, as drawing and in pixels", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, RUN);
   await pause(page);
   const svg = String(await save(page, "Save the picture as SVG"));
@@ -95,7 +88,7 @@ test("the picture stands alone, as drawing and in pixels", async () => {
 });
 
 test("a picture has no text that is meant for screen readers alone", async () => {
-  const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  const { page, close } = await newTab({ reducedMotion: "reduce" });
   await openLab(page, site, RUN);
   await page.locator(".stage .fit").evaluate((fit) => {
     fit.insertAdjacentHTML("beforeend", "<p class=unseen>UNSEEN</p><p>SEEN</p>");
@@ -106,7 +99,7 @@ test("a picture has no text that is meant for screen readers alone", async () =>
 });
 
 test("the copied frame has the chosen parts, and fits its content at every width", async (t) => {
-  const { page, close } = await open(browser, { permissions: ["clipboard-read", "clipboard-write"] });
+  const { page, close } = await newTab({ permissions: ["clipboard-read", "clipboard-write"] });
   await openLab(page, site, RUN);
   await page.getByRole("button", { name: "Menu" }).click();
   for (const name of ["Presets", "Knobs", "Autoplay"]) {
@@ -151,7 +144,7 @@ for (const [kind, headers] of [
       response.writeHead(200, { "Content-Type": "text/html", ...headers }).end(frame);
     });
     await new Promise((resolve) => host.listen(0, "localhost", resolve));
-    const { page, complaints, close } = await open(browser);
+    const { page, complaints, close } = await newTab();
     await page.goto(`http://localhost:${host.address().port}/`);
     const lab = page.frameLocator("iframe");
     await lab.locator(".stage .fit svg").first().waitFor();

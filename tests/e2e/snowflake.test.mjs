@@ -1,23 +1,17 @@
 // Snowflake ids: clocks that are moved by keys and by a pointer, ids that are taken apart, layouts that
 // follow the knobs.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { pause } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
 // One worker that is asked often.
 const ONE = "workers=1&load=10&seed=7";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openLab(page, link) {
   await page.goto(`${site}#/lab/snowflake?${link || "story=off"}`);
@@ -40,7 +34,7 @@ async function playUntil(page, words) {
 }
 
 test("a clock is set back by keys, and its worker refuses", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, ONE);
   await log(page).getByText("made").first().waitFor();
   await pause(page);
@@ -60,7 +54,7 @@ test("a clock is set back by keys, and its worker refuses", async () => {
 });
 
 test("a clock is dragged, and a menu has it stepped by NTP", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, ONE);
   await pause(page);
   const box = await clock(page).boundingBox();
@@ -83,7 +77,7 @@ test("a clock is dragged, and a menu has it stepped by NTP", async () => {
 });
 
 test("Discord’s own example is taken apart, and what is no id says why", async () => {
-  const { page, complaints, close } = await open(browser, {
+  const { page, complaints, close } = await newTab({
     timezoneId: "Asia/Kolkata",
     permissions: ["clipboard-read", "clipboard-write"],
   });
@@ -116,7 +110,7 @@ test("Discord’s own example is taken apart, and what is no id says why", async
 });
 
 test("an id of the run that is pressed is shown in bits, and taken apart", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, ONE);
   await page.locator(".flake-picture .made").nth(2).waitFor();
   await pause(page);
@@ -140,7 +134,7 @@ test("an id of the run that is pressed is shown in bits, and taken apart", async
 });
 
 test("what the layouts hold follows the knobs", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, "layout=discord&seed=7");
   const explorer = page.locator(".flake-explorer");
   const chosen = explorer.locator("tr.chosen");
@@ -156,7 +150,7 @@ test("what the layouts hold follows the knobs", async () => {
 
 test("stage, decoder and table are accessible in both themes and on a phone", async () => {
   for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-    const { page, complaints, close } = await open(browser, { viewport });
+    const { page, complaints, close } = await newTab({ viewport });
     await openLab(page, "numbers=alike&load=20&seed=3");
     await page.locator(".flake-picture .made").nth(2).waitFor();
     await pause(page);

@@ -1,27 +1,20 @@
 // The space-time diagram: seen, reached by keyboard, zoomed, gone through, and taken away as a file.
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, preset, step } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { loaded } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "two-phase-commit";
 const MESSAGE = "#main .space-time .message[role]";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 // Opens a page at a step of a run with crashes. It is not played, so the moment is the same on every machine.
 async function openRun(steps, options) {
-  const opened = await open(browser, { ...options, reducedMotion: "reduce" });
+  const opened = await newTab({ ...options, reducedMotion: "reduce" });
   const { page } = opened;
   await openLab(page, site, "", LAB);
   await preset(page, "Crashes and repairs");
@@ -210,7 +203,7 @@ test("while the run plays, the diagram draws new messages and drops those far be
 });
 
 test("a lab without nodes has none", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await loaded(page);
   assert.equal(await page.locator(".space-time-panel").count(), 0);

@@ -1,17 +1,10 @@
 // Menus on a stage, and the end of a run.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
-import { launch, open } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 // Opens a lab, standing still at the start of its opening run.
 async function visit(page, lab) {
@@ -23,7 +16,7 @@ async function visit(page, lab) {
 }
 
 test("a menu looks the same in every lab, stands in the window, and scrolls nothing", async () => {
-  const { page, complaints, close } = await open(browser, { viewport: { width: 1280, height: 500 } });
+  const { page, complaints, close } = await newTab({ viewport: { width: 1280, height: 500 } });
   const looks = new Set();
   // The first lab cannot have its style from one that was visited before.
   for (const lab of ["two-phase-commit", "three-phase-commit", "saga", "blog", "chat", "cdn", "snowflake"]) {
@@ -46,7 +39,7 @@ test("a menu looks the same in every lab, stands in the window, and scrolls noth
 });
 
 test("the textbook's run ends with its last change, and Break it still answers", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.goto(`${site}#/lab/textbook-two-phase-commit?story=off`);
   await page.getByRole("button", { name: "Step", exact: true, disabled: true }).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();

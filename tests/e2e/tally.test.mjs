@@ -1,23 +1,17 @@
 // A tally on the Check tab: every row is counted in the worker, and laid beside what is published; and
 // the textbook's picture, whose buttons are the disjuncts of its specification.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const LAB = "#/lab/textbook-two-phase-commit?managers=3&steps=hand&guard=on&seed=1";
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openTextbook(options) {
-  const opened = await open(browser, options);
+  const opened = await newTab(options);
   await opened.page.goto(`${site}${LAB}`);
   await started(opened.page);
   await opened.page.locator("svg .textbook").waitFor();

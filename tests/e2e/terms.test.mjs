@@ -1,24 +1,18 @@
 // Terms are explained where they stand, to a pointer and to the keyboard, and listed on a page of their own.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { openLab, pause } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const height = (page) => page.evaluate(() => document.documentElement.scrollHeight);
 
 test("a term of the lesson shows its meaning, moves nothing, and is copied with its text", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   await pause(page);
   await page.getByRole("tab", { name: "Lesson" }).click();
@@ -48,7 +42,7 @@ test("a term of the lesson shows its meaning, moves nothing, and is copied with 
 });
 
 test("what a knob does is said at its name, below the knob", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openLab(page, site, "shards=4&keys=1000&seed=7");
   const knob = page.locator(".side .knob").first();
   await knob.locator("label").hover();
@@ -60,7 +54,7 @@ test("what a knob does is said at its name, below the knob", async () => {
 });
 
 test("the help sheet leads to the list of all terms", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page, site);
   await page.keyboard.press("?");
   await page.getByRole("link", { name: "All terms" }).first().click();

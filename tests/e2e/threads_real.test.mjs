@@ -1,23 +1,17 @@
 // Real threads in the tab: every way of sharing a job out comes to the same, and the page is free
 // while workers work.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { hasWorkers } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 // As the command line and the unit tests have it too.
 const PICTURE = { small: "7353a181", medium: "c0518a64" };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(".threads-real");
 const said = (page) => panel(page).getByRole("status");
@@ -67,7 +61,7 @@ const rows = (page) =>
 const steps = (measured) => measured.map(({ who, count }) => `${who} ${count}`);
 
 test("page, shared memory and copies come to the same picture, and only the page freezes", async () => {
-  const { page, complaints, close } = await open(browser, { everyFrame: true });
+  const { page, complaints, close } = await newTab({ everyFrame: true });
   await openPanel(page, site, "a picture", "medium");
   await measure(page);
   const measured = await rows(page);
@@ -88,7 +82,7 @@ test("page, shared memory and copies come to the same picture, and only the page
 });
 
 test("primes are counted alike in every way, and what was measured is accessible", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, site, "primes", "small");
   assert.deepEqual(await violations(page), [], "before");
   await measure(page);
@@ -119,7 +113,7 @@ function countSlowRequests() {
 }
 
 test("waits wait for the companion, one after the other and then two at once", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await page.addInitScript(countSlowRequests);
   await openPanel(page, site, "waits", "small");
   await page.waitForFunction(() => /companion’s slow answer/.test(document.querySelector(".threads-real").innerText));
@@ -135,7 +129,7 @@ test("waits wait for the companion, one after the other and then two at once", a
 });
 
 test("a stop ends the workers, and it can be measured again", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, site, "a picture", "large");
   await panel(page).getByRole("button", { name: "Measure" }).click();
   await page.waitForFunction(
@@ -155,7 +149,7 @@ test("a stop ends the workers, and it can be measured again", async () => {
 
 test("without shared memory that is said in place, and copies and timers work", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/sub/path/");
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page, host.url, "a picture", "small");
   const notice = panel(page).getByRole("note");
   await notice.waitFor();

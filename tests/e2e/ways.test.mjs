@@ -2,30 +2,24 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 const INTERVIEW = "Prepare for an interview";
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
 const faultline = (...args) => spawnSync(process.env.FAULTLINE_PROGRAM, args, { encoding: "utf8" }).stdout;
 
 async function front(options = {}) {
-  const opened = await open(browser, { reducedMotion: "reduce", viewport: WIDE, ...options });
+  const opened = await newTab({ reducedMotion: "reduce", viewport: WIDE, ...options });
   await opened.page.goto(site);
   await started(opened.page);
   return opened;

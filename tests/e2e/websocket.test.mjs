@@ -1,21 +1,15 @@
 // WebSockets: the four ways side by side, a handshake that is mended one fault at a time, frames that are
 // composed and taken apart.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
-import { launch, loadAnew, open } from "./support/chromium.mjs";
+import { loadAnew } from "./support/chromium.mjs";
 import { pause } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const PHONE = { width: 390, height: 844 };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openLab(page, link = "") {
   // In the same document the picture of the run before would be taken for this one's.
@@ -29,7 +23,7 @@ const frames = (page) => page.locator(".ws-frames");
 const said = (page) => frames(page).locator(".frame > p").allTextContents();
 
 test("a disconnect loses what was sent meanwhile only where the page sends no cursor", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   for (const [cursor, isLost] of [["on", false], ["off", true]]) {
     await openLab(page, `cursor=${cursor}&news-every=300&seed=5`);
     await page.getByRole("button", { name: "Break it" }).click();
@@ -43,7 +37,7 @@ test("a disconnect loses what was sent meanwhile only where the page sends no cu
 });
 
 test("a wrong handshake is corrected one mistake at a time", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page);
   const verdict = handshake(page).getByRole("status");
   const press = (name) => handshake(page).getByRole("button", { name }).press("Enter");
@@ -68,7 +62,7 @@ test("a wrong handshake is corrected one mistake at a time", async () => {
 });
 
 test("frames are composed, pasted and refused with their codes", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openLab(page);
   const bytes = frames(page).getByLabel(/^The bytes/);
   // The example of RFC 6455 stands there first.
@@ -93,7 +87,7 @@ test("frames are composed, pasted and refused with their codes", async () => {
 
 test("stage and tools are accessible in both themes and on a phone", async () => {
   for (const viewport of [{ width: 1280, height: 800 }, PHONE]) {
-    const { page, complaints, close } = await open(browser, { viewport });
+    const { page, complaints, close } = await newTab({ viewport });
     await openLab(page, "cursor=off&news-every=400");
     await page.getByRole("button", { name: "Break it" }).click();
     await page.locator(".ws-lanes .missed").first().waitFor();

@@ -1,21 +1,15 @@
 // A real WebSocket from the page: what crosses is shown with its size, a lost connection is called
 // again, a farewell is told in words, and whatever is in the way is said in place.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { cable } from "./support/cable.mjs";
-import { WITH_WORKER, launch, open, started } from "./support/chromium.mjs";
+import { WITH_WORKER, started } from "./support/chromium.mjs";
 import { serveFolder } from "./support/static_host.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const panel = (page) => page.locator(".socket-real");
 const button = (page, name) => panel(page).getByRole("button", { name, exact: true });
@@ -45,7 +39,7 @@ async function connect(page) {
 const line = (page, text) => panel(page).locator(".socket-lines li", { hasText: text });
 
 test("text and bytes cross both ways with their sizes, and echoes are timed", async (t) => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page);
   await connect(page);
   await field(page, "Message").fill("Привет 👋");
@@ -74,7 +68,7 @@ test("text and bytes cross both ways with their sizes, and echoes are timed", as
 });
 
 test("the clock speaks first", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openPanel(page);
   await button(page, "Clock").click();
   await connect(page);
@@ -85,7 +79,7 @@ test("the clock speaks first", async () => {
 
 test("a lost connection is called again until it is there, or given up", async () => {
   const wire = await cable(site);
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openPanel(page, wire.site);
   await connect(page);
   // What is typed meanwhile is for the next call.
@@ -102,7 +96,7 @@ test("a lost connection is called again until it is there, or given up", async (
 });
 
 test("what cannot be called, sent or said says what would be right", async () => {
-  const { page, complaints, close } = await open(browser);
+  const { page, complaints, close } = await newTab();
   await openPanel(page);
   const wrong = async (pattern) => {
     const alert = panel(page).getByRole("alert");
@@ -125,7 +119,7 @@ test("what cannot be called, sent or said says what would be right", async () =>
 
 test("a page without a companion says what to start, and with which origin", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/some/where/");
-  const { page, close } = await open(browser, WITH_WORKER);
+  const { page, close } = await newTab(WITH_WORKER);
   await openPanel(page, host.url, "ws://127.0.0.1:3000/ws/echo");
   const notes = panel(page).getByRole("note");
   await notes.filter({ hasText: "cargo xtask serve" }).waitFor();
@@ -142,7 +136,7 @@ test("a page without a companion says what to start, and with which origin", asy
 
 test("WebSockets may lead anywhere, and files still come from this site alone", async () => {
   const host = await serveFolder(process.env.FAULTLINE_SITE, "/");
-  const { page, close } = await open(browser, WITH_WORKER);
+  const { page, close } = await newTab(WITH_WORKER);
   await openPanel(page);
   const outcome = await page.evaluate((address) => {
     document.addEventListener("securitypolicyviolation", (event) => (globalThis.refusedBy = event.effectiveDirective));
@@ -155,7 +149,7 @@ test("WebSockets may lead anywhere, and files still come from this site alone", 
 });
 
 test("the panel is accessible, in both themes and on a phone", async () => {
-  const { page, close } = await open(browser);
+  const { page, close } = await newTab();
   await openPanel(page);
   assert.deepEqual(await violations(page), [], "before it connects");
   await connect(page);

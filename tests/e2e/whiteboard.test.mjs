@@ -2,23 +2,17 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open, started } from "./support/chromium.mjs";
+import { started } from "./support/chromium.mjs";
 import { link, openLab, step, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
 const LAB = "whiteboard";
 const STILL = { reducedMotion: "reduce" };
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 // A small shop that sells a seat twice, with markup in its title.
 const SHOP = `format = 1
@@ -67,7 +61,7 @@ async function exported(page, name) {
 test("a brief fails with its explanation, is solved through the text, is ticked, and survives a reload", async () => {
   const folder = "../../crates/chapters/whiteboard/designs/solutions";
   const solution = readFileSync(new URL(`${folder}/tickets-if-free.toml`, import.meta.url), "utf8");
-  const { page, complaints, close } = await open(browser, { ...STILL, everyFrame: true });
+  const { page, complaints, close } = await newTab({ ...STILL, everyFrame: true });
   await openLab(page, site, "example=tickets&task=tickets", LAB);
   await judge(page, /No\. It misses \d of \d goals/);
   assert.match(await page.locator(".goals li.tone-lost").first().innerText(), /seat .* twice/);
@@ -95,7 +89,7 @@ test("a brief fails with its explanation, is solved through the text, is ticked,
 
 test("a race that no run meets is found by the verdict's search, and shown", async () => {
   const rare = (text) => text.replace("rate = 100", 'rate = 2, arrivals = "steady"');
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(rare(SHOP)), LAB);
   await judge(page, /No\. It misses its goal/);
   assert.match(await page.locator(".board-reasons").innerText(), /The search found .* both found seat 1 free/);
@@ -109,7 +103,7 @@ test("a race that no run meets is found by the verdict's search, and shown", asy
 });
 
 test("a brief's estimate stands beside its measured figures, and links to labs", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "example=video&task=video", LAB);
   await press(page, "Estimate");
   const fold = page.getByRole("group", { name: "Estimate" });
@@ -121,7 +115,7 @@ test("a brief's estimate stands beside its measured figures, and links to labs",
 });
 
 test("a teacher makes a task of a design, and a solution is judged under that task's rules", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(SHOP), LAB);
   await tab(page, "Practice");
   await press(page, "Set a task for others");
@@ -140,7 +134,7 @@ test("a teacher makes a task of a design, and a solution is judged under that ta
 });
 
 test("Check searches the user's own design and plays its counterexample, and Many runs measures it", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(SHOP), LAB);
   await tab(page, "Check");
   await page.locator(".check-report .answer", { hasText: /^Yes/ }).waitFor();
@@ -156,7 +150,7 @@ test("Check searches the user's own design and plays its counterexample, and Man
 });
 
 test("Compare takes the version before or a pasted link, says what differs, and keeps both in its address", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const heading = (name, hasText) => page.getByRole("region", { name }).locator("h2", { hasText }).waitFor();
   await openLab(page, site, design(SHOP), LAB);
   await type(page, SAFE_SHOP);
@@ -182,7 +176,7 @@ test("Compare takes the version before or a pasted link, says what differs, and 
 });
 
 test("a title stays text in the page and its exports, and keys in the column do not reach the player", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(SHOP), LAB);
   await page.getByRole("heading", { name: "<b>Seats</b> & *more*" }).waitFor();
   assert.equal(await exported(page, "as TOML"), SHOP);
@@ -202,7 +196,7 @@ test("a title stays text in the page and its exports, and keys in the column do 
 });
 
 test("a file opens or names its wrong line, and a design that no address carries says so", async () => {
-  const { page, close } = await open(browser, STILL);
+  const { page, close } = await newTab(STILL);
   const choose = (text) =>
     page.getByLabel("Open a design file").setInputFiles({ name: "a.toml", mimeType: "", buffer: Buffer.from(text) });
   await openLab(page, site, "tab=play", LAB);

@@ -1,11 +1,11 @@
 // Drawing on the whiteboard by mouse, finger and keyboard, and its charts.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { SHORTENER, carry, design, drag, linkTo, middle, onBoard, runs } from "./support/board.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab, step, tab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -18,12 +18,6 @@ endpoints.api.visit = ["read item from db"]
 flows.visit = { to = "api.visit", rate = 20, arrivals = "steady" }
 run = { seconds = 6, faults = "kill db at 2s", goals = { answered = "99%" } }
 `;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
 
 const tap = (page, name) => onBoard(page, name).tap();
 
@@ -39,7 +33,7 @@ async function enter(page, name) {
 
 for (const [hand, press, options] of [["a mouse"], ["a finger", tap, PHONE], ["the keyboard", enter]]) {
   test(`${hand} draws a link shortener, from the front page on`, async () => {
-    const { page, complaints, close } = await open(browser, { ...STILL, ...options });
+    const { page, complaints, close } = await newTab({ ...STILL, ...options });
     await page.goto(site);
     await page.getByRole("link", { name: "Draw your own design" }).click();
     for (const [thing, target, choice] of SHORTENER) {
@@ -61,7 +55,7 @@ for (const [hand, press, options] of [["a mouse"], ["a finger", tap, PHONE], ["t
 }
 
 test("a drag says what it would do, a part waits on the ground, and is renamed and deleted in place", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, linkTo(OUTAGE), "whiteboard");
   await carry(page, "Queue", "Arrow from api to db");
   assert.match(await page.locator(".wb-line").innerText(), /cannot wait/);
@@ -97,7 +91,7 @@ test("a drag says what it would do, a part waits on the ground, and is renamed a
 });
 
 test("a verdict opens on its charts, a press shows a moment, and a moved part restarts nothing", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   const charts = page.getByRole("region", { name: "Charts" });
   const isAbove = async () => (await middle(page, "db,"))[1] < (await middle(page, "api,"))[1] - 50;
   await openLab(page, site, linkTo(OUTAGE), "whiteboard");
@@ -141,7 +135,7 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
 });
 
 test("a fault by hand is kept in the design, and a deleted part leaves the others where they are", async () => {
-  const { page, complaints, close } = await open(browser, STILL);
+  const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, linkTo(OUTAGE.replace('faults = "kill db at 2s", ', "")), "whiteboard");
   await page.getByRole("button", { name: "Break it" }).click();
   await page.getByRole("button", { name: "Add this fault to the design" }).click();
@@ -156,7 +150,7 @@ test("a fault by hand is kept in the design, and a deleted part leaves the other
 });
 
 test("two fingers zoom the board, and move no part that they are on", async () => {
-  const { page, complaints, close } = await open(browser, { ...STILL, ...PHONE });
+  const { page, complaints, close } = await newTab({ ...STILL, ...PHONE });
   await openLab(page, site, "tab=play", "whiteboard");
   await page.getByText("Try: drag “Database” onto db").waitFor();
   const { x, y, width } = await onBoard(page, "api,").boundingBox();

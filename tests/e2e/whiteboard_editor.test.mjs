@@ -1,11 +1,12 @@
 // The whiteboard's editor: the list and its menus by mouse, keyboard and touch, undo, the text, and drafts.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { design, linkTo, onBoard, runs } from "./support/board.mjs";
-import { launch, loadAnew, open } from "./support/chromium.mjs";
+import { loadAnew } from "./support/chromium.mjs";
 import { openLab, preset } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 import { until } from "./support/waits.mjs";
 
 const site = process.env.FAULTLINE_URL;
@@ -16,18 +17,11 @@ data.item = { keys = 100 }
 endpoints.api.visit = ["work 4ms", "read item from cache else db"]
 flows.visit = { to = "api.visit", rate = 50 }
 `;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 const focused = (page, id) => page.locator(`#${id}:focus`).waitFor();
 
 async function openBoard(text, options) {
-  const opened = await open(browser, { reducedMotion: "reduce", ...options });
+  const opened = await newTab({ reducedMotion: "reduce", ...options });
   await openLab(opened.page, site, linkTo(text), "whiteboard");
   const editor = opened.page.getByRole("region", { name: "Editor" });
   await editor.waitFor();

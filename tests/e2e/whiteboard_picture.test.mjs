@@ -1,23 +1,16 @@
 // The whiteboard's picture: messages of single requests, the guilty requests, and one flow at a time on a phone.
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
 import { linkTo } from "./support/board.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-let browser;
-
-before(async () => {
-  browser = await launch();
-});
-
-after(() => browser?.close());
 
 async function openPicture(query, options) {
-  const opened = await open(browser, { reducedMotion: "reduce", ...options });
+  const opened = await newTab({ reducedMotion: "reduce", ...options });
   await openLab(opened.page, site, query, "whiteboard");
   const picture = opened.page.locator(".wb-picture");
   return { ...opened, picture, words: (text) => picture.getByText(text, { exact: true }) };

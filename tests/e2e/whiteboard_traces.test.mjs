@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { launch, open } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
+import { newTab } from "./support/tabs.mjs";
 
 const SHOP = readFileSync(new URL("../traced/shop.jsonl.gz", import.meta.url));
 
@@ -21,10 +21,8 @@ const drop = (page, text, times) =>
     [text, times],
   );
 
-test("traces are reported and corrected before they become the design, and a cancel or refusal leaves it alone", async (t) => {
-  const browser = await launch();
-  t.after(() => browser.close());
-  const { page, complaints } = await open(browser, { reducedMotion: "reduce" });
+test("traces are reported and corrected before they become the design, and a cancel or refusal leaves it alone", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
   const [dialog, title] = [page.locator("dialog.import"), page.locator(".board-side > h2", { hasText: "A design from" })];
   const press = (name) => dialog.getByRole("button", { name }).first().click();
   await openLab(page, process.env.FAULTLINE_URL, "tab=play", "whiteboard");

@@ -9,8 +9,8 @@ export const { chromium } = createRequire(import.meta.url)("playwright-core");
 
 export const LAUNCH_OPTIONS = {
   executablePath: process.env.CHROMIUM,
-  // A container has neither a sandbox nor much shared memory for a browser.
-  args: ["--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic"],
+  // A container has neither a sandbox nor much shared memory for a browser. No page uses WebGL.
+  args: ["--no-sandbox", "--disable-dev-shm-usage", "--disable-quic", "--disable-gpu", "--disable-software-rasterizer"],
 };
 
 // For a test of offline use, or on a host that sets no headers. In other tests the site's service worker would only
@@ -52,11 +52,8 @@ function drawLess(ms) {
   globalThis.cancelAnimationFrame = (number) => void wanted.delete(number);
 }
 
-// Opens a page of its own storage; `complaints` fills with errors, refusals of the security
-// policy included, as they come.
-export async function open(browser, options = {}) {
-  const context = await fresh(browser, options);
-  const page = await context.newPage();
+// A list that fills with a page's errors as they come, refusals of the security policy included.
+export function collectErrors(page) {
   const complaints = [];
   page.on("console", (message) => {
     if (message.type() === "error") {
@@ -64,7 +61,14 @@ export async function open(browser, options = {}) {
     }
   });
   page.on("pageerror", (error) => complaints.push(String(error)));
-  return { page, complaints, close: () => context.close() };
+  return complaints;
+}
+
+// Opens a page in a context of its own.
+export async function open(browser, options = {}) {
+  const context = await fresh(browser, options);
+  const page = await context.newPage();
+  return { page, complaints: collectErrors(page), close: () => context.close() };
 }
 
 let documents = 0;

@@ -17,9 +17,15 @@ use crate::{chapters, parts, run, site};
 /// The folder of the tests that Node runs.
 const END_TO_END: &str = "tests/e2e";
 
-/// How long one file of them may take: several times what the slowest took on two cores. A file
+/// How long one batch of them may take: several times what the slowest took on two cores. A batch
 /// that hangs fails, and the next one is run.
-const LONGEST_FILE: Duration = Duration::from_mins(30);
+const LONGEST_BATCH: Duration = Duration::from_mins(30);
+
+/// How many files share a process and a browser.
+const BATCH_SIZE: usize = 8;
+
+/// How the names of the files begin that visit the labs. Each is long enough for a batch of its own.
+const LAB_VISITS: &str = "all_labs";
 
 /// How the name of such a file ends.
 const ENDING: &str = ".test.mjs";
@@ -46,7 +52,8 @@ pub(super) fn whole(context: &Context<'_>) -> Result<Outcome> {
     run::run(&mut native::program(native::models(context, "build"), "faultline"))?;
     let usage = project.target.join("browser-usage.txt");
     fs::write(&usage, "")?;
-    node.args(files(project, "")?).env("FAULTLINE_USAGE", &usage).env_remove("LAB");
+    node.args(write_batches(project, &files(project, "")?)?);
+    node.env("FAULTLINE_USAGE", &usage).env_remove("LAB");
     let mut counts = drive(node, &project.site(), companion::program(project)?)?;
     counts += budget::judge(project, &budget::tally(&fs::read_to_string(usage)?))?;
     Ok(Outcome::Counted(counts))
@@ -56,9 +63,9 @@ pub(super) fn whole(context: &Context<'_>) -> Result<Outcome> {
 pub fn selected(project: &Project, tools: &Toolbox, selection: &Selection) -> Result<bool> {
     let mut node = node(tools)?;
     let names = selection.files.iter().map(String::as_str);
-    for name in names.chain(selection.files.is_empty().then_some("all_labs")) {
-        node.args(files(project, name)?);
-    }
+    let names = names.chain(selection.files.is_empty().then_some(LAB_VISITS));
+    let chosen = names.map(|name| files(project, name)).collect::<Result<Vec<_>>>()?;
+    node.args(write_batches(project, &chosen.concat())?);
     if let Some(slug) = &selection.lab {
         let chapter = chapters::of_lab(project, &slug.replace('-', "_"))?;
         ensure!(chapter.is_some(), "there is no lab `{slug}`; `faultline labs` lists them");
@@ -83,9 +90,9 @@ fn node(tools: &Toolbox) -> Result<Command> {
     ensure!(tools.has_node_packages(), "no Node 20.11 or later with the packages of package.json");
     let mut node = tools.command("node");
     node.args(["--test", "--test-reporter=spec"])
-        // One file more than there are cores, because each waits at times.
+        // One batch more than there are cores, because each waits at times.
         .arg(format!("--test-concurrency={}", run::cores() + 1))
-        .arg(format!("--test-timeout={}", LONGEST_FILE.as_millis()))
+        .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
         .env("CHROMIUM", tools.headless_chromium().context("no chromium to drive")?);
     if let Some((full, _)) = tools.chromium() {
         node.env("FULL_CHROMIUM", full);
@@ -103,7 +110,7 @@ fn drive(mut node: Command, site: &Path, program: PathBuf) -> Result<Counts> {
 }
 
 /// The file of a name, or else all whose names begin so. Node 20 takes no patterns.
-fn files(project: &Project, wanted: &str) -> Result<Vec<PathBuf>> {
+fn files(project: &Project, wanted: &str) -> Result<Vec<String>> {
     let name = |path: &Path| path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let (folder, start) = (project.root.join(END_TO_END), name(wanted.as_ref()));
     let mut files = site::files(&folder.join([&start, ENDING].concat()))?;
@@ -112,12 +119,42 @@ fn files(project: &Project, wanted: &str) -> Result<Vec<PathBuf>> {
         files.retain(|file| name(file).starts_with(&start) && name(file).ends_with(ENDING));
     }
     ensure!(!files.is_empty(), "`{wanted}` is no stage, and no file of tests in {END_TO_END}");
-    Ok(files)
+    Ok(files.iter().map(|file| name(file)).collect())
+}
+
+/// Each file is in one batch. The longest batches come first.
+fn batches(files: &[String]) -> Vec<Vec<&String>> {
+    let (visits, others): (Vec<_>, Vec<_>) =
+        files.iter().partition(|file| file.starts_with(LAB_VISITS));
+    visits.chunks(1).chain(others.chunks(BATCH_SIZE)).map(<[_]>::to_vec).collect()
+}
+
+/// Writes a script for each batch, because Node starts a process for each file that it is given.
+fn write_batches(project: &Project, files: &[String]) -> Result<Vec<PathBuf>> {
+    let folder = project.target.join("xtask").join("e2e");
+    fs::create_dir_all(&folder)?;
+    let runner = serde_json::to_string(&project.root.join(END_TO_END).join("support/batch.mjs"))?;
+    let write = |(nth, batch)| {
+        let (path, files) = (folder.join(format!("{nth:02}.mjs")), serde_json::to_string(&batch)?);
+        let import = r#"import { pathToFileURL } from "node:url";"#;
+        let run = format!("(await import(pathToFileURL({runner}))).runBatch({files});");
+        fs::write(&path, format!("{import}\n{run}\n"))?;
+        Ok(path)
+    };
+    batches(files).into_iter().enumerate().map(write).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_file_is_in_exactly_one_batch() {
+        let files = files(&Project::locate().unwrap(), "").unwrap();
+        let mut batched = batches(&files).concat();
+        batched.sort();
+        assert_eq!(batched, Vec::from_iter(&files));
+    }
 
     #[test]
     fn a_file_is_found_by_path_name_or_beginning() {
