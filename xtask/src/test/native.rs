@@ -17,6 +17,7 @@ use super::count::Counts;
 use super::programs::{self, Program};
 use super::{Context, Outcome, cases, count, once};
 use crate::parts::timed;
+use crate::project::PINNED_RUST;
 
 /// The build of the models has all packages but these.
 const NO_MODELS: [&str; 11] = [
@@ -102,6 +103,7 @@ pub fn models(context: &Context<'_>, subcommand: &str) -> Command {
     cargo.env("CARGO_INCREMENTAL", "0");
     if cfg!(unix) && env::var_os("RUSTC_WRAPPER").is_none() {
         cargo.env("RUSTC_WRAPPER", context.project.root.join("xtask/models-rustc"));
+        cargo.env("FAULTLINE_PINNED_RUST", PINNED_RUST);
     }
     cargo
 }
