@@ -209,10 +209,8 @@ fn compute(slug: &str, task: &str) {
 
 /// The size of this worker's memory in bytes. It never shrinks.
 fn memory() -> u64 {
-    #[cfg(target_arch = "wasm32")]
-    return core::arch::wasm32::memory_size::<0>() as u64 * 65_536;
-    #[cfg(not(target_arch = "wasm32"))]
-    0
+    let memory: js_sys::WebAssembly::Memory = wasm_bindgen::memory().unchecked_into();
+    memory.buffer().unchecked_into::<js_sys::ArrayBuffer>().byte_length().into()
 }
 
 /// Measures a piece of many runs on the bench of its plan, which is kept for the next piece.

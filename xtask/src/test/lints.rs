@@ -18,6 +18,9 @@ const DENY: [&str; 2] = ["--deny", "warnings"];
 /// The rules for models are applied for wasm32. These packages have code that only this machine compiles.
 const WITH_NATIVE_CODE: [&str; 3] = ["ids", "labs_own_protocol", "queues"];
 
+/// The chapter with code that only wasm32 compiles. The page and the other views are the same for this machine.
+const WITH_WASM_CODE: &str = "own_protocol";
+
 /// The end of a stage that needs the pinned Rust, if this is another one.
 pub fn on_other_rust(context: &Context<'_>) -> Result<Option<Outcome>> {
     on_other(&mut context.tools.command("rustc"), PINNED_RUST)
@@ -113,7 +116,7 @@ pub fn reuse_clippy(context: &Context<'_>, cargo: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Clippy for the crates that run in a browser, as they are compiled for it.
+/// Clippy for the models, and for the code that only a browser gets.
 pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
     let tools = context.tools;
     if let Some(skipped) = on_other(&mut tools.web_command("rustc"), tools.pinned_for_web())? {
@@ -134,9 +137,7 @@ pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
         tools
             .web_command("cargo")
             .args(["clippy", "--target", WASM_TARGET])
-            .args(["--package", "faultline-app", "--package", "widgets"])
-            .args(["--package", "labs", "--package", "kernel"])
-            .args(["--lib", "--bins", "--"])
+            .args(["--package", &format!("labs_{WITH_WASM_CODE}"), "--features", "view", "--"])
             .args(DENY),
     )
 }
@@ -144,6 +145,23 @@ pub fn clippy_wasm32(context: &Context<'_>) -> Result<Outcome> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::project::Project;
+    use crate::tidy;
+
+    #[test]
+    fn no_other_view_has_code_that_only_wasm32_compiles() {
+        let sources = tidy::sources(&Project::locate().unwrap()).unwrap();
+        let folders = ["src/", "crates/chapters/", "crates/labs/src/"];
+        let views = sources.iter().filter(|file| folders.iter().any(|f| file.path.starts_with(f)));
+        let is_wasm_only = |line: &str| {
+            line.contains(r#"= "wasm"#) && !line.contains("cfg!(") && !line.contains("cfg(not(")
+        };
+        let mut found = views.filter(|file| file.text.lines().any(is_wasm_only)).peekable();
+        assert!(found.peek().is_some());
+        for file in found {
+            assert!(file.path.contains(WITH_WASM_CODE), "clippy misses code in {}", file.path);
+        }
+    }
 
     #[test]
     fn each_version_but_the_pinned_one_is_named() {

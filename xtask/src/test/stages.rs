@@ -71,7 +71,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "clippy-wasm32",
         groups: &[Check, All],
-        about: "clippy over the page, and over the models alone, for wasm32, warnings are errors",
+        about: "clippy over the models alone, and over code that only wasm32 compiles, warnings are errors",
         needs: &[Need::Clippy, Need::WasmStd],
         run: lints::clippy_wasm32,
     },
