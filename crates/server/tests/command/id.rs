@@ -248,3 +248,11 @@ fn a_list_is_read_from_standard_input_as_people_save_it() {
     let done = faultline(&["id", "decode", "-", "--has-header", "true"], b"2024\n11\n");
     assert!(done.err.contains("Read 1 row. First ids: \"11\".\n"), "{}", done.err);
 }
+
+#[test]
+fn commands_in_turn_repeat_no_id() {
+    for layout in [&["--layout", "sonyflake"][..], &["--own", "39,6,12", "--tick", "250"]] {
+        let ids: Vec<u64> = (0..5).flat_map(|_| made(layout)).collect();
+        assert!(ids.is_sorted_by(|earlier, later| earlier < later), "{layout:?}: {ids:?}");
+    }
+}

@@ -6,11 +6,13 @@ mod report;
 
 use std::io::{self, BufWriter, Write};
 use std::process::ExitCode;
+use std::thread;
 use std::time::Duration;
 
 use anyhow::Context;
 use clap::{Args, Subcommand};
-use ids::id::{ClockBack, Generator};
+use ids::id::{Clock, ClockBack, Generator, SystemClock};
+use ids::layout::Layout;
 
 use super::output::bad_input;
 use layouts::LayoutArgs;
@@ -23,6 +25,7 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// A Snowflake id is a 64-bit number made of the time, the number of the worker that makes it, and
 /// a sequence number. By default, one worker makes at most 4,096 ids per millisecond. Two commands
 /// that run at the same time need different --worker numbers, or they may make the same id twice.
+/// Commands that run one after the other do not: each waits for a new tick of the clock.
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct Id {
@@ -54,11 +57,33 @@ impl Id {
         }
         let layout = self.layout.named()?.unwrap_or(layouts::DEFAULT);
         let generator = Generator::new(layout, self.worker, ClockBack::Wait).map_err(bad_input)?;
+        if self.count > 0 {
+            wait_for_new_tick(&layout);
+        }
         match make(&generator, self.count, &mut BufWriter::new(io::stdout().lock())) {
             // The reader has enough.
             Err(error) if is_broken_pipe(&error) => Ok(ExitCode::SUCCESS),
             made => made.map(|()| ExitCode::SUCCESS),
         }
+    }
+}
+
+/// An earlier command may have used the present tick. Waiting at the start also holds if that command was killed.
+fn wait_for_new_tick(layout: &Layout) {
+    let now_ms = || u64::try_from(SystemClock.unix_ms()).unwrap_or(0);
+    // Outside of the layout's time, the generator says why it has no ids.
+    let Some(tick) = layout.tick_at(now_ms()) else { return };
+    let next_ms = layout.instant_ms(tick + 1);
+    while next_ms <= layout.spent_ms()
+        && let Some(wait_ms @ 1..) = next_ms.checked_sub(now_ms().into())
+    {
+        if wait_ms > 1_000 {
+            let seconds = wait_ms.div_ceil(1_000);
+            eprintln!(
+                "Waiting {seconds} s for a new tick, so that no id repeats. --count makes many ids at once."
+            );
+        }
+        thread::sleep(Duration::from_millis(wait_ms.try_into().unwrap_or(u64::MAX)));
     }
 }
 
