@@ -186,10 +186,15 @@ impl Edge {
             Purge::Address(path) => {
                 flights.void(|own| own == path, || usize::from(store.remove(path)))
             }
-            Purge::Prefix(prefix) => {
-                flights.void(|own| own.starts_with(prefix), || store.remove_prefix(prefix))
-            }
+            Purge::Prefix(prefix) => return self.purge_matching(|path| path.starts_with(prefix)),
         };
+        self.count_bytes();
+        count
+    }
+
+    /// The same for all paths that match. It looks at each entry.
+    pub(crate) fn purge_matching(&self, matches: impl Fn(&str) -> bool) -> usize {
+        let count = self.0.flights.void(&matches, || self.0.store.remove_matching(&matches));
         self.count_bytes();
         count
     }

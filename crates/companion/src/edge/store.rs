@@ -253,11 +253,11 @@ impl Store {
         self.entries.remove(&KeyRef("", path, &[])).is_some()
     }
 
-    /// Takes out all whose path and query begin so; says how many entries there were.
-    pub fn remove_prefix(&self, prefix: &str) -> usize {
+    /// Takes out all whose path and query match; says how many entries there were.
+    pub fn remove_matching(&self, matches: impl Fn(&str) -> bool) -> usize {
         let removed = AtomicU64::new(0);
         self.entries.retain(|key, _| {
-            let stays = !key.path.starts_with(prefix);
+            let stays = !matches(&key.path);
             removed.fetch_add(u64::from(!stays), Ordering::Relaxed);
             stays
         });

@@ -4,6 +4,7 @@
 mod access;
 mod events;
 mod fetch;
+mod purge;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -19,7 +20,7 @@ use tokio::sync::Semaphore;
 
 use access::Access;
 
-use crate::edge::{Edge, EdgeFlags, EdgeServer, Purge};
+use crate::edge::{Edge, EdgeFlags, EdgeServer};
 use crate::error::ServeError;
 use crate::open::Open;
 use crate::socket::Origins;
@@ -101,17 +102,10 @@ async fn purge(
 ) -> Result<impl IntoResponse, Refusal> {
     desk.access.may_change(&request)?;
     let query = request.uri().query().unwrap_or_default();
-    let asked: Vec<_> = form_urlencoded::parse(query.as_bytes()).collect();
-    let purge = match &asked[..] {
-        [(name, path)] if name == "path" && path.starts_with('/') => Purge::Address(path),
-        [(name, prefix)] if name == "prefix" && prefix.starts_with('/') => Purge::Prefix(prefix),
-        _ => {
-            let right =
-                "say what to purge, as in /edge/purge?path=/pages/news, or ?prefix=/ for all";
-            return Err(Refusal(StatusCode::BAD_REQUEST, right.to_owned()));
-        }
-    };
-    let entries = desk.edge.purge(purge) as u64;
+    let right = "say what to purge, as in /edge/purge?path=/pages/news, or ?prefix=/ for all";
+    let target = purge::Target::read(query)
+        .ok_or_else(|| Refusal(StatusCode::BAD_REQUEST, right.to_owned()))?;
+    let entries = target.purge(&desk.edge) as u64;
     Ok(([NO_STORE], Json(Purged { entries })))
 }
 

@@ -75,6 +75,9 @@ async fn whoever_has_the_token_purges_and_publishes() {
     let purged: Purged = read(&ask(server.address, "POST", &purge, &[TOKEN]).await);
     assert_eq!(purged.entries, 1);
     assert!(text().await.contains("version 2"));
+    let as_shown = "/edge/purge?path=/pages/n%65ws?cache-control=max-age=60";
+    assert_eq!(read::<Purged>(&ask(server.address, "POST", as_shown, &[TOKEN]).await).entries, 1);
+    assert!(text().await.contains("version 2"));
     let all: Purged = read(&ask(server.address, "POST", "/edge/purge?prefix=/", &[TOKEN]).await);
     assert_eq!(all.entries, 1);
     assert_eq!(ask(server.address, "POST", "/edge/purge", &[TOKEN]).await.status, 400);
