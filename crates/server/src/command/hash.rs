@@ -11,6 +11,7 @@ use kernel::{Cue, Deed, Frame, Machine, Nature, World};
 use labs_sharding::hash_ring::export::{self, Reader};
 use labs_sharding::hash_ring::key_file::{self, FILE_BYTES_MAX};
 use labs_sharding::hash_ring::model::{Fact, State};
+use labs_sharding::hash_ring::movement::Movement;
 use labs_sharding::hash_ring::{HashRing, Setup, comparison, shard_file, words};
 use placements::keys::{KEYS_MAX, Keys};
 use placements::members::{Members, Shard};
@@ -70,7 +71,7 @@ pub struct Hash {
     #[arg(long, value_name = "K")]
     remove: Option<u32>,
 
-    /// Number of shards to add after that.
+    /// Number of shards to add after that. Each has weight 1, so give equal shards no weight.
     #[arg(long, value_name = "K")]
     add: Option<u32>,
 
@@ -222,6 +223,7 @@ impl Hash {
         let movements = rows.map(|(row, movement)| {
             json!({
                 "what": row.what,
+                "added_weight": added_weight(movement),
                 "moved": movement.moved,
                 "keys": movement.keys,
                 "moved_percent": row.ours,
@@ -330,12 +332,18 @@ fn lines(frame: &Frame<'_, HashRing>, before: &Spread, empty_lines: u32) -> Stri
     }
     text += &spread_line(before);
     for (row, movement) in comparison::moved(state).iter().zip(&*state.movements) {
+        let members = movement.before.members();
+        let mean = members.weight() as f64 / f64::from(members.count());
+        let weight = added_weight(movement).filter(|weight| f64::from(*weight) != mean);
+        let weight = weight.map_or_else(String::new, |weight| {
+            format!(" with weight {weight} (the others have {mean:.1} on average)")
+        });
         // No reader can look it up, so the text says what it is.
         let earlier = row.earlier.map_or_else(String::new, |percent| {
             format!(" (an unpublished experiment of this size moved {percent:.2} %)")
         });
         text += &format!(
-            "moved {} of {} keys ({}): {}, expected {:.2} %, with modulo {:.2} %{earlier}\n",
+            "moved {} of {} keys ({}): {}{weight}, expected {:.2} %, with modulo {:.2} %{earlier}\n",
             movement.moved,
             movement.keys,
             words::percent(movement.moved, movement.keys),
@@ -348,6 +356,11 @@ fn lines(frame: &Frame<'_, HashRing>, before: &Spread, empty_lines: u32) -> Stri
         text += &spread_line(&model.placed(state).load.spread);
     }
     text
+}
+
+/// The weight of the shards that have joined, if any have.
+fn added_weight(movement: &Movement) -> Option<u32> {
+    Some(movement.after.members().get(*movement.change.added().first()?)?.weight)
 }
 
 /// How many shards there were before the first change.

@@ -186,3 +186,12 @@ fn a_broken_pipe_is_no_error() {
     assert_eq!(done.status.code(), Some(0), "{err}");
     assert!(!err.contains("faultline:") && !err.contains("panicked"), "{err}");
 }
+
+#[test]
+fn an_added_shard_names_its_weight_beside_heavier_ones() {
+    let text = |nodes| faultline(&["hash", "--nodes", nodes, "--add", "1"], b"").out;
+    assert!(
+        text("a=100,b=50").contains("joined 2 with weight 1 (the others have 75.0 on average)")
+    );
+    assert!(!text("a,b").contains("weight"));
+}

@@ -79,7 +79,19 @@ pub fn headline(movement: &Movement) -> String {
         names if names.len() > 3 => words::things(movement.shards(), "shard", "shards"),
         names => words::list(&names),
     };
-    format!("{names} {verb}.")
+    match joined_weight(movement) {
+        Some(weight) => format!("{names} {verb} with weight {weight}."),
+        None => format!("{names} {verb}."),
+    }
+}
+
+/// The weight of all shards that have joined, where others have another.
+fn joined_weight(movement: &Movement) -> Option<u32> {
+    let members = movement.after.members();
+    let mut joined = movement.change.added().iter().filter_map(|id| members.get(*id));
+    let weight = joined.next().filter(|_| movement.cause() == Cause::Joined)?.weight;
+    let differs = members.shards().iter().any(|shard| shard.weight != weight);
+    (differs && joined.all(|shard| shard.weight == weight)).then_some(weight)
 }
 
 /// How many shards have how many keys, before and after.
