@@ -69,6 +69,11 @@ pub const RARE_NAME: Finding =
 
 pub const POLL: Finding =
     (Dropped, "trace", "without a request or job, such as a poll or a heartbeat.");
+pub const STREAM: Finding = (
+    Dropped,
+    "open stream",
+    "such as a WebSocket, or a request with 20 s of untraced time. Its connection and its own calls are not in the model.",
+);
 pub const WAIT: Finding =
     (Dropped, "wait", "for a message. That time is left out of its request or job.");
 pub const CONTROL: Finding = (

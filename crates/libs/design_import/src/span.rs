@@ -13,6 +13,10 @@ pub struct Span {
     pub name: Name,
     pub role: Role,
     pub is_timed: bool,
+    /// Its attributes say that it lasts for as long as a connection is open.
+    pub is_stream: bool,
+    /// A hash of the GraphQL operation that it executes, or 0.
+    pub graphql: u32,
     pub time: Interval,
     pub peer: Peer,
     pub access: Access,

@@ -13,7 +13,11 @@ pub enum Key {
     Route,
     Url,
     Path,
+    Scheme,
+    Status,
+    ContentType,
     GraphqlOperation,
+    GraphqlType,
     RpcSystem,
     RpcService,
     RpcMethod,
@@ -22,6 +26,9 @@ pub enum Key {
     DbOperation,
     DbStatement,
     DbConnection,
+    DbProcedure,
+    /// Any other attribute of Spring's spans for JDBC.
+    Jdbc,
     Broker,
     MessageOperation,
     MessageOperationName,
@@ -52,7 +59,13 @@ impl Key {
             "http.route" => Key::Route,
             "url.full" | "http.url" => Key::Url,
             "url.path" | "http.target" | "http.path" => Key::Path,
+            "url.scheme" | "http.scheme" => Key::Scheme,
+            "http.response.status_code" | "http.status_code" => Key::Status,
+            "http.response.header.content-type" | "http.response.header.content_type" => {
+                Key::ContentType
+            }
             "graphql.operation.name" => Key::GraphqlOperation,
+            "graphql.operation.type" => Key::GraphqlType,
 
             "rpc.system.name" | "rpc.system" => Key::RpcSystem,
             "rpc.service" => Key::RpcService,
@@ -63,6 +76,9 @@ impl Key {
             "db.operation.name" | "db.operation" => Key::DbOperation,
             "db.query.text" | "db.statement" | "sql.query" | "cassandra.query" => Key::DbStatement,
             "db.connection_string" | "peer.address" => Key::DbConnection,
+            "db.stored_procedure.name" => Key::DbProcedure,
+            "jdbc.query[0]" | "jdbc.query" => Key::DbStatement,
+            _ if key.starts_with("jdbc.") => Key::Jdbc,
 
             "messaging.system" => Key::Broker,
             "messaging.operation.type" | "messaging.operation" => Key::MessageOperation,

@@ -1,7 +1,7 @@
 //! What tracers write, as tables. Nothing here knows how a design is fitted.
 //!
 //! Keys and values are those of OpenTelemetry's semantic conventions 1.44, with their deprecated forms, and those of
-//! OpenTracing and Zipkin. Lists of words are texts with spaces.
+//! OpenTracing, Zipkin and Micrometer. Lists of words are texts with spaces.
 
 pub mod keys;
 pub mod products;

@@ -64,6 +64,9 @@ const COMPOUNDS: (&str, &str) = (
     "write insert update delete modify replace put",
 );
 
+/// The last words of a driver's own methods, as in `beginTransaction`.
+const DRIVER_NOUNS: &str = "transaction tran tx txn statement stmt call cursor session conn pool client context async next";
+
 const HTTP_METHODS: &[(Access, &str)] =
     &[(Access::Read, "get head options query"), (Access::Write, "post put patch delete")];
 
@@ -115,8 +118,31 @@ fn of_statement(text: &str) -> Option<Access> {
             Some(if writes { Access::Write } else { Access::Read })
         }
         first if is_among(first, "set use") => Some(Access::Control),
-        _ => words(text).take(8).find_map(of_method),
+        first if is_among(first.trim_start_matches('{'), "call exec execute perform ?") => {
+            Some(of_procedure(text))
+        }
+        // Oracle calls a procedure in a block.
+        first if is_among(first, "begin") && text.contains('(') => Some(of_procedure(text)),
+        _ => {
+            let names = text.split(|sign: char| !sign.is_ascii_alphabetic() && sign != '_');
+            names.filter(|name| !name.is_empty()).take(8).find_map(of_name)
+        }
     }
+}
+
+/// A stored procedure may write, unless its name says that it reads.
+pub fn of_procedure(call: &str) -> Access {
+    let mut verbs = words(call).take(8).filter_map(of_method);
+    verbs.find(|access| *access > Access::Commit).unwrap_or(Access::Write)
+}
+
+/// A name such as `CloseOrder` has the verb of a driver, but is about the application's data.
+fn of_name(name: &str) -> Option<Access> {
+    let (access, lower) = (words(name).find_map(of_method)?, name.to_ascii_lowercase());
+    let verbs = VERBS.iter().filter(|row| row.0 <= Access::Commit).map(|row| row.1);
+    let mut endings = verbs.chain([DRIVER_NOUNS]).flat_map(str::split_whitespace);
+    let stands = access > Access::Commit || endings.any(|ending| lower.ends_with(ending));
+    Some(if stands { access } else { Access::Write })
 }
 
 /// A keyword, or a method such as `getConnection`, `BatchGetItem` or `findOneAndUpdate`.

@@ -14,6 +14,8 @@ const SHARED_KEYS: f64 = 50_000.0;
 const OWN_KEYS: f64 = 100.0;
 /// Lookups share a data set if their miss ratios differ by at most this share.
 const ALIKE: f64 = 0.1;
+/// While there is room, also by at most so much. For a cache that mostly misses, that share is up to ten points.
+const ALIKE_POINTS: f64 = 0.02;
 
 struct Set {
     name: String,
@@ -46,10 +48,11 @@ impl<'a> Contents<'a> {
 
     /// The data set for a lookup, if there is room.
     pub fn add(&mut self, cache: Node, home: Node, hit_ratio: f64, flows: u32) -> Option<usize> {
+        let points = if self.sets.len() < DATA_MAX { ALIKE_POINTS } else { 1.0 };
         let is_alike = |it: &Set| {
             it.cache == Some(cache)
                 && it.flows & flows == 0
-                && (it.hit_ratio - hit_ratio).abs() <= ALIKE * (1.0 - hit_ratio)
+                && (it.hit_ratio - hit_ratio).abs() <= points.min(ALIKE * (1.0 - hit_ratio))
         };
         let known =
             self.sets.iter().position(|it| it.home == home && (it.cache.is_none() || is_alike(it)));

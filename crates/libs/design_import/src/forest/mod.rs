@@ -1,6 +1,7 @@
 //! The trees of the spans, whatever their order in the file.
 
 mod messages;
+mod streams;
 
 use crate::notes::{self, Notes};
 use crate::span::{Access, Id, Role, Span};
@@ -55,6 +56,7 @@ impl Forest {
             return Err("no trace has a root: the parents of the spans form a cycle".to_owned());
         }
         forest.note_unreached(notes);
+        forest.drop_streams(notes);
         forest.drop_polls(&carriers, notes);
         forest.roots =
             order::sorted(forest.roots, |at| (order::rank(forest.spans[*at].time.start), 0));

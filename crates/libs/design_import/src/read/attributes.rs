@@ -40,6 +40,9 @@ impl<'a> Attributes<'a> {
         // OTLP wraps a value in an object that names its type.
         let value = value.fields().first().map_or(value, |typed| &typed.1);
         if let Some(key) = Key::of(key) {
+            // A header is a list of such values.
+            let first = value.get("values").items().first().and_then(|item| item.fields().first());
+            let value = first.map_or(value, |typed| &typed.1);
             self.set(key, value);
         } else if matches!(key, "otel.scope.name" | "otel.library.name") {
             self.scope = value.text();
@@ -66,6 +69,14 @@ impl<'a> Attributes<'a> {
 
     pub fn has_any(&self, keys: &[Key]) -> bool {
         !self.first(keys).is_empty()
+    }
+
+    /// Whether the response is a WebSocket or a stream of server-sent events.
+    pub fn is_stream(&self) -> bool {
+        let scheme = self.first(&[Key::Scheme, Key::Url]).split(':').next().unwrap_or_default();
+        is_among(scheme, "ws wss")
+            || &self[Key::Status] == "101"
+            || self[Key::ContentType].contains("text/event-stream")
     }
 
     /// A text without what these attributes reveal as a value.

@@ -3,7 +3,7 @@
 //! Except for a route, the value of an attribute only chooses among the words of the conventions, or goes into a hash.
 
 use super::attributes::Attributes;
-use super::{hash, redact};
+use super::{hash, redact, routes};
 use crate::conventions::keys::Key;
 use crate::conventions::products::{self, BROKER, DATABASE, Product};
 use crate::conventions::{is_among, verbs, words};
@@ -11,7 +11,8 @@ use crate::span::{Access, Form, Name, Names, Peer, Role, Span};
 use design::Kind;
 use std::collections::{BTreeMap, BTreeSet};
 
-const OF_DATABASE: &[Key] = &[Key::DbSystem, Key::DbStatement, Key::DbOperation];
+const OF_DATABASE: &[Key] =
+    &[Key::DbSystem, Key::DbStatement, Key::DbOperation, Key::DbProcedure, Key::Jdbc];
 const OF_MESSAGE: &[Key] = &[Key::Broker, Key::MessageOperation, Key::Destination];
 const OF_REQUEST: &[Key] =
     &[Key::HttpMethod, Key::Url, Key::Path, Key::RpcSystem, Key::RpcService, Key::RpcMethod];
@@ -106,7 +107,20 @@ impl Meanings {
         }
         let label = self.label(span.role, name, attributes, names);
         (span.name, span.form, span.scope) = (label.name, label.form, names.of(attributes.scope));
+        if span.role != Role::Client {
+            let operation = [Key::GraphqlType, Key::GraphqlOperation];
+            span.graphql = hash(operation.iter().flat_map(|key| attributes[*key].bytes())) as u32;
+        }
+        // Spring has a span for as long as it holds a connection or a result. Any call may lie inside it.
+        if attributes.has_any(&[Key::Jdbc])
+            && !attributes.has_any(&[Key::DbStatement, Key::DbOperation])
+            && words(name).any(|word| is_among(word, "connection result keys"))
+        {
+            (span.role, span.access) = (Role::Internal, Access::Control);
+            return;
+        }
         if span.role == Role::Server {
+            span.is_stream = attributes.is_stream();
             span.access = verbs::of_http(&attributes[Key::HttpMethod]).unwrap_or_default();
             return;
         }
@@ -155,8 +169,12 @@ impl Meanings {
                 Label::of(text, is_route, names)
             })
         };
+        let route = match &attributes[Key::Route] {
+            "" if role == Role::Server => routes::pattern_in(name),
+            route => route,
+        };
         // A route for all paths tells nothing.
-        let route = Some(&attributes[Key::Route])
+        let route = Some(route)
             .filter(|it| !it.trim_start_matches(['/', '{']).starts_with('*'))
             .unwrap_or_default();
         let mut label = if route.is_empty() || role == Role::Client {
@@ -164,10 +182,10 @@ impl Meanings {
         } else {
             let mut methods = words(&attributes[Key::HttpMethod]).chain(words(name).take(2));
             let method = methods.find(|it| verbs::of_http(it).is_some()).unwrap_or_default();
-            of(
-                &[method, " /", attributes.masked(route).trim_start_matches(['/', '^'])].concat(),
-                true,
-            )
+            let (path, pattern) = routes::simplify(&attributes.masked(route));
+            let mut label = of(&[method, " /", path.trim_start_matches(['/', '^'])].concat(), true);
+            label.form.exact ^= pattern;
+            label
         };
         // One route may serve several operations, as that of GraphQL does.
         let operation =
@@ -203,6 +221,9 @@ impl Meanings {
         };
         let (operation, statement) =
             (attributes.first(&[Key::DbOperation, Key::RpcMethod]), &attributes[Key::DbStatement]);
+        if attributes.has_any(&[Key::DbProcedure]) {
+            return (verbs::of_procedure(&attributes[Key::DbProcedure]), Name::NONE);
+        }
         // Some drivers have spans that prepare a statement and fetch its rows, each with the statement.
         if !name.contains(' ') && words(name).last().is_some_and(|it| is_among(it, "prepare rows"))
         {

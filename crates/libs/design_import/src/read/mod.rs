@@ -6,6 +6,7 @@ mod formats;
 mod json;
 mod meaning;
 pub mod redact;
+mod routes;
 
 use crate::notes::{Heading, Notes};
 use crate::span::Recording;

@@ -51,6 +51,17 @@ fn commands_and_statements_read_or_write() {
             Access::Control,
             "BEGIN|SET search_path = a|HikariDataSource.getConnection|pg-pool.connect",
         ),
+        (
+            store,
+            Access::Write,
+            "EXEC dbo.CloseOrder|{call reset(?)}|usp_commit_order|BEGIN shop.start(:1); END;",
+        ),
+        (store, Access::Read, "CALL get_orders(1)|BEGIN shop.find_order(:1); END;"),
+        (
+            store,
+            Access::Control,
+            "beginTransaction|sql.conn.reset_session|START TRANSACTION|isMaster",
+        ),
     ] {
         texts.split('|').for_each(|text| assert_eq!(read(text), Some(access), "{text}"));
     }
@@ -160,6 +171,15 @@ fn routes_stay_apart_and_ids_do_not() {
             ["cart http.route=/graphql", "search http.route=/graphql"],
             "graphql-cart: ; graphql-search: ",
         ),
+        (
+            [
+                "x http.route=^books/(?P<pk>[^/.]+)/$",
+                "x http.route=^books/(?P<pk>[^/.]+)/reviews/$",
+            ],
+            "books-reviews: ; books: ",
+        ),
+        (["x http.route=/:lang?/cart", "x http.route=/{lang?}/pay(.:format)"], "cart: ; pay: "),
+        (["x http.route=/cart?of=ada", "x http.route=/cart?of=grace"], "cart: "),
         (["/users/17 ", "/users/f3a9 "], "users: "),
         (["/users/ada ", "/users/grace "], "users: "),
     ] {
@@ -285,4 +305,32 @@ fn corrections_change_kinds_merge_parts_and_leave_flows_out() {
     );
     assert!(kind("a", "store").unwrap_err().contains("can only be service"));
     assert!(kind("b", "stor").unwrap_err().contains("Did you mean “store”?"));
+}
+
+#[test]
+fn an_open_stream_is_left_out_and_a_slow_request_is_not() {
+    for (other, flows) in [
+        ("1 0 a.live SERVER 0 900 http.status_code=101", "x: "),
+        ("1 0 p.in SERVER 0 60002; 2 1 p.out CLIENT 1 60001; 3 2 a.watch SERVER 2 60000", "x: "),
+        ("1 0 a.live SERVER 0 900 http.scheme=ws; 2 1 a.say SERVER 5 2", "say: ; x: "),
+        ("1 0 a.report SERVER 0 3000", "report: ; x: "),
+    ] {
+        let imported = of_traces(&[&request("x", &[]), other]).unwrap();
+        assert_eq!(figures(&imported).join("; "), flows);
+        assert_eq!(imported.report().contains("1 open stream"), !other.contains("report"));
+    }
+}
+
+#[test]
+fn graphql_operations_of_one_type_are_flows_of_their_own() {
+    let [me, feed] = ["Me", "Feed"]
+        .map(|name| request("/graphql", &[&format!("a.query - graphql.operation.name={name}")]));
+    assert_eq!(shown(&[&*me, &feed].repeat(3)), "query-2: ; query: ");
+}
+
+#[test]
+fn a_call_inside_a_connection_of_spring_stays_a_call() {
+    let spans = "1 0 a.x SERVER 0 20; 2 1 a.connection CLIENT 1 15 jdbc.datasource.name=shop; \
+        3 2 a.query CLIENT 2 3 jdbc.query[0]=select+a; 4 2 a.bank CLIENT 6 9 http.method=POST";
+    assert_eq!(shown(&[spans]), "x: reads of db 1, writes to bank 1");
 }

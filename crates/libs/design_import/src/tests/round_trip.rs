@@ -164,3 +164,8 @@ fn parts_calls_hit_ratios_and_queues_come_back() {
 fn they_also_come_back_with_the_habits_of_real_tracers() {
     round_trips(true);
 }
+
+#[test]
+fn two_low_hit_ratios_in_one_cache_stay_apart() {
+    assert_eq!(losses(139, false).join("\n"), "");
+}

@@ -11,6 +11,8 @@ pub struct Tracer<'a> {
     pub design: &'a Design,
     pub plan: &'a Plan,
     /// Whether queries have two spans and a connect, workers poll, calls pass a proxy, and jobs have links for parents.
+    /// Then requests are also GraphQL beside open streams, routes are patterns, writes call procedures, and Spring
+    /// traces one of the stores.
     pub has_habits: bool,
     pub text: String,
     pub spans: u64,
@@ -80,7 +82,7 @@ impl<'a> Tracer<'a> {
         let Action::Run { endpoint, .. } = self.plan.op(bar.op).action else { unreachable!() };
         let address = &self.design.endpoints[usize::from(endpoint)].address;
         let span = Span { service: &address.service, time: (bar.timing.sent, bar.end), ..span };
-        let parent = self.write(span, kind, &format!("/{}", address.name), &[]);
+        let parent = self.enter(span, kind, &address.name);
         let mut steps: Vec<&Bar> = trace.children(bar.timing.number).collect();
         steps.sort_by_key(|it| it.timing.number);
         for step in steps {
@@ -91,6 +93,21 @@ impl<'a> Tracer<'a> {
                 jobs,
             );
         }
+    }
+
+    /// Writes the spans with which an endpoint begins, and returns the innermost.
+    fn enter(&mut self, span: Span<'_>, kind: &str, name: &str) -> u64 {
+        if !self.has_habits || kind != "SERVER" {
+            return self.write(span, kind, &format!("/{name}"), &[]);
+        }
+        if span.parent != 0 {
+            let route = format!("^(?P<shop>[^/]+)/{name}/?$");
+            return self.write(span, kind, "GET", &[("http.route", &route)]);
+        }
+        let stream = Span { trace: !span.trace, time: (0, span.time.1), ..span };
+        self.write(stream, kind, "/live", &[("url.scheme", "wss")]);
+        let parent = self.write(span, kind, "POST /graphql", &[("http.route", "/graphql")]);
+        self.write(Span { parent, ..span }, "INTERNAL", name, &[("graphql.operation.name", name)])
     }
 
     fn step(&mut self, trace: &Trace, bar: &Bar, mut span: Span<'a>, jobs: &mut Vec<&Bar>) {
@@ -134,10 +151,23 @@ impl<'a> Tracer<'a> {
                 let command = if is_read { "GET" } else { "SET" };
                 self.write(span, "CLIENT", command, &[("db.system.name", &part.name), host]);
             }
+            (Kind::Store, _) if self.has_habits && part.name == "mysql" => {
+                let sql = ("jdbc.query[0]", if is_read { "select a" } else { "update a" });
+                let tags = [("jdbc.datasource.name", "main"), ("peer.service", "mysql"), host, sql];
+                span.parent = self.write(span, "CLIENT", "connection", &tags[..3]);
+                self.write(span, "CLIENT", "query", &tags);
+                self.write(
+                    Span { time: (bar.end, bar.end), ..span },
+                    "CLIENT",
+                    "result-set",
+                    &tags[..3],
+                );
+            }
             (Kind::Store, _) => {
+                let write = if self.has_habits { "CALL close_order()" } else { "UPDATE a" };
                 let query = [
                     ("db.system.name", &*part.name),
-                    ("db.query.text", if is_read { "SELECT a" } else { "UPDATE a" }),
+                    ("db.query.text", if is_read { "SELECT a" } else { write }),
                     host,
                 ];
                 if self.has_habits {

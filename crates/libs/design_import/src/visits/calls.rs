@@ -14,20 +14,25 @@ pub const OPEN_MAX: usize = 64;
 /// The statements and URLs that a service traces twice.
 pub type Doubled = BTreeSet<(Name, u64)>;
 
+/// The same statement may go to another product, through a driver that is traced once.
+fn statement(span: &Span) -> (Name, u64) {
+    (span.service, span.subject ^ if span.peer.holds_data() { span.peer.name.rank() } else { 0 })
+}
+
 /// Parallel calls lie inside each other by chance. Two spans of one call do so nearly always.
 pub fn doubled(Forest { spans, children, .. }: &Forest) -> Doubled {
     let mut counts: BTreeMap<(Name, u64), (usize, usize)> = BTreeMap::new();
     for siblings in children.iter().filter(|it| it.len() > 1) {
         let calls = siblings.iter().map(|it| &spans[*it]).filter(|it| it.subject != 0).collect();
         let calls = order::sorted(calls, |it: &&Span| (!order::rank(it.time.end), 0));
-        let calls = order::sorted(calls, |it| (it.subject, order::rank(it.time.start)));
-        for alike in calls.chunk_by(|a, b| a.subject == b.subject) {
+        let calls = order::sorted(calls, |it| (statement(it).1, order::rank(it.time.start)));
+        for alike in calls.chunk_by(|a, b| statement(a).1 == statement(b).1) {
             let is_pair = |it: &&[&Span]| {
                 let (outer, inner) = (it[0].time, it[1].time);
                 let is_tight = outer.start < inner.start && 2.0 * inner.length() > outer.length();
                 inner.end <= outer.end && (is_tight || it[0].form.exact != it[1].form.exact)
             };
-            let (all, paired) = counts.entry((alike[0].service, alike[0].subject)).or_default();
+            let (all, paired) = counts.entry(statement(alike[0])).or_default();
             (*all, *paired) =
                 (*all + alike.len() / 2, *paired + alike.chunks_exact(2).filter(is_pair).count());
         }
@@ -125,7 +130,7 @@ fn is_double(outer: &Span, inner: &Span, doubled: &Doubled) -> bool {
         (0, 0) => is_same_server && outer.scope != inner.scope,
         (0, _) | (_, 0) => is_same_server,
         (one, other) if one == other => {
-            outer.scope != inner.scope || is_same_server && doubled.contains(&(inner.service, one))
+            outer.scope != inner.scope || is_same_server && doubled.contains(&statement(inner))
         }
         _ => is_same_server && outer.peer.holds_data() && outer.scope != inner.scope,
     }

@@ -97,6 +97,14 @@ impl Walk<'_> {
                 found.time.end = found.time.end.max(spans[at].time.end);
                 self.system.visits[visit].duration = found.time.length();
             }
+            // One route serves all operations of GraphQL. A span inside the request says which this is.
+            if spans[at].graphql != 0 && at != entry {
+                let operation = &mut self.system.visits[visit].operation;
+                if operation.name == spans[entry].name {
+                    operation.name = spans[at].name.or(operation.name);
+                }
+                operation.variant = operation.variant.wrapping_add(spans[at].graphql.into());
+            }
             self.look_at(at, message, &mut found);
         }
         let Found { time, waited, mut calls, foreign, messages, .. } = found;
