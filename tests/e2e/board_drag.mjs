@@ -18,7 +18,7 @@ async function rate(seconds) {
   let frames = 0;
   for (const end = performance.now() + seconds * 1000; performance.now() < end; frames += 1) {
     await new Promise(requestAnimationFrame);
-    const place = { clientX: 800 + 150 * Math.cos(frames / 20), clientY: 280 + 120 * Math.sin(frames / 20) };
+    const place = { pointerId: 1, clientX: 800 + 150 * Math.cos(frames / 20), clientY: 280 + 120 * Math.sin(frames / 20) };
     document.querySelector(".wb-hotspots")?.dispatchEvent(new PointerEvent("pointermove", place));
   }
   return Math.round(frames / seconds);

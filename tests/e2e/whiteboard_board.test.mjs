@@ -73,6 +73,10 @@ test("a drag says what it would do, a part waits on the ground, and is renamed a
   await page.keyboard.press("Escape");
 
   await onBoard(page, "cache,").dblclick();
+  for (const confirmsInputMethod of [{ isComposing: true }, { keyCode: 229 }]) {
+    await page.locator(".wb-name").dispatchEvent("keydown", { key: "Enter", ...confirmsInputMethod });
+    assert.equal(await page.locator(".wb-name").count(), 1);
+  }
   await page.keyboard.type("DB\n");
   assert.match(await page.locator(".wb-line").innerText(), /name is taken/);
   await page.keyboard.type(" copy\n");
@@ -166,4 +170,15 @@ test("two fingers zoom the board, and move no part that they are on", async () =
   assert.equal(await page.locator(".wb-try").count(), 0);
   assert.deepEqual(complaints, []);
   await close();
+});
+
+test("a finger that touches the board leaves the mouse's drag alone", async () => {
+  const { page, complaints } = await newTab({ ...STILL, hasTouch: true });
+  await openLab(page, site, "tab=play", "whiteboard");
+  const elsewhere = await middle(page, "api,");
+  await carry(page, "Database", "db,");
+  await page.touchscreen.tap(...elsewhere);
+  await page.mouse.up();
+  await onBoard(page, "Add a replica").waitFor();
+  assert.deepEqual(complaints, []);
 });

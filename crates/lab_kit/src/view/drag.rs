@@ -1,7 +1,7 @@
 //! Dragging by mouse, pen or finger, and a handle that the keyboard can move too.
 
 use gloo::events::{EventListener, EventListenerOptions};
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
@@ -30,6 +30,29 @@ pub enum Drag {
     Nudge(i32),
 }
 
+thread_local! {
+    /// The element and the pointer of the page's latest drag.
+    static LATEST: RefCell<Option<(Element, i32)>> = const { RefCell::new(None) };
+}
+
+/// Gives a pointer to an element, unless another pointer is dragging something.
+fn capture(element: &Element, pointer: i32) -> bool {
+    let is_busy = |(other, id): &(Element, i32)| *id != pointer && other.has_pointer_capture(*id);
+    let is_free = !LATEST.with_borrow(|latest| latest.as_ref().is_some_and(is_busy));
+    if is_free {
+        // It fails only for a pointer that is gone.
+        let _ = element.set_pointer_capture(pointer);
+        LATEST.set(Some((element.clone(), pointer)));
+    }
+    is_free
+}
+
+/// Whether an event comes from the pointer of the latest drag.
+#[doc(hidden)]
+pub fn is_drag_pointer(event: &PointerEvent) -> bool {
+    LATEST.with_borrow(|latest| latest.as_ref().is_some_and(|(_, id)| *id == event.pointer_id()))
+}
+
 /// Reports the drags of an element, in CSS pixels of the window, while the listeners live.
 pub fn listen(element: &Element, on: Callback<Drag>) -> Vec<EventListener> {
     // The first place of the pointer, and whether it has left that place.
@@ -48,11 +71,12 @@ pub fn listen(element: &Element, on: Callback<Drag>) -> Vec<EventListener> {
             // A second finger cancels the drag, and begins none.
             match (kind, held.take()) {
                 ("pointerdown", Some(_)) if !event.is_primary() => on.emit(Drag::Cancel),
-                ("pointerdown", _) if event.button() == 0 => {
-                    // It fails only for a pointer that is gone.
-                    let _ = target.set_pointer_capture(event.pointer_id());
+                ("pointerdown", _)
+                    if event.button() == 0 && capture(&target, event.pointer_id()) =>
+                {
                     held.set(Some((here, false)));
                 }
+                (_, drag) if !is_drag_pointer(event) => held.set(drag),
                 ("pointermove", Some((from, has_moved))) => {
                     let has_moved = has_moved || from.distance(here) > SLACK;
                     held.set(Some((from, has_moved)));

@@ -2,7 +2,7 @@
 
 use js_sys::Error;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::Storage;
+use web_sys::{KeyboardEvent, Storage};
 
 /// Milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
@@ -16,6 +16,13 @@ pub fn words(why: &JsValue) -> String {
         Some(error) => String::from(error.message()),
         None => why.as_string().unwrap_or_else(|| "the browser does not say why".to_owned()),
     }
+}
+
+/// The key of an event. It is empty while an input method has the keyboard, as for Japanese.
+#[doc(hidden)]
+pub fn command_key(event: &KeyboardEvent) -> String {
+    // Safari ends the composition before the key that confirms it. That key still has the code 229 of UI Events.
+    if event.is_composing() || event.key_code() == 229 { String::new() } else { event.key() }
 }
 
 /// The storage that all tabs of this site share. `None` where the browser forbids it.

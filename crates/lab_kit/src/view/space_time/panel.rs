@@ -6,6 +6,8 @@ use super::{Sight, Wish};
 use crate::apart;
 use kernel::chart::{Arrow, Chart, End};
 use kernel::{Playhead, Time};
+use std::cell::Cell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use widgets::space_time::Axis;
@@ -68,6 +70,8 @@ pub struct Panel {
     reached: Option<Named>,
     has_focus: bool,
     drag: Option<Drag>,
+    /// The id of the pointer that drags.
+    pub(super) pointer: Rc<Cell<i32>>,
     /// The focus is to be taken to the message reached, once it is drawn.
     is_moving: bool,
     figure: NodeRef,
@@ -117,6 +121,7 @@ impl Component for Panel {
             reached: None,
             has_focus: false,
             drag: None,
+            pointer: Rc::default(),
             is_moving: false,
             figure: NodeRef::default(),
         };

@@ -253,14 +253,19 @@ fn hear(figure: Tag, panel: &Panel, ctx: &Context<Panel>) -> Tag {
         Some(View::of(&sight).along(&frame, event.client_x(), event.client_y()))
     };
     let along = Rc::new(along);
-    let down = Rc::clone(&along);
+    let (down, pointer) = (Rc::clone(&along), panel.pointer.clone());
     let down = link.batch_callback(move |event: PointerEvent| {
         // A finger scrolls the page.
         let is_mouse = event.pointer_type() != "touch" && event.button() == 0;
-        down(&event).filter(|_| is_mouse).map(Msg::Down)
+        let at = down(&event).filter(|_| is_mouse)?;
+        pointer.set(event.pointer_id());
+        Some(Msg::Down(at))
     });
-    let drag = Rc::clone(&along);
-    let drag = link.batch_callback(move |event: PointerEvent| drag(&event).map(Msg::Drag));
+    let (drag, pointer) = (Rc::clone(&along), panel.pointer.clone());
+    let drag = link.batch_callback(move |event: PointerEvent| {
+        (event.pointer_id() == pointer.get()).then_some(())?;
+        if event.type_() == "pointermove" { drag(&event).map(Msg::Drag) } else { Some(Msg::Up) }
+    });
     let pick = Rc::clone(&along);
     let pick = link.batch_callback(move |event: MouseEvent| {
         pick(&event).map(|along| Msg::Pick(along, message_of(&event)))
@@ -278,9 +283,9 @@ fn hear(figure: Tag, panel: &Panel, ctx: &Context<Panel>) -> Tag {
         .clicked(pick)
         .pressed(link.batch_callback(key))
         .on(Rc::new(html::onpointerdown::Wrapper::new(down)))
-        .on(Rc::new(html::onpointermove::Wrapper::new(drag)))
-        .on(Rc::new(html::onpointerup::Wrapper::new(link.callback(|_| Msg::Up))))
-        .on(Rc::new(html::onpointerleave::Wrapper::new(link.callback(|_| Msg::Up))))
+        .on(Rc::new(html::onpointermove::Wrapper::new(drag.clone())))
+        .on(Rc::new(html::onpointerup::Wrapper::new(drag.clone())))
+        .on(Rc::new(html::onpointerleave::Wrapper::new(drag)))
         .on(Rc::new(html::onwheel::Wrapper::new(wheel)))
         .on(Rc::new(html::onmouseover::Wrapper::new(point)))
         .on(Rc::new(html::onmouseleave::Wrapper::new(link.callback(|_| Msg::Point(None)))))

@@ -38,6 +38,7 @@ pub struct Drag {
     pub error_us: i64,
     /// How many ticks are seen on either side meanwhile.
     pub half: i64,
+    pointer: i32,
     from_x: f64,
     /// CSS pixels a microsecond.
     scale: f64,
@@ -189,7 +190,7 @@ fn handle(shown: &Shown, layout: &Layout, place: usize, (x, y): (f64, f64), grip
     .on(Rc::new(onpointerdown::Wrapper::new(take(shown, layout, place, grips))))
     .on(Rc::new(onpointermove::Wrapper::new(drag(shown, grips))))
     .on(Rc::new(onpointerup::Wrapper::new(let_go(place, grips))))
-    .on(Rc::new(onpointercancel::Wrapper::new(grips.hold.reform(|_| None))))
+    .on(Rc::new(onpointercancel::Wrapper::new(let_go(place, grips))))
 }
 
 /// Arrow keys move a clock by a tick, page keys by four, Home and End as far as it goes.
@@ -216,16 +217,19 @@ fn by_key(shown: &Shown, place: usize, grips: &Grips) -> Callback<KeyboardEvent>
 fn take(shown: &Shown, layout: &Layout, place: usize, grips: &Grips) -> Callback<PointerEvent> {
     let (from_us, hold) = (shown.lanes[place].error_us, grips.hold.clone());
     let Layout { half, canvas, scale, .. } = *layout;
+    let is_free = grips.drag.is_none();
     Callback::from(move |event: PointerEvent| {
         let handle = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let Some(handle) = handle else { return };
+        let Some(handle) = handle.filter(|_| is_free || event.is_primary()) else { return };
         let Ok(Some(picture)) = handle.closest("svg") else { return };
         // The pointer may be gone already; then nothing is dragged.
         let _ = handle.set_pointer_capture(event.pointer_id());
         let edge = picture.get_bounding_client_rect();
         let scale = scale * (edge.width() / canvas.width).min(edge.height() / canvas.height);
         let (from_x, error_us) = (f64::from(event.client_x()), from_us);
-        let drag = Drag { place, error_us, half, from_x, scale, from_us, is_stirred: false };
+        let pointer = event.pointer_id();
+        let drag =
+            Drag { place, error_us, half, pointer, from_x, scale, from_us, is_stirred: false };
         hold.emit(Some(drag));
     })
 }
@@ -234,7 +238,9 @@ fn drag(shown: &Shown, grips: &Grips) -> Callback<PointerEvent> {
     let (hold, held) = (grips.hold.clone(), grips.drag.clone());
     let bound_us = shown.bound_us;
     Callback::from(move |event: PointerEvent| {
-        let Some(drag) = &held else { return };
+        let Some(drag) = held.as_ref().filter(|drag| drag.pointer == event.pointer_id()) else {
+            return;
+        };
         let by = f64::from(event.client_x()) - drag.from_x;
         let error_us = (drag.from_us + (by / drag.scale) as i64).clamp(-bound_us, bound_us);
         let is_stirred = drag.is_stirred || by.abs() > STIRRED;
@@ -244,10 +250,11 @@ fn drag(shown: &Shown, grips: &Grips) -> Callback<PointerEvent> {
 
 fn let_go(place: usize, grips: &Grips) -> Callback<PointerEvent> {
     let Grips { hold, drag, act } = grips.clone();
-    Callback::from(move |_| {
-        let Some(drag) = drag.as_ref().filter(|drag| drag.place == place) else { return };
+    Callback::from(move |event: PointerEvent| {
+        let is_own = |drag: &&Drag| (drag.place, drag.pointer) == (place, event.pointer_id());
+        let Some(drag) = drag.as_ref().filter(is_own) else { return };
         hold.emit(None);
-        if drag.is_stirred {
+        if drag.is_stirred && event.type_() == "pointerup" {
             let ms = drag.error_us.div_euclid(1_000) as i32;
             act.emit(Action::Set(place as u8, ms).to_string());
         }

@@ -6,6 +6,7 @@ use crate::bloom_filter::names::Name;
 use crate::bloom_filter::state::State;
 use crate::bloom_filter::words::Action;
 use kernel::Model;
+use lab_kit::web::browser::command_key;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use widgets::diagram::Canvas;
@@ -107,7 +108,7 @@ impl Stage {
         };
         let (_, submit) = doing(ask.clone());
         let enter = Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" {
+            if command_key(&event) == "Enter" {
                 submit.emit(());
             }
         });

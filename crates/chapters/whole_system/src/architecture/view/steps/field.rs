@@ -5,6 +5,7 @@ use super::paper::Typed;
 use super::quantity::{Quantity, Reading};
 use crate::architecture::knobs::Architecture;
 use kernel::{Knob, Range};
+use lab_kit::web::browser::command_key;
 use lab_kit::{Lab, in_words};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
@@ -96,7 +97,7 @@ impl Component for Field {
         let (id, is_wrong) = (format!("design-{}-message", knob.key), self.message.is_some());
         let typed =
             |it: InputEvent| Msg::Typed(it.target_unchecked_into::<HtmlInputElement>().value());
-        let pressed = |it: KeyboardEvent| match it.key().as_str() {
+        let pressed = |event: KeyboardEvent| match command_key(&event).as_str() {
             "Enter" => Some(Msg::Finished),
             "Escape" => Some(Msg::Cancelled),
             _ => None,

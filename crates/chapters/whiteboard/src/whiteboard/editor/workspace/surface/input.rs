@@ -27,8 +27,10 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
             continue;
         };
         listeners.extend(drag::listen(&element, send.reform(Msg::Drag)));
-        listeners.push(EventListener::new(&element, "pointerdown", move |it| {
-            send.emit(Msg::Down(tool, place(it)))
+        listeners.push(EventListener::new(&element, "pointerdown", move |event| {
+            if drag::is_drag_pointer(event.unchecked_ref()) {
+                send.emit(Msg::Down(tool, place(event)));
+            }
         }));
     }
     let (options, send) = (EventListenerOptions::enable_prevent_default(), send.clone());

@@ -6,6 +6,7 @@ use crate::whiteboard::editor::gestures::{Target, endpoints};
 use crate::whiteboard::picture::draw::place;
 use design::{Kind, Places, Setting};
 use kernel::Tone;
+use lab_kit::web::browser::command_key;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use widgets::circle::Place;
@@ -138,7 +139,7 @@ impl Surface {
         Some(
             field
                 .pressed(input::some(send, move |event: KeyboardEvent| {
-                    (event.key() == "Enter").then(|| typed(&event))
+                    (command_key(&event) == "Enter").then(|| typed(&event))
                 }))
                 .on(Rc::new(onblur::Wrapper::new(
                     send.reform(move |event: FocusEvent| typed(&event)),

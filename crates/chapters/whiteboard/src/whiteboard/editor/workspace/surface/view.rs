@@ -7,6 +7,7 @@ use crate::whiteboard::picture::draw::notes::{flow_note, part_note};
 use crate::whiteboard::picture::draw::stage::{headline, key};
 use crate::whiteboard::picture::graph::Thing;
 use kernel::decimal::fixed;
+use lab_kit::web::browser::command_key;
 use std::rc::Rc;
 use widgets::circle::Place;
 use widgets::diagram::{Colour, Rect, arrow, label};
@@ -66,11 +67,13 @@ impl Surface {
         tag!(div, class: "scene wb-picture wb-board", "data-narrow": !canvas.is_wide,
             "data-keys": self.is_by_key, "data-holding": self.holding().is_some())
         .node_ref(self.size.node.clone())
-        .pressed(input::some(send, move |event: KeyboardEvent| match event.key().as_str() {
-            "Delete" | "Backspace" => asked.map(Msg::Delete),
-            "Escape" => Some(Msg::Cancel),
-            "Tab" => Some(Msg::Tabbed),
-            _ => None,
+        .pressed(input::some(send, move |event: KeyboardEvent| {
+            match command_key(&event).as_str() {
+                "Delete" | "Backspace" => asked.map(Msg::Delete),
+                "Escape" => Some(Msg::Cancel),
+                "Tab" => Some(Msg::Tabbed),
+                _ => None,
+            }
         }))
         .child(picture)
         .child(palette::draw(self.holding().map(|it| it.held), self.shows_more, send))
