@@ -3,6 +3,7 @@
 //! A value of one of these types has been checked: it is not empty, not too long, and holds no
 //! characters that would hide or reverse the text beside it.
 
+use crate::characters::{self, is_harmful, is_layout_hint};
 use std::borrow::Borrow;
 use std::fmt;
 use std::ops::Deref;
@@ -41,38 +42,29 @@ struct Bounds {
     what: &'static str,
     most: usize,
     takes: &'static str,
-    may: fn(char) -> bool,
+    /// Removes what a sender cannot see, and so cannot remove.
+    clean: fn(&str) -> String,
+    first_refused: fn(&str) -> Option<char>,
     /// Never written to a log.
     is_secret: bool,
 }
 
 impl Bounds {
-    fn check(&self, text: &str) -> Result<(), OutOfBounds> {
-        let &Bounds { what, most, takes, may, .. } = self;
-        if text.trim().is_empty() {
+    fn check(&self, text: &str) -> Result<Arc<str>, OutOfBounds> {
+        let &Bounds { what, most, takes, clean, first_refused, .. } = self;
+        let text = clean(text);
+        if text.chars().all(|c| c.is_whitespace() || is_layout_hint(c)) {
             return Err(OutOfBounds::Empty(what));
         }
         let length = text.chars().count();
         if length > most {
             return Err(OutOfBounds::TooLong { what, most, length });
         }
-        match text.chars().find(|c| !may(*c)) {
+        match first_refused(&text) {
             Some(strange) => Err(OutOfBounds::Strange { what, takes, found: strange.into() }),
-            None => Ok(()),
+            None => Ok(text.into()),
         }
     }
-}
-
-/// Whether a character is invisible, or reverses the text beside it: controls of the Unicode
-/// Bidirectional Algorithm (UAX 9, section 2), and characters without a width. Joiners belong to
-/// letters.
-fn is_sly(c: char) -> bool {
-    matches!(c, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}'
-        | '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}')
-}
-
-fn is_plain(c: char) -> bool {
-    !c.is_control() && !is_sly(c)
 }
 
 macro_rules! bounded {
@@ -94,8 +86,7 @@ macro_rules! bounded {
             type Error = OutOfBounds;
 
             fn try_from(text: &str) -> Result<$name, OutOfBounds> {
-                Self::BOUNDS.check(text)?;
-                Ok($name(text.into()))
+                Self::BOUNDS.check(text).map($name)
             }
         }
 
@@ -142,13 +133,14 @@ macro_rules! bounded {
 }
 
 bounded!(
-    /// A room's name: letters and digits of any script, with hyphens and underscores.
+    /// A room's name: letters, marks and digits of any script, with hyphens and underscores.
     RoomName,
     Bounds {
         what: "a room’s name",
         most: 40,
         takes: "letters, digits, - and _",
-        may: |c| c.is_alphanumeric() || matches!(c, '-' | '_'),
+        clean: str::to_owned,
+        first_refused: characters::refused_in_room,
         is_secret: false,
     }
 );
@@ -160,7 +152,8 @@ bounded!(
         what: "a name",
         most: 40,
         takes: "visible characters",
-        may: is_plain,
+        clean: characters::clean_name,
+        first_refused: |name| name.chars().find(|c| is_harmful(*c)),
         is_secret: false,
     }
 );
@@ -172,7 +165,8 @@ bounded!(
         what: "a text",
         most: 2_000,
         takes: "visible characters and new lines",
-        may: |c| matches!(c, '\n' | '\t') || is_plain(c),
+        clean: characters::clean_message,
+        first_refused: |text| text.chars().find(|c| is_harmful(*c) && !matches!(c, '\n' | '\t')),
         is_secret: false,
     }
 );
@@ -184,7 +178,8 @@ bounded!(
         what: "a key",
         most: 64,
         takes: "letters a to z, digits, - and _",
-        may: |c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'),
+        clean: str::to_owned,
+        first_refused: |key| key.chars().find(|c| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_')),
         is_secret: true,
     }
 );
@@ -198,7 +193,17 @@ mod tests {
         for name in ["Ada", "Ёлка 7", "小明", "ليلى", "👩‍💻", "O’Neil"] {
             assert_eq!(Name::try_from(name).as_deref(), Ok(name));
         }
-        for room in ["lobby", "général", "日本語", "team-7_b"] {
+        for room in [
+            "lobby",
+            "général",
+            "日本語",
+            "team-7_b",
+            "कक्षा",
+            "ห้องเรียน",
+            "வகுப்பு",
+            "ශ්\u{200d}රී",
+            "col·legi",
+        ] {
             assert_eq!(RoomName::try_from(room).as_deref(), Ok(room));
         }
     }
@@ -214,6 +219,30 @@ mod tests {
         assert!(RoomName::try_from("../etc").unwrap_err().to_string().contains("letters"));
         assert!(Text::try_from("two\nlines").is_ok());
         assert!(Key::try_from("ключ").is_err());
+    }
+
+    #[test]
+    fn a_room_cannot_look_like_another() {
+        for room in ["lob\u{200d}by", "lob\u{200b}by", "lobby\u{fe0f}", "\u{301}lobby"] {
+            assert!(RoomName::try_from(room).is_err(), "{room:?}");
+        }
+    }
+
+    #[test]
+    fn a_message_keeps_flags_and_layout_hints_and_loses_hidden_characters() {
+        let wales = "🏴\u{e0067}\u{e0062}\u{e0077}\u{e006c}\u{e0073}\u{e007f}";
+        for text in [wales, "Daten\u{ad}bank", "សួស្តី\u{200b}អ្នក", "שלום!\u{200f}"]
+        {
+            assert_eq!(Text::try_from(text).as_deref(), Ok(text));
+        }
+        let pasted =
+            "\u{feff}\u{202a}+1\u{202c}\r\n\u{2068}a\u{2069}\u{e0061}\u{e007f}\u{2028}🏴\u{e0061}";
+        assert_eq!(Text::try_from(pasted).as_deref(), Ok("+1\na\n🏴"));
+        assert_eq!(Text::try_from("\u{200b}\u{feff}"), Err(OutOfBounds::Empty("a text")));
+        assert_eq!(
+            Name::try_from(format!("A\u{200b}da{wales}")).unwrap().to_string(),
+            format!("Ada{wales}")
+        );
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! The model, the companion and the page all run [`room`] and [`member`].
 
 pub mod bounds;
+mod characters;
 pub mod member;
 pub mod outbox;
 #[cfg(feature = "serde")]

@@ -13,6 +13,7 @@ use ids::layout::TWITTER;
 use ids::written::Id;
 use js_sys::Date;
 use kernel::decimal::fixed;
+use lab_kit::web::browser::command_key;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlInputElement};
 use widgets::tag;
@@ -326,7 +327,7 @@ fn composer(seat: &Seat, on: &Callback<Wish>) -> Tag {
         let says = says.clone();
         Callback::from(move |event: KeyboardEvent| {
             // Enter also ends the choice of a character, where a script has more than there are keys.
-            if event.key() == "Enter" && !event.shift_key() && !event.is_composing() {
+            if command_key(&event) == "Enter" && !event.shift_key() {
                 event.prevent_default();
                 says.emit(());
             }

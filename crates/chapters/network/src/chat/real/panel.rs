@@ -10,7 +10,7 @@ use super::seat::Seat;
 use super::tabs::Keeper;
 use super::verdict::verdict;
 use super::wanted::Wanted;
-use crate::chat::bounds::RoomName;
+use crate::chat::bounds::{OutOfBounds, RoomName};
 use crate::chat::view::observed::{self, Observed};
 use crate::socket::address::{self, Home, ON_THIS_MACHINE};
 use crate::socket::passage::CopyButton;
@@ -96,6 +96,8 @@ pub struct Panel {
     address: String,
     wrong: Option<String>,
     room: RoomName,
+    /// Why the room of the link cannot be opened.
+    refusal: Option<OutOfBounds>,
     seats: Vec<u32>,
     /// Whether the user's room has another member, on this page or elsewhere.
     has_company: bool,
@@ -126,6 +128,7 @@ impl Component for Panel {
             address: [ON_THIS_MACHINE, CHAT].concat(),
             wrong: None,
             room: lobby(),
+            refusal: None,
             seats: vec![0],
             has_company: false,
             observed: Default::default(),
@@ -181,7 +184,7 @@ impl Component for Panel {
             }
             PanelMsg::Room(room) => {
                 self.judged = self.record.judge(&room);
-                self.room = room;
+                (self.room, self.refusal) = (room, None);
                 ctx.props().ground.on_want.emit(self.wanted().write().into());
             }
             PanelMsg::Company(has_company) => self.has_company = has_company,
@@ -203,6 +206,14 @@ impl Component for Panel {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
+        if let Some(why) = self.refusal {
+            let why = format!("This link’s room cannot be opened: {why}.");
+            let leave = tag!(button).clicked(link.callback(|_| PanelMsg::Room(lobby())));
+            return tag!(section, class: "chat-real")
+                .child(tag!(p, class: "error", role: "alert").text(why))
+                .child(tag!(div, class: "row").child(leave.text("Open the lobby")))
+                .into();
+        }
         let ground = &ctx.props().ground;
         let seats = self
             .place
@@ -258,7 +269,9 @@ impl Panel {
 
     /// Follows a link. A companion elsewhere is called only when the user says so.
     fn follow(&mut self, wanted: &str) {
-        let Some(wanted) = Wanted::read(wanted) else { return };
+        let read = Wanted::read(wanted);
+        self.refusal = read.as_ref().err().copied().filter(|_| !wanted.is_empty());
+        let Ok(wanted) = read else { return };
         if let Some(server) = wanted.server.clone()
             && self.wanted().server != wanted.server
         {

@@ -14,6 +14,7 @@ use crate::chat::view::observed::{Observed, SLOTS};
 use crate::socket::address::Home;
 use crate::socket::{Backoff, Farewell, Redial, Standing};
 use gloo::timers::callback::Interval;
+use js_sys::JsString;
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::web_lock::{self, Held};
 use web_sys::HtmlTextAreaElement;
@@ -214,15 +215,19 @@ impl Seat {
         let room = self.room.clone();
         match wish {
             Wish::Name(name) => self.rename(ctx, &name),
-            Wish::Join(name) => match RoomName::try_from(name.trim()) {
-                Ok(room) => {
-                    self.wrong = None;
-                    let ask = self.enter(room);
-                    self.ask(ctx, ask);
-                    ctx.props().on_room.emit(self.room.clone());
+            // Keyboards differ in whether a letter and its accent are one character.
+            Wish::Join(name) => {
+                match RoomName::try_from(String::from(JsString::from(name.trim()).normalize("NFC")))
+                {
+                    Ok(room) => {
+                        self.wrong = None;
+                        let ask = self.enter(room);
+                        self.ask(ctx, ask);
+                        ctx.props().on_room.emit(self.room.clone());
+                    }
+                    Err(why) => self.wrong = Some(Wrong::Room(why.to_string())),
                 }
-                Err(why) => self.wrong = Some(Wrong::Room(why.to_string())),
-            },
+            }
             Wish::Look(room) => {
                 self.enter(room);
                 ctx.props().on_room.emit(self.room.clone());

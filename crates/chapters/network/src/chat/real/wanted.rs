@@ -1,7 +1,7 @@
 //! The chat's part of a page address: a room, as `real=lobby`, and after a `~` the companion that
 //! keeps it, where that is not the one at the page's address.
 
-use crate::chat::bounds::RoomName;
+use crate::chat::bounds::{OutOfBounds, RoomName};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 /// Characters of a room's name that an address cannot hold.
@@ -18,14 +18,14 @@ pub struct Wanted {
 }
 
 impl Wanted {
-    /// Reads it from an address; `None` where that is no room.
-    pub fn read(text: &str) -> Option<Wanted> {
-        let plain = |text| Some(percent_decode_str(text).decode_utf8().ok()?.into_owned());
+    /// Reads it from an address.
+    pub fn read(text: &str) -> Result<Wanted, OutOfBounds> {
+        let plain = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
         let (room, server) = match text.split_once('~') {
-            Some((room, server)) => (room, plain(server)),
+            Some((room, server)) => (room, Some(plain(server))),
             None => (text, None),
         };
-        Some(Wanted { room: RoomName::try_from(plain(room)?).ok()?, server })
+        Ok(Wanted { room: RoomName::try_from(plain(room))?, server })
     }
 
     /// The same as it stands in an address.
@@ -53,9 +53,9 @@ mod tests {
                 text.bytes().all(|b| b.is_ascii_alphanumeric() || b"-._~%".contains(&b)),
                 "{text}"
             );
-            assert_eq!(Wanted::read(&text), Some(wanted));
+            assert_eq!(Wanted::read(&text), Ok(wanted));
         }
-        assert_eq!(Wanted::read(""), None);
-        assert_eq!(Wanted::read("a%20b~ws"), None);
+        assert!(Wanted::read("").is_err());
+        assert!(matches!(Wanted::read("a%20b~ws"), Err(OutOfBounds::Strange { found: 0x20, .. })));
     }
 }

@@ -28,7 +28,7 @@ impl Panel {
             .child(select);
         let is_elsewhere = self.choice == Some(Choice::Elsewhere);
         let is_asked = is_elsewhere && self.place.is_none();
-        let linked = Wanted::read(&ctx.props().ground.wanted).and_then(|wanted| wanted.server);
+        let linked = Wanted::read(&ctx.props().ground.wanted).ok().and_then(|wanted| wanted.server);
         let note = match self.choice {
             Some(Choice::Tabs) => Some(
                 "No server is needed: one tab keeps the rooms for all. When that tab is closed, \

@@ -1,0 +1,68 @@
+//! The characters of names and messages, by Unicode's rules for identifiers (UAX 31), emoji (UTS 51) and
+//! bidirectional text (UAX 9).
+
+use unicode_ident::is_xid_continue;
+use unicode_properties::emoji::{is_emoji_presentation_selector, is_tag_character, is_zwj};
+
+/// The flag of a region such as Scotland is this emoji, its code in tag characters, and the cancel tag.
+const BLACK_FLAG: char = '\u{1f3f4}';
+const CANCEL_TAG: char = '\u{e007f}';
+/// The longest code of a region, with the cancel tag.
+const TAGS_MAX: usize = 8;
+
+/// The first character that cannot stand at its place in a room's name.
+pub fn refused_in_room(name: &str) -> Option<char> {
+    let mut previous = None::<char>;
+    name.chars().find(|&letter| {
+        // Beside ASCII these change nothing, so two rooms would look the same.
+        let only_shapes =
+            is_zwj(letter) || letter == '\u{200c}' || is_emoji_presentation_selector(letter);
+        let has_base =
+            previous.replace(letter).is_some_and(|base| !(only_shapes && base.is_ascii()));
+        !(letter.is_alphanumeric()
+            || matches!(letter, '-' | '_')
+            || has_base && is_xid_continue(letter))
+    })
+}
+
+/// Whether a character steers a terminal, or reverses the text behind it.
+pub fn is_harmful(letter: char) -> bool {
+    letter.is_control() || matches!(letter, '\u{202d}' | '\u{202e}')
+}
+
+/// Whether a character has no width, but says where a line may break or on which side punctuation stands.
+pub fn is_layout_hint(letter: char) -> bool {
+    matches!(letter, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{2060}')
+}
+
+/// Whether a character could hide text, or change the direction of other people's text.
+fn is_hidden(letter: char) -> bool {
+    matches!(letter, '\u{202a}'..='\u{202c}' | '\u{2061}'..='\u{206f}' | '\u{feff}'
+        | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}')
+}
+
+/// A message without hidden characters, which come with pasted text. Flags stay whole.
+pub fn clean_message(text: &str) -> String {
+    let (mut clean, mut letters) = (String::with_capacity(text.len()), text.chars());
+    while let Some(letter) = letters.next() {
+        match letter {
+            '\r' if letters.as_str().starts_with('\n') => {}
+            '\u{2028}' | '\u{2029}' => clean.push('\n'),
+            BLACK_FLAG => {
+                let mut tags =
+                    letters.clone().take(TAGS_MAX).take_while(|tag| is_tag_character(*tag));
+                let count = tags.position(|tag| tag == CANCEL_TAG).map_or(0, |last| last + 1);
+                clean.push(letter);
+                clean.extend(letters.by_ref().take(count));
+            }
+            _ if is_hidden(letter) => {}
+            _ => clean.push(letter),
+        }
+    }
+    clean
+}
+
+/// A name also loses its layout hints, so that it cannot pass for another.
+pub fn clean_name(name: &str) -> String {
+    clean_message(name).replace(is_layout_hint, "")
+}
