@@ -1,5 +1,6 @@
 //! The table of a class: a teacher pastes names and links, and this browser judges each as `faultline judge` does.
 
+use super::class_columns;
 use crate::share;
 use crate::shell::arrival::arrive;
 use crate::shell::browser;
@@ -7,7 +8,7 @@ use crate::shell::route::{Route, TASK};
 use crate::ui::words::sentence;
 use js_sys::{Promise, Reflect};
 use lab_kit::web::download;
-use labs::marking::submissions::{self, Submission};
+use labs::marking::submissions::{self, Choice, Reading, Submission};
 use labs::marking::{self, Mark, Marker, Unjudged};
 use labs::teaching::{self, LAB};
 use std::rc::{Rc, Weak};
@@ -31,11 +32,14 @@ pub struct Class {
     submissions: Rc<Vec<Submission>>,
     marks: Vec<Result<Mark, Unjudged>>,
     failure: Option<String>,
+    /// How the text was read, without its rows, and what the teacher has said about that.
+    reading: Reading,
+    choice: Choice,
 }
 
 /// What happens to the form.
 pub enum ClassMsg {
-    Judge,
+    Judge(Choice),
     Example,
     Stop,
     Save,
@@ -53,13 +57,13 @@ impl Component for Class {
 
     fn update(&mut self, ctx: &Context<Self>, msg: ClassMsg) -> bool {
         match msg {
-            ClassMsg::Judge => {
-                *self = Class::default();
+            ClassMsg::Judge(choice) => {
+                *self = Class { choice, ..Class::default() };
                 self.failure = self.begin(ctx.link().callback(|msg| msg)).err();
             }
             ClassMsg::Example => {
                 fill_in_example();
-                ctx.link().send_message(ClassMsg::Judge);
+                ctx.link().send_message(ClassMsg::Judge(Choice::default()));
             }
             ClassMsg::Stop => {
                 self.submissions = Rc::new(self.submissions[..self.marks.len()].to_vec())
@@ -84,7 +88,9 @@ impl Component for Class {
         let links =
             tag!(textarea, id: &LINKS_FIELD[1..], rows: "5", wrap: "off", spellcheck: "false");
         let buttons = tag!(div, class: "row")
-            .child(button(tag!(button, class: "go"), "Judge the links", || ClassMsg::Judge))
+            .child(button(tag!(button, class: "go"), "Judge the links", || {
+                ClassMsg::Judge(Choice::default())
+            }))
             .child(button(tag!(button), "Try an example", || ClassMsg::Example))
             .child(button(tag!(button, hidden: !is_judging), "Stop", || ClassMsg::Stop))
             .child(button(
@@ -96,6 +102,11 @@ impl Component for Class {
             .child(tag!(label).text("The link of your task").child(task))
             .child(tag!(label).text("Names and links, one learner in each line").child(links))
             .child(buttons)
+            .child(class_columns::draw(
+                &self.reading,
+                &self.choice,
+                &ctx.link().callback(ClassMsg::Judge),
+            ))
             .child(
                 tag!(p, role: "status", class: self.failure.as_ref().map(|_| "error"))
                     .text(self.status()),
@@ -112,15 +123,19 @@ impl Class {
         if marking::lab_of(&task).is_none() || !task.contains(TASK) {
             return Err("paste the whole link of your task into the first field".to_owned());
         }
-        let read =
-            Some(&text).filter(|text| text.len() <= BYTES_MAX).map(|text| submissions::read(text));
-        let read = read
-            .filter(|rows| rows.len() <= ROWS_MAX)
-            .ok_or("a table has at most 2,000 learners and 16 MiB")?;
-        if read.iter().all(|it| it.link.is_empty()) {
-            return Err(
-                "the second field has no link to a lab. Such a link contains “#/lab/”".to_owned()
-            );
+        let too_long = || Err("a table has at most 2,000 learners and 16 MiB".to_owned());
+        if text.len() > BYTES_MAX {
+            return too_long();
+        }
+        self.reading = submissions::read(&text, &self.choice)?;
+        let read = std::mem::take(&mut self.reading.submissions);
+        if read.len() > ROWS_MAX {
+            return too_long();
+        }
+        if read.iter().all(|row| row.link.is_empty()) {
+            let place =
+                if self.choice.links.is_empty() { "the second field" } else { "this column" };
+            return Err([place, " has no link to a lab. Such a link contains “#/lab/”"].concat());
         }
         self.submissions = Rc::new(read);
         let rows = Rc::downgrade(&self.submissions);

@@ -4,6 +4,7 @@
 
 mod cards;
 mod class;
+mod class_columns;
 pub mod place;
 mod plan;
 mod teach;

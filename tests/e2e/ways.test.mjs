@@ -157,6 +157,10 @@ test("the teacher's examples work: the frame, the task, the solution, and the ta
   const saving = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save as CSV" }).click();
   assert.match(readFileSync(await (await saving).path(), "utf8"), /'=1\+1"?,solved,.*\r\n<i>B<\/i>,other task,/);
+  await judge(solution, `Name,Seat,Link\nAda,B7,${solution}`, "1 solved, 0 not solved, 0 not judged");
+  await page.getByText("Names are from column 1 “Name”. Links are from column 3 “Link”.").waitFor();
+  await page.getByLabel("Name column").selectOption("column 2 “Seat”");
+  await page.getByRole("rowheader", { name: "B7" }).waitFor();
   // The judges of texts are chunks of their own.
   await judge(design, design, "0 solved, 1 not solved, 0 not judged");
   await judge(script, `${script}\n${script}`, "0 solved, 2 not solved, 0 not judged");

@@ -217,3 +217,15 @@ fn the_page_for_teachers_shows_what_the_command_prints() {
     assert_eq!((done.code, done.out.as_str()), (Some(0), shown::VERDICT));
     assert_eq!(faultline(&["judge", &task], b"").code, Some(1), "the task is open at its start");
 }
+
+#[test]
+fn the_columns_are_named_and_can_be_chosen() {
+    let file = format!("Name,Seat,Link\nAda,7,{}\n", address(TASK, SOLUTION));
+    let done = faultline(&["judge", "-", "--name-column", "seat"], file.as_bytes());
+    assert!(
+        done.err.starts_with("Names are from column 2 “Seat”. Links are from column 3 “Link”."),
+        "{}",
+        done.err
+    );
+    refused(&["judge", "-", "--link-column", "URL"], file.as_bytes(), "no column “URL”");
+}

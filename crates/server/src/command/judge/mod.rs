@@ -11,7 +11,8 @@ use clap::Args;
 use tables::Text;
 
 use super::output::{bad_input, find_lab, print, print_json};
-use labs::marking::{self, Mark, Marker, Unjudged, shift, submissions};
+use labs::marking::submissions::{self, Choice, Reading};
+use labs::marking::{self, Mark, Marker, Unjudged, shift};
 
 /// The size limit of a file of links.
 const BYTES_MAX: u64 = 16 << 20;
@@ -25,7 +26,7 @@ const BYTES_MAX: u64 = 16 << 20;
 /// link of a run that misses. A solution by actions is judged by its own run. So is a shift of On call.
 ///
 /// A file of links gives a table of who, verdict and moves. It may have a link on each line, names beside the
-/// links, or the rows of a spreadsheet as CSV.
+/// links, or the rows of a spreadsheet as CSV. Standard error says which columns were taken, and which lines were skipped.
 ///
 /// Exit codes: 0 when every link solves its task. 1 when one does not. 64 when one cannot be judged: it is
 /// damaged, missing, or names no task.
@@ -39,6 +40,18 @@ pub struct Judge {
     /// The task that was set: its link, or the key of a challenge. Without it, a solution names its own task.
     #[arg(long, value_name = "LINK")]
     task: Option<String>,
+
+    /// The column with the names: its title, or its number from 1. Repeat it for first and last name.
+    #[arg(long, value_name = "COLUMN")]
+    name_column: Vec<String>,
+
+    /// The column with the links. It can be repeated too.
+    #[arg(long, value_name = "COLUMN")]
+    link_column: Vec<String>,
+
+    /// Whether the table has a header. By default it is detected.
+    #[arg(long, value_name = "true|false", hide_possible_values = true)]
+    has_header: Option<bool>,
 
     /// Print JSON.
     #[arg(long)]
@@ -77,12 +90,16 @@ impl Judge {
         let bytes = self.read().map_err(|why| bad_input(format!("{name}: {why}")))?;
         let text = Text::read(name, &bytes, BYTES_MAX)
             .map_err(|why| bad_input(format!("{name}: {why}")))?;
-        let submissions = submissions::read(text.as_str());
+        let (names, links) = (self.name_column.clone(), self.link_column.clone());
+        let choice = Choice { names, links, has_header: self.has_header };
+        let Reading { submissions, notes, .. } = submissions::read(text.as_str(), &choice)
+            .map_err(|why| bad_input(format!("{name}: {why}")))?;
         if submissions.iter().all(|it| it.link.is_empty()) {
             return Err(bad_input(format!(
                 "{name} has no link to a lab: a link contains '#/lab/'"
             )));
         }
+        notes.iter().for_each(|note| eprintln!("{note}"));
         let rows: Vec<_> = submissions.iter().map(|it| (it, task.mark(&it.link))).collect();
         if self.json {
             print_json(&rows.iter().map(report::row_json).collect())?;
@@ -142,13 +159,14 @@ impl Task {
 
 #[cfg(test)]
 mod tests {
-    use super::submissions::read;
+    use super::submissions::{Choice, read};
 
     #[test]
     fn no_text_above_a_link_hides_it() {
         const LINK: &str = "#/lab/saga?task=twice&seed=1&v=1&fp=12ab";
         bolero::check!().with_type::<String>().for_each(|text| {
-            assert!(read(&format!("{text}\nAda,{LINK}\n")).iter().any(|it| it.link == LINK));
+            let reading = read(&format!("{text}\nAda,{LINK}\n"), &Choice::default()).unwrap();
+            assert!(reading.submissions.iter().any(|it| it.link == LINK));
         });
     }
 }
