@@ -107,9 +107,10 @@ test("each case has a page that reads without JavaScript", async () => {
 
 test("a team's own file is refused with its cause, or plays from its link with its text as text", async () => {
   const { page, complaints, close } = await newTab();
-  const choose = (text) => page.getByLabel("Open a case").setInputFiles({ name: "sale.toml", mimeType: "", buffer: Buffer.from(text) });
+  const choose = (text, encoding) =>
+    page.getByLabel("Open a case").setInputFiles({ name: "sale.toml", mimeType: "", buffer: Buffer.from(text, encoding) });
   await page.goto(`${site}#/lab/on-call`);
-  await choose(OWN.replace("calm at", "clam at"));
+  await choose(OWN.replace("calm at", "clam at"), "utf16le");
   await page.getByText("Did you mean “calm”?").waitFor();
   await choose(OWN.replace("Stop the retries", "<b>Stop</b>").replace("calm =", '"calm" =').replaceAll("calm", "тише"));
   await press(page, "<b>Stop</b>");

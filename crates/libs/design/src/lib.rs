@@ -20,4 +20,5 @@ pub mod values;
 mod write;
 
 pub use mistake::{Mistake, choose};
+pub use read::line_of;
 pub use schema::*;

@@ -1,7 +1,7 @@
 //! The reader of format 1.
 
 mod grammar;
-mod syntax;
+pub(super) mod syntax;
 
 use crate::mistake::{Mistake, Place, choose, is_control, quoted};
 use crate::schema::{
@@ -102,7 +102,7 @@ const GOALS: [&str; 12] = [
 impl Design {
     /// The valid design that the text of a file describes.
     pub fn read(text: &str) -> Result<Design, Mistake> {
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let text = normalized(text);
         let root = syntax::parse(&text)?;
         let mut reader = Reader::default();
         reader.top(Entry::root(&text, &root))?;
@@ -119,6 +119,20 @@ impl Design {
             None => Mistake { line: None, message },
         })
     }
+}
+
+/// A file without a byte order mark, and with one kind of line end.
+pub(super) fn normalized(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
+/// The line of an item of a list, by the keys that lead to the list. Any other value is a list of one.
+pub fn line_of(text: &str, keys: &[&str], item: usize) -> Option<u32> {
+    let text = normalized(text);
+    let root = syntax::parse(&text).ok()?;
+    let list =
+        keys.iter().try_fold(Entry::root(&text, &root), |table, key| find(table, key).ok()?)?;
+    list.items().get(item)?.mistake(String::new()).line
 }
 
 #[derive(Default)]

@@ -9,7 +9,7 @@ const DEPTH_MAX: usize = 8;
 
 /// A value of the file, with the key under which it stands.
 #[derive(Clone, Copy)]
-pub(super) struct Entry<'a> {
+pub struct Entry<'a> {
     source: &'a str,
     pub key: &'a str,
     /// The byte at which it begins.
@@ -18,7 +18,7 @@ pub(super) struct Entry<'a> {
 }
 
 /// The table that a text is.
-pub(super) fn parse(text: &str) -> Result<DeValue<'_>, Mistake> {
+pub fn parse(text: &str) -> Result<DeValue<'_>, Mistake> {
     if text.len() > BYTES_MAX {
         return Err(Mistake { line: None, message: "A design has at most 64 KiB.".to_owned() });
     }
@@ -62,6 +62,18 @@ fn screen(text: &str) -> Result<(), Mistake> {
     Ok(())
 }
 
+/// The comments of a file, each with the byte at which it begins.
+pub fn comments(text: &str) -> Vec<(usize, &str)> {
+    let (mut found, mut rest) = (Vec::new(), text);
+    while let Some(start) = rest.find(['#', '"', '\'']) {
+        rest = &rest[start..];
+        let comment = rest.starts_with('#').then(|| rest.lines().next().unwrap_or(rest));
+        found.extend(comment.map(|comment| (text.len() - rest.len(), comment)));
+        rest = &rest[comment.map_or_else(|| string_length(rest.as_bytes()), str::len)..];
+    }
+    found
+}
+
 /// The bytes of the string with which a text begins, quotes included.
 fn string_length(text: &[u8]) -> usize {
     let quote = text[0];
@@ -90,6 +102,15 @@ impl<'a> Entry<'a> {
 
     pub fn is_table(self) -> bool {
         matches!(self.value, DeValue::Table(_))
+    }
+
+    /// The entries of a table under their keys, or the items of a list under their texts.
+    pub fn children(self) -> Vec<Entry<'a>> {
+        let named = |item: Entry<'a>| Entry { key: item.text().unwrap_or_default(), ..item };
+        match self.value {
+            DeValue::Array(_) => self.items().into_iter().map(named).collect(),
+            _ => self.entries().unwrap_or_default(),
+        }
     }
 
     /// The entries of a table, in the order of the file.

@@ -1,5 +1,6 @@
 //! The writer of format 1. It leaves out what has its default.
 
+mod comments;
 mod display;
 
 use crate::schema::{

@@ -5,7 +5,7 @@ use crate::gauges::timeline::Quantity;
 use crate::simulation::Simulation;
 use crate::system::events::Wrong;
 use design::values::read_time;
-use design::{Design, Goals, Run, choose};
+use design::{Design, Goals, Mistake, Run, choose};
 
 const CHARTS_MAX: usize = 3;
 const STOPS_MAX: usize = 6;
@@ -16,16 +16,22 @@ fn texts<'a>(design: &'a Design, key: &str) -> &'a [String] {
 
 /// Each text of a key as a reader makes it.
 fn list<T>(
+    file: &str,
     design: &Design,
     key: &str,
     most: usize,
     read: impl Fn(&str) -> Result<T, String>,
 ) -> Result<Vec<T>, String> {
-    let all = match texts(design, key) {
-        all if all.len() > most => Err(format!("It takes at most {most}.")),
-        all => all.iter().map(|it| read(it)).collect(),
+    let item = |(nth, text): (usize, &String)| {
+        let item = if nth < most { read(text) } else { Err(format!("It takes at most {most}.")) };
+        item.map_err(|why| located(file, &["case", key], nth, format!("“{key}” of [case]: {why}")))
     };
-    all.map_err(|why| format!("“{key}” of [case]: {why}"))
+    texts(design, key).iter().enumerate().map(item).collect()
+}
+
+/// A message behind the line of the item that it is about.
+fn located(file: &str, keys: &[&str], item: usize, message: String) -> String {
+    Mistake { line: design::line_of(file, keys, item), message }.to_string()
 }
 
 /// The position of a name, in any letter case.
@@ -110,7 +116,7 @@ fn source(text: &str) -> Result<String, String> {
     is_web.then(|| text.to_owned()).ok_or("It must begin with https:// or http://.".into())
 }
 
-fn prevention(design: &Design, own: &Run) -> Result<Simulation, String> {
+fn prevention(file: &str, design: &Design, own: &Run) -> Result<Simulation, String> {
     let task = Design {
         title: "Prevent the outage".to_owned(),
         about: texts(design, "prevent").join(" "),
@@ -125,7 +131,8 @@ fn prevention(design: &Design, own: &Run) -> Result<Simulation, String> {
         ..design.clone()
     };
     let text = task.write();
-    let task = Design::read(&text).map_err(|it| format!("[prevent]: {}", it.message))?;
+    let task = Design::read(&text)
+        .map_err(|why| located(file, &["prevent"], 0, format!("[prevent]: {}", why.message)))?;
     Simulation::of_design(&text, task, false, 1.0, None)
 }
 
@@ -143,28 +150,33 @@ impl Case {
         let label = |text: &str| {
             named(text).and_then(|(name, label)| Ok((action(design, name)?, label.to_owned())))
         };
-        for (action, label) in list(design, "buttons", design::ACTIONS_MAX, label)? {
+        for (action, label) in list(text, design, "buttons", design::ACTIONS_MAX, label)? {
             buttons[usize::from(action)] = label;
         }
         let words = |key| texts(design, key).join(" ");
         let case = Case {
             model,
             after: words("after"),
-            alert: list(design, "alert", 1, |it| second(design, it))?.pop().unwrap_or(0),
+            alert: list(text, design, "alert", 1, |it| second(design, it))?.pop().unwrap_or(0),
             buttons,
-            charts: list(design, "charts", CHARTS_MAX, |it| chart(design, it))?,
+            charts: list(text, design, "charts", CHARTS_MAX, |it| chart(design, it))?,
             hint: words("hint"),
             solution: Vec::new(),
             operators: Vec::new(),
-            feedback: list(design, "loop", STOPS_MAX, |it| stop(design, it))?,
+            feedback: list(text, design, "loop", STOPS_MAX, |it| stop(design, it))?,
             account: words("account"),
-            source: list(design, "source", 1, source)?.concat(),
+            source: list(text, design, "source", 1, source)?.concat(),
             leaves_out: words("leaves-out"),
             labs: texts(design, "labs").to_vec(),
-            prevention: design.prevention.as_ref().map(|it| prevention(design, it)).transpose()?,
+            prevention: design
+                .prevention
+                .as_ref()
+                .map(|it| prevention(text, design, it))
+                .transpose()?,
         };
         let moves = |key| {
-            list(design, key, super::MOVES_MAX, |it| a_move(design, it)).map(|it| case.in_turn(it))
+            list(text, design, key, super::MOVES_MAX, |it| a_move(design, it))
+                .map(|it| case.in_turn(it))
         };
         Ok(Case { solution: moves("solution")?, operators: moves("operators")?, ..case })
     }

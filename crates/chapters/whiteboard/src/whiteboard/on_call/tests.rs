@@ -159,7 +159,7 @@ fn a_link_tells_when_it_was_cut_or_changed_or_its_case_was() {
 }
 
 #[test]
-fn a_mistake_in_a_case_names_its_key() {
+fn a_mistake_in_a_case_names_its_key_and_line() {
     for (right, wrong, words) in [
         (
             "calm at",
@@ -171,8 +171,11 @@ fn a_mistake_in_a_case_names_its_key() {
         ("[case]", "[case]\nsource = 'javascript:alert(1)'", "https://"),
         ("surge buy", "surge by", "[prevent]: Fault 3"),
     ] {
-        let why = Case::read(&own().replace(right, wrong)).map(drop).unwrap_err();
-        assert!(why.contains(words), "{why}");
+        let text = own().replace(right, wrong);
+        let why = Case::read(&text).map(drop).unwrap_err();
+        let mark = if words.starts_with('[') { "[prevent]" } else { wrong.lines().last().unwrap() };
+        let line = 1 + text.lines().position(|line| line.contains(mark)).unwrap();
+        assert!(why.starts_with(&format!("line {line}: ")) && why.contains(words), "{why}");
     }
     let rewritten =
         Design::read(&own().replace("calm at", "Calm AT").replace('\n', "\r\n")).unwrap().write();

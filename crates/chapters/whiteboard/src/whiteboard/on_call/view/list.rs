@@ -55,8 +55,7 @@ pub fn cards(main: Tag, address: fn(&str) -> String, is_won: fn(&str) -> bool) -
 }
 
 async fn open(chosen: File) -> Result<(), String> {
-    let bytes = file::read(&chosen, document::TEXT_MAX as u64).await?;
-    let text = String::from_utf8(bytes).map_err(|_| "It is no text in UTF-8.")?;
+    let text = file::read_text(&chosen, document::TEXT_MAX).await?;
     Case::read(&text)?;
     let address = format!("#/lab/{SLUG}?design={}", document::pack(&text));
     gloo::utils::window()
