@@ -1,5 +1,5 @@
 // Tabs in one browser that many tests share. A new tab has empty storage, but warm caches of files and compiled code.
-// A test that changes its context (clock, offline mode, more tabs) launches a browser of its own instead.
+// A test that changes its context (clock, offline mode, routes) launches a browser of its own instead.
 import { readdirSync } from "node:fs";
 
 import { collectErrors, fresh, launch, open } from "./chromium.mjs";

@@ -1,5 +1,6 @@
 //! The state that column, board and charts share, and their messages. The page draws the three apart.
 
+use super::library::Saved;
 use super::viewpoint::{Menu, Viewpoint};
 use design::Design;
 use design::edit::{Edit, Thing};
@@ -15,6 +16,8 @@ pub enum ToEditor {
     /// Opens a menu, and with `true` gives it the focus.
     Open(Menu, bool),
     Close,
+    /// Puts one of My designs on the board.
+    Load(Saved),
     Undo,
 }
 

@@ -2,16 +2,20 @@
 //!
 //! `board` changes a design. `gestures` and `menu` say which changes a drop and each place offer. These know no
 //! browser, so a test can try every one. `workspace` draws the board and the charts, `page` draws whatever a menu
-//! holds, and `column` puts brief, goals and verdict around it.
+//! holds, and `column` puts brief, goals and verdict around it. `library` keeps designs in the browser.
 
 mod amount;
 mod board;
 #[cfg(feature = "view")]
 pub mod column;
+#[cfg(feature = "view")]
+mod files;
 mod gestures;
 mod history;
 #[cfg(feature = "view")]
 mod hub;
+#[cfg(feature = "view")]
+mod library;
 mod menu;
 mod options;
 #[cfg(feature = "view")]

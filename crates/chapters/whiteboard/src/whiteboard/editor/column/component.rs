@@ -1,12 +1,14 @@
 //! The column's own state: the judgement that is under way, the latest verdict, and the version before.
 
 use super::estimate::Estimate;
+use super::my_designs::MyDesigns;
 use super::standing::{Standing, in_words, standing};
-use super::tools::{Tools, save_text};
+use super::tools::Tools;
 use crate::whiteboard::briefs::judge;
 use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
 use crate::whiteboard::editor::board::Board;
+use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, ToCharts, ToEditor};
 use design::edit::Edit;
 use design::{Design, Fault};
@@ -266,9 +268,9 @@ impl Column {
         let (design, text) = (props.design.clone(), props.text.clone());
         let too_long = (!props.fits_address).then(|| {
             let (design, text) = (design.clone(), text.clone());
-            let save = tag!(button, class: "plain").on_click(move |_| save_text(&design, &text));
+            let save = tag!(button, class: "plain").on_click(move |_| files::save(&design.title, &text));
             tag!(p, class: "error", role: "alert")
-                .text("This design is too long for an address, so a reload would lose it. ")
+                .text("This design is too long for an address, so a link or a reload cannot open it. ")
                 .child(save.text("Save it as a file"))
         });
         let judged = self.judged.as_ref().filter(|it| it.0 == text);
@@ -279,7 +281,11 @@ impl Column {
             .maybe(self.refusal.as_ref().map(|why| {
                 tag!(p, class: "error", role: "alert").text(format!("It cannot be judged: {why}."))
             }))
-            .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
+            .child(
+                tag!(div, class: "board-main")
+                    .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
+                    .child(html! { <MyDesigns text={text.clone()} task={props.task.clone()} /> }),
+            )
             .child(html! {
                 <Tools {design} {text} {goals} start={self.start.clone()} before={self.before.clone()}
                     advice={self.own_brief().map(|it| (it.hint, html! { <Estimate brief={it} /> }))}

@@ -4,6 +4,7 @@
 
 mod component;
 mod estimate;
+mod my_designs;
 mod standing;
 mod tools;
 mod traces;
@@ -23,7 +24,7 @@ use yew::prelude::*;
 
 pub static SIDE: Chunk<Side> = chunk!(page_tools_whiteboard: Side = Side {
     draw,
-    styles: &[super::STYLE, include_str!("style.css"), include_str!("traces/style.css")],
+    styles: &[super::STYLE, include_str!("style.css"), include_str!("my_designs.css"), include_str!("traces/style.css")],
     differences: between,
 });
 

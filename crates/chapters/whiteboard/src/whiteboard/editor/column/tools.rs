@@ -2,16 +2,17 @@
 
 use super::component::Written;
 use super::traces::{self, Import};
+use crate::whiteboard::editor::files;
 use crate::whiteboard::model::Whiteboard;
 use design::edit::task::empty_board;
 use design::{Design, export};
 
 use gloo::events::EventListener;
 use lab_kit::view::side::Request;
-use lab_kit::web::{download, file};
+use lab_kit::web::download;
 use lab_kit::{Lab, document};
 use std::rc::Rc;
-use web_sys::{File, HtmlElement, HtmlInputElement};
+use web_sys::{File, HtmlElement};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -120,7 +121,7 @@ impl Component for Tools {
             }
             Msg::OpenDesign(file) => {
                 ctx.link().send_future(async move {
-                    read(&file)
+                    files::read(&file)
                         .await
                         .map_or_else(|why| refusal(&file, &why), |it| Msg::Read(Ok(it)))
                 });
@@ -187,11 +188,10 @@ impl Tools {
                 Some(button("Start from an empty board", Msg::Start { is_empty: true })),
                 start
                     .map(|_| button("Go back to the first design", Msg::Start { is_empty: false })),
-                Some(file_button(ctx, "Open a design file", Msg::OpenDesign)),
-                props
-                    .start
-                    .is_none()
-                    .then(|| file_button(ctx, "Make a design from traces", Msg::OpenTraces)),
+                Some(files::button("Open a design file", ctx.link().callback(Msg::OpenDesign))),
+                props.start.is_none().then(|| {
+                    files::button("Make a design from traces", ctx.link().callback(Msg::OpenTraces))
+                }),
                 match self.complaint.clone() {
                     Some(why) => Some(tag!(p, class: "error", role: "alert").text(why)),
                     None => props
@@ -223,58 +223,21 @@ fn refusal(file: &File, why: &str) -> Msg {
     Msg::Read(Err(format!("{}: {why}", file.name())))
 }
 
-fn file_button(ctx: &Context<Tools>, name: &'static str, open: fn(File) -> Msg) -> Tag {
-    let link = ctx.link().clone();
-    let input = tag!(input, "type": "file", class: "unseen").on_change(move |event| {
-        let input: HtmlInputElement = event.target_unchecked_into();
-        let chosen = input.files().and_then(|files| files.get(0));
-        // Otherwise the browser ignores the same file when it is chosen again.
-        input.set_value("");
-        if let Some(chosen) = chosen {
-            link.send_message(open(chosen));
-        }
-    });
-    tag!(label, class: "button").child(input).text(name)
-}
-
-/// The text of a file, if it is a design.
-async fn read(chosen: &File) -> Result<String, String> {
-    if chosen.size() > document::TEXT_MAX as f64 {
-        return Err("a design has at most 64 KiB".to_owned());
-    }
-    let bytes = file::read(chosen, u64::MAX).await?;
-    let text = String::from_utf8(bytes).map_err(|_| "this is no text in UTF-8")?;
-    Design::read(&text).map_err(|why| why.to_string())?;
-    Ok(text)
-}
-
 fn save(props: &ToolsProps, format: Format) {
     let ToolsProps { design, text, .. } = props;
     match format {
-        Format::Toml => save_text(design, text),
+        Format::Toml => files::save(&design.title, text),
         Format::Svg => props.request.emit(Request::SavePicture),
-        Format::Mermaid => {
-            download::save(&name(design, "mmd"), "text/plain", &export::mermaid(design))
-        }
+        Format::Mermaid => download::save(
+            &files::name(&design.title, "mmd"),
+            "text/plain",
+            &export::mermaid(design),
+        ),
         Format::Markdown => {
             let markdown = export::markdown(design, &props.goals, &address(text));
-            download::save(&name(design, "md"), "text/markdown", &markdown);
+            download::save(&files::name(&design.title, "md"), "text/markdown", &markdown);
         }
     }
-}
-
-/// Offers the text of a design as a file.
-pub fn save_text(design: &Design, text: &str) {
-    download::save(&name(design, "toml"), "application/toml", text);
-}
-
-/// The name of a file: the words of the design's title, and an ending.
-fn name(design: &Design, ending: &str) -> String {
-    let title = design.title.replace(',', "").to_ascii_lowercase();
-    let words = title.split(|letter: char| !letter.is_ascii_alphanumeric());
-    let words: Vec<_> = words.filter(|word| !word.is_empty()).take(6).collect();
-    let stem = if words.is_empty() { "design".to_owned() } else { words.join("-") };
-    [&stem, ".", ending].concat()
 }
 
 /// The address of a text on this site.

@@ -1,12 +1,16 @@
 //! The editor as a whole: what stands in it, and in which order.
 
-use super::{Editor, Fold, Msg, focus};
+use super::saving::Warning;
+use super::{Editor, Fold, Msg, Version, focus};
 use crate::whiteboard::editor::board::Board;
+use crate::whiteboard::editor::files;
+use crate::whiteboard::editor::hub::ToEditor;
 use crate::whiteboard::editor::menu;
 use crate::whiteboard::editor::text_editor::text_editor;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::picture::draw::colour;
 use design::edit::Thing;
+use lab_kit::web::browser::command_key;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent};
@@ -85,13 +89,13 @@ impl Drawing<'_> {
         };
         let send = self.send.clone();
         let escape = move |event: KeyboardEvent| {
-            if event.key() == "Escape" {
+            if command_key(&event) == "Escape" {
                 send.emit(Msg::Close);
             }
         };
         tag!(section, class: "editor", "aria-label": "Editor")
             .pressed(escape.into())
-            .maybe(self.editor.draft.as_ref().map(|_| self.draft()))
+            .maybe(self.notice())
             .child(tag!(div).child(body))
             .child(tag!(p, class: "unseen", role: "status").text(self.editor.said.clone()))
             .into()
@@ -112,11 +116,34 @@ impl Drawing<'_> {
             .maybe(back.map(done))
     }
 
-    fn draft(&self) -> Tag {
-        let label = "Hide this offer".to_owned();
-        tag!(div, class: "editor-draft")
-            .child(tag!(button).text("Go on with your design").clicked(self.on(Msg::Resume)))
-            .child(self.sign("editor-dismiss".to_owned(), label, "×", Some(Msg::Dismiss)))
+    /// A warning about saving, or else the offer of the latest design.
+    fn notice(&self) -> Option<Tag> {
+        let hide = |label: &str| {
+            self.sign("editor-dismiss".to_owned(), label.to_owned(), "×", Some(Msg::Dismiss))
+        };
+        let Some(warning) = &self.editor.warning else {
+            let load = Msg::Board(ToEditor::Load(self.editor.draft.clone()?));
+            let offer = tag!(button).text("Go on with your design").clicked(self.on(load));
+            return Some(
+                tag!(div, class: "editor-draft").child(offer).child(hide("Hide this offer")),
+            );
+        };
+        let row = tag!(div, class: "editor-warning", role: "alert").key("warning");
+        Some(match warning {
+            Warning::Copied(name) => {
+                let words =
+                    format!("Another tab has changed this design. Yours is saved as “{name}”.");
+                row.child(tag!(p).text(words)).child(hide("Hide this note"))
+            }
+            Warning::Unsaved(why) => {
+                let Version { design, text, .. } = self.editor.history.present().clone();
+                let text = self.editor.typed.as_ref().map_or(text, |(typed, _)| typed.clone());
+                let save = tag!(button, class: "small")
+                    .on_click(move |_| files::save(&design.title, &text));
+                row.child(tag!(p, class: "error").text(format!("Not saved: {why}.")))
+                    .child(save.text("Save to a file"))
+            }
+        })
     }
 
     /// The row that chooses among the endpoints.
@@ -183,7 +210,7 @@ impl Drawing<'_> {
             Some((text, problem)) => (text.clone(), Some(problem)),
             None => (self.editor.history.present().text.clone(), None),
         };
-        let note = "The last text without a mistake runs. The board and the menus rewrite the file without its comments.";
+        let note = "The last text without a mistake runs. An edit on the board formats the file, and keeps its comments.";
         tag!(div)
             .child(self.head(vec!["As text".into()], Some(Msg::Fold(Fold::Text))))
             .child(tag!(p, class: "editor-note").text(note))

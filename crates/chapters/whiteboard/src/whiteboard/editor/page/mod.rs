@@ -1,27 +1,28 @@
 //! The editor's component: its state, and what each press does to it.
 
-mod drafts;
 mod fields;
 pub mod focus;
 mod layout;
 mod navigation;
 mod outline;
 mod panel;
+mod saving;
 mod versions;
 
 use super::history::History;
 use super::hub::{Hub, Subscription, ToCharts, ToEditor};
+use super::library::Saved;
 use super::text_editor::Problem;
 use super::viewpoint::{Menu, Viewpoint};
 use design::Design;
 use design::edit::Edit;
-use drafts::Draft;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
+use saving::{Document, Warning};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlTextAreaElement;
+use web_sys::Element;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, Properties, TargetCast};
 
 #[derive(PartialEq, Properties)]
@@ -41,6 +42,8 @@ pub struct Props {
 struct Version {
     design: Rc<Design>,
     text: Rc<str>,
+    /// Where it is saved. Undo may lead back to another design, which must not overwrite this one.
+    document: Rc<Document>,
 }
 
 thread_local! {
@@ -74,7 +77,6 @@ pub enum Msg {
     Undo,
     Redo,
     Typed(String),
-    Resume,
     Dismiss,
 }
 
@@ -95,7 +97,8 @@ pub struct Editor {
     /// The timer of the last keystroke. While it is there, typing amends the present version.
     typing: Option<Timeout>,
     /// An earlier draft that the user may go on with.
-    draft: Option<Draft>,
+    draft: Option<Saved>,
+    warning: Option<Warning>,
     /// The latest change, for a screen reader.
     said: String,
     /// After the next drawing, the first of these elements that exists gets the focus.
@@ -108,14 +111,15 @@ pub struct Editor {
     _keys: EventListener,
 }
 
-/// Ctrl+Z and Ctrl+Shift+Z anywhere in the page. A text area keeps its own undo.
+/// Ctrl+Z and Ctrl+Shift+Z anywhere in the page. A text area and a dialog keep their own undo.
 fn listen_to_keys(send: Callback<Msg>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     EventListener::new_with_options(&gloo::utils::window(), "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
         let is_undo =
             (event.ctrl_key() || event.meta_key()) && event.key().eq_ignore_ascii_case("z");
-        if is_undo && event.target_dyn_into::<HtmlTextAreaElement>().is_none() {
+        let own = || event.target_dyn_into::<Element>()?.closest("textarea, dialog").ok()?;
+        if is_undo && own().is_none() {
             event.prevent_default();
             send.emit(if event.shift_key() { Msg::Redo } else { Msg::Undo });
         }
@@ -128,7 +132,11 @@ impl Component for Editor {
 
     fn create(cx: &Context<Editor>) -> Editor {
         let Props { design, text, .. } = cx.props();
-        let first = Version { design: design.clone(), text: text.clone() };
+        let first = Version {
+            design: design.clone(),
+            text: text.clone(),
+            document: Document::new(text, None),
+        };
         let hub = Hub::of(cx);
         let mut editor = Editor {
             history: KEPT.take().unwrap_or_else(|| History::new(first)),
@@ -142,6 +150,7 @@ impl Component for Editor {
             typed: None,
             typing: None,
             draft: None,
+            warning: None,
             said: String::new(),
             focus: Vec::new(),
             reveal: None,
@@ -205,9 +214,9 @@ impl Component for Editor {
             Msg::Redo if self.history.can_redo() => self.travel(props, History::redo, "Redone"),
             Msg::Undo | Msg::Redo => {}
             Msg::Typed(text) => self.read(props, text.into()),
-            Msg::Resume => self.resume(props),
+            Msg::Board(ToEditor::Load(saved)) => self.load(props, saved),
             Msg::Dismiss => {
-                self.draft = None;
+                (self.draft, self.warning) = (None, None);
                 self.focus.push(focus::HEADING.to_owned());
             }
         }

@@ -1,9 +1,10 @@
 //! The versions of the design: how they arrive, change and go to the page.
 
-use super::drafts::{self, Draft};
+use super::saving::Document;
 use super::{Editor, Fold, Props, Version, focus};
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::history::History;
+use crate::whiteboard::editor::library;
 use crate::whiteboard::editor::text_editor::Problem;
 use crate::whiteboard::editor::viewpoint::Viewpoint;
 use design::edit::Edit;
@@ -25,9 +26,15 @@ impl Editor {
 
     /// Takes a design that the user has not made here: a link, a preset or a file.
     pub(super) fn arrive(&mut self, props: &Props) {
-        let version = Version { design: props.design.clone(), text: props.text.clone() };
+        let version = Version {
+            design: props.design.clone(),
+            text: props.text.clone(),
+            document: Document::new(&props.text, None),
+        };
         // Undo must not bring another system into a task.
-        if self.history.present().text != props.text {
+        let slot = library::slot(&props.design, props.task.as_deref());
+        let present = self.history.present();
+        if present.text != props.text || present.document.is_outside(&slot) {
             let board = Board { design: props.design.clone(), task: props.task.clone() };
             match board.foul(&self.design()) {
                 Some(_) => self.history = History::new(version),
@@ -36,30 +43,29 @@ impl Editor {
         }
         (self.viewpoint, self.typed, self.typing) = (Viewpoint::default(), None, None);
         self.sent.clear();
-        self.draft = drafts::load(&props.design, props.task.as_deref());
-        let same = self.draft.take_if(|draft| *draft.text == *props.text);
-        if let Some(typed) = same.and_then(|draft| draft.typed) {
-            self.restore(props, typed);
-        }
+        self.recognize(props);
     }
 
     /// Shows a half-typed text again.
-    fn restore(&mut self, props: &Props, typed: String) {
+    pub(super) fn restore(&mut self, props: &Props, typed: String) {
         if let Err(problem) = self.parse(props, &typed) {
             (self.typed, self.fold) = (Some((typed.into(), problem)), Some(Fold::Text));
         }
     }
 
-    fn save(&self, props: &Props) {
-        let Version { design, text } = self.history.present();
-        let typed = self.typed.as_ref().map(|(typed, _)| &**typed);
-        drafts::save(design, props.task.as_deref(), text, typed);
+    /// The version that follows the present one.
+    fn next(&self, design: Rc<Design>, text: Rc<str>) -> Version {
+        Version { design, text, document: self.history.present().document.clone() }
+    }
+
+    fn publish(&mut self, props: &Props) {
+        self.send(props);
+        self.save(props);
     }
 
     /// Sends the present version to the page, which runs it.
-    fn publish(&mut self, props: &Props) {
+    pub(super) fn send(&mut self, props: &Props) {
         (self.typed, self.typing) = (None, None);
-        self.save(props);
         let text = self.history.present().text.clone();
         self.sent.push(text.clone());
         props.on_text.emit(text.to_string());
@@ -69,8 +75,8 @@ impl Editor {
         let before = self.design();
         self.viewpoint = self.viewpoint.after(&before, &edit.design, edit.place);
         if edit.design != *before {
-            let (design, text) = (Rc::new(edit.design.clone()), edit.design.write().into());
-            self.history.push(Version { design, text });
+            let text = edit.design.rewrite(&self.history.present().text);
+            self.history.push(self.next(Rc::new(edit.design.clone()), text.into()));
             self.publish(props);
         }
     }
@@ -110,7 +116,7 @@ impl Editor {
         match self.parse(props, &text) {
             Err(problem) => self.typed = Some((text, problem)),
             Ok(design) => {
-                let version = Version { design, text: text.clone() };
+                let version = self.next(design, text.clone());
                 let add = if self.typing.is_some() { History::amend } else { History::push };
                 add(&mut self.history, version);
                 (self.viewpoint, self.typed) = (Viewpoint::default(), None);
@@ -119,20 +125,6 @@ impl Editor {
                 self.typing = Some(Timeout::new(PAUSE_MS, move || on_text.emit(text.to_string())));
             }
         }
-        self.save(props);
-    }
-
-    pub(super) fn resume(&mut self, props: &Props) {
-        let Some(Draft { text, typed }) = self.draft.take() else { return };
-        self.viewpoint = Viewpoint::default();
-        self.focus.push(focus::HEADING.to_owned());
-        if let Ok(design) = Design::read(&text) {
-            self.history.push(Version { design: Rc::new(design), text: text.into() });
-            self.publish(props);
-        } else {
-            self.restore(props, text);
-        }
-        typed.into_iter().for_each(|typed| self.restore(props, typed));
         self.save(props);
     }
 }
