@@ -99,11 +99,11 @@ impl Judge {
                 "{name} has no link to a lab: a link contains '#/lab/'"
             )));
         }
-        notes.iter().for_each(|note| eprintln!("{note}"));
         let rows: Vec<_> = submissions.iter().map(|it| (it, task.mark(&it.link))).collect();
         if self.json {
-            print_json(&rows.iter().map(report::row_json).collect())?;
+            print_json(&rows.iter().map(|row| report::row_json(row, &notes)).collect())?;
         } else {
+            notes.iter().for_each(|note| eprintln!("{note}"));
             print(&report::table(&rows))?;
         }
         match rows.iter().filter(|(_, mark)| mark.is_err()).count() {

@@ -59,12 +59,13 @@ pub fn mark_json(mark: &Mark) -> Value {
     })
 }
 
-pub fn row_json((submission, mark): &Row<'_>) -> Value {
+pub fn row_json((submission, mark): &Row<'_>, notes: &[String]) -> Value {
     let mut row = mark.as_ref().map_or_else(|_| json!({ "solved": null, "moves": [] }), mark_json);
     row["line"] = json!(submission.line);
     row["who"] = json!(submission.who);
     row["link"] = json!(submission.link);
     row["verdict"] = json!(verdict(mark));
+    row["read_as"] = json!(notes);
     row["reason"] = json!(reason(mark));
     row
 }
