@@ -29,7 +29,7 @@ async function purge(page) {
   await panel(page).getByText("The edge is empty").waitFor();
 }
 
-const keep = (page, label) => panel(page).getByLabel("It may be kept").selectOption({ label });
+const keep = (page, label) => panel(page).getByLabel("Cache-Control").selectOption({ label });
 
 test("a page asks the edge, changes what stands behind it, and sees what that does", async () => {
   const { page, complaints, close } = await newTab();
@@ -46,12 +46,12 @@ test("a page asks the edge, changes what stands behind it, and sees what that do
   await panel(page).getByText("A new version is published").waitFor();
   assert.match(await ask(page, PANEL), /^✕ old version/);
   assert.equal(await picture.getAttribute("src"), first);
-  await panel(page).locator(".real-figure").getByText("Raj gets the old copy").waitFor();
+  await panel(page).locator(".real-figure").getByText("Raj gets the old version").waitFor();
   await purge(page);
   assert.match(await ask(page, PANEL), /^○ miss/);
   assert.notEqual(await picture.getAttribute("src"), first);
 
-  await keep(page, "for one reader alone");
+  await keep(page, "private: for one reader alone");
   await ask(page, PANEL);
   const own = /○ miss\s+as the rules said[^]*for one reader alone, and not kept/;
   assert.match(await ask(page, PANEL), own);
@@ -67,7 +67,7 @@ test("neither a switch that is turned meanwhile nor a purge that is refused misl
   await purge(page);
   const answer = ask(page, PANEL);
   await page.waitForRequest(/edge\/fetch/);
-  await keep(page, "never keep it");
+  await keep(page, "no-store: never keep it");
   await answer;
   await keep(page, "fresh for 10 seconds");
   const stored = /✓ hit\s+as the rules said/;
@@ -89,7 +89,7 @@ test("before a person's own origin there are no switches, and a path to ask for"
   await panel(page).getByText("in front of https://example.org").waitFor();
   await purge(page);
   assert.equal(await button(page, "Publish a new version").count(), 0);
-  assert.equal(await panel(page).getByLabel("It may be kept").count(), 0);
+  assert.equal(await panel(page).getByLabel("Cache-Control").count(), 0);
   await panel(page).getByLabel("Path").fill("/pages/own?cache-control=max-age=60");
   assert.match(await ask(page, PANEL), /○ miss[^]*\/pages\/own\?cache-control=max-age=60/);
   assert.match(await ask(page, PANEL), /✓ hit\s+as the rules said/);

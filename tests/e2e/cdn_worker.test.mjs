@@ -65,7 +65,7 @@ test("an answer is a miss, a hit, renewed, and stale without a connection", asyn
   assert.match(await ask(page, asked), /○ miss/);
   assert.match(await ask(page, asked), /↻ revalidated[^]*200 [^]*fwd-status=304/);
   // It must not be used without asking, and there is nobody to ask.
-  assert.match(await ask(page, asked, true), /✕ no answer[^]*504 /);
+  assert.match(await ask(page, asked, true), /✕ no response[^]*504 /);
   const own = "a page for one reader alone";
   assert.match(await ask(page, own), /○ miss[^]*200 [^]*detail=private/);
   assert.match(await ask(page, own), /○ miss[^]*200 [^]*fwd=uri-miss; detail=private/);

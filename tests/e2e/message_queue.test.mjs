@@ -15,7 +15,7 @@ async function start(t) {
   return fresh(browser, { reducedMotion: "reduce" });
 }
 
-test("the message of a closed tab comes back in the other, after its time-out", async (t) => {
+test("the message of a closed tab comes back in the other, after its timeout", async (t) => {
   const context = await start(t);
   // The test sets the date, so a slow machine ends no time-out. Timers still run.
   const setSecond = (second) => context.clock.setFixedTime(Date.UTC(2030, 0, 1, 0, 0, second));

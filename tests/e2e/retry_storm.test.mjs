@@ -13,7 +13,7 @@ const picture = (page) => page.locator(".stage .fit svg");
 test("a storm outlasts the pause until the queue is emptied", async () => {
   const { page, complaints, close } = await newTab();
   await openLab(page, site, "arrivals=steady&pause-at=100", "retry-storm");
-  await picture(page).getByText("30 requests × 4 tries = 120/s, above 100/s").waitFor();
+  await picture(page).getByText("30 requests × 4 attempts = 120/s, above 100/s").waitFor();
   await page.getByRole("button", { name: "Empty the queue" }).click();
   await picture(page)
     .getByText(/^Recovered/)
@@ -26,7 +26,7 @@ test("the chart says why the circuit breaker opened and closed", async () => {
   const { page, complaints, close } = await newTab();
   await openLab(page, site, "load=70&cure=breaker&arrivals=steady&pause-at=100", "retry-storm");
   await picture(page).getByText("10 failures: breaker opens").waitFor();
-  await picture(page).getByText("a try succeeds: it closes").waitFor();
+  await picture(page).getByText("probe succeeds: it closes").waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -26,18 +26,18 @@ lab_kit::chapter! {
     title: "Traffic and caching",
     afterwards: "how requests are spread over servers and caches, and what a failed server costs",
     labs: [
-        load_balancing::LoadBalancing => "balancer round robin least connections reverse proxy nginx health check sticky sessions",
+        load_balancing::LoadBalancing => "balancer round robin least connections reverse proxy nginx health check sticky sessions power of two choices tail latency throughput error rate",
         retry_storm::RetryStorm => "retry retries storm budget circuit breaker exponential back-off backoff jitter \
                                     deadline timeout load shedding metastable failure cascading \
-                                    overload goodput tail latency p99",
+                                    overload goodput tail latency p99 bulkhead throughput error rate",
         cache_strategies::CacheStrategies => "cache-aside read-through write-through write-back write-behind \
             write-around refresh-ahead invalidation lease single flight stampede ttl eviction lru fifo lfu redis \
-            memcached distributed",
-        cdn::Cdn => "cache caching edge ttl lru eviction hit ratio stale purge stampede thundering herd http",
+            memcached distributed thundering herd request coalescing",
+        cdn::Cdn => "cache caching edge ttl lru eviction hit ratio stale purge stampede thundering herd http miss origin request coalescing",
         rate_limiter::RateLimiter => "rate limiter limit throttling token bucket leaky bucket fixed window sliding \
-                                      log sliding counter burst nginx limit_req 429 quota redis erlang b",
+                                      log sliding counter burst nginx limit_req 429 quota redis erlang b api gateway",
         message_queue::MessageQueue => "broker sqs kafka rabbitmq producer consumer worker visibility \
             time-out timeout dead-letter queue dlq dead letter poison message queue partition key \
-            order fifo idempotent at least once backpressure",
+            order fifo idempotent at least once backpressure lag depth throughput",
     ],
 }

@@ -23,13 +23,13 @@ lab_kit::presets! { Settings::KNOBS;
     "write-back", "Write-back", "strategy=write-back&workload=writes",
         "The cache acknowledges first, and flushes later. Press Break it while the value is dirty.";
     "write-around", "Write-around", "strategy=write-around&ttl=10",
-        "Writes bypass the cache. Readers get the old value until it expires.";
+        "Writes bypass the cache. Readers get the stale value until it expires.";
     "refresh-ahead", "Refresh-ahead",
         "strategy=refresh-ahead&protection=single-flight&workload=traffic&ttl=10&fetch=3000&seed=4",
         "A hit in the second half of the TTL fetches the key again, so only the first reads miss.";
-    "race", "Stale for ever", "workload=race", "A write overtakes a slow fetch. The old value stays in the cache.";
+    "race", "Stale for ever", "workload=race", "A write overtakes a slow fetch. The stale value stays in the cache.";
     "lease", "A lease", "workload=race&protection=lease",
-        "The delete cancels the lease, so the cache refuses the old value.";
+        "The delete cancels the lease, so the cache refuses the stale value.";
     "stampede", "Stampede", "workload=traffic&ttl=10&fetch=3000&seed=4",
         "A popular key expires. Every read fetches it until the first fetch is back.";
     "single-flight", "Single flight", "protection=single-flight&workload=traffic&ttl=10&fetch=3000&seed=4",
@@ -169,7 +169,7 @@ impl Lab for CacheStrategies {
         sabotage: "Crashes a cache",
         check: Some("Can a few reads, writes and a crash leave the cache wrong, or lose a write?"),
     };
-    const PICTURE: &'static str = "A reader and a writer leave an old value in the cache.";
+    const PICTURE: &'static str = "A reader and a writer leave a stale value in the cache.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("protection", &["none", "single flight", "lease"]),
@@ -212,7 +212,7 @@ impl Lab for CacheStrategies {
             ],
         ),
         ("Requests that overlap", &["race", "lease", "stampede", "single-flight"]),
-        ("Room and crashes", &["eviction", "hit-ratio", "ring", "write-back-load"]),
+        ("Capacity and crashes", &["eviction", "hit-ratio", "ring", "write-back-load"]),
         ("From the literature", &["lamport"]),
     ];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;

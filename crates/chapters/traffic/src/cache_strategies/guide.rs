@@ -34,7 +34,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("race"), RACE, Said("gets the stale")],
         Stage,
-        "A writer writes v2, then deletes the cached key. But a slow reader has already read v1, and stores it \
+        "A writer writes v2, then deletes the cached key: cache invalidation. But a slow reader has already read v1, and stores it \
          after the delete. The cache stays stale.",
     ),
     Stop::new(
@@ -77,7 +77,7 @@ const STORY: &[Stop] = &[
             until!(CacheStrategies, |state| state.requests.len() == 31),
         ],
         Stage,
-        "With single flight, only the first miss fetches. The other 30 reads wait for its value. The database gets one \
+        "With request coalescing, or single flight, only the first miss fetches. The other 30 reads wait for its value. The database gets one \
          query instead of 31.",
     ),
 ];
@@ -128,7 +128,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lamport"), Tab("check")],
         Stage,
-        "Search Lamport’s cache, and count its states. Then run the table of strategies.",
+        "Model-check Lamport’s cache, and count its states. Then run the table of strategies.",
     ),
 ];
 
@@ -153,7 +153,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "make-it-stale",
-        ask: "Leave an old value in the cache, with one read and one write of tea.",
+        ask: "Leave a stale value in the cache, with one read and one write of tea.",
         task: Task {
             from: "workload=manual",
             goals: &[Break(AGREES)],
@@ -162,12 +162,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 12,
         },
         guess: Some(Guess {
-            ask: "A write overtakes a slow fetch. Does single flight keep the old value out of the cache?",
+            ask: "A write overtakes a slow fetch. Does single flight keep the stale value out of the cache?",
             scene: "race&protection=single-flight",
             yes: Keep(AGREES),
         }),
         hint: "Read first. Write just after the database has answered, while v1 is on its way to the cache.",
-        why: "The delete found nothing to delete. The old value came after it, and nothing removes it.",
+        why: "The delete found nothing to delete. The stale value came after it, and nothing removes it.",
     },
     Challenge {
         key: "no-more-misses",
@@ -185,7 +185,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "beat-the-lease",
-        ask: "This cache has leases, but the writer deletes before it writes. Leave an old value in the cache. \
+        ask: "This cache has leases, but the writer deletes before it writes. Leave a stale value in the cache. \
               Pause, and press a travelling step to let it arrive first.",
         task: Task {
             from: "workload=manual&protection=lease&mistake=delete-first",

@@ -48,7 +48,7 @@ kernel::knobs! {
     pub struct Settings {
         /// How reads and writes pass the cache. Refresh-ahead needs a TTL.
         major strategy: Strategy = 0, Strategy::RANGE, "Strategy";
-        /// Single flight lets one miss fetch while the others wait. A lease also refuses a value that a write overtook.
+        /// Single flight is request coalescing: one miss fetches while the others wait. A lease also refuses a value that a write overtook.
         major protection: Protection = 0, Protection::RANGE, "Protection";
         /// The requests that come by themselves: none, a short script, or endless traffic.
         major workload: Workload = 1, Workload::RANGE, "Workload";
@@ -58,8 +58,8 @@ kernel::knobs! {
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many keys there are. In traffic, the key of rank r is requested in proportion to 1 / r.
         minor keys: u32 = 1, Log(1, 100), "Keys";
-        /// How many entries fit into each cache.
-        minor slots: u32 = 3, Log(1, 100), "Slots";
+        /// How many slots each cache has. A slot holds one entry.
+        minor slots: u32 = 3, Log(1, 100), "Capacity";
         /// The entry that a full cache evicts: least recently used, first in, or least frequently used.
         minor eviction: Eviction = 0, Eviction::RANGE, "Eviction";
         /// How many caches share the keys on a hash ring.

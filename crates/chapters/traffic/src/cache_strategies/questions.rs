@@ -12,7 +12,7 @@ const AGREES: &str = "At rest, the cache agrees with the database";
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "stale",
-        "Can cache-aside leave an old value in the cache for ever?",
+        "Can cache-aside leave a stale value in the cache for ever?",
         AGREES,
     )
     .of("one key without a TTL, one read and one write", "")
@@ -22,10 +22,10 @@ const CHECK: &[CheckQuestion] = &[
         "protection=lease",
     )
     .between("With a lease", "Without a lease")])
-    .with_caveat("The next write, an eviction or a TTL would also remove the old value."),
+    .with_caveat("The next write, an eviction or a TTL would also remove the stale value."),
     CheckQuestion::new(
         "lease",
-        "With leases, can an old value stay in the cache for ever?",
+        "With leases, can a stale value stay in the cache for ever?",
         AGREES,
     )
     .of("one key without a TTL, two reads and two writes", "protection=lease")
@@ -35,14 +35,14 @@ const CHECK: &[CheckQuestion] = &[
             "The writer writes the database before it deletes the key",
             "mistake=delete-first",
         )
-        .between("Write, then delete", "Delete, then write"),
+        .between("If the write comes first", "If the delete comes first"),
         Cure::new("The writer deletes the key instead of setting it", "mistake=set-after-write")
-            .between("Delete the key", "Set the key"),
+            .between("If the writer deletes the key", "If the writer sets the key"),
         Cure::new("A write cancels the reader’s right to store", "protection=none")
             .between("With a lease", "Without a lease"),
     ])
     .with_caveat(
-        "Only the cache crashes here. A lost delete still leaves an old value, so keep a TTL.",
+        "Only the cache crashes here. A lost delete still leaves a stale value, so keep a TTL.",
     ),
     CheckQuestion::new(
         "write-back",
@@ -55,7 +55,7 @@ const CHECK: &[CheckQuestion] = &[
         "Write-through: the database has the write first",
         "strategy=write-through",
     )
-    .between("Write-through", "Write-back")]),
+    .between("With write-through", "With write-back")]),
     CheckQuestion::new(
         "stampede",
         "Can several readers fetch the same key from the database at once?",
@@ -67,7 +67,7 @@ const CHECK: &[CheckQuestion] = &[
         "Single flight: one reader fetches, and the others wait",
         "protection=single-flight",
     )
-    .between("Single flight", "Each reader fetches")]),
+    .between("With single flight", "Without single flight")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
@@ -92,7 +92,7 @@ const MANY: &[ManyQuestion] = &[
     ),
     ManyQuestion::new(
         "stale",
-        "How many reads get an old value?",
+        "How many reads get a stale value?",
         "If a tenth of the requests write: {a at 10} with cache-aside, {b at 10} with leases, {c \
          at 10} with only a TTL.",
     )

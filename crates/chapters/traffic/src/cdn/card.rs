@@ -38,9 +38,9 @@ impl Lab for Cdn {
                 "none",
                 "ignores Vary",
                 "ignores Authorization",
-                "stores a purged answer",
+                "stores a purged response",
                 "purges edges first",
-                "lifetime from arrival",
+                "TTL from arrival",
                 "refreshes for each reader",
                 "shares with waiting readers",
                 "shares when origin is down",
@@ -72,7 +72,7 @@ impl Lab for Cdn {
         ),
         ("Crowds and failures", &["flash-crowd", "stampede", "scan", "modulo", "origin-down"]),
         (
-            "Lifetimes and purges",
+            "TTLs and purges",
             &[
                 "short-lifetime",
                 "stale-while-revalidate",
@@ -90,7 +90,7 @@ impl Lab for Cdn {
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "spare-the-origin",
         "Most of these requests are an edge’s first for an object. An empty edge must fetch each \
-         object once, however much room it has.",
+         object once, however large its capacity.",
     )];
     const PICTURE: &'static str =
         "An edge near the visitors answers from its copy, far from the origin";

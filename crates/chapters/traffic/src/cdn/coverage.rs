@@ -24,7 +24,7 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=purge-race",
             "none",
-            "A cache stores an answer that a purge has overtaken.",
+            "A cache stores a response that a purge has overtaken.",
         ),
         Mistake::new("mistake=edges-first", "none", "The edges are purged before the shield.")
             .with_budgets("requests=3")
@@ -32,7 +32,7 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=from-arrival",
             "none",
-            "A cache counts a lifetime from the answer’s arrival.",
+            "A cache counts a TTL from the response’s arrival.",
         )
         .with_budgets("requests=3&new=0&purges=0")
         .needs("edges=2&shield=on&objects=1&lifetime=3"),

@@ -25,7 +25,7 @@ pub(super) const FORMULAS: &[Formula] = &[
             "Every copy stays for the same time: after its last use with LRU, after its arrival \
              with FIFO.",
             "No copy becomes stale before it is removed.",
-            "Copies are small compared with the room in a machine, so that little of it stays \
+            "Copies are small compared with a machine’s capacity, so that little of it stays \
              empty.",
             "There is no shield.",
         ],
@@ -36,11 +36,7 @@ pub(super) const FORMULAS: &[Formula] = &[
         metric: HIT_RATIO,
         name: "TTL cache model",
         gives: "the hit ratio where everything fits",
-        assumptions: &[
-            RANDOM,
-            "Every cache has room for everything.",
-            "Each fetch begins a lifetime.",
-        ],
+        assumptions: &[RANDOM, "Every cache has room for everything.", "Each fetch begins a TTL."],
         source: Source {
             title: "J. Jung, A. W. Berger, H. Balakrishnan, “Modeling TTL-based Internet caches”, IEEE \
                     INFOCOM 2003",
@@ -100,7 +96,7 @@ fn plain(knobs: &[i64]) -> Result<Cdn, Cow<'static, str>> {
         (model.mistake != Mistake::None, "It does not hold with a mistake. Set “mistake” to none."),
         (
             model.revalidating_s > 0,
-            "It does not hold where stale copies are served. Set “stale while revalidating” to 0.",
+            "It does not hold where stale copies are served. Set “stale-while-revalidate” to 0.",
         ),
         (
             model.change_every_s > 0,
@@ -141,8 +137,8 @@ fn che(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
         let used = |time| asked.iter().map(|one| one.size * held(*one, time)).sum::<f64>();
         let lifetime = asked.iter().map(|one| one.lifetime).fold(f64::MAX, f64::min);
         times.push(che::characteristic_time(room, lifetime, &used).ok_or(
-            "Copies become stale before they are removed. Raise “lifetime”, or give the edges \
-             less room.",
+            "Copies become stale before they are removed. Raise “TTL”, or give the edges \
+             less capacity.",
         )?);
     }
     Ok(percent(&model, |edge, one| held(one, times[usize::from(edge)])))
@@ -152,7 +148,7 @@ fn renewals(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let model = plain(knobs)?;
     let all: f64 = asked(&model, 0).iter().map(|one| one.size).sum();
     if all > f64::from(model.room.kilobytes) {
-        return Err("Not all objects fit in an edge. Raise “room in a machine”.".into());
+        return Err("Not all objects fit in an edge. Raise “capacity per machine”.".into());
     }
     // The first request after a lifetime asks whether the answer still holds. It begins the next lifetime,
     // and those who come before it is confirmed wait.

@@ -116,7 +116,7 @@ pub(super) const GRIDS: &[Grid] = &[
     },
     Grid {
         key: "age",
-        title: "A lifetime that is spent at the shield, and again at an edge",
+        title: "A TTL that is spent at the shield, and again at an edge",
         law: NOT_TOO_OLD,
         base: &[("edges", 2), ("objects", 1), ("requests", 0), ("lifetime", 3)],
         limits: limits(3, 0),
@@ -126,7 +126,7 @@ pub(super) const GRIDS: &[Grid] = &[
         claim: Claim {
             holds: |knobs| is_right(knobs) || value(knobs, "shield") == 0,
             ..claim(
-                "it holds exactly when an answer’s age counts from its Date, or no cache asks \
+                "it holds exactly when a response’s age counts from its Date, or no cache asks \
                  another",
                 "RFC 9111, “HTTP Caching”, section 4.2.3: calculating age, 2022",
                 "https://www.rfc-editor.org/rfc/rfc9111#section-4.2.3",

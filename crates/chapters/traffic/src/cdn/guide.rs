@@ -23,7 +23,7 @@ const PACE: Go = Clock(0.04);
 const GESTURE: Gesture = Gesture::drag(
     Look::Part(".tokens [aria-label*=Singapore]"),
     Look::Named("Singapore"),
-    "The site cannot wait 60 seconds. The origin has a message for its edges: a purge.",
+    "The site cannot wait out the TTL. The origin has a message for its edges: a purge.",
     "Drag the purge to the edge in Singapore.",
 );
 
@@ -36,32 +36,28 @@ const STORY: &[Stop] = &[
             Said("Raj gets*273 ms"),
         ],
         Look::Stage,
-        "A CDN puts caches, its edges, near the visitors. Raj asks his edge for a picture. The edge \
-         has no copy: a miss. With the trip to the origin, it takes 273 ms.",
+        "A CDN puts caches, its edges, near the visitors. Raj’s edge lacks his picture: a cache miss. With the trip to the origin, the site’s own server, it takes 273 ms.",
     ),
     Stop::new(
         &[PACE, Do("ask 3 1"), Said("Mei gets*32 ms")],
         Look::Stage,
-        "The edge has kept a copy. So Mei gets the same picture in 32 ms: a hit, eight times \
-         faster than the miss.",
+        "The edge has kept a copy. Mei gets the same picture from there: a cache hit. Her wait, the latency, is only 32 ms. The miss took eight times as long.",
     ),
     Stop::new(
         &[Do("publish 1"), Do("ask 4 1"), PACE, Said("Raj gets*hit")],
         Look::Stage,
-        "The origin publishes version 2. The edge may use its copy for 60 seconds without asking, \
-         so Raj still gets version 1.",
+        "The origin publishes version 2, but Raj still gets version 1. The copy’s time to live (TTL) is 60 s. After that the copy is stale, and the edge must ask the origin again.",
     ),
     Stop::new(
         &[PACE, Do("purge 1"), Touch(&GESTURE), Said("has removed")],
         Look::Stage,
-        "The site cannot wait that long. It sends a purge, which tells every edge to remove its \
+        "The site cannot wait out the TTL. It sends a purge, which tells every edge to remove its \
          copy.",
     ),
     Stop::new(
         &[PACE, Do("ask 4 1"), Do("ask 3 1"), Rest],
         Look::Stage,
-        "Raj and Mei ask at once, and both must wait. The edge fetches version 2 only once for \
-         both, which protects the origin.",
+        "Raj and Mei miss together. The edge fetches version 2 once for both: request coalescing. This spares the origin a thundering herd: many equal requests at once.",
     ),
     Stop::new(
         &[
@@ -75,14 +71,13 @@ const STORY: &[Stop] = &[
             Judged(PRIVATE),
         ],
         Look::Law(PRIVATE),
-        "Not every answer may be shared. This edge wrongly keeps Raj’s account page. Mei asks for \
+        "Not every response may be shared. This edge wrongly caches Raj’s account page. Mei asks for \
          her own account and sees his.",
     ),
     Stop::new(
         &[From("six-edges"), Reaches("loads", 126.0), Skip, PACE, Reaches("loads", 135.0)],
         Look::Stage,
-        "A real CDN has edges all over the world, each with the popular objects. Most requests are \
-         hits, and fast everywhere. Only misses travel to the origin.",
+        "A real CDN has edges all over the world, each with the popular objects. The share of hits, the hit ratio, is high. Only misses travel to the origin.",
     ),
 ];
 
@@ -103,19 +98,17 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("stampede"), Said("Everybody wants"), Skip, Reaches("loads", 40.0)],
         Look::Stage,
-        "A crowd meets edges that pass every miss on. Watch requests for one picture pile up at the origin.",
+        "A flash crowd meets edges without request coalescing. Watch requests for one picture pile up at the origin.",
     ),
     Stop::new(
         &[From("scan"), Said("Somebody in Europe"), Skip, Said("Frankfurt asks for*76")],
         Look::Named("Frankfurt"),
-        "A scan pushes popular objects out. Watch Frankfurt: in the next second, it on average answers 45 of 100 \
-         requests at once under LRU and 62 under S3-FIFO.",
+        "A scan pushes popular objects out. Watch Frankfurt: in the next second, its hit ratio averages 45 % under LRU and 62 % under S3-FIFO.",
     ),
     Stop::new(
         &[From("modulo"), Said("A machine in"), Skip, Said("Frankfurt asks")],
         Look::Named("Frankfurt"),
-        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hits average 61 of 100 by \
-         modulo and 79 on the ring.",
+        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hit ratio averages 61 % by modulo and 79 % on the ring.",
     ),
     Stop::new(
         &[From("origin-down&cues="), Said("revalidated"), Skip, Do("down"), Said(": stale")],
@@ -125,18 +118,18 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("six-edges&objects=100"), Tab("many=runs:10,turn:room:1000:10000:4,show:hit_ratio")],
         Look::Stage,
-        "Measure the hit ratio with more and more room. Compare it with the formula’s dashed line.",
+        "Measure the hit ratio as the capacity grows. Compare it with the formula’s dashed line.",
     ),
 ];
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "An edge stops",
-        "A stampede",
+        "A thundering herd",
         "A scan empties the cache",
         "A machine of an edge stops",
         "The origin stops",
-        "More room, more hits",
+        "More capacity, more hits",
     ],
     &[
         ("The wrong language", &[]),
@@ -164,7 +157,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "spare-the-origin",
-        ask: "Six empty edges send the origin 113 requests in two seconds. Change one knob to \
+        ask: "Six empty edges send the origin 113 requests in two seconds. Change one parameter to \
               bring that down to 65.",
         task: Task {
             from: "six-edges",
@@ -174,8 +167,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 1_500,
         },
         guess: Some(Guess {
-            ask: "Six empty edges send the origin 113 requests in two seconds. Does six times the \
-                  room halve that?",
+            ask: "Six empty edges send the origin 113 requests in two seconds. Does six times the capacity halve that?",
             scene: "six-edges&room=18000",
             yes: Goal::AtMost("loads", 56.0),
         }),
@@ -198,22 +190,21 @@ const CHALLENGES: &[Challenge] = &[
         hint: "Purge at once, so that the purge overtakes the picture. Ask again when all \
                messages have arrived.",
         why: "The purge found nothing to remove, and then the old version arrived. A cache must \
-              not keep an answer that it requested before a purge.",
+              not keep a response that it requested before a purge.",
     },
 ];
 
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "edges=0",
-        say: "Without the origin, requests fail. But an error is not a wrong answer, so no law \
-              breaks.",
+        say: "Without the origin, requests fail. But an error is not a wrong response, so no property is violated.",
         offer: "Try a cache that keeps a wrong copy",
         without: WRONG_COPY,
     },
     Shield {
         under: "",
         say: "An edge holds only copies. Its visitors go to the next edge or the origin, and wait \
-              longer. Laws break when a cache keeps a wrong copy.",
+              longer. A property is violated when a cache keeps a wrong copy.",
         offer: "Try a cache that keeps a wrong copy",
         without: WRONG_COPY,
     },
@@ -248,7 +239,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The second visitor was eight times faster, because the first one left a copy nearby. The price is that a copy can be old, or meant for another person.",
+    ending: "The second visitor was eight times faster, because the first one left a copy nearby. A longer TTL gives more cache hits, but serves an old version for longer. A personal response must never be shared.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

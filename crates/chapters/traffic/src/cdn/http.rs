@@ -80,7 +80,7 @@ impl Cdn {
 
     /// The answer to somebody's request as it is kept; `None` where it may not be.
     pub(super) fn keep(&self, copy: Copy, who: Who, asked: Time, now: Time) -> Option<Stored> {
-        // The real edge's rules must keep accounts apart. For the rest, “stale on errors” alone decides.
+        // The real edge's rules must keep accounts apart. For the rest, “stale-if-error” alone decides.
         let mut rules = Rules::default();
         if !self.needs_cookie(copy.object) {
             rules.disconnected_s = 0;

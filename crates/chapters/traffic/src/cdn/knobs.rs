@@ -32,32 +32,32 @@ kernel::knobs! {
         major edges: u8 = 6, Range::Linear(0, REGIONS.len() as i64), "edges";
         /// How much each machine of an edge can keep. Pictures have 32 kB to 1 MB, pages 16 to 127
         /// kB.
-        major room: u32 = 3_000, Range::Log(200, 20_000), "room in a machine", "kB";
-        /// What a full cache removes first: what was not used for longest (LRU), what came first
+        major room: u32 = 3_000, Range::Log(200, 20_000), "capacity per machine", "kB";
+        /// What a full cache evicts first: what was not used for longest (LRU), what came first
         /// (FIFO), what was used least (LFU), or what two newer policies think will not be asked
         /// for again.
         major eviction: u32 = 0, Range::Choice(&["lru", "fifo", "lfu", "s3-fifo", "w-tinylfu"]),
             "eviction";
-        /// For how long a cache may serve a picture without asking the origin: its max-age. Pages
+        /// Time to live, or max-age: how long a cache serves a picture without asking the origin. Pages
         /// change more often and have a quarter of that, though at least a second.
-        major lifetime: u32 = 60, Range::Log(1, 86_400), "lifetime", "s";
+        major lifetime: u32 = 60, Range::Log(1, 86_400), "TTL", "s";
         /// A rule that the caches break. Vary says that a page depends on the reader’s language, and Authorization
         /// that it is one user’s account. The two mistakes that share give away an account that was never fresh.
         major mistake: u8 = 0, Range::Choice(MISTAKES), "mistake";
         /// One more cache, before the origin, which all edges ask for what they do not have.
-        minor shield: bool = 0, Range::Switch, "shield";
-        /// For how long after its lifetime a copy is still served while the cache asks the origin
-        /// whether it has changed: stale-while-revalidate.
-        minor stale: u32 = 0, Range::Linear(0, 600), "stale while revalidating", "s";
-        /// For how long after its lifetime a copy is still served when the origin does not answer:
-        /// stale-if-error.
-        minor stale_on_error: u32 = 0, Range::Linear(0, 600), "stale on errors", "s";
-        /// Whether requests for the same object wait for one answer, or each of them goes on to the
+        minor shield: bool = 0, Range::Switch, "origin shield";
+        /// For how long after its TTL a copy is still served while the cache asks the origin
+        /// whether it has changed. That is called revalidation.
+        minor stale: u32 = 0, Range::Linear(0, 600), "stale-while-revalidate", "s";
+        /// For how long after its TTL a copy is still served when the origin does not answer:
+        /// this hides a short outage, for cached objects.
+        minor stale_on_error: u32 = 0, Range::Linear(0, 600), "stale-if-error", "s";
+        /// Whether requests for the same object wait for one response, or each of them goes on to the
         /// origin.
-        minor collapsing: bool = 1, Range::Switch, "collapsing";
+        minor collapsing: bool = 1, Range::Switch, "request coalescing";
         /// How long it takes until a purge is sent to the caches.
         minor purge_delay: Span = 20, Range::Log(1, 60_000), "purge delay", "ms";
-        /// How many machines share the objects of an edge. Each has the full room.
+        /// How many machines share the objects of an edge. Each has the full capacity.
         minor machines: u8 = 1, Range::Linear(1, MACHINES_MAX as i64), "machines in an edge";
         /// How an edge chooses the machine for an object: on a ring, or by hash modulo the number
         /// of machines.
@@ -74,12 +74,12 @@ kernel::knobs! {
         minor requests: u32 = 200, Range::Linear(0, 500), "requests", "a second";
         /// The mean time between two changes at the origin; 0 for none.
         minor changes: u32 = 0, Range::Linear(0, 600), "changes every", "s";
-        /// How many answers the origin makes at the same time, 15 ms each. Other requests wait for
-        /// their turn. When 50 wait, further ones get no answer. With “requests” at 0 there is no
+        /// How many requests the origin serves at the same time, 15 ms each. Other requests wait for
+        /// their turn. When 50 wait, further ones get no response. With “requests” at 0 there is no
         /// limit.
-        minor workers: u8 = 4, Range::Linear(1, 32), "answers at once";
+        minor workers: u8 = 4, Range::Linear(1, 32), "origin concurrency";
         /// Whether people sign in with a cookie instead of the header Authorization. An account then
-        /// has an entity tag and no lifetime, so a cache may store it but must ask the origin for
+        /// has an entity tag and no TTL, so a cache may store it but must ask the origin for
         /// each reader. A mistake about accounts brings the sign-in that it needs.
         minor cookies: bool = 0, Range::Switch, "sign in with cookies";
     }

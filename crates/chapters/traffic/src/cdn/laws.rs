@@ -111,12 +111,12 @@ fn seen(is_seen: bool) -> Holds {
 
 fn nobody_waits(model: &Cdn, state: &State, _: &Bag<'_, Event>) -> Holds {
     if !state.queue.is_empty() {
-        return Err("a request at the origin gets no answer".into());
+        return Err("a request at the origin gets no response".into());
     }
     let waits = (0..).zip(&state.sites).find(|(_, site)| !site.fetches.is_empty());
     match waits {
         Some((number, _)) => {
-            Err([&site(model, number), " waits for an answer that never comes"].concat().into())
+            Err([&site(model, number), " waits for a response that never comes"].concat().into())
         }
         None => Ok(()),
     }

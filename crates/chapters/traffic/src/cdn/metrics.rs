@@ -18,13 +18,13 @@ pub(super) const METRICS: &[Metric<Cdn>] = &[
         unit: "%",
         fold: Fold::Sample(|fact| got(fact).map(|got| if got.how.is_hit() { 100 } else { 0 })),
     },
-    spans("latency", "time of answered requests", |fact| got(fact).map(|got| got.took)),
-    spans("europe", "time of answered requests in Europe", of::<0>),
-    spans("asia", "time of answered requests in Asia", of::<1>),
-    spans("north_america", "time of answered requests in North America", of::<2>),
-    spans("south_america", "time of answered requests in South America", of::<3>),
-    spans("oceania", "time of answered requests in Oceania", of::<4>),
-    spans("africa", "time of answered requests in Africa", of::<5>),
+    spans("latency", "latency of answered requests", |fact| got(fact).map(|got| got.took)),
+    spans("europe", "latency of answered requests in Europe", of::<0>),
+    spans("asia", "latency of answered requests in Asia", of::<1>),
+    spans("north_america", "latency of answered requests in North America", of::<2>),
+    spans("south_america", "latency of answered requests in South America", of::<3>),
+    spans("oceania", "latency of answered requests in Oceania", of::<4>),
+    spans("africa", "latency of answered requests in Africa", of::<5>),
     Metric {
         key: "loads",
         label: "requests at the origin",
@@ -42,20 +42,18 @@ pub(super) const METRICS: &[Metric<Cdn>] = &[
     },
     Metric {
         key: "served",
-        label: "kilobytes to people",
+        label: "kilobytes to visitors",
         unit: "kB",
         fold: Fold::Count(|fact| got(fact).map_or(0, |got| u64::from(kilobytes(got.object)))),
     },
-    spans("age", "age of an answer", |fact| got(fact).map(|got| got.age)),
+    spans("age", "age of a response", |fact| got(fact).map(|got| got.age)),
     spans("behind", "time since an old version was replaced", |fact| {
         got(fact).map(|got| got.behind)
     }),
-    count("collapsed", "requests that waited with others", |fact| {
+    count("collapsed", "coalesced requests", |fact| {
         u64::from(got(fact).is_some_and(|got| got.how == How::Collapsed))
     }),
-    count("failed", "requests without an answer", |fact| {
-        u64::from(matches!(fact, Fact::Failed(..)))
-    }),
+    count("failed", "failed requests", |fact| u64::from(matches!(fact, Fact::Failed(..)))),
 ];
 
 fn got(fact: &Fact) -> Option<&Got> {

@@ -69,7 +69,7 @@ pub struct Cdn {
     pub placement: Placing,
     /// What there is to ask for.
     pub catalogue: Catalogue,
-    /// How many answers the origin makes at once; `None` for as many as are asked for.
+    /// How many requests the origin serves at once; `None` for as many as are asked for.
     pub workers: Option<u8>,
     /// For how long a picture is fresh, in seconds.
     pub lifetime_s: u32,

@@ -2,32 +2,27 @@
 
 lab_kit::presets! { super::knobs::KNOBS;
     "six-edges", "Six edges, all empty", "seed=1",
-        "The first requests of each region travel to the origin in Virginia. The edges keep the \
-         answers, and the next requests are answered from there.";
+        "The first requests of each region travel to the origin in Virginia. The edges cache the responses, and the next requests are answered from there.";
     "no-edge", "Without a CDN", "edges=0&seed=1",
-        "Everybody asks the origin in Virginia, every time. Compare the times of Oceania with \
-         those of “Six edges, all empty”.";
-    "shield", "A shield before the origin", "shield=on&seed=1",
+        "Everybody asks the origin in Virginia, every time. Compare Oceania’s latency with that in “Six edges, all empty”.";
+    "shield", "An origin shield", "shield=on&seed=1",
         "One more cache, the shield, stands before the origin. Six edges ask the shield for the \
          same object, and the origin is asked once.";
-    "flash-crowd", "A flash crowd, collapsed", "seed=2",
+    "flash-crowd", "A flash crowd, coalesced", "seed=2",
         "Ninety people want a picture that no edge has. Each edge asks once, and the rest wait for \
-         that answer.",
+         that response.",
         &[(40, 60_000, "crowd")];
-    "stampede", "The same crowd, each for themselves", "collapsing=off&seed=2",
-        "Without collapsing, every request that comes before the first answer goes on to the \
-         origin. The origin makes four answers at a time, and the rest wait for their turn.",
+    "stampede", "A thundering herd", "collapsing=off&seed=2",
+        "Without request coalescing, every request that comes before the first response goes on to the origin. The origin serves four at a time, and the rest queue.",
         &[(40, 60_000, "crowd")];
-    "short-lifetime", "A lifetime of one second", "lifetime=1&requests=60&seed=1",
-        "After a second a copy is stale, and the edge has to ask the origin whether it has \
-         changed. That is a long way for a short answer.";
-    "stale-while-revalidate", "Stale while revalidating",
+    "short-lifetime", "A TTL of one second", "lifetime=1&requests=60&seed=1",
+        "After a second a copy is stale. The edge revalidates it: it asks the origin whether the object has changed. That is a long round trip for a short response.";
+    "stale-while-revalidate", "Stale-while-revalidate",
         "lifetime=1&requests=60&stale=30&changes=1&seed=1",
-        "The same lifetime, but nobody waits while the edge asks the origin. People get the stale \
+        "The same TTL, but nobody waits while the edge asks the origin. People get the stale \
          copy, which may have been replaced.";
     "scan", "A scan through LRU", "seed=1",
-        "Somebody in Europe reads sixty objects that nobody else wants. For each of them Frankfurt \
-         removes an object that many ask for. Turn “Eviction” to S3-FIFO and compare.",
+        "Somebody in Europe reads sixty objects that nobody else wants. For each of them Frankfurt evicts an object that many ask for. Turn “Eviction” to S3-FIFO and compare.",
         &[(700, 1_200_000, "scan")];
     "modulo", "One machine of four, by modulo", "machines=4&placement=modulo&objects=20&seed=1",
         "The machine for an object is its hash modulo the number of machines. One of four machines \
@@ -36,7 +31,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         &[(700, 1_200_000, "stop 1")];
     "origin-down", "The origin is down", "lifetime=1&stale-on-error=60&objects=11&seed=1",
         "The edges still serve their copies, for a minute even the stale ones. A request for \
-         anything else gets no answer.",
+         anything else gets no response.",
         &[(700, 1_500_000, "down")];
     "vary-ignored", "Answered in French",
         "edges=1&room=200&objects=2&requests=0&lifetime=2&mistake=vary&seed=1&cues=A3_.1snkF_\
@@ -52,11 +47,11 @@ lab_kit::presets! { super::knobs::KNOBS;
         "edges=1&room=300&objects=12&requests=0&lifetime=2&cookies=on&mistake=waiters&seed=1&\
          cues=A5_.1snkF_.zelF_A2_.99cF_.19dhF_.gwwF_A2",
         "Raj and Ada sign in with cookies, and ask for their accounts at once. The cache asks the \
-         origin only for Raj. The answer has no lifetime, but Ada gets it too.";
+         origin only for Raj. The response has no TTL, but Ada gets it too.";
     "fallback", "The last reader’s account",
         "edges=1&room=300&objects=12&requests=0&lifetime=2&cookies=on&mistake=fallback&seed=1&\
          cues=A2_.99cF_.zelF_.1imtF_.gwwF_A5_.1snkF_A8_.zelF_.zelF_.20b4F_.4abkA5",
-        "The cache stores Ada’s account, which has no lifetime. Then the origin goes down. The \
+        "The cache stores Ada’s account, which has no TTL. Then the origin goes down. The \
          cache serves its stale copy, and Raj sees Ada’s account.";
     "purge-race", "Purged, and back again",
         "edges=1&room=200&objects=1&requests=0&lifetime=2&purge-delay=15&mistake=purge-race&\
@@ -69,7 +64,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          .99cF_.q59F_.99cF_.334F_.rsF_.11s5F_.fhsF_A_.99cF_.fhsF",
         "The edge removes the old version first. Then it asks the shield, which has not received \
          the purge yet, and gets the old version again.";
-    "from-arrival", "Two lifetimes",
+    "from-arrival", "Two TTLs",
         "edges=2&shield=on&room=200&objects=1&requests=0&lifetime=3&mistake=from-arrival&seed=1&\
          cues=A1_.99cF_.2buyF_.rsF_.ikwF_.2i3eF_.fhsF_.1m8r8A_.99cF_.zelF_.15n1F_.fhsF_.141euA_\
          .99cF_.fhsF",
@@ -79,8 +74,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         "edges=1&room=200&objects=1&requests=0&lifetime=1&stale=1&mistake=refresh&seed=1&cues=A_\
          .99cF_.zelF_.1h7pF_.fhsF_.ia8eA_.99cF_A_.99cF",
         "A picture is stale. Everybody who asks still gets it at once, but for each of them the \
-         cache asks the origin whether it has changed. With thousands of requests that is a \
-         stampede.";
+         cache asks the origin whether it has changed. With thousands of requests that is a thundering herd.";
     "by-hand", "Ada and Raj, by hand",
         "edges=2&shield=on&room=300&requests=0&objects=12&lifetime=2&seed=1",
         "Nothing happens by itself. Let Ada and Raj ask, publish and purge, or let the tab Check \

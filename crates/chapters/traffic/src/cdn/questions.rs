@@ -10,7 +10,7 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "purged",
-        "If edges discard late answers, can a request after a purge get the old version?",
+        "If edges drop late responses, can a request after a purge get the old version?",
         "No purged version is ever seen again",
     )
     .of(
@@ -19,10 +19,10 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_budgets("requests=2&new=1&purges=1")
     .with_cures(&[Cure::new(
-        "A purge also discards answers that are on their way",
+        "A purge also drops responses that are on their way",
         "mistake=purge-race",
     )
-    .between("Discard late answers", "Keep late answers")
+    .between("If late responses are dropped", "If late responses are cached")
     .with_remark("Only a request from before the purge still gets the old version")])
     .with_caveat(
         "Messages take their usual times here. A purge does not reach the copies in browsers.",
@@ -35,7 +35,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("one edge, one picture, two requests and one new version", "objects=1&lifetime=2")
     .with_budgets("requests=2&new=1")
     .with_caveat(
-        "The edge keeps that old copy, and serves it to later visitors until its lifetime ends.",
+        "The edge keeps that old version, and serves it to later visitors until its TTL ends.",
     ),
     CheckQuestion::new(
         "account",
@@ -45,10 +45,10 @@ const CHECK: &[CheckQuestion] = &[
     .of("one edge, two visitors and two requests", "")
     .with_budgets("requests=2")
     .with_cures(&[
-        Cure::new("The edge keeps no answer to a signed-in request", "mistake=authorization")
-            .between("Accounts are not kept", "Accounts are kept"),
-        Cure::new("Requests that wait together never share an account", "mistake=waiters")
-            .between("Each request fetches", "Waiting requests share"),
+        Cure::new("The edge keeps no response to a signed-in request", "mistake=authorization")
+            .between("If accounts bypass the cache", "If accounts are cached"),
+        Cure::new("Coalesced requests never share an account", "mistake=waiters")
+            .between("With a fetch for each account", "With one fetch for both"),
     ]),
     CheckQuestion::new(
         "language",
@@ -61,20 +61,20 @@ const CHECK: &[CheckQuestion] = &[
         "The edge obeys Vary: it keeps a copy for each language",
         "mistake=vary",
     )
-    .between("Obey Vary", "Ignore Vary")]),
+    .between("If the edge obeys Vary", "If the edge ignores Vary")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "room",
-        "What share of the requests can an edge answer from its copies?",
-        "{a at 2000} with room for 2,000 kB, and {a at 12000} with 12,000 kB.",
+        "How does an edge’s capacity change its hit ratio?",
+        "{a at 2000} with a capacity of 2,000 kB, and {a at 12000} with 12,000 kB.",
     )
     .of(
         "one edge that evicts by LRU, and 60 objects of which a few are popular",
         "edges=1&objects=60&zipf=1&lifetime=86400&requests=50",
     )
-    .across("room in the edge, in kB", "room=2000,3000,4000,6000,8000,10000,12000")
+    .across("capacity of the edge, in kB", "room=2000,3000,4000,6000,8000,10000,12000")
     .showing(
         Quantity::new("Hit ratio", "%").times(0.01),
         &[Curve::new("hits", "", Metric("hit_ratio"))],
@@ -84,7 +84,7 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat("No copy expires in these runs. Accounts are never cached, so they always miss."),
     ManyQuestion::new(
         "edges",
-        "How long does a visitor wait, with and without a CDN?",
+        "What latency does a visitor see, with and without a CDN?",
         "On average {a at 0} without a CDN, and {a at 6} with six edges. \
          In Oceania: {b at 0} and {b at 6}.",
     )
@@ -94,7 +94,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("regions with an edge", "edges=0,1,2,3,4,5,6")
     .showing(
-        Quantity::new("Mean time to an answer", "s"),
+        Quantity::new("Mean latency", "s"),
         &[
             Curve::new("all visitors", "", Metric("latency")),
             Curve::new("Oceania", "", Metric("oceania")),
@@ -109,22 +109,22 @@ const MANY: &[ManyQuestion] = &[
     ),
     ManyQuestion::new(
         "lifetime",
-        "How does the lifetime of a copy change the hit ratio?",
-        "A lifetime of 1 s gives {a at 1} hits, and one of 20 s gives {a at 20}.",
+        "How does the TTL of a copy change the hit ratio?",
+        "A TTL of 1 s gives {a at 1} hits, and one of 20 s gives {a at 20}.",
     )
     .of("one edge, and one picture that is requested once a second", "edges=1&objects=1&requests=1")
-    .across("lifetime of a copy", "lifetime=1,2,3,5,10,20,40")
+    .across("TTL of a copy", "lifetime=1,2,3,5,10,20,40")
     .showing(
         Quantity::new("Hit ratio", "%").times(0.01),
         &[Curve::new("hits", "", Metric("hit_ratio"))],
     )
     .with_seeds(40)
     .with_length(Length::after(Span::secs(40), Span::secs(300), 20_000))
-    .with_caveat("A longer lifetime also shows a replaced version for longer."),
+    .with_caveat("A longer TTL also shows a replaced version for longer."),
     ManyQuestion::new(
         "origin",
         "How many requests reach the origin while the edges are empty?",
-        "Of 400 requests: {a at 400} if each miss goes on, {b at 400} if misses wait together, \
+        "Of 400 requests: {a at 400} without request coalescing, {b at 400} with it, \
          {c at 400} with a shield too.",
     )
     .of("the first second of six empty edges, and 4 objects", "objects=4&workers=32")
@@ -132,8 +132,8 @@ const MANY: &[ManyQuestion] = &[
     .showing(
         Quantity::new("Requests that reach the origin", ""),
         &[
-            Curve::new("each miss goes on", "collapsing=off", Metric("loads")),
-            Curve::new("misses wait together", "", Metric("loads")),
+            Curve::new("no coalescing", "collapsing=off", Metric("loads")),
+            Curve::new("request coalescing", "", Metric("loads")),
             Curve::new("with a shield too", "shield=on", Metric("loads")),
         ],
     )

@@ -31,7 +31,7 @@ pub(super) fn figures(model: &Cdn, state: &State) -> Vec<Figure> {
         figure("hits", "hit ratio", all.percent(), "%"),
         figure("byte_hits", "hit ratio by bytes", all.percent_of_bytes(), "%"),
         figure("loads", "requests at the origin", Some(notes.loaded as f64), ""),
-        figure("age", "age of an answer", age, "s"),
+        figure("age", "age of a response", age, "s"),
         figure("outdated", "old versions seen", outdated, "%"),
         figure("money", "a million requests cost", dollars(state), "$"),
     ]

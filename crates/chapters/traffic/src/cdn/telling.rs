@@ -44,7 +44,7 @@ fn how(how: How) -> &'static str {
         How::Miss => "miss",
         How::Revalidated => "revalidated",
         How::Stale => "stale",
-        How::Collapsed => "waited with others",
+        How::Collapsed => "coalesced",
     }
 }
 
@@ -87,7 +87,7 @@ pub(super) fn say(model: &Cdn, fact: &Fact) -> Said {
             let words = [&first(*site), " answers from a copy: its first hit"];
             Said::mark(Tone::Ok, words.concat())
         }
-        Fact::Loaded(what, 0) => Said::plain(["The origin confirms ", &object(*what)].concat()),
+        Fact::Loaded(what, 0) => Said::plain(["The origin revalidates ", &object(*what)].concat()),
         Fact::Loaded(what, size) => Said::plain(
             ["The origin sends ", &object(*what), ", ", &size.to_string(), " kB"].concat(),
         ),
@@ -96,8 +96,8 @@ pub(super) fn say(model: &Cdn, fact: &Fact) -> Said {
             Said { tone: Tone::Lost, ..Said::plain(words.concat()) }
         }
         Fact::Evicted(site, count) => {
-            let answers = if *count == 1 { " answer" } else { " answers" };
-            let words = [&first(*site), " removes ", &count.to_string(), answers, " to make room"];
+            let answers = if *count == 1 { " copy" } else { " copies" };
+            let words = [&first(*site), " evicts ", &count.to_string(), answers, " to make room"];
             Said::plain(words.concat())
         }
         Fact::Published(what, version) => {
@@ -159,7 +159,7 @@ pub(super) fn name_event(model: &Cdn, event: &Event) -> String {
         Event::Visit => "somebody sends a request".into(),
         Event::Change => "something changes at the origin".into(),
         Event::Wave(_) => "the next of many requests".into(),
-        Event::Done => "the origin has made an answer".into(),
+        Event::Done => "the origin has made a response".into(),
         Event::Asked(to, guest) => from_to(guest.from, *to),
         Event::Told(from, guest, _) => from_to(*from, guest.from),
         Event::Purge(site, _) => from_to(End::Origin, End::Site(*site)),
@@ -179,7 +179,7 @@ pub(super) fn caption(event: &Event) -> String {
         Event::Asked(_, guest) => [&object(guest.request.object), "?"].concat(),
         Event::Told(_, guest, Reply::Whole(..)) => object(guest.request.object),
         Event::Told(_, _, Reply::Same(_)) => "304 unchanged".into(),
-        Event::Told(End::Origin, _, Reply::Failed) => "no answer".into(),
+        Event::Told(End::Origin, _, Reply::Failed) => "no response".into(),
         Event::Told(_, _, Reply::Failed) => "502".into(),
         Event::Purge(_, what) => ["purge ", &object(*what)].concat(),
         Event::Purged(..) => "purged".into(),
@@ -222,7 +222,7 @@ pub(super) fn name_action(model: &Cdn, action: Action) -> String {
 pub(super) fn summary(model: &Cdn, state: &State) -> String {
     let notes = &state.notes.0;
     let hits = match notes.by_edges(model.edges).percent() {
-        Some(percent) => [&fixed(percent, 0), " % of answers come from the edges"].concat(),
+        Some(percent) => [&fixed(percent, 0), " % of responses come from the edges"].concat(),
         None => "No edge has answered yet".to_owned(),
     };
     let down = (0..).zip(&state.sites).filter(|(_, site)| !site.is_up);

@@ -148,7 +148,7 @@ fn an_origin_that_is_down_is_asked_and_gives_no_answer() {
     let told = frame.agenda.in_order().map(|booked| &booked.event);
     let told = told.filter(|event| matches!(event, Event::Told(End::Origin, _, Reply::Failed)));
     let captions: BTreeSet<String> = told.map(telling::caption).collect();
-    assert_eq!(captions, BTreeSet::from(["no answer".to_owned()]));
+    assert_eq!(captions, BTreeSet::from(["no response".to_owned()]));
 }
 
 /// Of a hundred requests, how many Frankfurt answers at once in the second after an instant: the mean
@@ -177,9 +177,7 @@ fn assert_told(words: &str) {
 fn a_scan_throws_out_of_lru_what_s3_fifo_keeps() {
     let [lru, s3_fifo] = [0, 3].map(|policy| frankfurt("scan", &[("eviction", policy)], 1_700));
     assert!(s3_fifo > lru + 8.0, "{s3_fifo} {lru}");
-    assert_told(&format!(
-        "{lru:.0} of 100 requests at once under LRU and {s3_fifo:.0} under S3-FIFO"
-    ));
+    assert_told(&format!("{lru:.0} % under LRU and {s3_fifo:.0} % under S3-FIFO"));
 }
 
 /// The machine stops 1.2 s into the preset.
@@ -187,7 +185,7 @@ fn a_scan_throws_out_of_lru_what_s3_fifo_keeps() {
 fn a_machine_that_stops_costs_a_ring_less_than_modulo() {
     let [ring, modulo] = [0, 1].map(|by| frankfurt("modulo", &[("placement", by)], 1_250));
     assert!(ring > modulo + 5.0, "{ring} {modulo}");
-    assert_told(&format!("{modulo:.0} of 100 by modulo and {ring:.0} on the ring"));
+    assert_told(&format!("{modulo:.0} % by modulo and {ring:.0} % on the ring"));
 }
 
 /// Edges, machines, links and the origin fail and come back, while something is published and purged

@@ -21,18 +21,18 @@ lab_kit::presets! { LoadBalancing::KNOBS;
         "Server 1 has a quarter of the others’ speed. Round robin still gives it every fourth request.";
     "office", "An office behind a proxy", "policy=ip-hash&office=50&seed=2",
         "Half of all requests come through one proxy. They have one address, so they all go to server 1.";
-    "sleeping", "Sleeping connections", "policy=least-connections&sleeping=10&load=50&seed=1",
+    "sleeping", "Idle connections", "policy=least-connections&sleeping=10&load=50&seed=1",
         "Three servers hold ten idle connections each. They look busy, so requests queue at server 1.";
     "fails-fast", "A server fails fast", "policy=least-connections&load=90&wire=50&seed=1&cues=Sfail%201",
         "Server 1 answers errors at once. It has the fewest connections, so it gets the most requests.";
-    "old-counts", "Old counts", "policy=least-connections&servers=10&load=90&refresh=5000&wire=0&seed=1",
+    "old-counts", "Stale counts", "policy=least-connections&servers=10&load=90&refresh=5000&wire=0&seed=1",
         "The counts refresh every 5 s. Until then, all requests go to the servers that were emptiest.";
     "hundred", "Two choices, 100 servers", "policy=two-choices&servers=100&load=90&wire=0&seed=1",
         "The balancer draws two servers and takes the emptier one. Queues stay short at 90 % load.";
     "weights", "Weights 5 : 1 : 1", "policy=weighted&servers=3&speed=500&load=30&seed=1",
         "Server 1 is five times as fast. The order is that of nginx: 1, 1, 2, 1, 3, 1, 1.";
     "crash", "A server crashes", "load=40&seed=1&cues=Scrash%202",
-        "Server 2 refuses connections. Its requests get a second try, until three failed checks take it out.";
+        "Server 2 refuses connections. Its requests are retried, until three failed checks take it out.";
     "unused", "A server stays unused", "per-connection=on&clients=3&load=50&seed=1&cues=Scrash%201_1oSrestart%201",
         "The clients connect while server 1 is down. They keep their connections, so it stays idle after its restart.";
     "by-hand", "One POST", "load=0&servers=3&clients=3&seed=1&cues=Spost",
@@ -129,7 +129,7 @@ impl Lab for LoadBalancing {
             "mistake",
             &[
                 "none",
-                "no second try",
+                "no retry",
                 "POSTs are resent",
                 "hash modulo servers",
                 "random instead of turns",

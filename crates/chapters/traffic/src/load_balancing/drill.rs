@@ -31,7 +31,7 @@ pub static DRILL: WorkerJob = WorkerJob {
     terminal: "faultline serve --edge 127.0.0.1:3001 --origin http://127.0.0.1:3002 --origin \
                http://127.0.0.1:3003 --balance least-connections",
     knobs: Setup::KNOBS,
-    columns: &["Mean response time", "In the model", "Requests to worker 1", "In the model"],
+    columns: &["Mean latency", "In the model", "Requests to worker 1", "In the model"],
     begin,
     work: |order, now_ms| {
         let end_ms = now_ms() + f64::from(order.parse::<u32>().unwrap_or(0)) / 1e3;

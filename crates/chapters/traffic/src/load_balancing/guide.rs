@@ -32,8 +32,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[TIME_LAPSE, Said("sends GET 61 "), Events, Said("GET 61 waits")],
         Look::Stage,
-        "Server 1 is slow, but it still gets every fourth request. Watch its queue grow in this time-lapse of 60 \
-         requests.",
+        "Server 1 is slow, but it still gets every fourth request. Its queue grows in this time-lapse. So does tail latency: the time that the slowest requests take.",
     ),
     Stop::new(
         &[
@@ -44,8 +43,7 @@ const STORY: &[Stop] = &[
             Said("sends GET 60 "),
         ],
         Look::Stage,
-        "The same requests again. Now the balancer picks the server with the fewest open connections. \
-         The slow server gets less, and its queue stays short.",
+        "The same requests again. Now the balancer picks the server with the fewest open connections: least connections. The slow server’s queue stays short.",
     ),
     Stop::new(
         &[
@@ -64,7 +62,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("fails-fast&probe=request"), Said("only errors"), Skip, Clock(1.0), Said("1 out")],
         Look::Stage,
-        "The cure is a health check that sends each server a real test request. After three failed checks, \
+        "The fix is a health check that sends each server a real test request. After three failed checks, \
          server 1 is taken out. Until then, its requests failed.",
     ),
     Stop::new(
@@ -76,8 +74,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("old-counts&policy=two-choices"), REFRESH, Skip, SLOW_MOTION, Said("sends GET 84 ")],
         Look::Stage,
-        "Now the balancer draws two servers at random and takes the emptier one. With old counts it is sometimes wrong, \
-         but the requests spread out.",
+        "Now the balancer draws two servers at random and takes the emptier: the power of two choices. With stale counts it is sometimes wrong, but the requests spread out.",
     ),
 ];
 
@@ -91,14 +88,13 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("sleeping"), Reaches("longest", 6.0)],
         Look::Law(BUSIEST),
-        "A new server stands beside three with sleeping connections. Watch requests queue there while the others \
-         are idle.",
+        "A new server stands beside three with idle connections. Watch requests queue there while the others have no work.",
     ),
     Stop::new(
         &[From("by-hand&cues=Sget"), Said("sends GET 1"), Do("crash 1"), Judged(SAVED)],
         Look::Named("server 2"),
         "A server crashes while a GET is on its way. Watch the balancer try another server, so that the client \
-         gets its answer.",
+         gets its response.",
     ),
     Stop::new(
         &[From("by-hand"), Said("carries out"), Do("crash 1"), Judged(UNSURE)],
@@ -125,7 +121,7 @@ pub const TRIES: &[Stop] = &[
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "Many users behind one proxy",
-        "Sleeping connections",
+        "Idle connections",
         "A crash during a GET",
         "A crash during a POST",
         "Hashing by modulo",
@@ -134,7 +130,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         ("Pay twice", &[]),
         ("Stop the errors", &["At most 15 requests fail"]),
-        ("Old counts, slow server", &["The mean response time is at most 5 s"]),
+        ("Stale counts, slow server", &["The mean latency is at most 5 s"]),
     ],
 );
 
@@ -155,7 +151,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "stop-the-errors",
-        ask: "Server 1 fails fast. Change one knob so that at most 15 of 80 requests fail.",
+        ask: "Server 1 fails fast. Change one parameter so that at most 15 of 80 requests fail.",
         task: Task {
             from: "fails-fast&requests=80",
             goals: &[Goal::AtMost("failed", 15.0)],
@@ -173,7 +169,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "old-and-slow",
-        ask: "Server 1 is slow, and the counts are 10 s old. Find a policy with a mean response time of at most 5 s.",
+        ask: "Server 1 is slow, and the counts are 10 s old. Find a policy with a mean latency of at most 5 s.",
         task: Task {
             from: "slow&policy=least-connections&refresh=10000&wire=0&requests=200",
             goals: &[Goal::AtMost("mean", 5.0)],
@@ -182,7 +178,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 500,
         },
         guess: None,
-        hint: "The counts are old, but the speeds never change.",
+        hint: "The counts are stale, but the speeds never change.",
         why: "Weighted round robin reads no counts. It gives each server the share that fits its speed.",
     },
 ];
@@ -207,7 +203,7 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A healthy server with little work should answer. Counts find that server, but fast errors and \
-             old counts mislead. Health checks and two random choices limit the damage.",
+             stale counts mislead. Health checks and two random choices limit the damage.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {

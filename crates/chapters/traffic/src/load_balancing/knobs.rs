@@ -41,8 +41,8 @@ pub const POLICIES: &[&str] = &[
     "least connections",
     "weighted least connections",
     "random",
-    "best of two",
-    "best of three",
+    "two choices",
+    "three choices",
 ];
 
 kernel::knobs! {
@@ -65,17 +65,17 @@ kernel::knobs! {
         /// What a health check tests: that the port is open, or that a request succeeds.
         minor probe: Probe = 1, Probe::RANGE, "Health check";
         /// The time from one health check to the next.
-        minor interval: Span = 2_000, Log(500, 30_000), "Check every", "ms";
+        minor interval: Span = 2_000, Log(500, 30_000), "Health check interval", "ms";
         /// How many failed checks in a row take a server out.
-        minor fall: u8 = 3, Linear(1, 5), "Failed checks";
+        minor fall: u8 = 3, Linear(1, 5), "Unhealthy threshold";
         /// How many passed checks in a row bring a server back.
-        minor rise: u8 = 2, Linear(1, 5), "Passed checks";
+        minor rise: u8 = 2, Linear(1, 5), "Healthy threshold";
         /// How many addresses send requests.
         minor clients: u8 = 12, Log(1, 120), "Clients";
         /// The share of requests from an office. They all have the address of its proxy, client 1.
         minor office: u32 = 0, Linear(0, 100), "Office", "%";
         /// Open connections without work, on every server but the first.
-        minor sleeping: u32 = 0, Linear(0, 50), "Sleeping connections";
+        minor sleeping: u32 = 0, Linear(0, 50), "Idle connections";
         /// The balancer chooses once for each client’s connection, as a network balancer does.
         minor per_connection: bool = 0, Switch, "Choose per connection";
         /// The share of requests that are POSTs, such as payments. The others are GETs.

@@ -12,7 +12,7 @@ use std::borrow::Cow;
 pub const METRICS: &[Metric<LoadBalancing>] = &[
     Metric {
         key: "response_time",
-        label: "mean time of answered requests",
+        label: "mean latency of answered requests",
         unit: "s",
         fold: Fold::Spans(
             |fact| if let Fact::Answered { took, .. } = fact { Some(*took) } else { None },
@@ -29,7 +29,7 @@ pub const METRICS: &[Metric<LoadBalancing>] = &[
     },
     Metric {
         key: "errors",
-        label: "failed requests",
+        label: "error rate",
         unit: "%",
         fold: Fold::Sample(|fact| match fact {
             Fact::Answered { .. } => Some(0),
@@ -43,7 +43,7 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "response_time",
         name: "Supermarket model",
-        gives: "the mean response time with one, two or three random choices",
+        gives: "the mean latency with one, two or three random choices",
         assumptions: &[
             "The servers are equal, the counts are exact, and the network takes no time.",
             "There are infinitely many servers. At 90 % load, 100 servers take 1 to 2 % longer.",
@@ -76,16 +76,14 @@ fn supermarket(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let choices = it
         .policy
         .draws()
-        .ok_or("It needs the policy “random”, “best of two” or “best of three”.")?;
+        .ok_or("It needs the policy “random”, “two choices” or “three choices”.")?;
     let is_exact = it.refresh == Span::ZERO && it.sleeping == 0;
     if it.speed != 100 || it.wire > Span::ZERO || it.per_connection {
         return Err(
             "It needs equal servers, no network delay, and a choice for each request.".into()
         );
     } else if choices > 1 && (it.servers < 50 || !is_exact) {
-        return Err(
-            "It needs at least 50 servers, fresh counts, and no sleeping connections.".into()
-        );
+        return Err("It needs at least 50 servers, fresh counts, and no idle connections.".into());
     } else if it.arrivals != Arrivals::Random {
         return Err("It needs random arrivals.".into());
     } else if !(1..100).contains(&it.load) || it.requests > 0 {

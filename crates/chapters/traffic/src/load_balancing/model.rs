@@ -118,7 +118,12 @@ impl Model for LoadBalancing {
             Figure { key, label, value, unit: "s" }
         };
         vec![
-            Figure { key: "mean", label: "mean time of answered requests", value: mean, unit: "s" },
+            Figure {
+                key: "mean",
+                label: "mean latency of answered requests",
+                value: mean,
+                unit: "s",
+            },
             count("longest", "longest queue", state.longest() as u32),
             count("answered", "answered", answered),
             count("failed", "failed", failed),

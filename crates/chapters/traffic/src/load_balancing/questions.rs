@@ -10,16 +10,16 @@ pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "get",
-        "If the balancer resends GETs, can one server’s crash make a GET fail?",
+        "If the balancer retries GETs, can one server’s crash make a GET fail?",
         "No GET fails while one server stays healthy",
     )
     .of("three servers and two requests", "")
     .with_budgets("requests=2&crashes=1")
     .with_cures(&[
-        Cure::new("The balancer resends the GET to another server", "mistake=no-second-try")
-            .between("With a resend", "Without a resend"),
+        Cure::new("The balancer retries the GET on another server", "mistake=no-second-try")
+            .between("With a retry", "Without a retry"),
         Cure::new("No second server crashes", "")
-            .between("One crash", "Two crashes")
+            .between("With one crash", "With two crashes")
             .with_budgets("requests=1&crashes=2"),
     ])
     .with_caveat(
@@ -42,11 +42,11 @@ const CHECK: &[CheckQuestion] = &[
         "The balancer never resends a POST that may have arrived",
         "mistake=resend-posts",
     )
-    .between("Never resend a POST", "Resend POSTs")])
+    .between("If POSTs are sent only once", "If POSTs are resent")])
     .with_caveat("A client that resends the POST itself still needs an idempotency key."),
     CheckQuestion::new(
         "old-counts",
-        "With old counts, can least connections choose the busiest server?",
+        "With stale counts, can least connections choose the busiest server?",
         "The busiest server is never chosen",
     )
     .of(
@@ -55,19 +55,19 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_budgets("requests=4")
     .with_cures(&[Cure::new("The balancer always knows the true counts", "refresh=0")
-        .between("True counts", "Old counts")]),
+        .between("With fresh counts", "With stale counts")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "two-choices",
         "How much faster is the emptier of two random servers than one random server?",
-        "At 70 % load, an answer takes {b at 70} with two choices, and {a at 70} with one.",
+        "At 70 % load, mean latency is {b at 70} with two choices, and {a at 70} with one.",
     )
     .of("50 equal servers that need 1 s for an average request", "servers=50&wire=0&probe=none")
     .across("load", "load=10,30,50,60,70")
     .showing(
-        Quantity::new("Mean response time", "s"),
+        Quantity::new("Mean latency", "s"),
         &[
             Curve::new("one random server", "policy=random", Metric("response_time")),
             Curve::new("two choices", "policy=two-choices", Metric("response_time")),
@@ -79,8 +79,8 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat("The balancer’s counts are exact here, and the network takes no time."),
     ManyQuestion::new(
         "slow",
-        "What does one slow server do to the response time?",
-        "At 50 % load, an answer takes {a at 50} with round robin, and {b at 50} with least \
+        "What does one slow server do to the latency?",
+        "At 50 % load, mean latency is {a at 50} with round robin, and {b at 50} with least \
          connections.",
     )
     .of(
@@ -89,7 +89,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("load", "load=10,20,30,40,45,50")
     .showing(
-        Quantity::new("Mean response time", "s"),
+        Quantity::new("Mean latency", "s"),
         &[
             Curve::new("round robin", "", Metric("response_time")),
             Curve::new("least connections", "policy=least-connections", Metric("response_time")),
@@ -100,7 +100,7 @@ const MANY: &[ManyQuestion] = &[
     .with_failures(Failures::Impossible),
     ManyQuestion::new(
         "old-counts",
-        "Which is faster with old counts: least connections or two choices?",
+        "Which is faster with stale counts: least connections or two choices?",
         "{least at 10000}, at {there}, if counts refresh every 10 s. \
          With exact counts it is {least at 0}, at {there}.",
     )
@@ -110,7 +110,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("time between two refreshes of the counts", "refresh=0,1000,2500,5000,10000")
     .showing(
-        Quantity::new("Mean response time", "s"),
+        Quantity::new("Mean latency", "s"),
         &[
             Curve::new("least connections", "policy=least-connections", Metric("response_time")),
             Curve::new("two choices", "policy=two-choices", Metric("response_time")),
@@ -121,13 +121,13 @@ const MANY: &[ManyQuestion] = &[
     .with_failures(Failures::Impossible),
     ManyQuestion::new(
         "fails-fast",
-        "How many requests fail when one of four servers answers only errors?",
+        "What is the error rate when one of four servers answers only errors?",
         "{a} with round robin, and {b} with least connections. \
          With a test request as health check, {c}.",
     )
     .of("the first minute after the fault, at 70 % load", "fails-fast&load=70")
     .showing(
-        Quantity::new("Failed requests", "%").times(0.01),
+        Quantity::new("Error rate", "%").times(0.01),
         &[
             Curve::new("round robin", "policy=round-robin", Metric("errors")),
             Curve::new("least connections", "", Metric("errors")),

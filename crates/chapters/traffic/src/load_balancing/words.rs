@@ -89,7 +89,7 @@ kernel::worded! {
         From { id: Id, client: u8 } = Sense::PLAIN, "{id} comes from client {client}";
         Sent { id: Id, server: u8 } = Sense::PLAIN, "the balancer sends {id} to server {server}";
         Resent { id: Id, server: u8, end: End } = Sense::note(Wait, BALANCER),
-            "the connection was {end}: the balancer tries {id} at server {server}";
+            "the connection was {end}: the balancer retries {id} at server {server}";
         Queued { id: Id, server: u8, ahead: u32 } =
             if *server == 1 && ahead.is_power_of_two() { Sense::mark(Wait) } else { Sense::PLAIN },
             "{id} waits at server {server}, behind {ahead} more";

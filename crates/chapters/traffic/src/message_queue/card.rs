@@ -19,20 +19,20 @@ const CRASH: &[(u64, u64, &str)] = &[(5, 2_000_000, "crash 1")];
 
 lab_kit::presets! { MessageQueue::KNOBS;
     "crash", "A worker dies", "keys=2&seed=1",
-        "Worker 1 crashes with ann 1. After the visibility time-out, worker 2 receives that message.", CRASH;
+        "Worker 1 crashes with ann 1. After the visibility timeout, worker 2 receives that message.", CRASH;
     "delete-first", "Deleted too early", "mistake=delete-first&keys=2&seed=1",
         "Worker 1 deletes ann 1 before the work, and crashes. The payment is lost.", CRASH;
-    "slow", "Work slower than the time-out",
+    "slow", "Work slower than the timeout",
         "work=6000&timeout=4000&interval=12000&keys=2&mistake=not-idempotent&seed=1",
-        "The work takes 6 s, and the time-out 4 s. Two workers charge each payment. A late delete still works.";
+        "The work takes 6 s, and the timeout 4 s. Two workers charge each payment. A late delete still works.";
     "random-work", "Random work times",
         "work-times=random&timeout=2000&workers=6&interval=8000&max-receives=10&wire=0&seed=1",
-        "The time-out equals the mean work time. A message is delivered 1.42 times on average.";
+        "The timeout equals the mean work time. A message is delivered 1.42 times on average.";
     "poison", "A poison message", "interval=3000&keys=2&seed=1",
         "Every worker fails on ann 2. It stops the key ann until it moves to the dead-letter queue.",
         &[(2, 100_000, "poison")];
     "flaky", "Half of all deliveries fail", "failures=50&interval=4000&workers=3&seed=1",
-        "Failed messages return after a back-off. One in eight fails three times, and becomes a dead letter.";
+        "Failed messages return after a backoff. One in eight fails three times, and becomes a dead letter.";
     "no-order", "No order", "order=none&keys=1&work-times=random&workers=3&interval=1000&seed=1",
         "Three workers charge the payments of one customer at once. A fast one overtakes a slow one.";
     "one-more", "One more queue partition", "order=partition&workers=3&interval=8000&mistake=no-drain&seed=1",
@@ -46,7 +46,7 @@ lab_kit::presets! { MessageQueue::KNOBS;
         ];
     "full", "Full: the producer waits", "capacity=6&interval=600&seed=1",
         "Messages come faster than the workers finish them. The full queue slows the producer down.";
-    "deadline", "An answer in 500 ms",
+    "deadline", "A response in 500 ms",
         "workers=1&work=40&interval=50&arrivals=random&work-times=random&wire=0&deadline=500&seed=5",
         "The work takes 40 ms, at 80 % load. In a long run, waiting brings p99 to 921 ms.";
     "late-delete", "Late deletes are refused",
@@ -143,7 +143,7 @@ impl Lab for MessageQueue {
         chapter: crate::TITLE,
         sabotage: "Crashes a worker that holds a message",
         check: Some(
-            "Whenever a worker crashes or a time-out ends, is no payment lost, charged twice or out of order?",
+            "Whenever a worker crashes or a timeout ends, is no payment lost, charged twice or out of order?",
         ),
     };
     const KNOBS: &'static [Knob] = MessageQueue::KNOBS;
@@ -162,7 +162,7 @@ impl Lab for MessageQueue {
     ];
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Crashes and time-outs", &["crash", "delete-first", "slow", "late-delete", "random-work"]),
+        ("Crashes and timeouts", &["crash", "delete-first", "slow", "late-delete", "random-work"]),
         ("Failures", &["poison", "flaky"]),
         ("Order", &["no-order", "one-more"]),
         ("Load", &["full", "deadline"]),
@@ -199,7 +199,7 @@ impl Lab for MessageQueue {
     });
     const MEASURE: Length = Length::steps(60_000);
     const FORMULAS: &'static [Formula] = FORMULAS;
-    const PICTURE: &'static str = "A worker has crashed, and the time-out of its message runs down";
+    const PICTURE: &'static str = "A worker has crashed, and the timeout of its message runs down";
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Ok(MessageQueue::read(knobs))
@@ -217,7 +217,7 @@ impl Lab for MessageQueue {
         let down = state.workers.iter().filter(|it| **it == Worker::Down).count();
         let (length, totals) = (state.queue.length(), &state.totals.0);
         format!(
-            "Messages in the queue: {length}, of them hidden: {hidden}. Crashed workers: {down} of {}. \
+            "Queue depth: {length}, of them hidden: {hidden}. Crashed workers: {down} of {}. \
              Charged: {}. Dead letters: {}.",
             self.workers, totals.charged, totals.ledger.dead
         )

@@ -13,10 +13,10 @@ type Value = Result<f64, Cow<'static, str>>;
 const LN_100: f64 = 2.0 * std::f64::consts::LN_10;
 
 const BY_TIME_OUT: Source =
-    Source { title: "Derived here, from the visibility time-out of Amazon SQS", ..VISIBILITY };
+    Source { title: "Derived here, from the visibility timeout of Amazon SQS", ..VISIBILITY };
 
 const RACE: &[&str] = &[
-    "Here x is the visibility time-out divided by the mean work time.",
+    "Here x is the visibility timeout divided by the mean work time.",
     "Each delivery takes an exponentially distributed time of its own, and never fails.",
     "A worker is always free, the network takes no time, and the first worker to finish deletes the message.",
 ];
@@ -32,7 +32,7 @@ pub const FORMULAS: &[Formula] = &[
     },
     Formula {
         metric: "redelivered",
-        name: "Work that outlasts the time-out",
+        name: "Work that outlasts the timeout",
         gives: "the share e^(−x) of messages that are delivered again",
         assumptions: RACE,
         source: BY_TIME_OUT,
@@ -44,7 +44,7 @@ pub const FORMULAS: &[Formula] = &[
         gives: "the share p^m of messages that fail on all m receives",
         assumptions: &[
             "Each delivery fails with the chance p, independently of the others.",
-            "No time-out ends while a worker has the message.",
+            "No timeout ends while a worker has the message.",
         ],
         source: Source {
             title: "Derived here, from maxReceiveCount of Amazon SQS",
@@ -78,7 +78,7 @@ fn outlasts(knobs: &[i64]) -> Value {
     }
     let has_room = it.workers == 6 && it.arrivals == Arrivals::Steady && it.interval >= it.work * 4;
     if !has_room || it.max_receives < 6 || it.timeout * 2 < it.work {
-        return Err("It needs six workers, six receives or more, and a time-out of at least half the work time. \
+        return Err("It needs six workers, six receives or more, and a timeout of at least half the work time. \
                     Messages must arrive steadily, at least four work times apart."
             .into());
     }
@@ -103,7 +103,7 @@ fn dead_letters(knobs: &[i64]) -> Value {
     let it = MessageQueue::read(knobs);
     if it.work_times != WorkTimes::Fixed || it.work + it.wire >= it.timeout {
         return Err(
-            "It needs a fixed work time that ends, with its delete, before the time-out.".into()
+            "It needs a fixed work time that ends, with its delete, before the timeout.".into()
         );
     }
     if it.failures == 0 || matches!(it.mistake, Mistake::DeleteFirst | Mistake::NoDeadLetters) {
@@ -119,7 +119,7 @@ fn p99(knobs: &[i64]) -> Value {
         return Err("It needs one worker, random arrivals and work times, no network delay and no failures.".into());
     }
     if it.refuse_late && it.timeout < it.work * 10 {
-        return Err("It needs a time-out that the work does not outlast.".into());
+        return Err("It needs a timeout that the work does not outlast.".into());
     }
     if it.work * 10 > it.interval * 9 || it.capacity < 100 || it.messages < 10_000 {
         return Err("It needs a load of at most 90 %, a capacity of 100 or more, and 10,000 messages or more.".into());

@@ -21,8 +21,7 @@ pub(super) const STORY: &[Stop] = &[
     Stop::new(
         &[From("workers=1&keys=1&messages=2&work=3000&seed=1"), Said("deletes ann 1")],
         ONE_KEY,
-        "A producer puts ann’s payments into a message queue. A worker receives ann 1, charges it, then deletes \
-         it. Meanwhile, the queue keeps ann 1 hidden.",
+        "A producer puts ann’s payments into a message queue. A worker, the consumer, receives ann 1, charges it, then deletes it. Meanwhile, the queue keeps ann 1 hidden.",
     ),
     Stop::new(
         &[
@@ -32,7 +31,7 @@ pub(super) const STORY: &[Stop] = &[
         ],
         ONE_KEY,
         "This time worker 1 crashes before it has charged ann 1. The queue does not know that. It keeps ann 1 \
-         hidden until the visibility time-out ends.",
+         hidden until the visibility timeout ends.",
     ),
     Stop::new(
         &[
@@ -45,13 +44,13 @@ pub(super) const STORY: &[Stop] = &[
             Said("charges ann 1"),
         ],
         ONE_KEY,
-        "The time-out ends without a delete, so worker 2 receives ann 1. Nothing is lost, and ann 2 waits its turn. \
+        "The timeout ends without a delete, so worker 2 receives ann 1. Nothing is lost, and ann 2 waits its turn. \
          This is delivery at least once.",
     ),
     Stop::new(
         &[From("slow&keys=1&messages=1"), Said("receives ann 1"), Skip, Clock(1.1), Judged(ONCE)],
         ONE_KEY,
-        "Now no worker crashes, but the work takes 6 s and the time-out only 4 s. Both workers receive ann 1. \
+        "Now no worker crashes, but the work takes 6 s and the timeout only 4 s. Both workers receive ann 1. \
          This database cannot recognise a duplicate, so ann pays twice.",
     ),
     Stop::new(
@@ -79,7 +78,7 @@ pub(super) const STORY: &[Stop] = &[
             Said("receives ann 2"),
         ],
         ONE_KEY,
-        "The worker always fails on ann 1: a poison message. Its back-off doubles, and ann’s later payments wait. \
+        "The worker always fails on ann 1: a poison message. Its backoff doubles, and ann’s later payments wait. \
          After three receives, it moves to the dead-letter queue.",
     ),
     Stop::new(
@@ -93,8 +92,7 @@ pub(super) const STORY: &[Stop] = &[
             Said("charges ann 3"),
         ],
         ONE_KEY,
-        "This queue keeps order by hashing the key, ann, to one of two queue partitions. Add a third, and the key \
-         moves from number 0 to 2. So ann 3 overtakes ann 2.",
+        "This queue keeps order by hashing the partition key, ann, to one of two queue partitions. Add a third, and the key moves from number 0 to 2. So ann 3 overtakes ann 2.",
     ),
 ];
 
@@ -119,7 +117,7 @@ pub const TRIES: &[Stop] = &[
             Said("hidden for 8 s"),
         ],
         ONE_KEY,
-        "A poison message meets a queue without dead letters. Watch the back-off double to 8 s, and ann’s payments \
+        "A poison message meets a queue without dead letters. Watch the backoff double to 8 s, and ann’s payments \
          pile up.",
     ),
     Stop::new(
@@ -137,7 +135,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("random-work"), Tab("many=runs:20,turn:timeout:1000:8000:4,show:deliveries")],
         Look::Stage,
-        "Measure deliveries per message. The work takes 2 s on average. For time-outs of 1, 2, 4 and 8 s, \
+        "Measure deliveries per message. The work takes 2 s on average. For timeouts of 1, 2, 4 and 8 s, \
          the formula gives 1.89, 1.42, 1.14 and 1.02.",
     ),
     Stop::new(
@@ -154,7 +152,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("late-delete&keys=1"), Said("refuses"), Skip, Said("dead-letter")],
         ONE_KEY,
-        "This queue refuses late deletes, as a FIFO queue of SQS does. The work outlasts each time-out. Watch ann \
+        "This queue refuses late deletes, as a FIFO queue of SQS does. The work outlasts each timeout. Watch ann \
          1 become a dead letter, though it is charged. A heartbeat prevents that.",
     ),
 ];
@@ -166,7 +164,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "No dead-letter queue",
         "Backpressure",
         "A deadline and the wait",
-        "Deliveries and the time-out",
+        "Deliveries and the timeout",
         "How p99 grows with the work",
         "How many dead letters",
         "A late delete is refused",
@@ -191,11 +189,11 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Go step by step. A worker first charges a payment, and then deletes the message.",
-        why: "The worker crashed between the charge and the delete. No time-out is long enough to close that gap.",
+        why: "The worker crashed between the charge and the delete. No timeout is long enough to close that gap.",
     },
     Challenge {
         key: "long-work",
-        ask: "The work takes 8 s, and worker 1 crashes. Change one knob so that ann 1 is charged within 13 s, \
+        ask: "The work takes 8 s, and worker 1 crashes. Change one parameter so that ann 1 is charged within 13 s, \
               without a duplicate write.",
         task: Task {
             from: "work=8000&timeout=3000&workers=3&max-receives=5&messages=1&seed=1&cues=2.lflsScrash%201",
@@ -205,12 +203,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 40,
         },
         guess: None,
-        hint: "A long time-out notices the crash too late. How can a living worker keep a short one from ending?",
-        why: "A heartbeat renews the time-out while the worker lives. After a crash, the short time-out ends soon.",
+        hint: "A long timeout notices the crash too late. How can a living worker keep a short one from ending?",
+        why: "A heartbeat renews the timeout while the worker lives. After a crash, the short timeout ends soon.",
     },
     Challenge {
         key: "in-time",
-        ask: "Of 100 requests, 99 must be charged within 500 ms. Change one knob so that p99 meets this deadline.",
+        ask: "Of 100 requests, 99 must be charged within 500 ms. Change one parameter so that p99 meets this deadline.",
         task: Task {
             from: "deadline&messages=500",
             goals: &[Goal::AtMost("p99", 500.0)],
@@ -272,8 +270,8 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A crashed worker’s message comes back after the visibility time-out. So does a slow worker’s message. \
-             That is why workers must be idempotent, and why receives need a limit. The time-out must also fit \
+    ending: "A crashed worker’s message comes back after the visibility timeout. So does a slow worker’s message. \
+             That is why workers must be idempotent, and why receives need a limit. The timeout must also fit \
              the work: a FIFO queue of SQS refuses a late delete.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -57,7 +57,7 @@ kernel::knobs! {
         /// How many workers receive messages. Each works on one message at a time.
         major workers: u8 = 2, Linear(1, 6), "Workers";
         /// How long the queue hides a message that a worker has received.
-        major timeout: Span = 5_000, Log(100, 60_000), "Visibility time-out", "ms";
+        major timeout: Span = 5_000, Log(100, 60_000), "Visibility timeout", "ms";
         /// How long a worker needs for a message, on average.
         major work: Span = 2_000, Log(10, 60_000), "Work time", "ms";
         /// Which messages are delivered one after the other: none, those of one key or one queue partition, or all.
@@ -65,14 +65,14 @@ kernel::knobs! {
         /// A rule that is left out. A missing drain matters only when you add a queue partition.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// After so many receives without a delete, a message moves to the dead-letter queue.
-        minor max_receives: u32 = 3, Linear(1, 10), "Receives at most";
+        minor max_receives: u32 = 3, Linear(1, 10), "Max receive count";
         /// How long a message stays hidden after its first failure. Each further failure doubles that, up to 64 times.
-        minor backoff: Span = 1_000, Linear(0, 5_000), "Back-off", "ms";
-        /// A worker renews the time-out of its message whenever half of the time-out has passed.
+        minor backoff: Span = 1_000, Linear(0, 5_000), "Backoff", "ms";
+        /// A worker renews the timeout of its message whenever half of the timeout has passed.
         minor heartbeat: bool = 0, Switch, "Heartbeat";
         /// The number of queue partitions at the start, if Order uses them.
         minor partitions: u8 = 3, Linear(1, 4), "Queue partitions";
-        /// How many messages the queue holds. While the queue is full, the producer waits.
+        /// The limit on queue depth: how many messages the queue holds. While the queue is full, the producer waits.
         minor capacity: u8 = 200, Log(1, 200), "Capacity";
         /// The mean time from one message to the next.
         minor interval: Span = 1_500, Log(10, 60_000), "A message every", "ms";
@@ -81,7 +81,7 @@ kernel::knobs! {
         /// Whether each delivery takes the same time, or an exponentially distributed one.
         minor work_times: WorkTimes = 0, WorkTimes::RANGE, "Work times";
         /// The chance that a worker fails on a healthy message, for example because the bank does not answer.
-        minor failures: u32 = 0, Linear(0, 90), "Failures", "%";
+        minor failures: u32 = 0, Linear(0, 90), "Error rate", "%";
         /// How many customers pay, in turn. The customer is a message’s key.
         minor keys: u8 = 3, Linear(1, 3), "Keys";
         /// After how many messages the producer stops.
@@ -90,7 +90,7 @@ kernel::knobs! {
         minor wire: Span = 300, Linear(0, 1_000), "Network delay", "ms";
         /// The time within which a message should be charged. Above 0, the picture shows the latencies.
         minor deadline: Span = 0, Linear(0, 5_000), "Deadline", "ms";
-        /// The queue refuses a delete that comes after the time-out, as a FIFO queue of Amazon SQS does.
+        /// The queue refuses a delete that comes after the timeout, as a FIFO queue of Amazon SQS does.
         minor refuse_late: bool = 0, Switch, "Refuse late deletes";
     }
 }

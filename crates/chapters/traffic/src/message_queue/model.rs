@@ -91,7 +91,7 @@ impl Model for MessageQueue {
             count("charged", "messages charged", totals.charged),
             count("duplicates", "duplicate writes", totals.duplicates),
             each("deliveries", "deliveries per message", totals.deliveries, (1.0, "")),
-            each("redelivered", "delivered again", totals.redelivered, (100.0, "%")),
+            each("redelivered", "redelivered", totals.redelivered, (100.0, "%")),
             each("dead", "dead letters", totals.dead, (100.0, "%")),
         ];
         figures.extend(totals.latencies.labelled([

@@ -20,7 +20,7 @@ const CHECK: &[CheckQuestion] = &[
         "The worker deletes a message only after the work",
         "mistake=delete-first",
     )
-    .between("Delete after the work", "Delete before the work")])
+    .between("With a delete after the work", "With a delete before the work")])
     .with_caveat(
         "The queue itself never fails here. A message in the dead-letter queue counts as kept.",
     ),
@@ -30,7 +30,7 @@ const CHECK: &[CheckQuestion] = &[
         "A message is delivered again",
     )
     .of(
-        "two workers, one message, and work that may outlast the time-out",
+        "two workers, one message, and work that may outlast the timeout",
         "messages=1&work=6000&timeout=4000",
     )
     .with_caveat(
@@ -47,10 +47,10 @@ const CHECK: &[CheckQuestion] = &[
         "The database stores each message’s id with its charge",
         "mistake=not-idempotent",
     )
-    .between("Idempotent workers", "No record of ids")])
+    .between("With idempotent workers", "Without stored ids")])
     .with_caveat(
         "Id and charge are in one transaction. \
-         An outside payment service needs the id as an idempotency key.",
+         A third-party payment API needs the id as an idempotency key.",
     ),
     CheckQuestion::new(
         "order",
@@ -59,36 +59,36 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("two workers, and two messages of one customer", "messages=2&keys=1&order=none")
     .with_cures(&[Cure::new("The queue delivers one message of a key at a time", "order=key")
-        .between("One per key at a time", "In any order")])
+        .between("With order by key", "Without order by key")])
     .with_caveat("Even then, later messages go ahead of a message that has become a dead letter."),
 ];
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "time-out",
-        "How long must the visibility time-out be, so that few messages come again?",
-        "For work of 2 s on average, about {where a below 0.02}: then {there} come again. With a time-out of 2 s, {a at 2000} do.",
+        "How long must the visibility timeout be, so that redeliveries are rare?",
+        "For work of 2 s on average, about {where a below 0.02}: then {there} are redelivered. With 2 s, {a at 2000} are.",
     )
     .of("work that takes a random time, 2 s on average", "random-work")
-    .across("visibility time-out", "timeout=1000,2000,3000,4000,6000,8000,10000")
+    .across("visibility timeout", "timeout=1000,2000,3000,4000,6000,8000,10000")
     .showing(
-        Quantity::new("Messages that are delivered again", "%").times(0.01),
-        &[Curve::new("delivered again", "", Metric("redelivered"))],
+        Quantity::new("Redelivered messages", "%").times(0.01),
+        &[Curve::new("redelivered", "", Metric("redelivered"))],
     )
     .with_seeds(40)
     .with_length(Length::steps(2_000))
     .with_caveat(
-        "No worker crashes here. After a crash, the message waits for the whole time-out.",
+        "No worker crashes here. After a crash, the message waits for the whole timeout.",
     ),
     ManyQuestion::new(
         "wait",
-        "How long do the slowest messages take as the worker gets busy?",
+        "How does tail latency grow with the worker’s utilisation?",
         "One message in 100 takes over {a at 25} at half load, and over {a at 40} at 80 % load.",
     )
     .of("one worker, random work times, and a message every 50 ms on average", "deadline")
     .across("mean work for a message; 50 ms would be full load", "work=10,25,30,35,40")
     .showing(
-        Quantity::new("Time from sending to charging, p99", "s").times(0.001),
+        Quantity::new("p99 latency, from sending to charging", "s").times(0.001),
         &[Curve::new("p99", "", Metric("p99"))],
     )
     .with_seeds(30)

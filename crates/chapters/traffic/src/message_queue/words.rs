@@ -44,7 +44,7 @@ kernel::worded! {
         Finish { worker: u8 } = STEP, "worker {worker} finishes";
         Delete { worker: u8 } = STEP, "worker {worker} deletes";
         Heartbeat { worker: u8 } = TIMER, "heartbeat of worker {worker}";
-        Expire { message: Message } = TIMER, "time-out of {message}";
+        Expire { message: Message } = TIMER, "timeout of {message}";
         Restart { worker: u8 } = TIMER, "worker {worker} restarts";
     }
 }
@@ -84,8 +84,8 @@ kernel::worded! {
         Dropped { worker: u8, message: Message } = Sense::mark(Wait), "worker {worker} fails on {message}";
         Deleted { worker: u8, message: Message } = Sense::PLAIN, "worker {worker} deletes {message}";
         Renewed { worker: u8, message: Message } = Sense::PLAIN,
-            "worker {worker} renews the time-out of {message}";
-        Visible { message: Message } = Sense::mark(Wait), "the time-out ends: {message} is visible again";
+            "worker {worker} renews the timeout of {message}";
+        Visible { message: Message } = Sense::mark(Wait), "the timeout ends: {message} is visible again";
         Dead { message: Message, receives: u32 } = Sense::mark(Lost),
             "{message} moves to the dead-letter queue after receive {receives}";
         Gone { message: Message } = Sense::mark(Lost), "{message} is lost: deleted before the work, and never charged";

@@ -20,7 +20,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("one-burst&algorithm=token-bucket"), Reaches("sent", 8.0)],
         Stage,
-        "The limit is 5 requests in 5 seconds. A token bucket holds 5 tokens, and gains one a second. Each request \
+        "The rate limit is 5 requests in 5 seconds. A token bucket holds 5 tokens, and gains one a second. Each request \
          takes a token. Of 8 at once, 5 pass and 3 are refused.",
     ),
     Stop::new(
@@ -32,7 +32,7 @@ const STORY: &[Stop] = &[
         ],
         Stage,
         "A leaky bucket spreads the same burst out. One request passes at once. Four more, the excess, wait and pass \
-         one a second. Three find no room.",
+         one a second. Three overflow and are refused.",
     ),
     Stop::new(
         &[From("edge&algorithm=fixed-window"), Reaches("sent", 10.0)],
@@ -61,7 +61,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("race"), Reaches("sent", 8.0)],
         Stage,
-        "Sharing has a race. All 8 requests read the count 0 before the first write arrives, so all pass. \
+        "Sharing has a race condition. All 8 requests read the count 0 before the first write arrives, so all pass. \
          Reading and writing must be one atomic step.",
     ),
 ];

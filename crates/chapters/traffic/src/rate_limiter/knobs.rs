@@ -84,7 +84,7 @@ kernel::knobs! {
         /// How the requests of the stream are spread over time.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
         /// The time from read to write under “read, then write”. The default is long, so that you can watch.
-        minor write_time: Span = 800, Log(1, 2_000), "Write takes", "ms";
+        minor write_time: Span = 800, Log(1, 2_000), "Write latency", "ms";
     }
 }
 

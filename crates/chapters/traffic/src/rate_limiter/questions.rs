@@ -29,12 +29,12 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_cures(&[
         Cure::new("The servers share one log", "mistake=count-alone")
-            .between("One shared log", "A log on each server"),
+            .between("With one shared log", "With a log on each server"),
         Cure::new(
             "A server reads and writes the log in one atomic step",
             "mistake=read-then-write",
         )
-        .between("One atomic step", "Read, then write"),
+        .between("With an atomic update", "With a separate read and write"),
     ])
     .with_caveat("The shared store never fails here, and all clocks agree."),
     CheckQuestion::new(
@@ -44,7 +44,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(ONE_CLIENT, "algorithm=token-bucket")
     .with_cures(&[Cure::new("The bucket holds only one token, so it allows no burst", "tokens=1")
-        .between("One token", "Several tokens")])
+        .between("With one token", "With several tokens")])
     .with_caveat("Saved tokens and new tokens add up. In the long run, the rate still holds."),
     CheckQuestion::new(
         "sliding-counter",

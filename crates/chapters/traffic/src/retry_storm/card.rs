@@ -18,28 +18,28 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { RetryStorm::KNOBS;
     "storm", "Down at 30 %", "seed=1",
-        "The server pauses once, for 3 s. After that, retries keep it overloaded, and every answer is too late.";
+        "The server pauses once, for 3 s. After that, retries keep it overloaded, and every response is too late.";
     "recovers", "Up at 24 %", "load=24&arrivals=steady&seed=1",
-        "Four tries for each request are just within the capacity. The queue shrinks slowly.";
-    "layers", "Five layers, three tries each",
+        "Four attempts for each request are just within the capacity. The queue shrinks slowly.";
+    "layers", "Five layers, three attempts each",
         "load=0&layers=5&retries=2&pause=12000&pause-at=0&seed=1&cues=Spause_Srequest",
-        "One request meets a paused server. Each layer retries, so the server gets 243 tries.";
-    "back-off", "Back-off is not enough", "load=70&cure=jitter&seed=1",
-        "Back-off with jitter sends the retries later. It sends just as many, so the storm lasts.";
+        "One request meets a paused server. Each layer retries, so the server gets 243 attempts.";
+    "back-off", "Backoff is not enough", "load=70&cure=jitter&seed=1",
+        "Backoff with jitter sends the retries later. It sends just as many, so the storm lasts.";
     "budget", "A retry budget", "load=70&cure=budget&seed=1",
-        "Ten requests earn one retry. The tries stay below the capacity, and the queue shrinks.";
+        "Ten requests earn one retry. The attempts stay below the capacity, and the queue shrinks.";
     "deadline", "Deadlines", "load=70&cure=deadline&seed=1",
-        "The server drops the tries that it cannot finish in time. All its work is useful.";
+        "The server drops the attempts that it cannot finish in time. All its work is useful.";
     "short-queue", "A short queue", "load=70&cure=short-queue&seed=1",
-        "The queue holds half a time-out of work. The server refuses further tries at once.";
+        "The queue holds half a timeout of work. The server refuses further attempts at once.";
     "breaker", "A circuit breaker", "load=70&cure=breaker&seed=1",
         "After ten failures in a row, clients send nothing for 2 s. Then one probe tests the server.";
-    "one-queue", "The tail of one queue", "load=50&retries=0&timeout=10000&pause-at=0&random-work=on&seed=1",
+    "one-queue", "Tail latency of one queue", "load=50&retries=0&timeout=10000&pause-at=0&random-work=on&seed=1",
         "Nothing fails here. Still, one request in 100 takes over 4.6 times the mean: that latency is the p99.";
     "by-hand", "Single requests",
         "load=0&retries=1&timeout=1500&pause=2000&pause-at=0&work=500&reserve=1&failures=2&seed=1&\
          cues=Spause_Srequest_Srequest_Srequest",
-        "Three requests meet a slow server that is paused. Follow each try, and send more requests.";
+        "Three requests meet a slow server that is paused. Follow each attempt, and send more requests.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -51,7 +51,7 @@ const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=early-check&cure=deadline|all",
             "none",
-            "The server checks a deadline only before the try waits in the queue.",
+            "The server checks a deadline only before the attempt waits in the queue.",
         ),
         Mistake::new(
             "mistake=budget-per-request&cure=budget|all",
@@ -61,7 +61,7 @@ const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=long-queue&cure=short-queue|all",
             "none",
-            "The queue holds more work than fits into a time-out.",
+            "The queue holds more work than fits into a timeout.",
         ),
         Mistake::new(
             "mistake=retry-past-breaker&cure=breaker|all",
@@ -104,14 +104,14 @@ const TRIALS: &[Trial] = &[
     mean("storm", "answered_share", 0.0, 0.0),
     mean("recovers", "answered_share", 100.0, 0.0),
     Trial::Published(Printed {
-        what: "Tries at the database for each request",
+        what: "Attempts at the database for each request",
         scene: LAYERS,
         metric: "try_rate",
         seeds: 1,
         value: 243.0,
         assumptions: &[
-            "A request passes five layers. Each layer tries three times, and the database answers no try in time.",
-            "One request arrives each second, so the tries per second are the tries per request.",
+            "A request passes five layers. Each layer makes three attempts, and the database answers no attempt in time.",
+            "One request arrives each second, so the attempts per second are the attempts per request.",
         ],
         source: AMAZON,
     }),
@@ -126,7 +126,7 @@ impl Lab for RetryStorm {
         question: "Why does a system stay down when the cause is gone?",
         chapter: crate::TITLE,
         sabotage: "Pauses the server",
-        check: Some("Can one pause cause wasted work, late tries or too many retries?"),
+        check: Some("Can one pause cause wasted work, late attempts or too many retries?"),
     };
     const KNOBS: &'static [Knob] = RetryStorm::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
@@ -134,8 +134,8 @@ impl Lab for RetryStorm {
             "cure",
             &[
                 "none",
-                "back-off",
-                "back-off with jitter",
+                "backoff",
+                "backoff with jitter",
                 "retry budget",
                 "deadline",
                 "short queue",
@@ -159,7 +159,7 @@ impl Lab for RetryStorm {
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Storms", &["storm", "recovers", "layers"]),
-        ("Cures at 70 % load", &["back-off", "budget", "deadline", "short-queue", "breaker"]),
+        ("Fixes at 70 % load", &["back-off", "budget", "deadline", "short-queue", "breaker"]),
         ("A closer look", &["by-hand", "one-queue"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
@@ -176,7 +176,7 @@ impl Lab for RetryStorm {
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const SMALL: Option<Small> = Some(Small {
-        parts: "one layer, one retry, a time-out of three times the work, and actions at multiples of the work",
+        parts: "one layer, one retry, a timeout of three times the work, and actions at multiples of the work",
         preset: Some("by-hand"),
         knobs: &[("layers", 1), ("random-work", 0)],
         budgets: &[],
@@ -187,7 +187,7 @@ impl Lab for RetryStorm {
         &[&["goodput", "try_rate"], &crate::latencies::FIGURES];
     const FORMULAS: &'static [Formula] = FORMULAS;
     const PICTURE: &'static str =
-        "A queue fills with tries that nobody waits for, and useful answers stop";
+        "A queue fills with attempts that nobody waits for, and goodput falls to zero";
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
         RetryStorm::read(knobs).checked()
@@ -205,7 +205,7 @@ impl Lab for RetryStorm {
         let queue = &state.server.waiting;
         let stale = queue.iter().filter(|job| !state.is_awaited(job.it)).count();
         format!(
-            "The server {}. Tries in its queue: {}. Nobody waits for {stale} of them. Answered requests: {}.",
+            "The server {}. Queue depth: {}. Nobody waits for {stale} of these attempts. Answered requests: {}.",
             if state.is_paused { "is paused" } else { "runs" },
             queue.len(),
             state.history.0.total.answered,

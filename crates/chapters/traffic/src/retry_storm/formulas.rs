@@ -17,16 +17,16 @@ const QUEUEING: Source = Source {
 };
 
 const STORM: &[&str] = &[
-    "There is no cure, and the pause leaves far more work in the queue than fits into a time-out.",
-    "In a storm all tries are late, so each layer multiplies them by 1 + retries. The storm lasts \
+    "There is no fix, and the pause leaves far more work in the queue than fits into a timeout.",
+    "In a storm all attempts are late, so each layer multiplies them by 1 + retries. The storm lasts \
      if they exceed the capacity.",
     "The limit is Theorem 2 of Huang and others: a load below the capacity divided by the amplification is stable. \
      With random arrivals, a few runs above it still escape by luck.",
-    "A full queue refuses tries, which makes the retries come in waves. A short measurement can be a few percent off.",
+    "A full queue refuses attempts, which makes the retries come in waves. A short measurement can be a few percent off.",
 ];
 
 const ONE_QUEUE: &[&str] = &[
-    "Arrivals and work are random. There is no pause, no cure and no time-out.",
+    "Arrivals and work are random. There is no pause, no fix and no timeout.",
     "The latency is then exponentially distributed. So p50, p95 and p99 are 0.693, 2.996 and 4.605 times the mean.",
     "Bursts of geometric size multiply the mean by their mean size, 10. This is derived here from G/M/1.",
     "The run is long. A short run has few long waits, so its p99 is too low: measure 600 s or more.",
@@ -86,9 +86,9 @@ pub const FORMULAS: &[Formula] = &[
 fn stays_down(it: &RetryStorm) -> Value<bool> {
     let is_even = it.arrivals != Arrivals::Bursts && !it.random_work && it.work == Span::millis(10);
     if it.cure != Cure::None || it.pause_at == Span::ZERO || it.load == 0 {
-        return Err("It needs a load, a pause that comes by itself, and no cure.".into());
+        return Err("It needs a load, a pause that comes by itself, and no fix.".into());
     } else if !is_even || it.timeout < Span::secs(1) || it.timeout > Span::secs(2) {
-        return Err("It needs no bursts, a fixed work of 10 ms, and a time-out of 1 to 2 s.".into());
+        return Err("It needs no bursts, a fixed work of 10 ms, and a timeout of 1 to 2 s.".into());
     }
     let (demand, backlog) = ((it.load * it.most_tries()) as f64 / 100.0, backlog_s(it));
     let is_steady = it.arrivals == Arrivals::Steady;
@@ -129,7 +129,7 @@ fn mean_ms(knobs: &[i64]) -> Value {
     let mean = Span::micros(it.work.as_micros() * burst * 100 / (100 - it.load));
     if it.pause_at > Span::ZERO || it.cure != Cure::None || it.timeout < mean * 15 {
         return Err(
-            "It needs no pause, no cure, and a time-out of at least 15 times the mean.".into()
+            "It needs no pause, no fix, and a timeout of at least 15 times the mean.".into()
         );
     }
     Ok(mean.as_secs_f64() * 1e3)

@@ -31,26 +31,24 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("storm&arrivals=steady"), Until(ms::<1_000>), Skip, SLOW_MOTION, Until(ms::<3_900>)],
         Look::Stage,
-        "Clients send 30 requests a second. The server can do 100. If an answer takes over 1 s, the client times \
-         out and tries again, with up to three retries.",
+        "Clients send 30 requests a second. The server can do 100. A client waits 1 s for a response: its timeout. Then it makes a new attempt, with up to three retries.",
     ),
     Stop::new(
         &[SLOW_MOTION, Touch(&GESTURE), Said("the server pauses"), Until(ms::<6_950>)],
         Look::Stage,
-        "The server pauses for 3 s. Clients time out and send retries. Their old tries stay in the queue, but \
+        "The server pauses for 3 s. Clients time out and send retries. Their old attempts stay in the queue, but \
          nobody waits for them.",
     ),
     Stop::new(
         // A longer queue is drawn with smaller squares, and would seem to shrink.
         &[RESUMES, Skip, Clock(0.7), Until(ms::<11_500>)],
         Look::Stage,
-        "The pause is over, but every answer comes too late. So each request makes four tries: 120 a second. The \
-         queue only grows. This is a retry storm.",
+        "The pause is over, but every response is too late. So each request makes four attempts: 120 a second. Goodput, the useful throughput, is zero. This is a retry storm.",
     ),
     Stop::new(
         &[From("recovers"), RESUMES, Skip, Clock(2.0), Said("caught up"), Until(ms::<24_000>)],
         Look::Stage,
-        "The same pause with 24 requests a second. Four tries each make 96, just below the capacity. The queue \
+        "The same pause with 24 requests a second. Four attempts each make 96, just below the capacity. The queue \
          shrinks slowly, and the server recovers.",
     ),
     Stop::new(
@@ -68,14 +66,12 @@ const STORY: &[Stop] = &[
             Until(ms::<7_100>),
         ],
         Look::Stage,
-        "At 70 % load, a circuit breaker opens after ten failures in a row. No tries pass, so the queue stops \
-         growing. Later, one successful test try closes the breaker.",
+        "At 70 % load, a circuit breaker opens after ten failures in a row. No attempts pass, so the queue stops growing. Later, one successful probe closes the breaker.",
     ),
     Stop::new(
         &[Skip],
         Look::Topic(CURES),
-        "Six cures meet the same pause. At 70 % load, waiting before a retry is not enough. The cures that work \
-         leave some tries out.",
+        "Six fixes meet the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes that work leave some attempts out.",
     ),
 ];
 
@@ -83,28 +79,28 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("layers"), Reaches("tries", 243.0)],
         Look::Stage,
-        "One request passes five layers with three tries each. Watch the paused server get 3⁵ = 243 tries.",
+        "One request passes five layers with three attempts each. Watch the paused server get 3⁵ = 243 attempts.",
     ),
     Stop::new(
         &[From("back-off"), Until(ms::<6_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "The clients use back-off with jitter at 70 % load. Watch the retries: they come later, but all of them \
+        "The clients use backoff with jitter at 70 % load. Watch the retries: they come later, but all of them \
          come.",
     ),
     Stop::new(
         &[From("budget"), Until(ms::<7_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "Ten requests earn one retry, so the tries stay below the capacity. Watch the queue shrink.",
+        "Ten requests earn one retry, so the attempts stay below the capacity. Watch the queue shrink.",
     ),
     Stop::new(
         &[From("deadline"), Until(ms::<6_000>), Skip, Until(ms::<9_000>)],
         Look::Stage,
-        "The server drops what it cannot finish in time. Watch its answers: they are useful right after the pause.",
+        "The server drops what it cannot finish in time. Watch the goodput: it is back right after the pause.",
     ),
     Stop::new(
         &[From("short-queue&mistake=long-queue"), Until(ms::<8_000>), Skip, Until(ms::<13_000>)],
         Look::Stage,
-        "The queue holds 150 tries, which is more than one time-out of work. Watch the storm last. A limit of 50 \
+        "The queue holds 150 attempts, which is more than one timeout of work. Watch the storm last. A limit of 50 \
          ends it.",
     ),
     Stop::new(
@@ -117,12 +113,12 @@ pub const TRIES: &[Stop] = &[
             Until(ms::<17_000>),
         ],
         Look::Stage,
-        "The queue is emptied during the storm. Watch new tries come in time again, and the retries stop.",
+        "The queue is emptied during the storm. Watch new attempts come in time again, and the retries stop.",
     ),
     Stop::new(
         &[From("storm"), Tab("many=runs:100,turn:load:15:40:6,show:answered_share")],
         Look::Stage,
-        "Measure loads from 15 to 40 % with random arrivals. The answers stop near 1 / (1 + 3) = 25 %.",
+        "Measure loads from 15 to 40 % with random arrivals. Availability collapses near 1 / (1 + 3) = 25 %.",
     ),
     Stop::new(
         &[From("one-queue"), Tab("many=runs:100,length:0:1000000000:200000,show:tail")],
@@ -135,17 +131,17 @@ pub const TRIES: &[Stop] = &[
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "Retries in five layers",
-        "Back-off is not enough",
+        "Backoff is not enough",
         "A retry budget",
         "Deadlines",
         "A queue that is too long",
         "Emptying the queue",
         "The load at which it stays down",
-        "The tail of one queue",
+        "Tail latency of one queue",
     ],
     &[
         ("Fewer retries", &["The server recovers within 12 s"]),
-        ("Start a storm", &["At least 200 tries pile up"]),
+        ("Start a storm", &["At least 200 attempts pile up"]),
         ("Nearly full", &["At least 1,000 requests are answered", "No request fails"]),
     ],
 );
@@ -166,13 +162,13 @@ const CHALLENGES: &[Challenge] = &[
             scene: "storm&load=40&arrivals=steady&retries=2",
             yes: Goal::AtMost("recovery", 12.0),
         }),
-        hint: "In a storm, each request makes 1 + retries tries. The server can do 100 a second.",
-        why: "With one retry, 40 requests make at most 80 tries a second. The rest of the capacity empties the queue.",
+        hint: "In a storm, each request makes 1 + retries attempts. The server can do 100 a second.",
+        why: "With one retry, 40 requests make at most 80 attempts a second. The rest of the capacity empties the queue.",
     },
     Challenge {
         key: "start-a-storm",
         ask: "This server survives a pause of 1.5 s. Press “Pause the server” up to three times, so \
-              that 200 tries pile up.",
+              that 200 attempts pile up.",
         task: Task {
             from: "storm&load=35&arrivals=steady&pause=1500&pause-at=0",
             goals: &[Goal::AtLeast("queue", 200.0)],
@@ -182,11 +178,11 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Pause the server again before its queue is empty.",
-        why: "The queue grew beyond one time-out of work. From then on, the retries alone kept it growing.",
+        why: "The queue grew beyond one timeout of work. From then on, the retries alone kept it growing.",
     },
     Challenge {
         key: "nearly-full",
-        ask: "The server has 95 % load, and pauses once. Choose a cure so that 1,000 requests are \
+        ask: "The server has 95 % load, and pauses once. Choose a fix so that 1,000 requests are \
               answered, and none fails.",
         task: Task {
             from: "storm&load=95&arrivals=steady",
@@ -200,7 +196,7 @@ const CHALLENGES: &[Challenge] = &[
             scene: "storm&load=95&arrivals=steady&cure=budget",
             yes: Goal::AtMost("recovery", 25.0),
         }),
-        hint: "Some cures recover quickly by failing many requests. Which cure wastes no work, and forbids no retry?",
+        hint: "Some fixes recover quickly by failing many requests. Which fix wastes no work, and forbids no retry?",
         why: "With deadlines, all the capacity goes to clients that still wait. A breaker or a short queue empties \
               the queue sooner, but fails hundreds of requests.",
     },
@@ -209,11 +205,11 @@ const CHALLENGES: &[Challenge] = &[
 pub const ANSWERS: &[(&str, &str)] = &[
     (
         "fewer-retries",
-        "Two retries make three tries for each request: 120 a second. The server can do only 100.",
+        "Two retries make three attempts for each request: 120 a second. The server can do only 100.",
     ),
     (
         "nearly-full",
-        "The budget adds a tenth to 95 requests. That makes 104.5 tries a second, and the server can do 100.",
+        "The budget adds a tenth to 95 requests. That makes 104.5 attempts a second, and the server can do 100.",
     ),
 ];
 
@@ -225,9 +221,9 @@ const fn shield(under: &'static str, say: &'static str) -> Shield {
     let without = Stop::new(
         WAY,
         Look::Law(AWAITED),
-        "Without a cure, retries fill the queue. The server works on tries that nobody waits for.",
+        "Without a fix, retries fill the queue. The server works on attempts that nobody waits for.",
     );
-    Shield { under, say, offer: "Try it without a cure", without }
+    Shield { under, say, offer: "Try it without a fix", without }
 }
 
 const SHIELDS: &[Shield] = &[
@@ -238,33 +234,33 @@ const SHIELDS: &[Shield] = &[
     ),
     shield(
         "cure=deadline&mistake=none",
-        "The server drops each try that it cannot finish before its deadline.",
+        "The server drops each attempt that it cannot finish before its deadline.",
     ),
     shield(
         "cure=short-queue&mistake=none",
-        "The queue holds only half a time-out of work. The server refuses further tries.",
+        "The queue holds only half a timeout of work. The server refuses further attempts.",
     ),
     shield(
         "cure=breaker&mistake=none",
-        "When tries keep failing, the circuit breaker opens and lets no try through.",
+        "When attempts keep failing, the circuit breaker opens and lets no attempt through.",
     ),
     shield(
         "cure=all&mistake=none",
-        "Budget and breaker limit the tries. Deadlines and a short queue keep the work useful.",
+        "Budget and breaker limit the attempts. Deadlines and a short queue keep the work useful.",
     ),
     Shield {
         under: "timeout=10000",
-        say: "Clients wait for 10 s, so a shorter pause causes no time-out.",
-        offer: "Try it with a time-out of 1 s",
+        say: "Clients wait for 10 s, so a shorter pause causes no timeout.",
+        offer: "Try it with a timeout of 1 s",
         without: Stop::new(
             &[From("storm"), Judged(IN_TIME)],
             Look::Law(IN_TIME),
-            "The pause is over, and tries still time out in the queue.",
+            "The pause is over, and attempts still time out in the queue.",
         ),
     },
     Shield {
         under: "load=0",
-        say: "The clients send nothing by themselves, so few tries meet the pause.",
+        say: "The clients send nothing by themselves, so few attempts meet the pause.",
         offer: "Try it with 30 % load",
         without: Stop::new(
             &[From("storm"), Judged(BUDGETED)],
@@ -287,8 +283,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The pause only started the outage. Retries kept it going, because the server worked on tries that nobody \
-             waited for. A cure must send fewer tries, or skip the late ones.",
+    ending: "The pause only started the outage. Retries kept it going, because the server worked on attempts that nobody waited for. Such a self-sustaining outage is a metastable failure. A fix must send fewer attempts, or skip the late ones.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -48,33 +48,33 @@ kernel::knobs! {
     pub struct RetryStorm {
         /// The share of the server’s capacity that new requests need. At 0, you send each request.
         major load: u64 = 30, Linear(0, 100), "Load", "%";
-        /// How often a client sends a request again after a time-out or an error.
+        /// How often a client sends a request again after a timeout or an error.
         major retries: u8 = 3, Linear(0, 5), "Retries";
-        /// What protects the server. Jitter makes the waits of a back-off random.
-        major cure: Cure = 0, Cure::RANGE, "Cure";
-        /// How long a client waits for the answer to one try.
-        major timeout: Span = 1_000, Log(100, 10_000), "Time-out", "ms";
+        /// What protects the server. Jitter makes the waits of a backoff random.
+        major cure: Cure = 0, Cure::RANGE, "Fix";
+        /// How long a client waits for the response to one attempt.
+        major timeout: Span = 1_000, Log(100, 10_000), "Timeout", "ms";
         /// How long the server stops when it pauses.
         major pause: Span = 3_000, Log(100, 30_000), "Pause", "ms";
-        /// A wrong way to build a cure. In this order, they apply to deadline, retry budget, short queue and circuit
+        /// A wrong way to build a fix. In this order, they apply to deadline, retry budget, short queue and circuit
         /// breaker.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
-        /// How many callers a request passes on its way to the server. Each has the same time-out and retries.
+        /// How many callers a request passes on its way to the server. Each has the same timeout and retries.
         minor layers: u8 = 1, Linear(1, LAYERS as i64), "Layers";
         /// How requests are spread over time. A burst has ten requests on average.
         minor arrivals: Arrivals = 0, Arrivals::RANGE, "Arrivals";
         /// When the server pauses by itself, once. At 0, only you pause it.
         minor pause_at: Span = 4_000, Linear(0, 20_000), "Pause at", "ms";
-        /// How long the server needs for one try. With 10 ms, its capacity is 100 tries a second.
+        /// How long the server needs for one attempt. With 10 ms, its capacity is 100 attempts a second.
         minor work: Span = 10, Log(10, 1_000), "Work", "ms";
-        /// The work of a try is exponentially distributed, with the same mean.
+        /// The work of an attempt is exponentially distributed, with the same mean.
         minor random_work: bool = 0, Switch, "Random work";
         /// How many retries the retry budget can save up. Ten requests earn one retry.
         minor reserve: u8 = 10, Linear(1, 20), "Budget’s reserve";
-        /// How many failed tries in a row open the circuit breaker.
+        /// How many failed attempts in a row open the circuit breaker.
         minor failures: u8 = 10, Linear(1, 20), "Breaker opens after";
-        /// If on, jitter draws each wait between a half and one and a half times the back-off, so the mean stays. If
-        /// off, it draws between zero and the back-off, which halves the mean.
+        /// If on, jitter draws each wait between a half and one and a half times the backoff, so the mean stays. If
+        /// off, it draws between zero and the backoff, which halves the mean.
         minor same_mean: bool = 0, Switch, "Jitter keeps the mean wait";
     }
 }
@@ -84,10 +84,11 @@ impl RetryStorm {
     pub(super) fn checked(self) -> Result<RetryStorm, String> {
         let tries = self.load.max(1) * self.most_tries() * 10_000 / self.work.as_micros();
         if self.timeout < self.work * 3 {
-            Err("The time-out must be at least three times the work. Raise Time-out, or lower Work.".into())
+            Err("The timeout must be at least three times the work. Raise Timeout, or lower Work."
+                .into())
         } else if tries.max(self.most_tries()) > MOST_TRIES {
             Err(format!(
-                "One request can become {} tries here, and this lab plays at most 2,000 tries a second. \
+                "One request can become {} attempts here, and this lab plays at most 2,000 attempts a second. \
                  Lower Layers, Retries or Load.",
                 self.most_tries()
             ))

@@ -11,7 +11,7 @@ use kernel::{Allowance, Cx, Figure, Fold, Law, Metric, Model, Search, Span, Unti
 const METRICS: &[Metric<RetryStorm>] = &[
     Metric {
         key: "answered_share",
-        label: "answered requests",
+        label: "availability",
         unit: "%",
         fold: Fold::Sample(|fact| match fact {
             Fact::Answered { .. } => Some(100),
@@ -21,13 +21,13 @@ const METRICS: &[Metric<RetryStorm>] = &[
     },
     Metric {
         key: "goodput",
-        label: "useful answers",
+        label: "goodput",
         unit: "/s",
         fold: Fold::Rate(|fact| matches!(fact, Fact::Answered { .. }).into()),
     },
     Metric {
         key: "try_rate",
-        label: "tries that the server receives",
+        label: "attempts that the server receives",
         unit: "/s",
         fold: Fold::Rate(|fact| matches!(fact, Fact::Sent { to_server: true, .. }).into()),
     },
@@ -106,8 +106,8 @@ impl Model for RetryStorm {
         let mut figures = vec![
             count("answered", "answered", history.total.answered),
             count("failed", "failed", history.total.failed),
-            count("tries", "tries", history.total.tries()),
-            count("queue", "tries in the queue", state.server.waiting.len() as u32),
+            count("tries", "attempts", history.total.tries()),
+            count("queue", "queue depth", state.server.waiting.len() as u32),
             Figure { key: "recovery", label: "time to recover", value: recovery, unit: "s" },
         ];
         figures.extend(latencies);

@@ -12,19 +12,19 @@ const THREE_REQUESTS: &str = "one server, and three requests with one retry each
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "wasted",
-        "After a pause, can the server work on a try that no client waits for?",
+        "After a pause, can the server work on an attempt that no client waits for?",
         "The server starts no try that nobody waits for",
     )
     .of(THREE_REQUESTS, "")
     .with_budgets("requests=3&pauses=1")
     .with_cures(&[Cure::new(
-        "The server drops a try that would miss its deadline",
+        "The server drops an attempt that would miss its deadline",
         "cure=deadline",
     )
     .between("With a deadline", "Without a deadline")])
     .with_caveat(
         "This wasted work keeps a storm going. \
-         A storm itself needs more requests than a search can try.",
+         A storm itself needs more requests than the model checker can explore.",
     ),
     CheckQuestion::new(
         "breaker",
@@ -34,18 +34,18 @@ const CHECK: &[CheckQuestion] = &[
     .of(THREE_REQUESTS, "cure=breaker")
     .with_budgets("requests=3&pauses=1")
     .with_cures(&[Cure::new("Retries ask the circuit breaker too", "mistake=retry-past-breaker")
-        .between("Retries ask the breaker", "Retries skip the breaker")])
+        .between("If retries ask the breaker", "If retries skip the breaker")])
     .with_caveat("All clients share one circuit breaker here. Real clients each have their own."),
     CheckQuestion::new(
         "late",
-        "Can a try time out although the server worked all that time?",
+        "Can an attempt time out although the server worked all that time?",
         "Only a pause makes an accepted try late",
     )
     .of(THREE_REQUESTS, "")
     .with_budgets("requests=3&pauses=1")
-    .with_cures(&[Cure::new("The queue holds only half a time-out of work", "cure=short-queue")
-        .between("A short queue", "A long queue")])
-    .with_caveat("A short queue refuses further tries. Each try takes the same time here."),
+    .with_cures(&[Cure::new("The queue holds only half a timeout of work", "cure=short-queue")
+        .between("With a short queue", "With a long queue")])
+    .with_caveat("A short queue refuses further attempts. Each attempt takes the same time here."),
     CheckQuestion::new(
         "budget",
         "Can retries exceed their budget: a tenth of the requests, plus one?",
@@ -57,7 +57,7 @@ const CHECK: &[CheckQuestion] = &[
         "All requests share one retry budget",
         "mistake=budget-per-request",
     )
-    .between("One shared budget", "A budget per request")]),
+    .between("With one shared budget", "With a budget per request")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
@@ -67,10 +67,10 @@ const MANY: &[ManyQuestion] = &[
         "From about {where a below 0.1} load. \
          10 s after the pause, only {there} of the requests are answered, on average over all runs.",
     )
-    .of("one server, and clients with three retries and a time-out of 1 s", "pause-at=1")
+    .of("one server, and clients with three retries and a timeout of 1 s", "pause-at=1")
     .across("load without retries", "load=15,20,22,24,26,28,30,35")
     .showing(
-        Quantity::new("Requests answered, 10 s after the pause", "%").times(0.01),
+        Quantity::new("Availability, 10 s after the pause", "%").times(0.01),
         &[Curve::new("three retries", "", Metric("answered_share"))],
     )
     .with_seeds(40)
@@ -81,21 +81,21 @@ const MANY: &[ManyQuestion] = &[
     ),
     ManyQuestion::new(
         "cures",
-        "Which cure saves the most requests from a retry storm?",
+        "Which fix saves the most requests from a retry storm?",
         "{most}: {there} of the requests are answered. \
-         Without a cure it is {a}, and with back-off {b}.",
+         Without a fix it is {a}, and with backoff {b}.",
     )
     .of(
         "20 s of a server at 70 % load, which begin with a pause of 3 s",
         "load=70&work=50&pause-at=1000",
     )
     .showing(
-        Quantity::new("Answered requests", "%").times(0.01),
+        Quantity::new("Availability", "%").times(0.01),
         &[
-            Curve::new("no cure", "", Metric("answered_share")),
-            Curve::new("back-off", "cure=back-off", Metric("answered_share")),
+            Curve::new("no fix", "", Metric("answered_share")),
+            Curve::new("backoff", "cure=back-off", Metric("answered_share")),
             Curve::new(
-                "back-off with jitter",
+                "backoff with jitter",
                 "cure=jitter&same-mean=on",
                 Metric("answered_share"),
             ),
@@ -108,28 +108,28 @@ const MANY: &[ManyQuestion] = &[
     .with_seeds(50)
     .with_length(Length::after(Span::secs(1), Span::secs(20), 100_000))
     .with_caveat(
-        "Dropping or refusing a try costs the server nothing here. \
+        "Dropping or refusing an attempt costs the server nothing here. \
          Requests that still wait at the end are not counted.",
     ),
     ManyQuestion::new(
         "back-off",
-        "How much does back-off help the server to survive a pause?",
-        "After a pause of 3 s, it answers on average {a at 3000} without back-off and {b at 3000} \
+        "How much does backoff help the server to survive a pause?",
+        "After a pause of 3 s, it answers on average {a at 3000} without backoff and {b at 3000} \
          with it. After 8 s, {b at 8000} with it.",
     )
     .of("a server at 35 % load, and clients with three retries", "load=35&work=100&pause-at=1")
     .across("length of the pause", "pause=1000,2000,3000,4000,6000,8000")
     .showing(
-        Quantity::new("Requests answered, 25 s after the pause began", "%").times(0.01),
+        Quantity::new("Availability, 25 s after the pause began", "%").times(0.01),
         &[
             Curve::new("retry at once", "", Metric("answered_share")),
-            Curve::new("back-off", "cure=back-off", Metric("answered_share")),
+            Curve::new("backoff", "cure=back-off", Metric("answered_share")),
             Curve::new("with jitter", "cure=jitter&same-mean=on", Metric("answered_share")),
         ],
     )
     .with_length(Length::after(Span::secs(24), Span::secs(2), 100_000))
     .with_caveat(
-        "Jitter has the same mean waits as back-off here. \
+        "Jitter has the same mean waits as backoff here. \
          It helps where many clients fail at the same instant, and these do not.",
     ),
 ];

@@ -49,7 +49,7 @@ pub struct Try {
 
 impl fmt::Display for Try {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(out, "try {} of {}", self.nth, self.id)
+        write!(out, "attempt {} of {}", self.nth, self.id)
     }
 }
 
@@ -57,7 +57,7 @@ kernel::worded! {
     /// What happens by itself.
     pub enum Event: About {
         Next = About::timer(CLIENTS), "next request";
-        TimeOut { id: Id } = About::timer(CLIENTS), "time-out of {id}";
+        TimeOut { id: Id } = About::timer(CLIENTS), "timeout of {id}";
         Retry { id: Id } = About::timer(CLIENTS), "retry of {id}";
         Done = About::step(SERVER), "the server finishes";
         Pause = About::timer(SERVER), "the pause begins";
@@ -81,11 +81,11 @@ kernel::worded! {
             "a client has a new request, number {request}";
         Sent { it: Try, to_server: bool } = Sense::PLAIN, "{it} is sent";
         TimedOut { it: Try, sent: Time } = Sense::PLAIN, "{it} times out";
-        Answered { it: Try, took: Span } = Sense::PLAIN, "{it} is answered, {took} after the first try";
+        Answered { it: Try, took: Span } = Sense::PLAIN, "{it} is answered, {took} after the first attempt";
         Failed { request: u32 } = Sense::PLAIN, "request {request} fails: its client gives up";
         Futile { it: Try } = Sense::PLAIN, "the server starts {it}, which nobody waits for";
         Wasted { it: Try } = Sense::PLAIN, "the server finishes {it} too late";
-        Dropped { count: u32 } = Sense::PLAIN, "the server drops tries that cannot meet their deadline: {count}";
+        Dropped { count: u32 } = Sense::PLAIN, "the server drops attempts that cannot meet their deadline: {count}";
         Refused { it: Try } = Sense::PLAIN, "the queue is full, so the server refuses {it}";
         Overdrawn { id: Id } = Sense::PLAIN, "the retry budget allows no retry of {id}";
         Blocked { id: Id } = Sense::PLAIN, "the circuit breaker stops {id}";
@@ -94,7 +94,7 @@ kernel::worded! {
         Closed = Sense::mark(Ok), "the circuit breaker closes";
         Paused = Sense::mark(Lost), "the server pauses";
         Resumed = Sense::mark(Wait), "the server works again";
-        Flushed { count: u32 } = Sense::mark(Wait), "the queue is emptied; tries that get an error: {count}";
+        Flushed { count: u32 } = Sense::mark(Wait), "the queue is emptied; attempts that get an error: {count}";
         Recovered = Sense::mark(Ok), "the server has caught up: its queue is empty";
     }
 }

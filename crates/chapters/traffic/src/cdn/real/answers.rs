@@ -13,7 +13,7 @@ use crate::cdn::view::observed;
 
 /// So many answers are shown.
 const SHOWN_MAX: usize = 6;
-const QUESTION: &str = "How much faster is a real cache, and can its answer be old?";
+const QUESTION: &str = "How much faster is a real cache, and can its response be old?";
 const NOTE: &str = "Raj is this page. Versions and times are real, and the places on the map are not. The demo origin \
     can answer late on purpose, in place of a long way.";
 
@@ -85,7 +85,7 @@ impl Answers {
     /// Draws them with their headers, the latest first.
     pub fn draw(&self) -> Tag {
         let lines = self.latest.iter().rev().map(|(answer, is_old)| line(answer, *is_old));
-        tag!(ol, class: "cdn-answers", "aria-label": "Answers").children(lines)
+        tag!(ol, class: "cdn-answers", "aria-label": "Responses").children(lines)
     }
 
     /// Draws the last answer, where it was a picture.

@@ -67,7 +67,7 @@ impl Knowledge {
         let took = Span::micros((answer.took_ms * 1e3) as u64);
         self.sentence = Some(match old {
             Some((got, newest)) => format!(
-                "An old answer: the edge served version {}, but the origin has version {}. The edge does not \
+                "An old response: the edge served version {}, but the origin has version {}. The edge does not \
                  know of a new version until it asks the origin.",
                 got + 1,
                 newest + 1
@@ -137,7 +137,7 @@ impl Knowledge {
                     "The hit took {took}, because the edge had a copy. The miss before it took {miss}."
                 )
             }
-            _ => format!("The answer took {took}. {}", told.explained()),
+            _ => format!("The response took {took}. {}", told.explained()),
         }
     }
 

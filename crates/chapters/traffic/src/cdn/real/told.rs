@@ -27,7 +27,7 @@ impl Outcome {
             Self::Stale => ("◷ stale", "tone-wait"),
             Self::Revalidated => ("↻ revalidated", "tone-lock"),
             Self::Miss => ("○ miss", "tone-soft"),
-            Self::Failed => ("✕ no answer", "tone-lost"),
+            Self::Failed => ("✕ no response", "tone-lost"),
         }
     }
 }
@@ -112,12 +112,12 @@ impl<'a> Told<'a> {
             _ => "The origin was asked",
         };
         let then = match self.parameter("detail") {
-            _ if self.says("stored") => ", and the answer is kept.",
-            Some("private") => ". The answer is for one reader alone, and not kept.",
-            Some("no-store") => ". The origin forbids keeping the answer.",
-            Some("set-cookie") => ". The answer sets a cookie, and is not kept.",
+            _ if self.says("stored") => ", and the response is kept.",
+            Some("private") => ". The response is for one reader alone, and not kept.",
+            Some("no-store") => ". The origin forbids keeping the response.",
+            Some("set-cookie") => ". The response sets a cookie, and is not kept.",
             Some("no-lifetime") => {
-                ". The answer does not say how long it is fresh, and is not kept."
+                ". The response does not say how long it is fresh, and is not kept."
             }
             _ => ".",
         };
@@ -133,11 +133,11 @@ mod tests {
     fn the_nearest_cache_is_told_and_explained() {
         for (cache_status, outcome, words) in [
             ("shield; fwd=stale, near; hit; ttl=4", Outcome::Hit, "fresh for another 4 s"),
-            ("shield; hit; ttl=4, near; fwd=uri-miss; stored", Outcome::Miss, "answer is kept"),
+            ("shield; hit; ttl=4, near; fwd=uri-miss; stored", Outcome::Miss, "response is kept"),
             ("near; hit; ttl=-3; detail=stale-while-revalidate", Outcome::Stale, "is asked for"),
             ("near; hit; ttl=0; detail=stale-while-revalidate", Outcome::Stale, "is asked for"),
             ("near; fwd=uri-miss; detail=private", Outcome::Miss, "for one reader alone"),
-            ("near; fwd=uri-miss; ttl=0; stored", Outcome::Miss, "answer is kept"),
+            ("near; fwd=uri-miss; ttl=0; stored", Outcome::Miss, "response is kept"),
             ("near; fwd=stale; fwd-status=304; ttl=0; stored", Outcome::Revalidated, "still holds"),
             ("near; fwd=stale; ttl=-9; detail=origin-failed", Outcome::Stale, "does not answer"),
             ("near; fwd=stale; ttl=-9; detail=unreachable", Outcome::Stale, "does not answer"),

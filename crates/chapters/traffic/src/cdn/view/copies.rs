@@ -99,7 +99,7 @@ pub fn lifetime(lifetime: (i64, i64), tile: Rect) -> Tag {
     let left = Rect { width: track.width * part(lifetime), ..track };
     let (words, colour) = match (lifetime.0 + 999) / 1_000 {
         0 => ("stale".to_owned(), Colour::Wait),
-        seconds => (format!("{seconds} s left"), Colour::Soft),
+        seconds => (format!("TTL {seconds} s"), Colour::Soft),
     };
     tag!(g)
         .child(track.draw(Fill::Wash.class(Colour::Wait), 2.5))

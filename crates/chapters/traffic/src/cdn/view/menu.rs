@@ -80,7 +80,8 @@ fn of_copy(copy: &Held, is_purged: bool) -> Vec<Row> {
     let act = |action: Action, label| Row::Act(action.write(), label);
     let purge = act(Action::Purge(object), telling::purge(object));
     let publish = act(Action::Publish(object), telling::publish(object));
-    let state = if copy.lifetime.0 > 0 { "It is fresh." } else { "Its lifetime is over." };
+    let state =
+        if copy.lifetime.0 > 0 { "It is fresh." } else { "It is stale: its TTL has expired." };
     let note = format!("Version {}, {} kB. {state}", version + 1, kilobytes(object));
     (!is_purged).then_some(purge).into_iter().chain([publish, Row::Note(note)]).collect()
 }

@@ -126,11 +126,11 @@ fn screen(observed: &Observed, rect: Rect) -> Option<Tag> {
 fn trace(answer: Answer) -> Trace {
     let how = answer.got.map(|(_, how)| how);
     let words = match how {
-        _ if answer.flaw == Some(Flaw::Outdated) => "Raj gets the old copy",
+        _ if answer.flaw == Some(Flaw::Outdated) => "Raj gets the old version",
         None => "the edge sends an error",
         Some(How::Hit) => "hit: the origin is not asked",
         Some(How::Stale) => "hit on a stale copy",
-        Some(How::Revalidated) => "stale: confirmed by the origin",
+        Some(How::Revalidated) => "stale: revalidated at origin",
         Some(How::Miss | How::Collapsed) => "miss: fetched from the origin",
     };
     let mut legs = vec![(EDGE, End::Person(READER))];

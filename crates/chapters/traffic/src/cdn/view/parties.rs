@@ -90,7 +90,7 @@ fn pile(count: usize, layout: &Layout) -> Tag {
     let at = layout.canvas.pick(above, Place::new(164.0, 12.0));
     tag!(g)
         .child(tag!(path, class: "pile", d: dots, "stroke-width": step - 1.5))
-        .child(label(at, format!("{count} wait")).start().bold().halo().colour(Colour::Lost))
+        .child(label(at, format!("{count} queued")).start().bold().halo().colour(Colour::Lost))
 }
 
 fn cache(cache: &Cache, (site, is_edge): (SiteNo, bool), layout: &Layout, pick: &Pick) -> Tag {

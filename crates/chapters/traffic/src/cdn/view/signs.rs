@@ -11,10 +11,10 @@ use widgets::tag::Tag;
 
 pub const SIGNS: &[Key] = &[
     Key::usual("cdn", 12, || mark(Sign::Request, 6.0), "a request"),
-    Key::usual("cdn", 16, || mark(Sign::Hit, 6.0), "an answer from a copy: a hit"),
-    Key::usual("cdn", 16, || mark(Sign::Miss, 6.0), "an answer that was fetched: a miss"),
+    Key::usual("cdn", 16, || mark(Sign::Hit, 6.0), "a cache hit: served from a copy"),
+    Key::usual("cdn", 16, || mark(Sign::Miss, 6.0), "a cache miss: fetched first"),
     Key::usual("cdn", 20, || sample(false, None), "a fresh copy, with its object’s number"),
-    Key::usual("cdn", 20, || sample(true, None), "a stale copy: its lifetime is over"),
+    Key::usual("cdn", 20, || sample(true, None), "a stale copy: its TTL has expired"),
     Key::usual("cdn", 20, || sample(false, Some(Flaw::Outdated)), "an old version, or an account"),
     Key::rare("cdn", 16, || mark(Sign::Purge, 6.0), "a purge"),
     Key::rare(
@@ -49,7 +49,7 @@ fn served(how: How) -> &'static str {
         How::Stale => "stale hit",
         How::Miss => "miss",
         How::Revalidated => "revalidated",
-        How::Collapsed => "same fetch",
+        How::Collapsed => "coalesced",
     }
 }
 

@@ -33,7 +33,7 @@ fn a_miss_is_traced_from_the_origin_and_a_hit_from_the_edge() {
     assert_eq!(legs(1), [(singapore, raj), (End::Origin, singapore)]);
     assert_eq!(legs(2), [(singapore, mei)]);
     assert_eq!(at_stop(4).trace.expect("the purge is done").emptied, [(1, 0)]);
-    assert_eq!(at_stop(5).trace.expect("both have answers").words, "one fetch for 2 visitors");
+    assert_eq!(at_stop(5).trace.expect("both have answers").words, "2 requests coalesced");
 }
 
 #[test]

@@ -61,8 +61,8 @@ fn answer(frame: &Frame<'_, Cdn>, got: Got, at: Time) -> Trace {
         _ if source == End::Origin => "no edge: the origin answers".to_owned(),
         How::Hit => "hit: the origin is not asked".to_owned(),
         How::Stale => "hit on a stale copy".to_owned(),
-        How::Revalidated => ["stale: confirmed by the ", giver].concat(),
-        How::Collapsed => format!("one fetch for {} visitors", served.max(2)),
+        How::Revalidated => ["stale: revalidated at ", giver].concat(),
+        How::Collapsed => format!("{} requests coalesced", served.max(2)),
         How::Miss => ["miss: fetched from the ", giver].concat(),
     };
     let colour = if got.how.is_hit() { Colour::Ok } else { Colour::Wait };
@@ -77,7 +77,7 @@ fn wrong(got: Got) -> Option<String> {
         Flaw::Language => "the wrong language".to_owned(),
         Flaw::Purged => "the purged copy".to_owned(),
         Flaw::Expired => "an expired copy".to_owned(),
-        Flaw::Outdated | Flaw::Failed => "the old copy".to_owned(),
+        Flaw::Outdated | Flaw::Failed => "the old version".to_owned(),
     };
     Some([telling::person(got.who), " gets ", &what].concat())
 }

@@ -56,8 +56,7 @@ pub fn answers(answers: &[Answer], is_served: &dyn Fn(Who) -> bool, layout: &Lay
             .child(bar.draw(if is_new { Fill::Solid } else { Fill::Tint }.class(colour), 3.0))
             .child(label(bar.at(1.0, 0.5).moved(7.0, 0.0), words).start().bold().colour(colour))
     };
-    heading(area, "Time to the answer, the newest last")
-        .children(answers.iter().enumerate().map(bar))
+    heading(area, "Latency, the newest last").children(answers.iter().enumerate().map(bar))
 }
 
 /// The time of a region's hits over that of its misses, and the end of the longer bar.
@@ -94,7 +93,7 @@ fn regions(shown: &Shown) -> Tag {
     let percent = percentage(shown.percent.unwrap_or(0.0) / 100.0);
     let load =
         ["origin: ", &counted(shown.origin.load.round() as u64, "request"), " a second"].concat();
-    heading(area, "Time to the answer, median")
+    heading(area, "Median latency")
         .child(tag!(g, class: "regions").children(shown.visitors.iter().enumerate().map(region)))
         .child(figure(at, percent, "of requests are hits", Colour::Ok))
         .child(label(at.moved(0.0, 58.0), load).note())

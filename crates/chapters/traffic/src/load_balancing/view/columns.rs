@@ -46,9 +46,9 @@ pub fn columns(frame: &Frame<'_>, canvas: Canvas) -> Tag {
     let chart = Chart { area, each, most: if is_old { 27 } else { 16 } };
     let words = match (is_old && frame.model.counts(), canvas.is_wide) {
         (true, true) => {
-            "Block: a request. Level line: the balancer’s old count. +n: requests sent since that count."
+            "Block: a request. Level line: the balancer’s stale count. +n: requests sent since that count."
         }
-        (true, false) => "Block: a request. Line: the balancer’s old count.",
+        (true, false) => "Block: a request. Line: the balancer’s stale count.",
         (false, _) => "A column is a server, and a block is a request.",
     };
     tag!(g, class: "balance-columns")
@@ -124,8 +124,11 @@ fn queues(frame: &Frame<'_>, chart: &Chart) -> Tag {
     }
     let highest = (0..state.servers.len()).max_by_key(|server| state.balancer.open(*server));
     let name = highest.filter(|_| !counted.is_empty() && chart.each >= 2.0 * ROOMY).map(|server| {
-        label(Place::new(chart.x(server), chart.y(state.balancer.open(server)) - 10.0), "old count")
-            .halo()
+        label(
+            Place::new(chart.x(server), chart.y(state.balancer.open(server)) - 10.0),
+            "stale count",
+        )
+        .halo()
     });
     let dashes = length(chart.y(0) - chart.y(1) - 2.0) + " 2";
     let blocks = |colour: Colour, d: String| {

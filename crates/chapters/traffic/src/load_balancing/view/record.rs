@@ -44,7 +44,7 @@ pub fn choice(frame: &Frame<'_, LoadBalancing>) -> Option<(Id, u8, &'static str)
     };
     frame.recent.iter().rev().find_map(|told| match told.fact {
         Fact::Sent { id, server } => Some((id, server, reason)),
-        Fact::Resent { id, server, .. } => Some((id, server, "second try")),
+        Fact::Resent { id, server, .. } => Some((id, server, "retry")),
         _ => None,
     })
 }

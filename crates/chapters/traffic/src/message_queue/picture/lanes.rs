@@ -68,7 +68,7 @@ fn lane(board: &Board<'_>, layout: &Layout, nth: usize, tiles: &mut Tiles) -> Ta
 
 fn countdown(timer: &Timer, slot: Rect) -> String {
     let seconds = timer.left.as_micros().div_ceil(1_000_000);
-    let word = if timer.is_backoff { "back-off" } else { "hidden" };
+    let word = if timer.is_backoff { "backoff" } else { "hidden" };
     let long = format!("{word} {seconds} s");
     let fits = label(slot.centre(), &long).size(Size::Small).width() <= slot.width - 4.0;
     if fits { long } else { format!("{seconds} s") }

@@ -34,7 +34,7 @@ const WHAT_IS_REAL: [&str; 4] = [
      changed under a Web Lock.",
     "Put in: the work is a wait of 5 s, and a producer keeps six payments in the queue. Charge and delete are one \
      write here, so no crash falls between them.",
-    "The picture sees a closed tab at once, but the queue only waits for the time-out.",
+    "The picture sees a closed tab at once, but the queue only waits for the timeout.",
     "Keep one worker running: the queue starts over when its last worker has gone.",
 ];
 
@@ -198,7 +198,7 @@ impl Panel {
             lanes: KEYS.iter().map(|key| (format!("key {key}"), Note::default())).collect(),
             moves: Vec::new(),
             headings: [
-                ink(format!("Queue: time-out {} s", TIMEOUT / 1_000)),
+                ink(format!("Queue: timeout {} s", TIMEOUT / 1_000)),
                 ink(format!("Work: {} s", WORK / 1_000)),
             ],
             timers: shared.timers.iter().map(timer).collect(),
@@ -223,7 +223,7 @@ fn words(news: News) -> Note {
             (format!("tab {tab} is gone, and {message} stays hidden"), Colour::Lost)
         }
         News::Visible { message } => {
-            (format!("the time-out ends: {message} is visible again"), Colour::Wait)
+            (format!("the timeout ends: {message} is visible again"), Colour::Wait)
         }
         News::Returned { tab, message } => {
             (format!("{message} is delivered again, to tab {tab}"), Colour::Wait)

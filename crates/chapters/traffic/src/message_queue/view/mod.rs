@@ -142,7 +142,7 @@ fn headings(frame: &Frame<'_, MessageQueue>, canvas: Canvas) -> [Note; 2] {
             (format!("Queue is full: {length} of {length}"), Colour::Wait)
         }
         _ if state.is_draining => ("Queue is draining".to_owned(), Colour::Wait),
-        _ => (format!("Queue: {}time-out {timeout}", canvas.pick("visibility ", "")), colour),
+        _ => (format!("Queue: {}timeout {timeout}", canvas.pick("visibility ", "")), colour),
     };
     let workers = match (is_slow, is_fixed) {
         (true, _) => format!("Work: {work} > {timeout}"),

@@ -38,9 +38,9 @@ pub fn draw(frame: &Frame<'_, MessageQueue>, canvas: Canvas, rect: Rect) -> Opti
                 .child(label(whole.centre(), words).bold().size(size))
         };
         let name = match row {
-            Row::Timeout => "time-out".to_owned(),
+            Row::Timeout => "timeout".to_owned(),
             Row::Worker(worker) => format!("worker {worker}"),
-            Row::Backoff => "back-off".to_owned(),
+            Row::Backoff => "backoff".to_owned(),
         };
         tag!(g)
             .child(label(line.at(0.0, 0.5).moved(-6.0, 0.0), name).end().size(size))

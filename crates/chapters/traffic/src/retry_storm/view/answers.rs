@@ -15,11 +15,11 @@ pub fn draw(frame: &Frame<'_, RetryStorm>, layout: &Layout) -> Tag {
     let counts = lately(frame);
     let (useful, late) = (rate(frame.model, counts.answered), rate(frame.model, counts.wasted));
     let (words, colour) = match (counts.answered, counts.wasted) {
-        _ if frame.state.is_paused => ("no answers".into(), Colour::Soft),
-        (0, 0) => ("answers".into(), Colour::Soft),
-        (_, 0) => (format!("answers in time: {useful}"), Colour::Ok),
-        (0, _) => (format!("answers after the time-out: {late}"), Colour::Lost),
-        _ => (format!("in time: {useful} · too late: {late}"), Colour::Wait),
+        _ if frame.state.is_paused => ("no responses".into(), Colour::Soft),
+        (0, 0) => ("responses".into(), Colour::Soft),
+        (_, 0) => (format!("goodput: {useful}"), Colour::Ok),
+        (0, _) => (format!("responses too late: {late}"), Colour::Lost),
+        _ => (format!("goodput: {useful} · too late: {late}"), Colour::Wait),
     };
     let middle = Place::new((clients.x + server.x) / 2.0, back);
     let words = label(middle, words).size(text).bold().colour(colour);

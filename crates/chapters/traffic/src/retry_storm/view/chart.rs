@@ -1,4 +1,4 @@
-//! The charts below the queue: answers and tries in each second, or the tries of each layer.
+//! The charts below the queue: responses and attempts in each second, or the attempts of each layer.
 
 use super::reading::{capacity, lately, rate, second};
 use super::{FIRST, RETRY};
@@ -121,7 +121,7 @@ pub fn answers(frame: &Frame<'_, RetryStorm>, canvas: Canvas, all: Rect) -> Tag 
         let at = Place::new(band.centre().x, if rect.bottom() - y > 18.0 { low } else { y - 26.0 });
         (band.width > 30.0).then(|| label(at, "pause").size(size).colour(Colour::Wait).halo())
     });
-    tag!(g, "aria-label": "answers and tries in each second", role: "group")
+    tag!(g, "aria-label": "responses and attempts in each second", role: "group")
         .child(plot.draw(frame.now))
         .child(plot.axis.ticks(5.0, |time| plain(time) + " s"))
         .child(arrow(limit).headless().dashed().colour(Colour::Soft))
@@ -139,7 +139,7 @@ fn marks(frame: &Frame<'_, RetryStorm>, plot: &Plot<'_>) -> Vec<(f64, String)> {
     let failures = counted(frame.model.failures, "failure");
     let all = [
         (opened, format!("{failures}: breaker opens")),
-        (closed.flatten(), "a try succeeds: it closes".into()),
+        (closed.flatten(), "probe succeeds: it closes".into()),
         (plot.history.flushed, "queue emptied".into()),
     ];
     let placed =
@@ -161,13 +161,12 @@ fn mark(rect: Rect, nth: usize, (x, name): (f64, String), size: Size) -> Tag {
 /// The names of bars and line, with their latest values.
 fn key(frame: &Frame<'_, RetryStorm>, canvas: Canvas, row: Rect) -> Tag {
     let counts = lately(frame);
-    let useful = canvas.pick("useful answers", "useful");
-    let late = canvas.pick("answers too late", "too late");
+    let late = canvas.pick("late responses", "too late");
     let entries = [
-        (useful, counts.answered, Colour::Ok, Fill::Solid.class(Colour::Ok), 11.0),
+        ("goodput", counts.answered, Colour::Ok, Fill::Solid.class(Colour::Ok), 11.0),
         (late, counts.wasted, Colour::Lost, "storm-stale".into(), 11.0),
         (
-            canvas.pick("all tries", "tries"),
+            canvas.pick("all attempts", "attempts"),
             counts.tries(),
             Colour::Ink,
             Fill::Solid.class(Colour::Ink),
@@ -202,7 +201,7 @@ pub fn layers(frame: &Frame<'_, RetryStorm>, all: Rect) -> Tag {
             if layer == model.layers { "server".into() } else { format!("layer {}", layer + 1) };
         bars.push(bar(format!("layer {layer} → {to}"), *count, RETRY));
     }
-    let title = label(all.at(0.5, 0.0).moved(0.0, 6.0), "Tries that each layer has sent").bold();
+    let title = label(all.at(0.5, 0.0).moved(0.0, 6.0), "Attempts that each layer has sent").bold();
     let rect = Rect::new(all.x, all.y + 18.0, all.width, all.height - 20.0);
     tag!(g).child(title).child(bar_chart(rect, &bars))
 }

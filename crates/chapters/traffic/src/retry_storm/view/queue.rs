@@ -95,7 +95,7 @@ fn counts(state: &State, canvas: Canvas, rect: Rect) -> Tag {
             format!("queue: from {} back to 0", history.longest)
         }
         0 => "queue: empty".into(),
-        count => format!("queue: {count}"),
+        count => format!("queue depth: {count}"),
     };
     let stale = waiting.iter().filter(|job| !state.is_awaited(job.it)).count();
     let stale = (stale > 0).then(|| {
@@ -129,7 +129,8 @@ fn tile(state: &State, canvas: Canvas, job: &Job) -> Tile {
     let (it, colour) = (job.it, colour(state, job));
     let fill = if colour == Colour::Lost { Fill::Dashed } else { Fill::Solid };
     let tile = Tile::new(format!("#{}", it.id.request)).colour(colour).fill(fill);
-    if canvas.is_wide { tile.note(format!("try {}", it.nth)) } else { tile }
+    let note = if it.nth > 1 { format!("retry {}", it.nth - 1) } else { "first".to_owned() };
+    if canvas.is_wide { tile.note(note) } else { tile }
 }
 
 /// A few tries, each in a slot.
@@ -151,7 +152,7 @@ fn work(tile: Tile, canvas: Canvas, rect: Rect) -> Tag {
 fn time_out(model: &RetryStorm, grid: &Grid, canvas: Canvas) -> Option<Tag> {
     let (rect, columns) = (grid.rect, model.in_time() as f64 / grid.rows as f64);
     let top = Place::new(rect.right() - columns * grid.pitch, rect.y - 8.0);
-    let mut text = String::from("a new try left of this line will time out");
+    let mut text = String::from("new attempts left of this line time out");
     if canvas.is_wide {
         text = format!("{} of work: {text}", seconds(model.timeout));
     }

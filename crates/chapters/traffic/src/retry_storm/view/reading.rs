@@ -42,14 +42,14 @@ pub fn retries(count: u8) -> String {
 /// A cure's name.
 pub fn name(cure: Cure) -> &'static str {
     match cure {
-        Cure::None => "no cure",
-        Cure::Backoff => "back-off",
-        Cure::Jitter => "back-off with jitter",
+        Cure::None => "no fix",
+        Cure::Backoff => "backoff",
+        Cure::Jitter => "backoff with jitter",
         Cure::Budget => "retry budget",
         Cure::Deadline => "deadline",
         Cure::ShortQueue => "short queue",
         Cure::Breaker => "circuit breaker",
-        Cure::All => "all cures",
+        Cure::All => "all fixes",
     }
 }
 
@@ -58,7 +58,7 @@ pub fn setting(model: &RetryStorm) -> String {
     let is_long = model.cure == Cure::ShortQueue && model.mistake == Mistake::LongQueue;
     let cure = if is_long { "limited queue" } else { name(model.cure) };
     let (timeout, retries) = (seconds(model.timeout), retries(model.retries));
-    format!("load {} % · time-out {timeout} · {retries} · {cure}", model.load)
+    format!("load {} % · timeout {timeout} · {retries} · {cure}", model.load)
 }
 
 /// The mean tries of the latest whole seconds since the pause, if there are any. A single second varies too much.
@@ -84,7 +84,7 @@ pub fn verdict(frame: &Frame<'_, RetryStorm>) -> (String, Colour) {
             ("The server wastes its work".into(), Colour::Lost)
         }
         _ if state.tripped().is_some() => {
-            ("The circuit breaker stops the tries".into(), Colour::Wait)
+            ("The circuit breaker stops attempts".into(), Colour::Wait)
         }
         (_, Some(took)) => {
             (format!("Recovered {} after the pause", stopwatch(took.as_secs_f64())), Colour::Ok)
@@ -94,11 +94,11 @@ pub fn verdict(frame: &Frame<'_, RetryStorm>) -> (String, Colour) {
         }
         _ if !state.is_behind => ("The server keeps up".into(), Colour::Ok),
         (Some(tries), _) if (tries as f64) < model.capacity() => {
-            ("Catching up: fewer tries than capacity".into(), Colour::Wait)
+            ("Catching up: attempts below capacity".into(), Colour::Wait)
         }
         (Some(_), _) if counts.wasted > counts.answered => {
             let name = if counts.repeated > counts.first / 2 { "Retry storm" } else { "Overload" };
-            (format!("{name}: more tries than capacity"), Colour::Lost)
+            (format!("{name}: attempts above capacity"), Colour::Lost)
         }
         _ => ("The server works through its queue".into(), Colour::Wait),
     }

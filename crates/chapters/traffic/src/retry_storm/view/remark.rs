@@ -28,21 +28,21 @@ fn cure(frame: &Frame<'_, RetryStorm>) -> Option<String> {
     let (&Frame { model, state, .. }, counts) = (frame, lately(frame));
     let (held, shed) = (rate(model, counts.held), rate(model, counts.shed));
     Some(match (model.cure, state.tripped()) {
-        (_, Some(Breaker::HalfOpen)) => "The breaker is half open. One try tests the server".into(),
-        (_, Some(_)) => format!("The breaker is open. Tries that fail at once: {held}"),
+        (_, Some(Breaker::HalfOpen)) => "The breaker is half open. A probe tests the server".into(),
+        (_, Some(_)) => format!("The breaker is open. Attempts that fail fast: {held}"),
         (Cure::None, _) => return cause(frame),
         (Cure::Backoff | Cure::Jitter, _) => {
             let count = state.calls.iter().filter(|call| call.waiting.is_none()).count();
             format!("Clients that wait before their next retry: {count}")
         }
         (Cure::Budget, _) => format!("Retries that the budget forbids: {held}"),
-        (Cure::Deadline, _) => format!("Tries that the server drops as too late: {shed}"),
+        (Cure::Deadline, _) => format!("Attempts dropped as too late: {shed}"),
         (Cure::ShortQueue, _) => {
-            format!("Tries that the full queue of {} refuses: {shed}", model.room())
+            format!("Attempts shed by the full queue of {}: {shed}", model.room())
         }
         (Cure::Breaker, _) => match state.history.0.total.held {
-            0 => "The breaker is closed. Tries pass".into(),
-            count => format!("Tries that the breaker kept from the server: {count}"),
+            0 => "The breaker is closed. Attempts pass".into(),
+            count => format!("Attempts that the breaker stopped: {count}"),
         },
         (Cure::All, _) => format!("Clients hold back {held}. The server sheds {shed}"),
     })
@@ -59,7 +59,7 @@ fn cause(frame: &Frame<'_, RetryStorm>) -> Option<String> {
         None
     } else if state.is_paused {
         (counts.repeated > 0)
-            .then(|| format!("No answer within {timeout}: clients time out and retry"))
+            .then(|| format!("No response within {timeout}: clients time out and retry"))
     } else if model.load > 0 && (is_stuck || (has_recovered && is_below)) {
         let (requests, tries) = (model.capacity() * model.load as f64 / 100.0, model.most_tries());
         let [each, all] =
@@ -71,11 +71,11 @@ fn cause(frame: &Frame<'_, RetryStorm>) -> Option<String> {
         };
         let most = if is_below { "At most " } else { "" };
         Some(format!(
-            "{most}{each} requests × {tries} tries = {all}/s, {side} {}/s",
+            "{most}{each} requests × {tries} attempts = {all}/s, {side} {}/s",
             capacity(model)
         ))
     } else {
         let is_calm = counts.answered > 0 && counts.repeated == 0 && counts.failed == 0;
-        is_calm.then(|| format!("Answers come within {timeout}, so no client retries"))
+        is_calm.then(|| format!("Responses take under {timeout}, so no client retries"))
     }
 }

@@ -21,8 +21,8 @@ const CURES: [(Cure, &str); 7] = [
     (Cure::Backoff, "wait 1, 2, 4 s before a retry"),
     (Cure::Jitter, "random waits, same mean"),
     (Cure::Budget, "one retry for ten requests"),
-    (Cure::Deadline, "drop tries that are too late"),
-    (Cure::ShortQueue, "refuse tries when 50 wait"),
+    (Cure::Deadline, "drop late attempts"),
+    (Cure::ShortQueue, "shed load when 50 wait"),
     (Cure::Breaker, "send nothing for a while"),
 ];
 
@@ -78,7 +78,7 @@ pub fn limit(canvas: Canvas) -> Tag {
         parts.push(label(top.moved(0.0, -14.0), formula).size(size).draw());
         for (row, load) in LOADS.into_iter().enumerate() {
             let (words, colour) = outcome(GRID[row][nth], canvas);
-            let demand = format!("{} {}", load * tries, canvas.pick("tries/s at most", "tries/s"));
+            let demand = format!("{} {}", load * tries, canvas.pick("attempts/s max", "req/s"));
             let tile = Tile::new(words).note(demand).size(size).colour(colour).fill(Fill::Wash);
             parts.push(
                 tile.draw(column.row(row, LOADS.len(), 0.0).inset(canvas.pick(4.0, 1.0), 3.0)),
@@ -147,12 +147,12 @@ pub fn cures(canvas: Canvas) -> Tag {
     let cured = |(cure, runs): (&(Cure, _), &[History; 2])| runs[1].recovery.map(|_| name(cure.0));
     let cured: Vec<_> = CURES.iter().zip(CURED.iter()).filter_map(cured).collect();
     let note = canvas.pick(
-        "answers before and after the pause: green are useful, hollow red too late",
-        "green answers are useful, hollow red ones too late",
+        "responses around the pause: green is goodput, hollow red too late",
+        "green is goodput, hollow red is too late",
     );
     canvas
         .svg(format!("At 70 % load, the server recovers from a pause with: {}.", cured.join(", ")))
-        .child(heading(canvas, "Which cure ends the storm?".into(), Colour::Ink, note.into()))
+        .child(heading(canvas, "Which fix ends the storm?".into(), Colour::Ink, note.into()))
         .child(tag!(g).children(parts))
 }
 

@@ -46,7 +46,7 @@ fn edge(panel: &Panel, about: &About, width: u32, on: &Callback<Wish>) -> Tag {
     let introduction = [
         "The companion that serves this page is also an edge: a cache in front of ",
         &behind,
-        ". Before each request the rules of this lab predict the answer.",
+        ". Before each request the rules of this lab predict the response.",
     ];
     let next = ["The rules say: ", &foretold(panel.foresee()), "."].concat();
     let controls = tag!(div)
@@ -87,7 +87,7 @@ fn switches(panel: &Panel, on: &Callback<Wish>) -> Tag {
     let lifetimes = LIFETIMES.map(|(text, _)| text);
     tag!(fieldset)
         .child(tag!(legend).text("What the origin sends"))
-        .child(choice("It may be kept", lifetimes, panel.lifetime, on.reform(Wish::Lifetime)))
+        .child(choice("Cache-Control", lifetimes, panel.lifetime, on.reform(Wish::Lifetime)))
         .children((0..SWITCHES.len()).map(switch))
         .child(language(panel, on))
 }

@@ -24,19 +24,19 @@ const PATH: &str = "/pictures/harbour.svg";
 pub const LIFETIMES: [(&str, &str); 6] = [
     ("fresh for 10 seconds", "max-age=10"),
     (
-        "fresh for 10 seconds, then stale while it is renewed",
+        "fresh for 10 seconds, then stale while it is revalidated",
         "max-age=10,stale-while-revalidate=60",
     ),
-    ("ask before each use", "no-cache"),
-    ("for one reader alone", "private,max-age=60"),
-    ("never keep it", "no-store"),
-    ("it does not say", ""),
+    ("no-cache: always revalidate", "no-cache"),
+    ("private: for one reader alone", "private,max-age=60"),
+    ("no-store: never keep it", "no-store"),
+    ("no header", ""),
 ];
 
 /// Switches of the origin beside its lifetime, with what they add to the address.
 pub const SWITCHES: [(&str, &str); 4] = [
     ("a tag for each version (ETag)", "etag=1"),
-    ("another answer for each language (Vary)", "vary=accept-language"),
+    ("another response for each language (Vary)", "vary=accept-language"),
     ("a cookie for each reader", "cookie=1"),
     ("half a second late", "delay=500ms"),
 ];

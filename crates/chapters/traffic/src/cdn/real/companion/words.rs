@@ -9,9 +9,9 @@ pub fn foretold(foreseen: Foreseen) -> String {
         Foreseen::Hit(left) => ["a hit, fresh for another ", &left.to_string(), " s"].concat(),
         Foreseen::Miss => "a miss, unless somebody else has asked before".to_owned(),
         Foreseen::NotKept(why) => {
-            ["a miss, since the last answer was not kept (", why.word(), ")"].concat()
+            ["a miss, since the last response was not kept (", why.word(), ")"].concat()
         }
-        Foreseen::Revalidating => "a stale answer at once, while the origin is asked".to_owned(),
+        Foreseen::Revalidating => "a stale response at once, while the origin is asked".to_owned(),
         Foreseen::Validate => "the origin is asked whether what is stored still holds".to_owned(),
     }
 }

@@ -22,8 +22,8 @@ const INTRODUCTION: &str = "How much of your traffic would a cache answer, and d
      table with the columns key and size works too. It is read and measured in this tab; nothing is \
      sent anywhere.";
 
-const MODELLED: &str = "Each cache keeps what it is asked for until there is no room. Lifetimes, \
-                        changes at the origin and answers that may not be stored are left out, so \
+const MODELLED: &str = "Each cache keeps what it is asked for until there is no room. TTLs, \
+                        changes at the origin and responses that may not be stored are left out, so \
                         a real hit ratio is lower. MIN is Belady’s policy, which knows all future \
                         requests: no cache with room for as many objects does better.";
 
@@ -190,7 +190,7 @@ fn choices(panel: &Panel, link: &Scope<Panel>) -> Tag {
     let room = link.callback(move |nth| PanelMsg::By(by(nth)));
     let share = link.callback(move |nth| PanelMsg::Share(by(nth)));
     tag!(div, class: "row")
-        .child(choice("Room for", ["objects", "bytes"], number(panel.by), room))
+        .child(choice("Capacity in", ["objects", "bytes"], number(panel.by), room))
         .child(choice("Hits as a share of the", ["requests", "bytes"], number(panel.share), share))
 }
 
@@ -212,7 +212,7 @@ fn plot(panel: &Panel, width: u32) -> Plot {
     let what =
         if panel.share == By::Bytes { "hits, % of the bytes" } else { "hits, % of the requests" };
     Plot {
-        x: Axis::log(if is_bytes { "room for so many MB" } else { "room for so many objects" }),
+        x: Axis::log(if is_bytes { "capacity in MB" } else { "capacity in objects" }),
         y: Axis { reach: Some((0.0, 100.0)), ..Axis::even(what) },
         layers: curves.map(layer).collect(),
         summary:

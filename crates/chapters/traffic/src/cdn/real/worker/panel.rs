@@ -28,7 +28,7 @@ const TRIALS: [(&str, &str); 7] = [
     ),
     (
         "demo/pictures/lake.svg?cache-control=max-age=2,stale-while-revalidate=60&etag=1&delay=800ms",
-        "a slow picture that may be stale while it is renewed",
+        "a slow picture that may be stale while it is revalidated",
     ),
     (
         "demo/pictures/tree.svg?cache-control=no-cache&etag=1&delay=300ms",
