@@ -28,7 +28,7 @@ for (const [device, viewport] of [
     await says(page, "The system keeps up");
 
     await spot(page, "Cache").click();
-    const more = choice(page, "Machines: more");
+    const more = choice(page, "Instances: more");
     const place = await more.boundingBox();
     await more.click();
     await more.click();
@@ -69,7 +69,7 @@ test("the keyboard alone adds a part, sizes it and kills it", async () => {
   await menu(page).locator(":focus").waitFor();
   await keys("Tab", "Enter");
   await says(page, "with standby");
-  assert.equal(await focused(), "Machines: more");
+  assert.equal(await focused(), "Instances: more");
   await keys("Tab", "ArrowUp");
   await inAddress(page, "policy=random");
   await keys("Tab", "Enter");
@@ -124,7 +124,7 @@ test("the search finds the single points of failure, and a link shows each", asy
   const tool = page.getByRole("region", { name: "Single points of failure" });
   const find = tool.getByRole("button", { name: "Find single points of failure" });
   await find.click();
-  await tool.getByText("1 of 4 parts is a single point of failure.").waitFor();
+  await tool.getByText("1 of 4 components is a single point of failure.").waitFor();
   assert.match(await tool.getByRole("listitem").filter({ hasText: "single point" }).innerText(), /^Database/);
   assert.deepEqual(await violations(page, ".arch-weak"), []);
   await tool.getByRole("link", { name: "Show it: Database" }).click();
@@ -153,8 +153,8 @@ test("a brief tells a failed design why, and a repaired design solves it", async
   await tells("One dead machine of the servers made");
   await spot(page, "Add a load balancer").click();
   await spot(page, "Servers").click();
-  await choice(page, "Machines: more").click();
-  await choice(page, "Machines: more").click();
+  await choice(page, "Instances: more").click();
+  await choice(page, "Instances: more").click();
   await page.keyboard.press("Escape");
   await spot(page, "Add a cache").click();
   await press("Judge");

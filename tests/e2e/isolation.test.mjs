@@ -14,7 +14,7 @@ test("presses on the two columns make write skew, and serializable refuses the s
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   for (const [level, verdict] of [
     ["snapshot", "No cook is on duty"],
-    ["serializable", "Bob was refused"],
+    ["serializable", "Bob was aborted"],
   ]) {
     await openLab(page, site, `level=${level}`, "isolation");
     await picture(page).getByText(level, { exact: true }).waitFor();

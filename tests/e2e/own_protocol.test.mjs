@@ -48,7 +48,7 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   await openLab(page, site, "task=unique-ids", LAB);
   await shows(page, OPENING);
   const entries = await page.evaluate(() => history.length);
-  await check(page, /^✕ No\. The law “.+” breaks in \d+ steps[^]+A search found this/);
+  await check(page, /^✕ No\. The property “.+” is violated in \d+ steps[^]+Model checking found this/);
   const last = Number((await page.locator(".script-answer").innerText()).match(/(\d+) steps/)[1]);
   await isAt(page, last);
   await marked(page, "ran", "function request");

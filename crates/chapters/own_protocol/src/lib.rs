@@ -15,6 +15,6 @@ lab_kit::chapter! {
     labs: [
         own_protocol::OwnProtocol => "javascript script code editor exercise maelstrom dslabs model checker \
             counterexample debugger unique ids broadcast counter crdt leader election register linearizable \
-            linearizability safety liveness",
+            linearizability safety liveness invariant model checking",
     ],
 }

@@ -27,10 +27,10 @@ lab_kit::presets! { Settings::KNOBS;
     "full", "One full database", "seed=1",
         "Twice as many requests arrive as the machine can serve. Add replicas or split it: this model does not \
          do both.";
-    "larger", "A larger machine", "size=4&seed=1", "A machine of four times the size has room to spare.";
-    "replicas", "Read replicas", "layout=replicas&seed=1", "Three copies share the reads. Each applies every write.";
+    "larger", "A larger machine", "size=4&seed=1", "A machine of four times the size has spare capacity.";
+    "replicas", "Read replicas", "layout=replicas&seed=1", "A primary and two replicas share the reads. Each applies every write.";
     "many-writes", "Replicas under many writes", "layout=replicas&writes=80&seed=1",
-        "Every copy applies every write, so all three are overloaded.";
+        "Every replica applies every write, so all three are overloaded.";
     "stale-read", "A user misses her own write", "layout=replicas&load=0&lag=3000&mistake=any-replica",
         "Ann reads from a replica before her like has reached it.", LIKE_AND_READ;
     "going-back", "Reads go back in time", "layout=replicas&load=0&lag=3000&mistake=forget-reads",

@@ -13,7 +13,7 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "throughput",
         name: "Limit of read replicas",
-        gives: "the requests answered: the load, but at most n / (1 + (n − 1)w) times those of one machine",
+        gives: "the throughput: the load, but at most n / (1 + (n − 1)w) times that of one machine",
         assumptions: &[
             "There are n copies, the primary among them, and a share w of the requests writes.",
             "Every copy applies every write, and serves one in n reads. So a request costs each copy w + (1 − w) / n.",

@@ -43,19 +43,18 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("stale-read"), Said("Ann sends"), Skip, PACE, Judged(OWN_WRITES)],
         Topic(ONE_POST),
-        "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She \
-         sees 3, because her like is still on its way.",
+        "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She sees a stale 3, which violates read-your-writes.",
     ),
     Stop::new(
         &[From("many-writes"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
-        "Now 80 % of the requests write. Every copy must apply every write, so all three are overloaded. More \
-         replicas would not cure that.",
+        "Now 80 % of the requests write. Every replica must apply every write, so all three are overloaded. More \
+         replicas would not fix that.",
     ),
     Stop::new(
         &[From("shards"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
-        "Shards share the writes too: each holds only some rows. The same load on the same three machines \
+        "Shards share the writes too: each holds only some rows, chosen by a shard key, here the id. The same load on the same three machines \
          overloads none of them.",
     ),
     Stop::new(
@@ -106,8 +105,7 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:20,turn:machines:1:6:6,show:throughput"),
         ],
         Stage,
-        "Half of these requests are writes. Follow the curve: six copies answer only 1.7 times as many requests as \
-         one.",
+        "Half of these requests are writes. Follow the curve: six machines have only 1.7 times the throughput of one.",
     ),
     Stop::new(
         &[From("rising-keys"), SETTLED, Skip, A_WHILE],
@@ -160,7 +158,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "spread-inserts",
-        ask: "Most requests insert posts, and the last shard is overloaded. Change one knob so that no request \
+        ask: "Most requests insert posts, and the last shard is overloaded. Change one parameter so that no request \
          is refused.",
         task: Task {
             from: "rising-keys",
@@ -209,7 +207,7 @@ const CHALLENGES: &[Challenge] = &[
             yes: Break(MONOTONIC),
         }),
         hint: "Reads go to replica 1, replica 2 and the primary, in turn. Replica 2 gets each change last.",
-        why: "Ann’s second read reached a copy that was further behind. A session must keep the position of its \
+        why: "Ann’s second read reached a replica that was further behind. A session must keep the position of its \
          reads too.",
     },
 ];
@@ -260,12 +258,12 @@ pub const GUIDE: Guide = Guide {
         },
         Shield {
             under: "",
-            say: "More load breaks no law. The router refuses the requests that a full machine cannot serve.",
+            say: "More load violates no property. The router refuses the requests that a full machine cannot serve.",
             offer: "See it overload the replicas",
             without: Stop::new(
                 &[From("replicas"), SETTLED, Skip, Sabotage, Reaches("refused", 10.0)],
                 Figure("refused"),
-                "At twice the load, all three copies are full.",
+                "At twice the load, all three machines are full.",
             ),
         },
     ],

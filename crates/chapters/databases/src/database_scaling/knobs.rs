@@ -65,8 +65,8 @@ kernel::knobs! {
         /// The table is on one machine, copied to read replicas, sharded by the range or the hash of its ids, or
         /// split by columns.
         major layout: Layout = 0, Layout::RANGE, "Layout at the start";
-        /// The number of copies or shards at the start. A split by columns always has two machines.
-        major machines: u8 = 3, Linear(1, MACHINES as i64), "Copies or shards";
+        /// The number of shards at the start, or of replicas with their primary. A split by columns always has two machines.
+        major machines: u8 = 3, Linear(1, MACHINES as i64), "Machines";
         /// The requests of all other users. At 0, only Ann and Bob send requests.
         major load: u32 = 20, Linear(0, 100), "Load", "requests/s";
         /// The share of the load that writes.

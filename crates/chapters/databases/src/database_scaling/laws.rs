@@ -34,7 +34,7 @@ pub const LAWS: &[Law<DatabaseScaling>] = &[
 pub const METRICS: &[Metric<DatabaseScaling>] = &[
     Metric {
         key: "throughput",
-        label: "Requests answered",
+        label: "Throughput",
         unit: "/s",
         fold: Fold::Rate(|fact| answer(fact).is_some().into()),
     },

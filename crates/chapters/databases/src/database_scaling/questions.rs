@@ -17,8 +17,11 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(ONE_REPLICA, "session")
     .with_budgets("writes=1&reads=2")
-    .with_cures(&[Cure::new("Only a copy that has Ann’s write answers her", "mistake=any-replica")
-        .between("A copy with her write answers", "Any replica answers")])
+    .with_cures(&[Cure::new(
+        "Only a replica that has Ann’s write answers her",
+        "mistake=any-replica",
+    )
+    .between("With caught-up replicas only", "If any replica answers")])
     .with_caveat(
         "The replica is still late, so other users can read the old value. \
          No machine crashes.",
@@ -31,10 +34,10 @@ const CHECK: &[CheckQuestion] = &[
     .of("two replicas, one write and two reads", "session&machines=3&lag=5000&mistake=any-replica")
     .with_budgets("writes=1&reads=2")
     .with_cures(&[
-        Cure::new("Only a copy that has what Ann has read answers her", "mistake=none")
-            .between("A recent copy answers", "Any replica answers"),
+        Cure::new("Only a replica that has what Ann has read answers her", "mistake=none")
+            .between("With caught-up replicas only", "If any replica answers"),
         Cure::new("Ann always reads from the same replica", "mistake=sticky-replica")
-            .between("Always the same replica", "Any replica answers"),
+            .between("With a sticky replica", "If any replica answers"),
     ]),
     CheckQuestion::new(
         "split",
@@ -45,28 +48,28 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("writes=1&additions=1")
     .with_cures(&[
         Cure::new("Changes follow the copied rows to the new shard", "mistake=no-catch-up")
-            .between("Changes follow the copy", "Only the rows are copied"),
+            .between("If changes follow the copy", "If only the rows are copied"),
         Cure::new("Writes pause until the new shard has caught up", "mistake=no-pause")
-            .between("Writes pause", "Writes do not pause"),
+            .between("If writes pause", "If writes do not pause"),
     ]),
 ];
 
 /// The queues are full before the measurement begins.
 const SATURATED: Length = Length::after(Span::secs(9), Span::secs(9), 100_000);
-const ANSWERED: Quantity = Quantity::new("Requests answered a second", "");
+const ANSWERED: Quantity = Quantity::new("Throughput, requests a second", "");
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "replicas",
         "How much more load do read replicas carry?",
-        "Six copies answer {a at 6 / a at 1} times as much as one if 10 % of requests write, \
+        "Six machines serve {a at 6 / a at 1} times as much as one if 10 % of requests write, \
          and {b at 6 / b at 1} times if half do.",
     )
     .of(
         "45 requests a second, and machines that each serve 10 a second",
         "layout=replicas&load=45&lag=100",
     )
-    .across("copies, the primary among them", "machines=1,2,3,4,5,6")
+    .across("machines: the primary and its replicas", "machines=1,2,3,4,5,6")
     .showing(
         ANSWERED,
         &[
@@ -76,11 +79,11 @@ const MANY: &[ManyQuestion] = &[
     )
     .with_seeds(30)
     .with_length(SATURATED)
-    .with_caveat("A write costs as much as a read here, and every copy applies it."),
+    .with_caveat("A write costs as much as a read here, and every replica applies it."),
     ManyQuestion::new(
         "stale",
-        "How often does a replica give an old answer?",
-        "With a lag of 0.1 s, {a at 100} of all answers are stale. \
+        "How often does a replica serve a stale read?",
+        "With a lag of 0.1 s, {a at 100} of all reads are stale. \
          With a lag of 5 s, {a at 5000} are.",
     )
     .of(
@@ -89,7 +92,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("replication lag", "lag=100,500,1000,2000,3000,5000")
     .showing(
-        Quantity::new("Answers that are stale", "%"),
+        Quantity::new("Stale reads", "%"),
         &[Curve::new("stale", "", Ratio("stale_reads", &["throughput"]))],
     )
     .with_seeds(60)
@@ -107,7 +110,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("shards", "machines=1,2,3,4,5,6")
     .showing(
-        Quantity::new("Inserts answered a second", ""),
+        Quantity::new("Throughput, inserts a second", ""),
         &[
             Curve::new("by hash", "layout=hash", Metric("throughput")),
             Curve::new("by range", "layout=range", Metric("throughput")),

@@ -15,13 +15,13 @@ lab_kit::presets! { Settings::KNOBS;
     "nine-stores", "Nine stores", "seed=1",
         "Each request goes to all nine stores. Press a store to look into its pages.";
     "no-indexes", "Without secondary indexes", "indexes=none&seed=1",
-        "Rows and Documents can only look up an id. For every other question they scan.";
+        "Rows and Documents can only look up an id. For every other query they scan.";
     "few-customers", "An index that does not pay", "per-customer=256&seed=1",
         "Each of two customers has orders all over the table. The index only adds pages to read.",
         &[(1, 0, "open-rows"), (2, 0, "ask-customer")];
     "shop", "A shop",
         "compare=ranking&mix-order=50&mix-customer=20&mix-sum=2&mix-hour=5&mix-friends=2&mix-similar=5&seed=1",
-        "Many look-ups, some searches and writes, and a rare report.";
+        "Many lookups, some searches and writes, and a rare report.";
     "reports", "Reports",
         "compare=ranking&mix-order=1&mix-customer=0&mix-sum=50&mix-hour=10&mix-friends=0&mix-word=0&mix-similar=0&\
          seed=1",
@@ -49,7 +49,7 @@ const PRESET_GROUPS: &[(&str, &[&str])] = &[
 ];
 
 const SMALL: Small = Small {
-    parts: "23 orders, a memtable of 8, a vector index of 9 cells, and every question about every order",
+    parts: "23 orders, a memtable of 8, a vector index of 9 cells, and every query about every order",
     preset: None,
     knobs: &[
         ("orders", SEARCHED_ORDERS as i64),
@@ -133,7 +133,7 @@ impl Lab for Databases {
         check: Some("Can an exact store give another answer than a full scan of all orders?"),
     };
     const PICTURE: &'static str =
-        "The same orders in nine layouts. The pages that a question reads light up.";
+        "The same orders in nine layouts. The pages that a query reads light up.";
     const KNOBS: &'static [Knob] = Settings::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("compare", &["nine stores", "ranking", "two trees"]),

@@ -10,7 +10,7 @@ use lab_kit::guide::{Challenge, Gesture, Guess, Guide, Look, Play, Scenario, Sto
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Rows + index"),
-    "The same table gets an index by customer. How many pages does the question read now?",
+    "The same table gets an index by customer. How many pages does the query read now?",
     "Press “Rows + index” to ask.",
 );
 
@@ -30,7 +30,7 @@ const STORY: &[Stop] = &[
             Do("ask-customer"),
         ],
         Topic("orders"),
-        "An index by customer says which pages have these orders. Now the same question reads 9 pages instead of 47.",
+        "A secondary index is an extra lookup structure. This one says which pages have each customer’s orders. Now the same query reads 9 pages instead of 47.",
     ),
     Stop::new(
         &[From("no-indexes"), Do("open-columns"), Skip, Do("ask-sum")],
@@ -53,14 +53,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("two-trees"), Said("up to 392"), Skip, Said("up to 448")],
         Topic("trees"),
-        "Writes count too. For the same 64 orders, a B+ tree changes pages all over the disk. An LSM tree collects \
-         them in memory, and writes 8 pages. Merges add more later.",
+        "For the same 64 new orders, a B+ tree changes pages all over the disk. An LSM tree collects them in memory, and writes 8 pages. Compaction merges them later.",
     ),
     Stop::new(
         &[From("shop")],
         Topic("ranking"),
-        "Your mix of requests decides. For this shop, rows and documents lead, because their indexes serve many \
-         questions. Press + and − to set your own mix.",
+        "Your access pattern, the mix of requests, decides. For this shop, rows and documents lead, because their indexes serve many queries. Press + and − to set your own mix.",
     ),
 ];
 
@@ -128,13 +126,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     ],
     &[
         ("Get a wrong answer", &[]),
-        (
-            "Tune the vector index",
-            &[
-                "At least 99 % of the most similar orders are found",
-                "A search reads at most 5 pages",
-            ],
-        ),
+        ("Tune the vector index", &["Recall is at least 99 %", "A search reads at most 5 pages"]),
         (
             "Tune the LSM tree",
             &["Write amplification is at most 2.5", "A read needs at most 3 pages"],
@@ -154,12 +146,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 10,
         },
         guess: None,
-        hint: "Write a new order first. Your next question is about that order. Choose one that uses an index.",
+        hint: "Write a new order first. Your next query is about that order. Choose one that uses an index.",
         why: "The table has the new order, but the index does not. A store that trusts its index never reads that row.",
     },
     Challenge {
         key: "recall",
-        ask: "Set Probes so that the vector index finds at least 99 % of the most similar orders, in at most 5 pages.",
+        ask: "Recall is the share of the most similar orders found. Set Probes to reach 99 % in at most 5 pages.",
         task: Task {
             from: "shop&probes=1",
             goals: &[AtLeast("recall", 99.0), AtMost("similar_pages", 5.0)],
@@ -218,7 +210,7 @@ pub(super) const PLAY: Play =
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "No layout won every question. Pages are only one part of the choice: transactions, operations and \
+    ending: "No layout won every query. Pages are only one part of the choice: transactions, operations and \
              scaling out count too.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -78,19 +78,19 @@ kernel::knobs! {
         minor sort_key: Key = 0, Key::RANGE, "Sort key";
         /// How many requests of the mix arrive by themselves. At 0, only your own requests arrive.
         minor requests: u16 = 60, Linear(0, 1_000), "Requests";
-        /// The weight in the mix of this question: one order with its dishes, by its id.
+        /// The weight in the mix of this query: one order with its dishes, by its id.
         minor mix_order: u16 = 10, Linear(0, 100), "Mix: one order";
-        /// The weight in the mix of this question: the orders of one customer, without their dishes.
+        /// The weight in the mix of this query: the orders of one customer, without their dishes.
         minor mix_customer: u16 = 10, Linear(0, 100), "Mix: customer";
-        /// The weight in the mix of this question: the sum of all prices.
+        /// The weight in the mix of this query: the sum of all prices.
         minor mix_sum: u16 = 10, Linear(0, 100), "Mix: sum";
-        /// The weight in the mix of this question: the sales of one hour.
+        /// The weight in the mix of this query: the sales of one hour.
         minor mix_hour: u16 = 10, Linear(0, 100), "Mix: one hour";
-        /// The weight in the mix of this question: the friends of a customer’s friends.
+        /// The weight in the mix of this query: the friends of a customer’s friends.
         minor mix_friends: u16 = 10, Linear(0, 100), "Mix: friends";
-        /// The weight in the mix of this question: the ids of the orders with a word in their note.
+        /// The weight in the mix of this query: the ids of the orders with a word in their note.
         minor mix_word: u16 = 10, Linear(0, 100), "Mix: word";
-        /// The weight in the mix of this question: the five orders with the most similar taste.
+        /// The weight in the mix of this query: the five orders with the most similar taste.
         minor mix_similar: u16 = 10, Linear(0, 100), "Mix: similar";
         /// The weight of new orders in the mix.
         minor mix_write: u16 = 10, Linear(0, 100), "Mix: new order";

@@ -34,7 +34,7 @@ pub const METRICS: &[Metric<Databases>] = &[
     }),
     sample("text_pages", "Text index: pages a request", "", |it| pages(it, Layout::Text)),
     sample("vectors_pages", "Vectors: pages a request", "", |it| pages(it, Layout::Vectors)),
-    sample("found", "Similar orders that the vector index finds", "%", |fact| match fact {
+    sample("found", "Recall of the vector index", "%", |fact| match fact {
         Fact::Asked(it) if it.question.topic == Topic::Similar => {
             Some((100 - 100 * it.missed() / NEAREST) as i64)
         }
@@ -69,7 +69,7 @@ fn read(fact: &Fact, tree: usize) -> Option<i64> {
 
 pub fn figures(lab: &Databases, state: &State) -> Vec<Figure> {
     let figure = |key, label, value, unit| Figure { key, label, value: Some(value), unit };
-    let mut figures = vec![figure("answers", "Questions answered", state.answers.0.into(), "")];
+    let mut figures = vec![figure("answers", "Queries answered", state.answers.0.into(), "")];
     match &state.disks.0 {
         Disks::Trees(trees) => figures.extend([
             figure(
@@ -101,7 +101,7 @@ pub fn figures(lab: &Databases, state: &State) -> Vec<Figure> {
                     ranking.of(Layout::Rows).mean(settings),
                     "pages",
                 ),
-                figure("recall", "Similar orders found", 100.0 * ranking.recall, "%"),
+                figure("recall", "Recall", 100.0 * ranking.recall, "%"),
                 figure("similar_pages", "Mean vector search", similar, "pages"),
             ]);
         }

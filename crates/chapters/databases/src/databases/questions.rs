@@ -11,15 +11,15 @@ const CHECK: &[CheckQuestion] = &[
         "Can an index or a layout give another answer than a full scan?",
         "Each exact store answers as a full scan does",
     )
-    .of("23 orders, up to 3 new ones, and every question about each", "")
+    .of("23 orders, up to 3 new ones, and every query about each", "")
     .with_budgets("new orders=3")
     .with_cures(&[
         Cure::new("Each write also updates the indexes", "mistake=forgotten-index")
-            .between("Indexes are updated", "An index is forgotten"),
+            .between("If writes update the indexes", "If a write skips an index"),
         Cure::new("A read of an LSM tree includes the memtable", "mistake=skipped-memtable")
-            .between("The memtable is read", "The memtable is skipped"),
+            .between("If reads include the memtable", "If reads skip the memtable"),
         Cure::new("A merged run gets a new Bloom filter", "mistake=stale-filter")
-            .between("A new Bloom filter", "An old Bloom filter"),
+            .between("With a new Bloom filter", "With a stale Bloom filter"),
     ])
     .with_caveat(
         "A vector index is not exact. \
@@ -33,7 +33,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("23 orders and up to one new one, in 9 cells", "")
     .with_budgets("new orders=1")
     .with_cures(&[Cure::new("The search reads all 9 cells, not the nearest 2", "probes=9")
-        .between("Read all 9 cells", "Read 2 cells")]),
+        .between("With all 9 cells probed", "With 2 cells probed")]),
     CheckQuestion::new(
         "costly-index",
         "Can a query by an index read more pages than a full scan?",
@@ -58,14 +58,14 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "rows-or-columns",
         "Do rows or columns read fewer pages?",
-        "With look-ups alone, {least at 0} do: {there} pages a request. \
-         With 100 sums for 100 look-ups, {least at 100} do: {there} pages.",
+        "With lookups alone, {least at 0} do: {there} pages a request. \
+         With 100 sums for 100 lookups, {least at 100} do: {there} pages.",
     )
     .of(
-        "256 orders, look-ups of one order, and sums of all prices",
+        "256 orders, lookups of one order, and sums of all prices",
         only!("mix-order=100&orders=256&indexes=none&requests=30"),
     )
-    .across("sums for every 100 look-ups", "mix-sum=0,10,25,50,75,100")
+    .across("sums for every 100 lookups", "mix-sum=0,10,25,50,75,100")
     .showing(
         Quantity::new("Pages read for one request", ""),
         &[
@@ -107,7 +107,7 @@ const MANY: &[ManyQuestion] = &[
     .of("256 orders in 36 cells", only!("mix-similar=10&orders=256&cells-per-side=6&requests=8"))
     .across("cells that a search reads", "probes=1,2,3,4,6")
     .showing(
-        Quantity::new("The five most similar orders: share found", "%").times(0.01),
+        Quantity::new("Recall: share of the five nearest found", "%").times(0.01),
         &[Curve::new("vector index", "", Metric("found"))],
     )
     .with_seeds(30)

@@ -36,7 +36,7 @@ lab_kit::presets! { KNOBS;
     "snapshot", "A snapshot", "program=read-skew&order=worst",
         "Ann reads the rows of one moment while Bob moves money.";
     "serializable", "Serializable by versions", "level=serializable&order=worst",
-        "No statement waits. The database refuses the second commit.";
+        "No statement waits. The database aborts the second transaction.";
     "serializable-by-locks", "Serializable by locks", "level=serializable&engine=locks&order=worst",
         "Each cook waits for the other’s read lock, and the database ends the deadlock.";
     "random", "Random orders", "program=lost-update&level=read-committed&order=random&seed=1",
@@ -241,7 +241,7 @@ impl Lab for Isolation {
                 "read-only-anomaly",
             ],
         ),
-        ("Cures", &["snapshot", "serializable", "serializable-by-locks"]),
+        ("Fixes", &["snapshot", "serializable", "serializable-by-locks"]),
         ("Surprises", &["higher-level", "same-value"]),
     ];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
@@ -261,7 +261,7 @@ impl Lab for Isolation {
     const GRIDS: &'static [Grid] = grids::GRIDS;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const PRICES: &'static [(&'static str, &'static str)] = &[
-        (REFUSED, "The database can refuse a transaction, which must then run again."),
+        (REFUSED, "The database can abort a transaction, which must then run again."),
         (DEADLOCK, "A deadlock can occur, and its victim must run again."),
     ];
 

@@ -44,7 +44,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("snapshot"), BEGIN, Skip, END],
         Stage,
-        "Snapshot isolation keeps old versions of rows. Bob moves 40 between Ann’s two reads. Ann \
+        "Snapshot isolation keeps old versions of rows (MVCC). Bob moves 40 between Ann’s two reads. Ann \
          still sees the old y, so her 50 and 50 add up to the true 100.",
     ),
     Stop::new(
@@ -56,13 +56,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("serializable"), BEGIN, Skip, END],
         Stage,
-        "At serializable, the database notices that each cook read a row that the other changed. It \
-         refuses Bob’s commit. One cook stays.",
+        "At serializable, the database notices that each cook read a row that the other changed. It aborts Bob’s transaction. One cook stays.",
     ),
     Stop::new(
         &[From("write-skew"), END, Skip],
         Topic("levels"),
-        "Wrong results are called anomalies. Trying every order shows which level allows which. Beware: \
+        "Wrong results are called anomalies. Trying every order shows which isolation level allows which. Beware: \
          PostgreSQL’s “repeatable read” is the snapshot level here.",
     ),
 ];
@@ -82,7 +81,7 @@ pub const TRIES: &[Stop] = &[
         &[From("lost-update&level=repeatable-read&engine=innodb"), END],
         Stage,
         "The level is repeatable read, and the engine is InnoDB. Watch the update get lost. Then set Engine to \
-         “versions (PostgreSQL)”: Ann is refused.",
+         “versions (PostgreSQL)”: Ann is aborted.",
     ),
     Stop::new(
         &[From("lost-update&program=increments"), END],
@@ -113,8 +112,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("serializable&program=two-ids"), END],
         Stage,
-        "Read the table below the player: serializable refuses 16 of 90 orders. With “Declare read-only” it \
-         refuses 4.",
+        "Read the table below the player: serializable aborts 16 of 90 orders. With “Declare read-only” it \
+         aborts 4.",
     ),
     Stop::new(
         &[From("cooks"), Tab("check")],
@@ -133,7 +132,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "A higher level breaks it",
         "The same value again",
         "Your own transactions",
-        "Refusals without need",
+        "Needless aborts",
         "Three databases compared",
     ],
     &[("Empty the kitchen", &[]), ("Keep both payments", &[]), ("An impossible report", &[])],
@@ -160,7 +159,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "keep-both",
-        ask: "Make both payments count. Neither transaction may be refused.",
+        ask: "Make both payments count. Neither transaction may be aborted.",
         task: Task {
             from: "lost-update",
             goals: &[Keep(NO_LOST_UPDATE), See(ALL_COMMIT)],
@@ -173,7 +172,7 @@ const CHALLENGES: &[Challenge] = &[
             scene: "lost-update&level=repeatable-read&engine=innodb",
             yes: Keep(NO_LOST_UPDATE),
         }),
-        hint: "A higher level refuses one of them. Make the second reader wait instead.",
+        hint: "A higher level aborts one of them. Make the second reader wait instead.",
         why: "SELECT … FOR UPDATE locks the row. Bob waits until Ann commits, and then reads her value.",
     },
     Challenge {
@@ -197,7 +196,7 @@ const CHALLENGES: &[Challenge] = &[
 pub const ANSWERS: &[(&str, &str)] = &[
     (
         "empty-kitchen",
-        "Snapshot isolation refuses only two writes of the same row. The cooks write different rows.",
+        "Snapshot isolation aborts a transaction only if two write the same row. The cooks write different rows.",
     ),
     (
         "keep-both",
@@ -229,13 +228,13 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Overlapping transactions read stale or uncommitted rows. Each level prevents some of \
-             that, and pays with waits or refusals.",
+             that, and pays with waits or aborts.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[
         Shield {
             under: "level=serializable",
-            say: "At serializable no order goes wrong. The database makes a transaction wait, or refuses it.",
+            say: "At serializable no order goes wrong. The database makes a transaction wait, or aborts it.",
             offer: "Try it under snapshot isolation",
             without: WRITE_SKEW,
         },

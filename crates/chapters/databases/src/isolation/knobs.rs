@@ -30,7 +30,7 @@ kernel::knobs! {
         major order: Order = 0, Order::RANGE, "Order";
         /// The kind of each SELECT. FOR UPDATE locks the rows that it finds. Only cursor stability treats a cursor differently.
         major reads: Reading = 0, Reading::RANGE, "Reads";
-        /// Whether a transaction without writes is declared READ ONLY, which avoids some needless refusals.
+        /// Whether a transaction without writes is declared READ ONLY, which avoids some needless aborts.
         minor read_only: bool = 0, Switch, "Declare read-only";
         /// A rule that the database leaves out.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";

@@ -234,7 +234,7 @@ impl Model for Isolation {
         vec![
             figure("wrong", "Rounds that went wrong", wrong),
             figure("commits", "Commits", commits),
-            figure("refusals", "Refused transactions", refusals),
+            figure("refusals", "Aborted transactions", refusals),
         ]
     }
 
@@ -257,7 +257,7 @@ const METRICS: &[Metric<Isolation>] = &[
     },
     Metric {
         key: "refused_rounds",
-        label: "Rounds with a refused transaction",
+        label: "Rounds with an aborted transaction",
         unit: "%",
         fold: Fold::Sample(|fact| match fact {
             Fact::Ended { refusals, .. } => Some(100 * i64::from(*refusals > 0)),

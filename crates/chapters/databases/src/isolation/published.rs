@@ -40,7 +40,7 @@ const fn must_fail(scene: &'static str, value: f64) -> Trial {
 
 const fn refused(scene: &'static str, value: f64) -> Trial {
     Trial::Published(Printed {
-        what: "Orders that the database refuses",
+        what: "Orders that the database aborts",
         scene,
         metric: "refused",
         seeds: 1,

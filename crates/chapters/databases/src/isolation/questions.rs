@@ -18,10 +18,8 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(COOKS, "serializable")
     .with_cures(&[Cure::new("The level is serializable, not snapshot", "level=snapshot")
-        .between("Serializable", "Snapshot isolation")])
-    .with_caveat(
-        "The database refuses some transactions, and the application must run them again.",
-    ),
+        .between("At serializable", "Under snapshot isolation")])
+    .with_caveat("The database aborts some transactions, and the application must run them again."),
     CheckQuestion::new(
         "lost-update",
         "At read committed, can one payment erase another?",
@@ -30,9 +28,9 @@ const CHECK: &[CheckQuestion] = &[
     .of(PAYMENTS, "lost-update")
     .with_cures(&[
         Cure::new("The read locks its row: SELECT … FOR UPDATE", "reads=for-update")
-            .between("SELECT … FOR UPDATE", "A plain SELECT"),
-        Cure::new("Snapshot isolation refuses the second write", "level=snapshot")
-            .between("Snapshot isolation", "Read committed"),
+            .between("With SELECT … FOR UPDATE", "With a plain SELECT"),
+        Cure::new("Snapshot isolation aborts the second writer", "level=snapshot")
+            .between("Under snapshot isolation", "At read committed"),
     ]),
     CheckQuestion::new(
         "double-booking",
@@ -44,7 +42,7 @@ const CHECK: &[CheckQuestion] = &[
         "program=double-booking&level=snapshot&order=worst",
     )
     .with_cures(&[Cure::new("The level is serializable", "level=serializable")
-        .between("Serializable", "Snapshot isolation")])
+        .between("At serializable", "Under snapshot isolation")])
     .with_caveat("The table has no unique constraint, which would prevent it at every level."),
     CheckQuestion::new(
         "deadlock",
@@ -53,7 +51,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(PAYMENTS, "lost-update&level=serializable&engine=locks")
     .with_cures(&[Cure::new("The read takes the write lock at once", "reads=for-update")
-        .between("Write lock at once", "Read lock first")]),
+        .between("With the write lock first", "With a read lock first")]),
 ];
 
 const WRONG: Measure = Metric("wrong_rounds");
@@ -108,7 +106,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .of(PAYMENTS, "random")
     .showing(
-        Quantity::new("Rounds in which the database refuses a payment", "%").times(0.01),
+        Quantity::new("Rounds in which the database aborts a payment", "%").times(0.01),
         &[
             Curve::new("serializable by versions", "level=serializable", REFUSED),
             Curve::new("serializable by locks", "level=serializable&engine=locks", REFUSED),

@@ -117,7 +117,7 @@ impl<'a> Sql<'a> {
             Reply::Committed => "commits".to_owned(),
             Reply::RolledBack => "rolls back".to_owned(),
             Reply::Waits(other) => format!("waits for {}’s lock", NAMES[other]),
-            Reply::Refused(why) => format!("is refused and rolled back: {}", why.words()),
+            Reply::Refused(why) => format!("is aborted and rolled back: {}", why.words()),
         };
         let anomalies = step.anomalies.iter().map(|it| [": ", &it.words()].concat());
         [NAMES[step.who].to_owned(), " ".to_owned(), did].into_iter().chain(anomalies).collect()

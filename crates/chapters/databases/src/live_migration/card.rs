@@ -26,22 +26,22 @@ lab_kit::presets! { LiveMigration::KNOBS;
     "catch-up", "A backlog", "backlog=60&change-rate=2&apply-rate=5&writes=200&seed=1000",
         "60 changes wait. Each second 5 are applied, and 2 more arrive. On Many runs, press “Measure my run from Play”. \
          Choose the time to catch up.";
-    "way-back", "The way back", "plan=way-back&seed=1",
-        "After the switch the stream runs backwards, so the proxy can switch back.";
-    "copy-first", "Copy before capture", "mistake=copy-first&seed=6",
+    "way-back", "Rollback", "plan=way-back&seed=1",
+        "After the cutover the stream runs backwards, so the proxy can switch back.";
+    "copy-first", "Backfill before capture", "mistake=copy-first&seed=6",
         "A row changes after its copy and before the capture starts.";
-    "copy-overwrites", "The copy comes late", "mistake=copy-overwrites&seed=5",
+    "copy-overwrites", "The backfill comes late", "mistake=copy-overwrites&seed=5",
         "The copier writes an old row over the one that the stream brought.";
     "dual-writes", "Dual writes", "capture=dual-writes&rows=4&seed=a6",
         "Two writes reach the two databases in different orders.";
     "read-by-id", "A skipped change", "capture=trigger&mistake=read-by-id&seed=b9",
         "The trigger’s table is read by id, but the ids commit out of order.";
-    "early-switch", "Switch too early", "mistake=early-switch&seed=1",
+    "early-switch", "Cutover too early", "mistake=early-switch&seed=1",
         "The proxy switches while changes are still in the stream.";
     "early-removal", "Proxy removed too early", "mistake=early-removal&seed=4",
         "A client still points at the proxy when it is removed.";
-    "no-way-back", "No way back", "plan=way-back&mistake=no-reverse-capture&seed=1",
-        "The old database misses every write since the switch.";
+    "no-way-back", "No rollback", "plan=way-back&mistake=no-reverse-capture&seed=1",
+        "The old database misses every write since the cutover.";
     "strangler", "Ten per cent of the users", "plan=strangler&rows=3&writes=200&seed=2",
         "One user in ten reads from the new database, and stays there.";
     "strangler-by-request", "Ten per cent of the requests",
@@ -72,7 +72,7 @@ const COVERAGE: Coverage = Coverage {
         ("restarts of the stream", "restart of the stream"),
     ],
     mistakes: &[
-        Mistake::new("mistake=copy-first", "none", "The capture starts after the copy."),
+        Mistake::new("mistake=copy-first", "none", "The capture starts after the backfill."),
         Mistake::new(
             "mistake=copy-overwrites",
             "none",
@@ -225,7 +225,7 @@ impl Lab for LiveMigration {
             &[
                 "seven steps",
                 "steps by hand",
-                "switch and go back",
+                "cutover and rollback",
                 "strangler fig",
                 "CQRS",
                 "a database per service",
@@ -236,10 +236,10 @@ impl Lab for LiveMigration {
             "mistake",
             &[
                 "none",
-                "copy before capture",
+                "backfill before capture",
                 "copier overwrites rows",
                 "changes read by id",
-                "switch too early",
+                "cutover too early",
                 "proxy removed too early",
                 "no reverse capture",
                 "position saved first",
@@ -282,7 +282,7 @@ impl Lab for LiveMigration {
     const FAMILIES: &'static [&'static [&'static str]] =
         &[&["met_both", "went_back"], &["shared_up", "chain_up"]];
     const PRICES: &'static [(&'static str, &'static str)] = &[
-        (HELD, "Writes can wait during the switch."),
+        (HELD, "Writes can wait during the cutover."),
         (STALE, "A user can miss a write that is already acknowledged."),
         (NEIGHBOUR, "On a shared database, one service’s fault can stop the others."),
         (CHAIN, "With a database each, any one outage stops a call through all services."),

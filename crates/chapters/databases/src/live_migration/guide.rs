@@ -28,7 +28,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("copy-first"), DIVERGED],
         Topic("copy"),
-        "A copier moves a table to a new database while clients keep writing. Soup changes to v2 after it was copied. \
+        "A copier moves a table to a new database while clients keep writing: a backfill. Soup changes to v2 after it was copied. \
          The new database never gets that write.",
     ),
     Stop::new(
@@ -53,8 +53,7 @@ const STORY: &[Stop] = &[
             Said("writes*to the new database"),
         ],
         Stage,
-        "The proxy switches, the clients go direct, and the proxy is removed. No write is lost. The stream runs \
-         backwards, to keep a way back.",
+        "The proxy switches: the cutover. Then the clients go direct, and the proxy is removed. No write is lost. The stream runs backwards, to allow a rollback.",
     ),
     Stop::new(
         &[
@@ -98,7 +97,7 @@ pub const TRIES: &[Stop] = &[
             Judged(COMPLETE),
         ],
         Stage,
-        "Steps 1, 3, 4 and 5 are taken, but not the copy. Watch the new database: it lacks the older rows.",
+        "Steps 1, 3, 4 and 5 are taken, but not the backfill. Watch the new database: it lacks the older rows.",
     ),
     Stop::new(
         &[From("read-by-id"), Said("is skipped")],
@@ -115,14 +114,14 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("early-switch"), Judged(COMPLETE)],
         Stage,
-        "The switch comes while an acknowledged write is still in the stream. Watch the clients: they cannot find \
+        "The cutover comes while an acknowledged write is still in the stream. Watch the clients: they cannot find \
          it.",
     ),
     Stop::new(
         &[From("no-way-back"), Judged(COMPLETE)],
         Stage,
-        "After the switch no stream runs backwards. Watch the switch back lose writes. Then compare the preset \
-         “The way back”.",
+        "After the cutover no stream runs backwards. Watch the rollback lose writes. Then compare the preset \
+         “Rollback”.",
     ),
     Stop::new(
         &[From("catch-up"), Said("has caught up")],
@@ -156,17 +155,17 @@ pub const TRIES: &[Stop] = &[
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
-        "The copy is left out",
+        "The backfill is left out",
         "A skipped change",
         "A crash between dual writes",
-        "Switching too early",
-        "No way back",
+        "An early cutover",
+        "No rollback",
         "Catching up with a backlog",
         "The stream restarts",
         "Routing by request or by user",
         "A shared database",
     ],
-    &[("Lose a write in the copy", &[]), ("Never back in time", &[]), ("A safe cut-over", &[])],
+    &[("Lose a write in the backfill", &[]), ("Never back in time", &[]), ("A safe cutover", &[])],
 );
 
 /// A write that comes in this state fails, or goes to a database that nothing captures.
@@ -192,7 +191,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 60,
         },
         guess: Some(Guess {
-            ask: "The capture runs before the copy begins. Can a copier that overwrites rows still lose a write?",
+            ask: "The capture runs before the backfill begins. Can a copier that overwrites rows still lose a write?",
             scene: "copy-overwrites",
             yes: Break(COMPLETE),
         }),
@@ -201,7 +200,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "never-back",
-        ask: "A tenth of the reads must go to the new database. Change one knob so that no user goes back in time.",
+        ask: "A tenth of the reads must go to the new database. Change one parameter so that no user goes back in time.",
         task: Task {
             from: "strangler-by-request",
             goals: &[Keep(MONOTONIC)],
@@ -229,7 +228,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 300,
         },
         guess: None,
-        hint: "Wait until each step is done. The switch needs both clients at the proxy.",
+        hint: "Wait until each step is done. The cutover needs both clients at the proxy.",
         why: "The proxy moves both clients at once, and stays until both have left it. Any other order works only \
               if no write comes at the wrong moment.",
     },
@@ -254,7 +253,7 @@ pub const SCENARIO: Scenario = Scenario::new(
 const LATE_COPY: Stop = Stop::new(
     &[From("mistake=copy-overwrites&writes=1&seed=1"), Said("step 2"), Sabotage, Judged(COMPLETE)],
     Law(COMPLETE),
-    "The copier overwrites your write with the older row. After the switch, the write is missing.",
+    "The copier overwrites your write with the older row. After the cutover, the write is missing.",
 );
 
 pub(super) const PLAY: Play = Play {
@@ -269,7 +268,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A copy alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
+    ending: "A backfill alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
              databases together, for a move or for ever.",
     tries: TRIES,
     challenges: CHALLENGES,
@@ -287,14 +286,14 @@ pub const GUIDE: Guide = Guide {
         },
         Shield {
             under: "plan=seven-steps&capture=log&mistake=none",
-            say: "The capture starts before the copy, so stream or copier brings this write. The copier never \
+            say: "The capture starts before the backfill, so stream or copier brings this write. The copier never \
                   overwrites a row.",
             offer: "Try a copier that overwrites",
             without: LATE_COPY,
         },
         Shield {
             under: "",
-            say: "This write has broken no law so far. Check tries a write at every moment.",
+            say: "This write has violated no property so far. Check tries a write at every moment.",
             offer: "Try a write that meets a careless copier",
             without: LATE_COPY,
         },

@@ -137,7 +137,7 @@ impl Model for LiveMigration {
                     count("diverged", "Diverged rows", state.diverged().count() as u32),
                     Figure {
                         key: "delay",
-                        label: "Mean extra wait of an acknowledged write",
+                        label: "Mean extra latency of an acknowledged write",
                         value,
                         unit: "ms",
                     },
@@ -180,7 +180,7 @@ fn percent(is_so: bool) -> Option<i64> {
 const METRICS: &[Metric<LiveMigration>] = &[
     Metric {
         key: "missing",
-        label: "Rows that lack a write at a switch",
+        label: "Rows that lack a write at a cutover",
         unit: "",
         fold: Fold::Sample(|fact| match *fact {
             Fact::Switched { missing, .. } => Some(missing.into()),
@@ -189,7 +189,7 @@ const METRICS: &[Metric<LiveMigration>] = &[
     },
     Metric {
         key: "write_delay",
-        label: "Extra wait of an acknowledged write",
+        label: "Extra latency of an acknowledged write",
         unit: "s",
         fold: Fold::Spans(|fact| match *fact {
             Fact::Acknowledged { after, .. } => Some(after),
@@ -198,7 +198,7 @@ const METRICS: &[Metric<LiveMigration>] = &[
     },
     Metric {
         key: "catch_up",
-        label: "Time to catch up after the copy",
+        label: "Time to catch up after the backfill",
         unit: "s",
         fold: Fold::Spans(|fact| match *fact {
             Fact::CaughtUp(after) => Some(after),

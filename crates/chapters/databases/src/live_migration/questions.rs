@@ -17,12 +17,12 @@ const CHECK: &[CheckQuestion] = &[
     .of(SMALL, "")
     .with_budgets("crashes=1")
     .with_cures(&[
-        Cure::new("The capture starts before the copy", "mistake=copy-first")
-            .between("Capture first", "Copy first"),
+        Cure::new("The capture starts before the backfill", "mistake=copy-first")
+            .between("If the capture starts first", "If the backfill starts first"),
         Cure::new("The copier overwrites no row", "mistake=copy-overwrites")
-            .between("The copier keeps rows", "The copier overwrites"),
-        Cure::new("The stream is empty before the switch", "mistake=early-switch")
-            .between("Switch with an empty stream", "Switch early"),
+            .between("If the copier only inserts", "If the copier overwrites"),
+        Cure::new("The stream is empty before the cutover", "mistake=early-switch")
+            .between("If the stream is drained first", "With an early cutover"),
     ])
     .with_caveat("No row is deleted, and neither the copier nor the proxy crashes."),
     CheckQuestion::new(
@@ -32,7 +32,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("one row, two clients and two writes", "capture=dual-writes&rows=1&writes=2")
     .with_cures(&[Cure::new("The new database follows the old one’s log", "capture=log")
-        .between("Change data capture", "Dual writes")]),
+        .between("With change data capture", "With dual writes")]),
     CheckQuestion::new(
         "restart",
         "Can a restart of the stream lose an acknowledged write?",
@@ -44,7 +44,7 @@ const CHECK: &[CheckQuestion] = &[
         "The stream applies first, then saves its position",
         "mistake=position-first",
     )
-    .between("Apply first", "Save the position first")]),
+    .between("If changes are applied first", "If the position is saved first")]),
     CheckQuestion::new(
         "canary",
         "If some requests go to the new database, can a user’s reads go back in time?",
@@ -52,7 +52,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("two rows, two writes and two reads of a user", "plan=strangler&routing=request&writes=2")
     .with_cures(&[Cure::new("The proxy routes by user, not by request", "routing=user")
-        .between("Route by user", "Route by request")]),
+        .between("With routing by user", "With routing by request")]),
 ];
 
 const WRITES: &str = "writes a second";
@@ -119,7 +119,7 @@ const MANY: &[ManyQuestion] = &[
     .of("databases that are each up 90 % of the time", "services&writes=100")
     .across("services in the call", "services=2,3,4,5,6")
     .showing(
-        Quantity::new("Calls that succeed", "%").times(0.01),
+        Quantity::new("Availability", "%").times(0.01),
         &[
             Curve::new("own databases", "", Metric("chain_up")),
             Curve::new("shared database", "", Metric("shared_up")),

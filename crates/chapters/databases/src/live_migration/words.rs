@@ -150,7 +150,7 @@ impl Event {
             Event::Copy => "the copier writes its chunk".to_owned(),
             Event::Begin(step) => format!("step {} begins", step.number()),
             Event::Repoint(_) => "client B gets its new address".to_owned(),
-            Event::GoBack => "the way back begins".to_owned(),
+            Event::GoBack => "the rollback begins".to_owned(),
             Event::Read => "a user reads".to_owned(),
             Event::Round => "each service gets a request".to_owned(),
             Event::Repair => "the services recover".to_owned(),
@@ -164,7 +164,7 @@ impl Action {
             Action::Begin(step) => step.command().to_owned(),
             Action::Write(row) => ["Change ", row_name(row)].concat(),
             Action::Crash => "Crash a client".to_owned(),
-            Action::GoBack => "Go back to the old database".to_owned(),
+            Action::GoBack => "Roll back to the old database".to_owned(),
             Action::RemoveOld => "Remove the old database".to_owned(),
             Action::Rename => "Rename a column of Orders".to_owned(),
             Action::Outage => "Stop the database of Orders".to_owned(),
@@ -227,8 +227,10 @@ impl Fact {
             Fact::Switched { to, .. } => {
                 format!("the proxy switches to the {}, which lacks a write", name(to))
             }
-            Fact::Returning => "the team decides to go back to the old database".to_owned(),
-            Fact::OldRemoved => "the old database is removed, and with it the way back".to_owned(),
+            Fact::Returning => "the team decides to roll back to the old database".to_owned(),
+            Fact::OldRemoved => {
+                "the old database is removed, so no rollback is possible".to_owned()
+            }
             Fact::Wrote { client, side, value } => {
                 format!("{} writes {value} to the {}", client_name(client), name(side))
             }
@@ -293,7 +295,7 @@ fn began(step: Step, capture: Capture) -> &'static str {
         (Step::Copy, _) => "the copier reads its first chunk",
         (Step::AddProxy, _) => "a proxy is added, and no client has to change yet",
         (Step::UseProxy, _) => "the clients move to the proxy, one by one",
-        (Step::Switch, _) => "the switch begins",
+        (Step::Switch, _) => "the cutover begins",
         (Step::GoDirect, _) => "the clients move to the new database, one by one",
         (Step::RemoveProxy, _) => "the proxy is removed",
     }

@@ -84,7 +84,7 @@ const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=own-copy-only",
             "none",
-            "A writer locks only the copy at its own site.",
+            "A writer locks only the replica at its own site.",
         )
         .needs("managers=each-site"),
         Mistake::new("mistake=late-write", "none", "Validation and write are two separate steps.")
@@ -201,7 +201,7 @@ impl Lab for Locks {
         ("control", &["locks", "no-wait", "optimistic"]),
         (
             "deadlocks",
-            &["waits-for graph", "time-out", "wait-die", "wound-wait", "fixed lock order"],
+            &["waits-for graph", "timeout", "wait-die", "wound-wait", "fixed lock order"],
         ),
         ("release", &["at the commit", "after the last lock", "after each use"]),
         ("managers", &["one machine", "central", "primary copy", "at each site"]),
@@ -211,7 +211,7 @@ impl Lab for Locks {
                 "none",
                 "deadlocks are ignored",
                 "only local graphs",
-                "locks only its own copy",
+                "locks only its own replica",
                 "writes after a gap",
             ],
         ),
@@ -244,7 +244,10 @@ impl Lab for Locks {
     const MEASURE: Length = Length::after(Span::secs(5), Span::secs(300), 60_000);
     const PRICES: &'static [(&'static str, &'static str)] = &[
         (DEADLOCK, "A deadlock can occur, and its victim must start over."),
-        (RESTARTS, "A conflict can make a transaction start over, and no law limits how often."),
+        (
+            RESTARTS,
+            "A conflict can make a transaction start over, and no property limits how often.",
+        ),
     ];
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {

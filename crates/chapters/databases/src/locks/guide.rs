@@ -55,7 +55,7 @@ const STORY: &[Stop] = &[
         &[From("livelock"), Clock(0.7), Reaches("aborts", 6.0), Said("Bob has rolled back")],
         Topic("no-wait"),
         "With no-wait, a refused lock aborts the transaction. Both abort, start over at once, and collide again, for \
-         ever. This is a livelock. A random back-off ends it.",
+         ever. This is a livelock. A random backoff ends it.",
     ),
     Stop::new(
         &[
@@ -68,14 +68,12 @@ const STORY: &[Stop] = &[
             Said("Bob has rolled back"),
         ],
         Topic("optimistic"),
-        "Optimistic control takes no locks: read, compute, validate, write. Ann validates first, and writes. \
-         The rows that Bob read have changed, so he must start over.",
+        "Optimistic concurrency control takes no locks: read, compute, validate, write. Ann validates first, and writes. Bob’s rows have changed, so he must start over.",
     ),
     Stop::new(
         &[From("thrashing"), Reaches("aborts", 50.0), Skip],
         Topic("throughput"),
-        "Which is faster? With one CPU, locks reach the most commits: restarts waste its time. With unlimited CPUs \
-         and many transactions at once, optimistic control wins.",
+        "Compare the throughput, in commits a second. With one CPU locks win, because restarts waste its time. With unlimited CPUs and high concurrency, optimistic control wins.",
     ),
 ];
 
@@ -95,12 +93,12 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("deadlock&deadlocks=lock-order"), END],
         Stage,
-        "Watch both transactions lock x first, so that neither aborts. Then set Deadlocks to time-out: both abort.",
+        "Watch both transactions lock x first, so that neither aborts. Then set Deadlocks to timeout: both abort.",
     ),
     Stop::new(
         &[From("livelock&back-off=on"), END],
         Stage,
-        "Back-off is on. Watch random pauses separate the restarts, until both transactions commit.",
+        "Backoff is on. Watch random pauses separate the restarts, until both transactions commit.",
     ),
     Stop::new(
         &[From("three-managers"), Said("Cleo still waits")],
@@ -133,8 +131,7 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:10,turn:control:0:2:3,show:throughput"),
         ],
         Stage,
-        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and At once \
-         to 25: locks win.",
+        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and Concurrency to 25: locks win.",
     ),
 ];
 
@@ -143,7 +140,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Locks released early",
         "Wound-wait and wait-die",
         "Locks in one order",
-        "Back-off ends a livelock",
+        "Backoff ends a livelock",
         "A deadlock across sites",
         "A write after validation",
         "Gray’s deadlock formula",
@@ -187,8 +184,8 @@ const CHALLENGES: &[Challenge] = &[
             scene: "three-managers",
             yes: See(ALL_COMMIT),
         }),
-        hint: "Choose a cure that needs no graph.",
-        why: "A time-out, an age or a lock order can be judged at one site. Only a cycle needs the waits of all sites.",
+        hint: "Choose a fix that needs no graph.",
+        why: "A timeout, an age or a lock order can be judged at one site. Only a cycle needs the waits of all sites.",
     },
     Challenge {
         key: "thrashing",
@@ -234,7 +231,7 @@ const STUCK: Stop = Stop::new(
         Said("Bob waits"),
     ],
     Figure("commits"),
-    "Without a cure for deadlocks, Ann and Bob wait for each other for ever.",
+    "Without a fix for deadlocks, Ann and Bob wait for each other for ever.",
 );
 
 pub(super) const PLAY: Play = Play {
@@ -250,7 +247,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Locks make a transaction wait, and waits can deadlock or pile up. Optimistic control makes it start over, \
+    ending: "Locks are pessimistic: they make a transaction wait, and waits can deadlock or pile up. Optimistic control makes it start over, \
              which wastes work. So locks suit busy CPUs, and optimistic control suits idle ones.",
     tries: TRIES,
     challenges: CHALLENGES,
@@ -259,20 +256,20 @@ pub const GUIDE: Guide = Guide {
             under: "control=optimistic",
             say: "No transaction holds a lock, so there is no deadlock. Validation makes the later transaction start \
                   over.",
-            offer: "Try locks without a cure for deadlocks",
+            offer: "Try locks without a fix for deadlocks",
             without: STUCK,
         },
         Shield {
             under: "control=no-wait",
-            say: "No transaction waits, so there is no deadlock. Without a back-off the restarts can collide for ever.",
-            offer: "Try waiting without a cure for deadlocks",
+            say: "No transaction waits, so there is no deadlock. Without a backoff the restarts can collide for ever.",
+            offer: "Try waiting without a fix for deadlocks",
             without: STUCK,
         },
         Shield {
             under: "mistake=none",
-            say: "Opposite orders can lead into a deadlock. The cure under Deadlocks ends it, or keeps the cycle from \
+            say: "Opposite orders can lead into a deadlock. The fix under Deadlocks ends it, or keeps the cycle from \
                   forming.",
-            offer: "Try it without a cure",
+            offer: "Try it without a fix",
             without: STUCK,
         },
         Shield {

@@ -84,7 +84,7 @@ kernel::knobs! {
         /// follow by eye.
         major workload: Workload = Workload::Users as i64, Workload::RANGE, "Workload";
         /// How many transactions may run at once. The small workloads have three at most, the allocators always three.
-        major transactions: u16 = 25, Log(2, 200), "At once";
+        major transactions: u16 = 25, Log(2, 200), "Concurrency";
         /// On a conflict a transaction waits for the lock, or starts over at once.
         /// Optimistic control validates at the end.
         major control: Control = 0, Control::RANGE, "Control";
@@ -100,11 +100,11 @@ kernel::knobs! {
         minor rows: u32 = 1_000, Log(10, 10_000), "Rows";
         /// The rows of one transaction of a load. For “200 users” it is the mean.
         minor size: u32 = 8, Linear(1, 16), "Rows per transaction";
-        /// One machine, or three sites with a copy of every row.
-        /// A lock is at site 1, at the row’s primary copy, or at each copy. Optimistic control ignores this.
+        /// One machine, or three sites with a replica of every row.
+        /// A lock is at site 1, at the row’s primary copy, or at each replica. Optimistic control ignores this.
         minor managers: Managers = 0, Managers::RANGE, "Lock managers";
-        /// Whether a transaction pauses for a random time after a refused lock or a time-out, before it starts over.
-        minor back_off: bool = 1, Switch, "Back-off";
+        /// Whether a transaction pauses for a random time after a refused lock or a timeout, before it starts over.
+        minor back_off: bool = 1, Switch, "Backoff";
         /// A rule that the database leaves out. Only optimistic control writes after a gap, and only locks have the
         /// other mistakes.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";

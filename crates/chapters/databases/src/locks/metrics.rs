@@ -11,7 +11,7 @@ use std::borrow::Cow;
 pub const METRICS: &[Metric<Locks>] = &[
     Metric {
         key: "throughput",
-        label: "Commits a second",
+        label: "Throughput, commits a second",
         unit: "",
         fold: Fold::Rate(|fact| effort(fact).is_some().into()),
     },
@@ -35,7 +35,7 @@ pub const METRICS: &[Metric<Locks>] = &[
     },
     Metric {
         key: "response",
-        label: "Response time of committed transactions under load",
+        label: "Latency of committed transactions under load",
         unit: "s",
         fold: Fold::Spans(|fact| effort(fact)?.took),
     },
@@ -126,8 +126,8 @@ pub const FORMULAS: &[Formula] = &[
         name: "Messages of a write",
         gives: "the messages between sites for one write: 6 with one lock, 10 with a lock at each site",
         assumptions: &[
-            "The count is derived here, for three sites with a copy of every row, and equally many clients at each.",
-            "Each of the two other copies needs an update and an acknowledgement.",
+            "The count is derived here, for three sites with a replica of every row, and equally many clients at each.",
+            "Each of the two other replicas needs an update and an acknowledgement.",
             "A lock at another site needs a request, a grant and a release. A single lock is remote two times in \
              three.",
         ],
@@ -159,7 +159,7 @@ fn messages(knobs: &[i64]) -> Value {
     match managers {
         Managers::OneMachine => Ok(0.0),
         Managers::Central if transactions % 3 != 0 => {
-            Err("It assumes that “At once” is a multiple of 3.".into())
+            Err("It assumes that “Concurrency” is a multiple of 3.".into())
         }
         Managers::Central | Managers::PrimaryCopy => Ok(6.0),
         Managers::EachSite => Ok(10.0),

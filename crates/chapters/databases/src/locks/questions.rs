@@ -19,7 +19,7 @@ const CHECK: &[CheckQuestion] = &[
     .of(ANY_TWO, "any-two")
     .with_budgets("aborts=1")
     .with_cures(&[Cure::new("No lock is taken after the first release", "release=after-use")
-        .between("Two-phase locking", "Release after each use")]),
+        .between("With two-phase locking", "With a release after each use")]),
     CheckQuestion::new(
         "deadlock",
         "With two-phase locking, can transactions deadlock?",
@@ -27,7 +27,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("two transactions that each write the same two rows", "workload=crossed")
     .with_cures(&[Cure::new("Both lock the rows in the same order", "workload=same-order")
-        .between("Same order of locks", "Opposite orders")])
+        .between("With one lock order", "With opposite lock orders")])
     .with_caveat("The database ends the deadlock: it aborts one transaction, which starts over."),
     CheckQuestion::new(
         "optimistic",
@@ -36,11 +36,11 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(ANY_TWO, "any-two&control=optimistic")
     .with_cures(&[Cure::new("Validation and write are one step", "mistake=late-write")
-        .between("Validate and write at once", "Write later")]),
+        .between("With atomic validate-and-write", "With a gap before the write")]),
 ];
 
 const AT_ONCE: &str = "transactions that run at once";
-const COMMITS: Quantity = Quantity::new("Commits a second", "");
+const COMMITS: Quantity = Quantity::new("Throughput, commits a second", "");
 const CONTROLS: &[Curve] = &[
     Curve::new("locks", "", Metric("throughput")),
     Curve::new("optimistic", "control=optimistic", Metric("throughput")),

@@ -61,7 +61,7 @@ lab_kit::presets! { Settings::KNOBS;
          Choose the lost commits: those of about half a window and half an fsync.";
     "long-recovery", "Long recovery", "checkpoint-every=20&cut-every=2000&seed=1",
         "The power fails at random. On Many runs, press “Measure my run from Play”. \
-         Choose the time of redo: it follows the checkpoint interval.";
+         Choose the redo time: it follows the checkpoint interval.";
 }
 
 const PRESET_GROUPS: &[(&str, &[&str])] = &[

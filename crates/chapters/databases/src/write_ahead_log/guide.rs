@@ -64,7 +64,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("fsync-later"), CUT, Main, OPENS],
         PLAIN,
-        "Each fsync takes time. This database confirms first, and syncs later. It is faster, but the \
+        "Each fsync takes time. This database confirms first, and syncs later: asynchronous commit. It is faster, but the \
          power cut loses two confirmed transfers.",
     ),
 ];
@@ -116,7 +116,7 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:20,turn:checkpoint-every:4:256:7,show:commit_rate"),
         ],
         Stage,
-        "The knob “Checkpoint every” varies here. Follow the curve: commits a second peak near 32. Young’s \
+        "The parameter “Checkpoint every” varies here. Follow the curve: throughput peaks near 32. Young’s \
          formula, in the \
          lesson, gives 37.",
     ),
@@ -242,7 +242,7 @@ pub const GUIDE: Guide = Guide {
         },
         Shield {
             under: "",
-            say: "This power cut has broken no law so far. Check tries a power cut at every moment.",
+            say: "This power cut has violated no property so far. Check tries a power cut at every moment.",
             offer: "See a harmful power cut",
             without: WITHOUT_LOG,
         },

@@ -15,7 +15,7 @@ pub const fn metrics<M: Model<Fact = Fact>>() -> [Metric<M>; 4] {
     [
         Metric {
             key: "commit_rate",
-            label: "Commits a second",
+            label: "Throughput, commits a second",
             unit: "",
             fold: Fold::Rate(|fact| {
                 if let Fact::Confirmed { count, .. } = fact { (*count).into() } else { 0 }
@@ -31,7 +31,7 @@ pub const fn metrics<M: Model<Fact = Fact>>() -> [Metric<M>; 4] {
         },
         Metric {
             key: "redo_time",
-            label: "Time of redo",
+            label: "Redo time",
             unit: "s",
             fold: Fold::Lasted(|fact| match fact {
                 Fact::Restarted(_) => Some(Edge::Begins),
@@ -41,7 +41,7 @@ pub const fn metrics<M: Model<Fact = Fact>>() -> [Metric<M>; 4] {
         },
         Metric {
             key: "recovery_time",
-            label: "Time of a whole recovery that succeeds",
+            label: "Recovery time, where recovery succeeds",
             unit: "s",
             fold: Fold::Lasted(|fact| match fact {
                 Fact::Restarted(_) => Some(Edge::Begins),

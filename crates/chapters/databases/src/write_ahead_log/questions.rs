@@ -18,9 +18,9 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("power cuts=1&early page writes=1")
     .with_cures(&[
         Cure::new("The log is synced before each confirmation", "fsync=later")
-            .between("Sync, then confirm", "Confirm, then sync"),
+            .between("With fsync before confirming", "With fsync after confirming"),
         Cure::new("The disk has stored the data when fsync returns", "disk=lies")
-            .between("The disk obeys fsync", "The disk ignores fsync"),
+            .between("If the disk obeys fsync", "If the disk ignores fsync"),
     ])
     .with_caveat("A log does not survive the loss of its disk. That needs a replica or a backup."),
     CheckQuestion::new(
@@ -33,9 +33,9 @@ const CHECK: &[CheckQuestion] = &[
     .with_cures(&[
         Cure::new("Each change goes to the log", "log=off").between("With a log", "Without a log"),
         Cure::new("A record is synced before its page is written", "mistake=page-before-log")
-            .between("Record before page", "Page before record"),
+            .between("If the log is synced first", "If the page is written first"),
         Cure::new("Recovery undoes changes that have no commit", "mistake=no-undo")
-            .between("Recovery undoes", "No undo"),
+            .between("With undo", "Without undo"),
     ]),
     CheckQuestion::new(
         "torn-page",
@@ -48,7 +48,7 @@ const CHECK: &[CheckQuestion] = &[
         "The log also holds an image of the whole page",
         "page-images=on",
     )
-    .between("With page images", "Only changes")]),
+    .between("With full-page images", "Without full-page images")]),
     CheckQuestion::new(
         "recovery",
         "If the power fails during recovery, can a change be applied twice?",
@@ -57,10 +57,10 @@ const CHECK: &[CheckQuestion] = &[
     .of(FOUR, "with-log")
     .with_budgets("power cuts=2")
     .with_cures(&[Cure::new(
-        "Each page keeps the number of its last record",
+        "Each page keeps its LSN, the number of its last record",
         "mistake=no-page-lsn",
     )
-    .between("Pages keep a number", "Pages keep no number")]),
+    .between("With an LSN in each page", "Without an LSN in each page")]),
 ];
 
 const CHECKPOINTS: &str = "transfers between two checkpoints";
@@ -84,7 +84,7 @@ const MANY: &[ManyQuestion] = &[
     .with_length(Length::steps(5_000)),
     ManyQuestion::new(
         "group-commit",
-        "How many more commits does the database manage if they share an fsync?",
+        "How much does throughput rise if commits share an fsync?",
         "Groups of 8 give {a at 8} commits a second, \
          which is {a at 8 / a at 1} times as many as with an fsync for each.",
     )
@@ -94,12 +94,12 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("commits that share one fsync", "group-size=1,2,4,8,16,32")
     .showing(
-        Quantity::new("Commits a second", ""),
+        Quantity::new("Throughput, commits a second", ""),
         &[Curve::new("group commit", "", Metric("commit_rate"))],
     )
     .with_seeds(30)
     .with_length(Length::steps(5_000))
-    .with_caveat("Each commit waits until its group is full, so its client waits longer."),
+    .with_caveat("Each commit waits until its group is full, so its latency rises."),
     ManyQuestion::new(
         "redo",
         "How long does recovery replay the log?",
@@ -111,7 +111,7 @@ const MANY: &[ManyQuestion] = &[
         "long-recovery",
     )
     .across(CHECKPOINTS, "checkpoint-every=2,10,20,30,40")
-    .showing(Quantity::new("Time of redo", "s"), &[Curve::new("redo", "", Metric("redo_time"))])
+    .showing(Quantity::new("Redo time", "s"), &[Curve::new("redo", "", Metric("redo_time"))])
     .with_seeds(60)
     .with_length(Length::steps(10_000))
     .with_failures(Failures::Impossible),
@@ -124,7 +124,7 @@ const MANY: &[ManyQuestion] = &[
     .of("a power cut every 2 s on average", "long-recovery")
     .across(CHECKPOINTS, "checkpoint-every=1,3,10,30,100,300")
     .showing(
-        Quantity::new("Commits a second, recoveries included", ""),
+        Quantity::new("Throughput with recoveries, commits a second", ""),
         &[Curve::new("commits", "", Metric("commit_rate"))],
     )
     .with_seeds(30)

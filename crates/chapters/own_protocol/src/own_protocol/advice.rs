@@ -30,7 +30,7 @@ pub fn growth(model: &OwnProtocol) -> Option<String> {
         })
     })?;
     Some(format!(
-        "{path} gets a new value each time a timer rings. That is no mistake, but this search lets timers ring for \
+        "{path} gets a new value each time a timer fires. That is no mistake, but this search lets timers fire for \
          ever, so it cannot end. Without options for the search, timers have a budget."
     ))
 }

@@ -31,11 +31,11 @@ lab_kit::presets! { Knobs::KNOBS;
     "one-leader", "One leader", "exercise=one-leader&requests=3&seed=1",
         "A majority elects a leader. Each server keeps its vote in memory.";
     "atomic-commit", "Atomic commit", "exercise=atomic-commit&requests=5&seed=1",
-        "A server votes yes, and then aborts on a time-out.";
+        "A server votes yes, and then aborts on a timeout.";
     "register", "Register", "exercise=register&requests=3&seed=1",
         "A read asks a majority, and does not write back what it has found.";
     "replicated-log", "Replicated log", "exercise=replicated-log&requests=8&seed=1",
-        "The leader is always n1, and each server reads its own copy.";
+        "The leader is always n1, and each server reads its own replica.";
 }
 
 impl Lab for OwnProtocol {
@@ -47,7 +47,8 @@ impl Lab for OwnProtocol {
         sabotage: "Crashes a server",
         check: Some("Can any order of messages, timers and faults break this script?"),
     };
-    const PICTURE: &'static str = "Three servers run your code, and a search finds what breaks it.";
+    const PICTURE: &'static str =
+        "Three servers run your code, and a model checker finds its bugs.";
     const ROLES: &'static [Role] =
         &[Role::CodeJudge, Role::EndOfPath, Role::Shortcut("Write your own protocol", "?tab=play")];
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
@@ -70,7 +71,7 @@ impl Lab for OwnProtocol {
                 "replicated-log",
             ],
         ),
-        ("The story’s repairs", &["resend", "crash", "disk", "restart"]),
+        ("The story’s fixes", &["resend", "crash", "disk", "restart"]),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const LESSON: Lesson = lesson::LESSON;
@@ -79,7 +80,7 @@ impl Lab for OwnProtocol {
         ("exercise", &exercises::TITLES),
         (
             "example",
-            &["the start", "a solution", "the story’s second repair", "the story’s third repair"],
+            &["the start", "a solution", "the story’s second fix", "the story’s third fix"],
         ),
     ];
     const CHOICE_BUDGETS: Option<(&'static str, &'static [&'static str])> =

@@ -40,8 +40,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "A search tries every order of events, and loses each message in turn. Here the message to n3 is lost. n1 \
-         never resends, so n3 never learns 7.",
+        "Model checking tries every order of events and faults. It finds a counterexample, a run that goes wrong. The message to n3 is lost, and n1 never resends.",
     ),
     Stop::new(
         &[
@@ -54,8 +53,7 @@ const STORY: &[Stop] = &[
             Said("n1 receives*from n3"),
         ],
         Topic("resend"),
-        "First repair: a receiver acknowledges each value, and a timer resends until then. The same message is \
-         lost. n1 resends it, and n3 learns 7.",
+        "First fix: a receiver acknowledges each value, and the sender resends until then. The same message is lost. A timer fires, n1 resends, and n3 learns 7.",
     ),
     Stop::new(
         &[
@@ -69,13 +67,13 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "Now the search may also crash a server. n1 replies “ok”, and crashes. It restarts with an empty memory, so \
+        "Now the model checker may also crash a server. n1 replies “ok”, and crashes. It restarts with an empty memory, so \
          n1 itself has forgotten 7.",
     ),
     Stop::new(
         &[From("disk&requests=1"), Said("answers"), Skip, Do("crash n1"), Said("n1 restarts")],
         Topic("disk"),
-        "Second repair: values and unacknowledged sends are kept on disk. n1 crashes at the same moment. After its \
+        "Second fix: values and unacknowledged sends are kept on disk. n1 crashes at the same moment. After its \
          restart, it still has 7.",
     ),
     Stop::new(
@@ -89,8 +87,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "The search combines both faults. The message to n3 is lost, and n1 crashes. The crash ends its timer. So \
-         n1 never resends, and n3 never learns 7.",
+        "The message to n3 is lost, and a crash ends n1’s timer. So n3 never learns 7. That violates a liveness property: something good must happen in the end.",
     ),
     Stop::new(
         &[
@@ -102,8 +99,8 @@ const STORY: &[Stop] = &[
             Said("n3 receives"),
         ],
         Topic("restart"),
-        "Third repair: a restarted server resends, and sets its timer again. n3 learns 7. With one loss and one \
-         crash, the search finds no counterexample.",
+        "Third fix: a restarted server resends, and sets its timer again. n3 learns 7. With one loss and one \
+         crash, the model checker finds no counterexample.",
     ),
 ];
 
@@ -133,7 +130,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("pay-once&requests=1"), Said("n2 receives"), Lose("done"), Judged(ONCE)],
         Law(ONCE),
-        "The answer of the bank n2 is lost. Watch the shop n1 resend the charge. This duplicate is charged too.",
+        "The reply of the bank n2 is lost. Watch the shop n1 resend the charge. This duplicate is charged too.",
     ),
     Stop::new(
         SECOND_ID,
@@ -264,7 +261,7 @@ pub const PLAY: Play = Play { preset: "broadcast", knob: "requests", tested_by: 
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The search broke this protocol three times, each time in a few steps. Now write your own: open the tab \
+    ending: "Model checking found three short counterexamples. It also checked an invariant, which must always hold: no server invents a value. Later exercises ask for a linearizable store, in which all servers act as one. Now write your own protocol: open the tab \
              Play, change the script, and press “Check”.",
     tries: TRIES,
     challenges: CHALLENGES,
@@ -272,7 +269,7 @@ pub const GUIDE: Guide = Guide {
     shields: &[Shield {
         under: "",
         say: "A crash erases node.state and all timers, and keeps node.disk. Whether the goal is still in reach \
-              after it, only a search can tell.",
+              after it, only model checking can tell.",
         offer: "Try a counter in memory",
         without: Stop::new(
             SECOND_ID,

@@ -15,7 +15,7 @@ kernel::knobs! {
         major requests: u8 = 0, Linear(0, 12), "Requests";
         /// How many servers run the script, unless the exercise fixes that.
         minor servers: u8 = 3, Linear(3, 5), "Servers";
-        /// The requests, and the laws that judge their replies.
+        /// The requests, and the properties that judge their replies.
         minor exercise: Key = 0, Key::RANGE, "Exercise";
         /// The script, unless the link has its own.
         minor example: Example = 0, Example::RANGE, "Script";

@@ -51,7 +51,7 @@ impl Model for OwnProtocol {
         },
         Metric {
             key: "latency",
-            label: "Wait for a reply, of answered requests",
+            label: "Latency of answered requests",
             unit: "ms",
             fold: Fold::Spans(|fact| match fact {
                 Fact::Answered { waited, .. } => Some(*waited),

@@ -11,20 +11,20 @@ const CHECK: &[CheckQuestion] = &[
         .of("three servers that never resend, and one value", "broadcast&requests=1")
         .with_budgets("drops=1")
         .with_cures(&[Cure::new("The sender resends until acknowledged", "example=solution")
-            .between("Resend until acknowledged", "Send once")]),
+            .between("With resends", "Without resends")]),
     CheckQuestion::new("crash", "Can a server that resends still lose a value in a crash?", SPREAD)
         .of("three servers that keep their values in memory, and one value", "resend&requests=1")
         .with_budgets("crashes=1")
         .with_cures(&[Cure::new("The values are on disk", "example=disk")
-            .between("Values on disk", "Values in memory")])
+            .between("With values on disk", "With values only in memory")])
         .with_caveat("The disk alone is not enough if a message is lost too."),
-    CheckQuestion::new("repaired", "After three repairs, can a server miss a value for ever?", SPREAD)
+    CheckQuestion::new("repaired", "After three fixes, can a server miss a value for ever?", SPREAD)
         .of("three servers that run the story’s last script, and one value", "restart&requests=1")
         .with_budgets("drops=1&crashes=1")
         .with_cures(&[Cure::new("A restarted server resends", "example=disk")
-            .between("Resend after a restart", "No resend after a restart")])
+            .between("With a resend on restart", "Without a resend on restart")])
         .with_caveat(
-            "The search proves that every server can still learn the value. It does not say how long that takes.",
+            "Model checking proves that every server can still learn the value. It does not say how long that takes.",
         ),
 ];
 

@@ -90,7 +90,7 @@ pub fn fact(fact: &Fact) -> Said {
                 Input::Message { from, body } => {
                     format!("{server} receives {} from {}", quoted(body), name(from))
                 }
-                Input::Timer(it) => format!("the timer “{}” of {server} rings", timer(it)),
+                Input::Timer(it) => format!("the timer “{}” of {server} fires", timer(it)),
             })
         }
         Fact::Logged(outcome, nth) => {

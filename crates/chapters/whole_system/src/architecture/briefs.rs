@@ -64,7 +64,7 @@ pub const BRIEFS: &[Challenge] = &[
             yes: AtMost("collisions", 2.0),
         }),
         hint: "Ten of eleven requests are reads. A cache takes reads off the database, and so do replicas.",
-        why: "Each part that may die has a spare, and the others can carry its load. Seven characters give 3.5 \
+        why: "Each component that may die has a spare, and the others can carry its load. Seven characters give 3.5 \
               trillion codes. A 302 brings every click to the servers. The price leaves out the disks: each \
               copy of the database grows to 18 TB.",
     },
@@ -108,7 +108,7 @@ pub const BRIEFS: &[Challenge] = &[
             ],
         ),
         guess: Some(Guess {
-            ask: "All orders update one row. With eight shards and eight servers, does at most 1 % fail?",
+            ask: "All orders update one row. With eight shards and eight servers, is the error rate at most 1 %?",
             scene: "users=1000000&reads=9&writes=4&work=4000&hot=100&spike=10&spike-for=5&servers=8&shards=8&seed=1",
             yes: AtMost("failed_share", 1.0),
         }),

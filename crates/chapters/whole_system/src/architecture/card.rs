@@ -27,7 +27,7 @@ macro_rules! real {
 
 lab_kit::presets! { Design::KNOBS;
     "small", "Ten million users", real!("database-cores=2&shards=2&seed=1"),
-        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a part to size it or to kill it.";
+        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a component to size it or to kill it.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
         "The example of the estimation sheet: 20,255 requests a second, and 625 GB of cache on nine machines.";
@@ -158,7 +158,7 @@ impl Lab for Architecture {
             ],
         ),
         ("fan-out", &["on write", "on read", "hybrid"]),
-        ("cure", &["none", "back-off with jitter", "retry budget", "circuit breaker"]),
+        ("cure", &["none", "backoff with jitter", "retry budget", "circuit breaker"]),
         ("mistake", &["none", "write-back cache", "queue only in memory", "no idempotency keys"]),
         ("warm-up", &["by the clock", "by its misses"]),
     ];
@@ -188,7 +188,7 @@ impl Lab for Architecture {
         (laws::FREE, caveats::FREE_REPLICAS),
     ];
     const SMALL: Option<Small> = Some(Small {
-        parts: "your design with single requests and no other load. The first two machines of a part stand for all",
+        parts: "your design with single requests and no other load. The first two machines of a component stand for all",
         preset: None,
         knobs: &[("traffic", 0), ("fault", 0)],
         budgets: &[],
@@ -198,7 +198,7 @@ impl Lab for Architecture {
     const FAMILIES: &'static [&'static [&'static str]] = &[&traffic_policies::latencies::FIGURES];
     const FORMULAS: &'static [Formula] = FORMULAS;
     const PICTURE: &'static str =
-        "Requests flow through a whole system, and one part is the bottleneck";
+        "Requests flow through a whole system, and one component is the bottleneck";
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
         Architecture::new(knobs)
@@ -227,14 +227,14 @@ impl Lab for Architecture {
         let reading = &gauges.reading;
         match reading.bottleneck(self) {
             Some((part, load)) => format!(
-                "Users send {} requests a second, and {} % are answered. The highest utilisation is {} %, at {}. \
+                "Users send {} requests a second, and availability is {} %. The highest utilisation is {} %, at {}. \
                  Dead machines: {dead}.",
                 fixed(gauges.rate(reading.asked), 0),
                 fixed(reading.share(reading.answered).unwrap_or(0.0), 0),
                 fixed(load * 100.0, 0),
                 Whole(part),
             ),
-            None => format!("No part is busy. Dead machines: {dead}."),
+            None => format!("No component is busy. Dead machines: {dead}."),
         }
     }
 

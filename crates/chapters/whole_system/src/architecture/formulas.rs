@@ -23,7 +23,7 @@ pub const FORMULAS: &[Formula] = &[
         gives: "the mean latency: for each visit, the mean time of an M/M/c queue and one round trip",
         assumptions: &[
             "Requests arrive at random, and each piece of work takes an exponential time.",
-            "Each visit goes to a random machine of its part, and no request is refused or times out.",
+            "Each visit goes to a random machine of its component, and no request is refused or times out.",
             "The run is long. Near full load, a short run that starts empty is too fast.",
         ],
         source: JACKSON,
@@ -32,9 +32,9 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "utilisation",
         name: "Utilisation law",
-        gives: "the highest utilisation of a part: visits a second, times work, divided by cores",
+        gives: "the highest utilisation of a component: visits a second, times work, divided by cores",
         assumptions: &[
-            "The load is constant, and all machines of a part get the same share of it.",
+            "The load is constant, and all machines of a component get the same share of it.",
         ],
         source: OPERATIONAL,
         value: |knobs| {
@@ -105,7 +105,9 @@ fn tiers(design: &Design) -> Value<[Tier; 3]> {
         tier(Part::Database, machines, queries, copies, design.query.into()),
     ];
     if tiers.iter().any(|tier| tier.load() >= 1.0) {
-        return Err("A part gets more work than it can do, so there is no steady state.".into());
+        return Err(
+            "A component gets more work than it can do, so there is no steady state.".into()
+        );
     }
     Ok(tiers)
 }

@@ -63,31 +63,28 @@ const STORY: &[Stop] = &[
     Stop::new(
         grown!("users=125000&spike=2", "balancers=0&servers=1&caches=0"),
         Look::Topic(DESIGNS[0]),
-        "One server serves 125,000 daily users, with 50 requests each. Then the users double. The server is the \
-         bottleneck: its queue grows, and requests time out.",
+        "One server serves 125,000 daily users. Then the users double. The server is the bottleneck: its queue grows, and so does latency, the time until a response.",
     ),
     Stop::new(
         grown!("users=250000&spike=2", "servers=4&caches=0"),
         Look::Topic(DESIGNS[1]),
-        "A load balancer spreads those 250,000 users over four servers, and all are served. The users double \
-         again. The database gets every read, and is overloaded.",
+        "A load balancer and four server instances raise the throughput: the requests served a second. The users double again. The database gets every read, and is overloaded.",
     ),
     Stop::new(
         grown!("users=500000&spike=2", "servers=4"),
         Look::Topic(DESIGNS[2]),
-        "A cache answers nine of ten reads, so the database has room. The users double to one million. Now the \
-         four servers are overloaded.",
+        "A cache answers nine of ten reads, which relieves the database. One million users overload the four servers. Availability, the share of requests that succeed, falls.",
     ),
     Stop::new(
         grown!("users=1000000&spike=2", "servers=4&cdn=on"),
         Look::Topic(DESIGNS[3]),
-        "A CDN answers most reads, so the servers have room. At two million users, the servers are overloaded \
+        "A CDN answers most reads, which relieves the servers. At two million users, the servers are overloaded \
          again. Each write gives them a slow job of 80 ms.",
     ),
     Stop::new(
         grown!("users=2000000&spike=2", "servers=4&cdn=on&queues=1&workers=8"),
         Look::Topic(DESIGNS[4]),
-        "A queue passes the slow jobs to workers, so the servers have room. At four million users, the writes \
+        "A queue passes the slow jobs to workers, which relieves the servers. At four million users, the writes \
          overload the database. No cache helps with writes.",
     ),
     Stop::new(
@@ -96,8 +93,7 @@ const STORY: &[Stop] = &[
             Touch(&GESTURE), Said("dies"); Until(secs::<8>)
         ),
         Look::Topic(DESIGNS[5]),
-        "Two shards each take half of the writes. Then the machine of one shard dies, and half of the writes \
-         fail. That machine is a single point of failure.",
+        "The machine of one of two shards dies: an outage. Half of the writes fail, so their error rate is about 50 %. That machine is a single point of failure.",
     ),
     Stop::new(
         grown!(
@@ -115,7 +111,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("monolith"), Until(secs::<5>)],
         Look::Stage,
-        "A monolith runs on ten servers. Each server can take any request. Note the p50.",
+        "A monolith runs on ten servers. Each server can take any request. Note the p50 latency.",
     ),
     Stop::new(
         &[From("microservices"), Until(secs::<5>)],
@@ -126,7 +122,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("larger-machine"), Until(secs::<5>)],
         Look::Stage,
-        "One server has 16 cores. Note the p50. Then kill the server: all requests fail.",
+        "One server has 16 cores. Note the p50 latency. Then kill the server: all requests fail.",
     ),
     Stop::new(
         &[From("more-machines"), Until(secs::<5>)],
@@ -161,7 +157,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("retry-storm"), Until(secs::<15>)],
         Look::Stage,
-        "Watch retries keep the servers overloaded after a spike. Then set Cure to “retry budget”: the servers \
+        "Watch retries keep the servers overloaded after a spike. Then set Fix to “retry budget”: the servers \
          recover.",
     ),
     Stop::new(
@@ -172,7 +168,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("small"), Tab("check")],
         Look::Stage,
-        "On Check, tick “Continue after the first violation”. The search finds two single points of failure.",
+        "On Check, tick “Continue after the first violation”. The model checker finds two single points of failure.",
     ),
     Stop::new(
         &[
@@ -183,7 +179,7 @@ pub const TRIES: &[Stop] = &[
             Until(secs::<24>),
         ],
         Look::Stage,
-        "Each part has a spare, and five machines die in turn. Watch the chart: requests fail only until a \
+        "Each component has a spare, and five machines die in turn. Watch the chart: requests fail only until a \
          failover.",
     ),
 ];
@@ -201,14 +197,14 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "A retry storm",
         "Jackson’s formula",
         "Single points of failure",
-        "A spare for each part",
+        "A spare for each component",
     ],
     &[
         (
             "A URL shortener",
             &[
-                "At least 97 % are answered",
-                "p95 is at most 100 ms",
+                "Availability is at least 97 %",
+                "p95 latency is at most 100 ms",
                 "It costs at most 500 dollars a month",
                 "100 % of the clicks are counted",
                 "At most 2 % of new codes collide",
@@ -218,8 +214,8 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         (
             "A social feed",
             &[
-                "At least 96 % are answered",
-                "p95 is at most 60 ms",
+                "Availability is at least 96 %",
+                "p95 latency is at most 60 ms",
                 "A post reaches each feed within 5 s",
                 "It costs at most 1,050 dollars a month",
             ],
@@ -227,10 +223,10 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         (
             "A ticket sale",
             &[
-                "At most 1 % fail",
-                "At least 65 % are answered",
+                "The error rate is at most 1 %",
+                "Availability is at least 65 %",
                 "At least 1,300 orders are stored",
-                "p99 is at most 200 ms",
+                "p99 latency is at most 200 ms",
                 "It costs at most 500 dollars a month",
             ],
         ),
@@ -242,7 +238,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "caches=0",
-        say: "A dead database machine breaks no law if a replica takes over, or if few requests need that machine.",
+        say: "A dead database machine violates no property if a replica takes over, or if few requests need that machine.",
         offer: "Try it without a replica",
         without: Stop::new(
             &[From("seed=1&caches=0&database-cores=8&fault=database"), Judged(DATABASE)],
@@ -252,7 +248,7 @@ const SHIELDS: &[Shield] = &[
     },
     Shield {
         under: "",
-        say: "The database answers the reads of the dead cache machine. A law breaks only if this overloads a \
+        say: "The database answers the reads of the dead cache machine. A property is violated only if this overloads a \
               system that was healthy.",
         offer: "Try it with a smaller database",
         without: Stop::new(
@@ -280,9 +276,8 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The system serves 32 times as many users as at first. Each new part removed one bottleneck, and the \
-             next one appeared. The CDN, the load balancer and the queue are still single points of failure. The \
-             users here send 50 requests a day each. Those of the tab Play send only 7, so their system costs much less.",
+    ending: "The system serves 32 times as many users as at first. Each new component removed one bottleneck, and the \
+             next one appeared. The CDN, the load balancer and the queue are still single points of failure. An SLO (service level objective) says what is good enough, such as 99 % availability. Users here send 50 requests a day, and only 7 on Play.",
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,

@@ -69,7 +69,7 @@ kernel::choices! {
     /// The clients' measure against retry storms.
     pub enum Cure {
         None = "none",
-        /// Back-off with jitter.
+        /// Backoff with jitter.
         Jitter = "jitter",
         Budget = "budget",
         Breaker = "breaker",
@@ -139,7 +139,7 @@ kernel::knobs! {
         major shape: Shape = 0, Shape::RANGE, "Shape";
         /// The factor by which the requests multiply in a spike. At 1, there is no spike.
         major spike: u8 = 1, Linear(1, 20), "Spike", "×";
-        /// The part of which one machine dies by itself. With “each in turn”, five parts lose a machine one after the
+        /// The component of which one machine dies by itself. With “each in turn”, five components lose a machine one after the
         /// other.
         major fault: Fault = 0, Fault::RANGE, "Fault";
         /// Whether a CDN answers some reads before they reach your machines.
@@ -160,7 +160,7 @@ kernel::knobs! {
         minor caches: u8 = 1, Linear(0, 32), "Cache machines";
         /// The memory of one cache machine.
         minor memory: u16 = 75, Log(1, 1_000), "Memory of a cache machine", "GB";
-        /// Into how many parts the database is split. Each shard has a primary.
+        /// Into how many shards the database is split. Each shard has a primary.
         minor shards: u8 = 1, Log(1, 32), "Shards";
         /// How many copies each shard has besides its primary. A replica answers reads, and applies every write.
         minor replicas: u8 = 0, Linear(0, 3), "Replicas";
@@ -178,12 +178,12 @@ kernel::knobs! {
         minor code_length: u8 = 0, Linear(0, 10), "Length of codes";
         /// Browsers keep a 301, so they do not send a repeated click. Here 30 % of clicks are repeated.
         minor redirect: Redirect = 0, Redirect::RANGE, "Redirect";
-        /// How often a client sends a request again after a time-out or an error.
+        /// How often a client sends a request again after a timeout or an error.
         minor retries: u8 = 0, Linear(0, 5), "Retries";
-        /// What limits the retries. Jitter makes the waits of a back-off random.
-        minor cure: Cure = 0, Cure::RANGE, "Cure";
-        /// How long a client waits for the answer to one try.
-        minor timeout: Span = 1_000, Log(100, 10_000), "Time-out", "ms";
+        /// What limits the retries. Jitter makes the waits of a backoff random.
+        minor cure: Cure = 0, Cure::RANGE, "Fix";
+        /// How long a client waits for the response to one attempt.
+        minor timeout: Span = 1_000, Log(100, 10_000), "Timeout", "ms";
         /// A shortcut that loses or duplicates writes when a machine dies.
         minor mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How requests are spread over time. With manual, you send each one, and there is no spike and no fault.

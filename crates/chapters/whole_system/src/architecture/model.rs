@@ -11,7 +11,7 @@ use traffic_policies::latencies::FIGURES;
 
 const METRICS: &[Metric<Architecture>] = &[Metric {
     key: "goodput",
-    label: "answered requests",
+    label: "throughput",
     unit: "/s",
     fold: Fold::Rate(|fact| match fact {
         Fact::Window { answered, .. } => (*answered).into(),
@@ -22,10 +22,10 @@ const METRICS: &[Metric<Architecture>] = &[Metric {
 
 /// The labels of the latencies. An error or a refusal ends a request early, so it is left out.
 const LATENCIES: [&str; 4] = [
-    "mean latency of answers and time-outs",
-    "p50 of answers and time-outs",
-    "p95 of answers and time-outs",
-    "p99 of answers and time-outs",
+    "mean latency of responses and timeouts",
+    "p50 of responses and timeouts",
+    "p95 of responses and timeouts",
+    "p99 of responses and timeouts",
 ];
 
 impl Architecture {
@@ -105,13 +105,8 @@ impl Model for Architecture {
         let utilisation = all.bottleneck(self).map(|(_, load)| load * 100.0);
         let code_length = (self.code_length > 0).then_some(self.code_length.into());
         let mut figures = vec![
-            figure(
-                "answered_share",
-                "share answered in the whole run",
-                all.share(all.answered),
-                "%",
-            ),
-            figure("failed_share", "share failed in the whole run", all.share(all.failed), "%"),
+            figure("answered_share", "availability in the whole run", all.share(all.answered), "%"),
+            figure("failed_share", "error rate in the whole run", all.share(all.failed), "%"),
             figure("answered", "answered", Some(all.answered as f64), ""),
             figure("stored", "writes stored", Some(all.stored as f64), ""),
         ];
@@ -124,7 +119,7 @@ impl Model for Architecture {
             Some(self.cost(all.servers(self))),
             "dollars",
         ));
-        figures.push(figure("lag", "longest wait of a job", Some(state.lag()), "s"));
+        figures.push(figure("lag", "highest consumer lag", Some(state.lag()), "s"));
         figures.push(figure(
             "counted",
             "clicks counted",

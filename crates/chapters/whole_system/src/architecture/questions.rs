@@ -13,7 +13,7 @@ const ONE_CRASH: &str = "requests=1&crashes=1";
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "single-points",
-        "With a spare for each part, can one dead machine cause a lasting outage?",
+        "With a spare for each component, can one dead machine cause a lasting outage?",
         PATH,
     )
     .of(
@@ -26,7 +26,8 @@ const CHECK: &[CheckQuestion] = &[
             .between("With a replica", "Without a replica"),
         Cure::new("The load balancer has a standby", "balancers=1")
             .between("With a standby", "Without a standby"),
-        Cure::new("There is a second server", "servers=1").between("A second server", "One server"),
+        Cure::new("There is a second server", "servers=1")
+            .between("With a second server", "With one server"),
     ])
     .with_caveat(
         "Requests still fail until the failover ends. \
@@ -34,7 +35,7 @@ const CHECK: &[CheckQuestion] = &[
     ),
     CheckQuestion::new(
         "overload",
-        "Can one dead machine overload the others, although each part has a spare?",
+        "Can one dead machine overload the others, although each component has a spare?",
         "A crash leaves too few machines for the load",
     )
     .of(
@@ -61,10 +62,10 @@ const CHECK: &[CheckQuestion] = &[
         "The primary waits for the replica before it acknowledges",
         "replication=synchronous",
     )
-    .between("Synchronous replica", "Asynchronous replica")]),
+    .between("With a synchronous replica", "With an asynchronous replica")]),
     CheckQuestion::new("queue", "Can a queue on one machine be a single point of failure?", PATH)
         .of(
-            "a design with a spare for each other part, and one request",
+            "a design with a spare for each other component, and one request",
             "balancers=2&replicas=1&replication=synchronous&queues=1&workers=2&job=10",
         )
         .with_budgets(ONE_CRASH)
@@ -84,7 +85,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("daily users", "users=200000,400000,600000,800000,1100000,1400000")
     .showing(
-        Quantity::new("Answered requests", "%").times(0.01),
+        Quantity::new("Availability", "%").times(0.01),
         &[
             Curve::new("one server", "servers=1", Metric("answered_share")),
             Curve::new("four servers", "", Metric("answered_share")),
@@ -116,7 +117,7 @@ const MANY: &[ManyQuestion] = &[
     .with_failures(Failures::Impossible),
     ManyQuestion::new(
         "deaths",
-        "How many requests are still answered when one machine dies?",
+        "What is the availability when one machine dies?",
         "{a} without the load balancer, {b} with a server less, {c} without the cache, {d} \
          without the database.",
     )
@@ -127,7 +128,7 @@ const MANY: &[ManyQuestion] = &[
          warm-up=fills",
     )
     .showing(
-        Quantity::new("Answered requests", "%").times(0.01),
+        Quantity::new("Availability", "%").times(0.01),
         &[
             Curve::new("load balancer dies", "fault=balancer", Metric("answered_share")),
             Curve::new("one server dies", "fault=server", Metric("answered_share")),

@@ -61,7 +61,7 @@ pub fn left_out(knobs: &[i64]) -> Vec<&'static str> {
         (has_feeds, "the feeds"),
         (design.code_length > 0, "the collisions of codes"),
         (design.has_free_replicas(), "free replication, which becomes synchronous"),
-        (design.retries > 0, "the clients’ waits and cures between retries"),
+        (design.retries > 0, "the clients’ backoff, retry budget and circuit breaker"),
         (matches!(design.mistake, Mistake::WriteBack | Mistake::QueueInMemory), "the mistake"),
         (design.fault != Fault::None && victim(&design).is_none(), "the fault"),
         (design.caches > 0, "the cache’s memory, of which only the hit ratio stays"),

@@ -105,7 +105,7 @@ fn load(plan: &Plan<'_>) -> (String, Colour) {
                 _ if machines.len() == 1 => "one machine serves all requests",
                 Name::Shard(_) => "each shard serves only its own rows",
                 Name::Column(_) => "each machine serves only its own column",
-                _ => "the copies share the reads",
+                _ => "the replicas share the reads",
             };
             (format!("No overload: {why}"), Colour::Ok)
         }

@@ -79,7 +79,7 @@ fn queue(plan: &Plan<'_>, machine: &Machine, from: Place, right: f64) -> Tag {
         Rect::new(from.x + step * nth as f64, from.y, step - 2.0, 12.0)
             .draw(Fill::Solid.class(Colour::Wait), 1.0)
     };
-    let texts = [&format!("{waiting} waiting")[..], &format!("+{waiting}")];
+    let texts = [&format!("{waiting} queued")[..], &format!("+{waiting}")];
     let words = fitted(from.moved(0.0, -9.0), &texts, Size::Small, right - from.x + 4.0)
         .filter(|_| waiting > 2);
     tag!(g)

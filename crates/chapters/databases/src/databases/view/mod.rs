@@ -83,10 +83,10 @@ impl Picture<'_> {
 fn plan_name(plan: Plan) -> &'static str {
     match plan {
         Plan::Scan => "a full scan",
-        Plan::Key => "a look-up by key",
+        Plan::Key => "a lookup by key",
         Plan::Join => "a join of two tables",
         Plan::Columns => "column by column",
-        Plan::Runs => "a look-up in each run",
+        Plan::Runs => "a lookup in each run",
         Plan::Only(Role::Edges) => "along the edges",
         Plan::Only(Role::Points) => "chunks of points",
         Plan::Only(Role::Words) => "the word’s list",

@@ -197,7 +197,7 @@ pub fn table(ranking: &Ranking) -> Tag {
         .child(tag!(thead).child(heads))
         .child(tag!(tbody).children(Layout::ALL.iter().map(row)));
     let note = format!(
-        "Each store answered the same {SAMPLES} questions of each kind. ★ marks the fewest pages, within 5 %. A new \
+        "Each store answered the same {SAMPLES} queries of each kind. ★ marks the fewest pages, within 5 %. A new \
          order costs the pages that loading all orders moved to or from the disk, divided by the number of orders. \
          Appends are cheap while Memory holds the last page of each file: Columns needs 7. Only Rows and Documents \
          get secondary indexes here. Real products of the other kinds often have some too."

@@ -16,7 +16,7 @@ impl Picture<'_> {
     pub fn story(&self, shop: &Shop, topic: &str) -> Tag {
         let title = match self.asked() {
             Some(asked) => {
-                [self.canvas.pick("Question: ", ""), &words::question(&asked.question)].concat()
+                [self.canvas.pick("Query: ", ""), &words::question(&asked.question)].concat()
             }
             None => counted(shop.orders.len() as u64, "order") + ". Each box is a page of a disk.",
         };

@@ -140,7 +140,7 @@ fn done(step: &Step, lines: Vec<String>) -> Entry {
             let why =
                 if why == Refusal::ConcurrentUpdate { "the row has changed" } else { why.words() };
             (entry.colour, entry.fill, entry.note) =
-                (Colour::Wait, Fill::Dashed, ["refused: ", why].concat());
+                (Colour::Wait, Fill::Dashed, ["aborted: ", why].concat());
         }
     }
     let note = step.anomalies.iter().find_map(|anomaly| match anomaly {

@@ -10,7 +10,7 @@ const QUESTION: &str =
     "Does the same isolation level prevent the same anomalies in every database?";
 const HOW: &str = "Run this. A URL looks like postgres://ann@localhost/shop. Without a server, leave its option out.";
 const NOTE: &str = "Each order of the statements was played. A red cell counts the orders whose results no serial \
-    order gives. Small words name the price: a wait, a refused transaction, or a deadlock.";
+    order gives. Small words name the price: a wait, an abort (“refuses”), or a deadlock.";
 const MORE: &str = "The command prints its table beside the model’s. It touches only tables that it made, and \
     removes them. More to try:";
 const COMMANDS: [(&str, &str); 3] = [

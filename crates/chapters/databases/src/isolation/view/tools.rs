@@ -81,7 +81,7 @@ fn Orders(Props { lab }: &Props) -> Html {
             .children(others.map(|count| tag!(td).text(whole(count))))
             .child(tag!(td).maybe((counts.wrong > 0).then(link)))
     };
-    let heads = ["level", "wrong", "refused", "deadlock", "waits"]
+    let heads = ["level", "wrong", "aborted", "deadlock", "waits"]
         .map(|it| tag!(th, scope: "col").text(it));
     let table = tag!(table)
         .child(tag!(thead).child(tag!(tr).children(heads).child(tag!(td))))
@@ -102,7 +102,7 @@ fn Orders(Props { lab }: &Props) -> Html {
 fn note(engine: Engine, snapshot: &Counts) -> String {
     let mut note = format!(
         "Each number counts orders, with the engine “{}”. An order is wrong if no serial order gives \
-         its results. A deadlock ends with a refusal.",
+         its results. A deadlock ends with an abort.",
         engine.name()
     );
     if snapshot.wrong_in_real_time > snapshot.wrong {

@@ -60,7 +60,7 @@ fn conclusion(lab: &Isolation, outcome: &Outcome) -> ([String; 2], Colour, Vec<(
             .clients
             .iter()
             .position(is_refused)
-            .map(|who| [NAMES[who], " was refused. "].concat());
+            .map(|who| [NAMES[who], " was aborted. "].concat());
         let headlines =
             [["✓ ", &refused.unwrap_or_default(), &same].concat(), ["✓ ", &same].concat()];
         let rows = ("Committed rows".to_owned(), Sql::of(program).rows(&outcome.rows));

@@ -49,7 +49,7 @@ fn standing(sheet: &Sheet) -> Option<(Colour, String)> {
         ));
     }
     if state.writes.iter().any(|write| write.stage == Stage::Held) {
-        return Some((Colour::Soft, "The switch waits for the last changes".to_owned()));
+        return Some((Colour::Soft, "The cutover waits for the last changes".to_owned()));
     }
     if state.is(Step::RemoveProxy, Progress::Done) && !sheet.frame.agenda.is_empty() {
         return Some((Colour::Ok, "Moved, and no write is lost".to_owned()));

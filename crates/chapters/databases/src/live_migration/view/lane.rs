@@ -26,8 +26,8 @@ pub fn draw(sheet: &Sheet) -> Tag {
     let pipe = arrow(corners(&[start, Place::new(start.x, y), Place::new(end.x, y), end]));
     let title = match (is_on, from, sheet.lab.capture) {
         (false, Side::Old, _) => "No capture: writes are not forwarded".to_owned(),
-        (false, Side::New, _) => "No reverse stream: no way back".to_owned(),
-        (_, Side::New, _) => "Reverse stream: keeps the way back open".to_owned(),
+        (false, Side::New, _) => "No reverse stream: no rollback".to_owned(),
+        (_, Side::New, _) => "Reverse stream: allows a rollback".to_owned(),
         (_, _, Capture::Trigger) if sheet.lab.mistake == Mistake::ReadById => {
             format!("Trigger’s table, read only above #{}", state.stream(from).position)
         }

@@ -12,7 +12,7 @@ use widgets::tag::Tag;
 use widgets::way::Way;
 
 const NAMES: [&str; 7] =
-    ["Capture", "Copy", "Add proxy", "Use proxy", "Switch", "Go direct", "Remove proxy"];
+    ["Capture", "Backfill", "Add proxy", "Use proxy", "Cutover", "Go direct", "Remove proxy"];
 
 pub fn draw(sheet: &Sheet) -> Tag {
     let (lab, layout) = (sheet.lab, &sheet.layout);
@@ -21,8 +21,8 @@ pub fn draw(sheet: &Sheet) -> Tag {
         (Plan::Strangler, _) => {
             format!("Strangler fig: {} %, routed by {}", lab.share, lab.routing.name())
         }
-        (_, Some("copy")) => "A copy alone".to_owned(),
-        (_, Some("capture")) => "A copy with change data capture".to_owned(),
+        (_, Some("copy")) => "A backfill alone".to_owned(),
+        (_, Some("capture")) => "A backfill with change data capture".to_owned(),
         (_, Some(_)) => "Each client writes to both databases".to_owned(),
         (_, None) => {
             let steps = planned_order(lab).iter().enumerate();
@@ -48,7 +48,7 @@ fn step(sheet: &Sheet, nth: usize, step: Step) -> Tag {
         Rect::around(cell.at(0.5, 0.0).moved(0.0, 12.0), layout.canvas.pick(44.0, 34.0), 21.0);
     let number = sheet.words(pill.centre(), format!("{}{sign}", step.number())).bold();
     let name = match step {
-        Step::Switch if sheet.state.is_returning => "Switch back",
+        Step::Switch if sheet.state.is_returning => "Rollback",
         Step::Capture if sheet.lab.capture == Capture::DualWrites => "Write both",
         _ => NAMES[step as usize],
     };

@@ -97,7 +97,7 @@ impl Lane<'_> {
             What::RolledBack { backs_off } => {
                 self.close(|_| true);
                 if backs_off {
-                    self.phase(&["back-off", "pause"]);
+                    self.phase(&["backoff", "pause"]);
                 }
             }
             What::Committed(_) => {

@@ -35,7 +35,7 @@ pub fn draw(frame: &Frame<'_, Locks>, scene: &Scene, canvas: Canvas, topic: &str
             "Locks are held until the commit",
             lanes(3.0, false, Some(graph::waits(settings, state, foot))),
         ),
-        "no-wait" => ("No-wait, without a random back-off", lanes(5.6, false, None)),
+        "no-wait" => ("No-wait, without a random backoff", lanes(5.6, false, None)),
         "optimistic" => ("Optimistic control: no locks", lanes(5.7, true, None)),
         _ => ("One row and its lock", one_row::draw(settings, state, canvas)),
     };

@@ -12,12 +12,12 @@ pub const EXERCISE: Exercise = Exercise {
     title: "Atomic commit",
     summary: "Make all servers commit an order, or all abort it.",
     task: "The coordinator n1 gets one order. Then all servers must commit it, or all must abort it. An outcome never changes. \
-        If a server has promised to refuse, all must abort. Otherwise an abort needs a crash, or a time-out while a message is missing. \
+        If a server has promised to refuse, all must abort. Otherwise an abort needs a crash, or a timeout while a message is missing. \
         After each step, an observer sends “read” to each server. \
         Servers may crash and restart. The network may lose messages.",
     hints: &[
-        "A server has voted yes, and hears nothing. What may the coordinator have decided by then?",
-        "After a yes, a server must wait for the outcome. Only the coordinator may abort on a time-out.",
+        "A server has voted yes, and receives nothing. What may the coordinator have decided by then?",
+        "After a yes, a server must wait for the outcome. Only the coordinator may abort on a timeout.",
         "The outcome may be lost too. Let the coordinator resend it until each server has acknowledged it.",
         "The coordinator notes the order in node.disk. After a crash, start finds that note and sets the timer. \
          The timer aborts an open order, and resends the outcome.",

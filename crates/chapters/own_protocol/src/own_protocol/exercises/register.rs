@@ -9,7 +9,7 @@ use crate::own_protocol::state::Exchange;
 pub const EXERCISE: Exercise = Exercise {
     key: "register",
     title: "Register",
-    summary: "Make three servers act as one variable, although one may be dead.",
+    summary: "Build a linearizable register, although one server may be dead.",
     task: "Clients write and read one value at any server. The servers must act as a single variable that begins at 0. \
         Once a reply has shown or confirmed a value, no later read may give an older one. This is called linearizable. \
         Answer every request. One server may be dead from the start. Messages may be slow, but none is lost.",

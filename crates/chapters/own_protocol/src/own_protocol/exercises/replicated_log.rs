@@ -7,12 +7,12 @@ use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
 pub const EXERCISE: Exercise = Exercise {
     key: "replicated-log",
     title: "Replicated log",
-    summary: "Make all servers act as one log, with Raft or Paxos.",
-    task: "Clients append values and read the whole log, at any server. The servers must act as a single log. \
+    summary: "Build a linearizable log, with Raft or Paxos.",
+    task: "Clients append values and read the whole log, at any server. The log must be linearizable. \
         Once a reply has shown or confirmed a value, every later read has it, in the same place. Answer every request. \
         Servers may crash and restart. One may be dead from the start. The network may lose messages.",
     hints: &[
-        "A server’s own copy may be old, and n1 may be dead. Raft elects a leader, which copies each request to a majority.",
+        "A server’s own replica may be stale, and n1 may be dead. Raft elects a leader, which copies each request to a majority.",
         "First, the election. After a random time without a leader, a server raises its term and asks for votes. \
          Each server votes once in a term. Keep term, vote and log in node.disk.",
         "Put the term into every message. A higher term makes the receiver a follower. Ignore a message with a lower term.",
@@ -72,7 +72,7 @@ const LADDER: Ladder = Ladder {
         plan!([APPEND.of(7).to(1)], crashes: 1, timers: 1),
     ],
     caveat: Some(
-        "A change of leader has too many orders for a search, so only the random runs try it.",
+        "A change of leader has too many orders for model checking, so only the random runs try it.",
     ),
 };
 

@@ -35,7 +35,8 @@ const RUNS_MIN: u64 = 20;
 /// A budget of timers grows until it has passed this.
 const TIMERS_MAX: u8 = 60;
 
-const TOO_LARGE: &str = "The script has more states than a search can try. That is no mistake.";
+const TOO_LARGE: &str =
+    "The script has more states than the model checker can try. That is no mistake.";
 const TOO_FEW_RUNS: &str =
     "Too few random runs came to their end, because the script passes a limit or computes much.";
 const STILL_BUSY: &str = "The script was still busy when this run was cut off. If it only needs more time, use slower timers.";
@@ -143,7 +144,7 @@ impl Judgement {
             self.doubt(TOO_FEW_RUNS.to_owned());
         } else if self.verdict.example(exercise.success.name).is_none() {
             self.doubt(format!(
-                "No random run has shown “{}”, so the laws say little. If a timer gives up, let it wait longer: \
+                "No random run has shown “{}”, so the properties say little. If a timer gives up, let it wait longer: \
                  a message takes about 60 ms.",
                 exercise.success.name
             ));

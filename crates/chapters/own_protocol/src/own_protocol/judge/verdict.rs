@@ -98,7 +98,7 @@ impl Played {
         let ended = counted(self.count - self.cut, "random run");
         let (requests, faults) = (counted(self.requests, "request"), counted(self.faults, "fault"));
         let played = format!(
-            "{ended} broke no law, with up to {} servers, {requests} and {faults}.",
+            "{ended} violated no property, with up to {} servers, {requests} and {faults}.",
             self.servers
         );
         match (self.cut, self.limit.as_deref().unwrap_or_default()) {
@@ -146,7 +146,7 @@ impl Verdict {
             }
             (Standing::Tested(_), _) => self.random.words(),
             (Standing::Broken(Breach { origin: Origin::Search, .. }), Some(last)) => {
-                format!("A search found this. It tried {}.", bounds(&last.plan))
+                format!("Model checking found this. It tried {}.", bounds(&last.plan))
             }
             (Standing::Broken(Breach { steps_found, run, .. }), _) => {
                 let shrunk = (*steps_found > run.steps)
@@ -198,9 +198,9 @@ impl Verdict {
 
 fn bounds(plan: &Plan) -> String {
     let mut allowed = plan.budgets.faults();
-    allowed.extend((plan.budgets.timers > 0).then(|| counted(plan.budgets.timers, "time-out")));
+    allowed.extend((plan.budgets.timers > 0).then(|| counted(plan.budgets.timers, "timeout")));
     match allowed.is_empty() {
-        true => format!("{}, with no fault or time-out", plan.workload()),
+        true => format!("{}, with no fault or timeout", plan.workload()),
         false => format!("{}, with up to {}", plan.workload(), list(&allowed)),
     }
 }

@@ -73,7 +73,7 @@ impl Excerpt {
             spare -= if is_whole { context } else { 0 };
             lines.extend(function.iter().filter(|it| is_whole || is_needed(it)).cloned());
         }
-        Excerpt::cut("The repair: + marks its new lines".to_owned(), lines, room)
+        Excerpt::cut("The fix: + marks its new lines".to_owned(), lines, room)
     }
 
     fn cut(mut caption: String, mut lines: Vec<Line>, room: usize) -> Excerpt {

@@ -25,7 +25,7 @@ impl Headline {
         }
         let exercise = model.exercise;
         if let Err(why) = laws::test(model, state, &exercise.safety) {
-            let reason = format!("That breaks the law “{}”.", exercise.safety.name);
+            let reason = format!("That violates the invariant “{}”.", exercise.safety.name);
             return Headline::new(Tone::Lost, &why, reason);
         }
         if state.journal.0.is_exhausted() {
@@ -126,8 +126,8 @@ fn prospect(frame: &Frame<'_, OwnProtocol>, why: &str) -> (Tone, String) {
         }
         (Some(loss), None) => {
             let end = match has_request {
-                true => "no timer is set to send it again",
-                false => "nobody sends it again",
+                true => "no timer is set to resend it",
+                false => "no server resends it",
             };
             format!("{} was lost, and {end}.", traffic::described(&loss.message))
         }

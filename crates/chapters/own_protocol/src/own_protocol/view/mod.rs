@@ -52,7 +52,7 @@ impl View for OwnProtocol {
             || SAMPLE.draw(Fill::Tint.class(stage::colour(0)), 7.0),
             "a message: press it to drop it",
         ),
-        Sign::rare(CLASS, 16, || stage::clock(0.7), "a timer: press it to ring it"),
+        Sign::rare(CLASS, 16, || stage::clock(0.7), "a timer: press it to fire it"),
         Sign::rare(
             CLASS,
             20,

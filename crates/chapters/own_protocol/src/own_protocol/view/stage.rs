@@ -188,7 +188,7 @@ fn timers(server: u8, timers: &[Timer], layout: &Layout, hand: &Callbacks) -> Ta
         };
         let area = Rect { x, width, ..seat.timers };
         let (at, deed, offer) = (area.at(0.0, 0.5), hand.deed.clone(), timer.offer);
-        let name = format!("{}: timer “{}”. Ring it now", server_name(server), timer.name);
+        let name = format!("{}: timer “{}”. Fire it now", server_name(server), timer.name);
         tag!(g)
             .child(tag!(title).text(name.clone()))
             .child(tag!(g, transform: moved(at.x + 9.0, at.y)).child(clock(timer.part)))

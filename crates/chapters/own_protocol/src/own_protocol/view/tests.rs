@@ -104,7 +104,7 @@ fn a_goal_is_not_called_lost_while_a_message_is_on_its_way() {
     assert_eq!((waiting.tone, &*waiting.reason), (Tone::Wait, "Still to come: 1 message."));
     let end = finish(&mut run);
     assert!(end.blames(2) && end.title.starts_with("n3 lacks 7"), "{end:?}");
-    assert_eq!(end.reason, "“value 7” from n1 to n3 was lost, and nobody sends it again.");
+    assert_eq!(end.reason, "“value 7” from n1 to n3 was lost, and no server resends it.");
 }
 
 #[test]

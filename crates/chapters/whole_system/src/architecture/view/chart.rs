@@ -85,7 +85,7 @@ pub fn draw(reading: &Reading<'_>, layout: &Layout) -> Tag {
     let scales = layout.canvas.is_wide.then(|| {
         tag!(g)
             .child(
-                label(rect.at(0.0, 0.0).moved(0.0, -14.0), "Requests a second")
+                label(rect.at(0.0, 0.0).moved(0.0, -14.0), "Throughput, req/s")
                     .start()
                     .size(Size::Small)
                     .bold(),
@@ -118,7 +118,7 @@ fn names(plot: &Plot<'_>, top: f64, fleet: Option<f64>, margin: f64) -> Option<T
     names.extend(fleet.map(|top| {
         (plot.y(last.servers.into(), top), counted(last.servers, "server"), colour(Part::Server))
     }));
-    names.push((plot.y(last.asked, top), "asked".into(), Colour::Ink));
+    names.push((plot.y(last.asked, top), "offered".into(), Colour::Ink));
     names.truncate((plot.rect.height / LINE) as usize + 1);
     names.sort_by(|a, b| b.0.total_cmp(&a.0));
     let (x, mut lowest, count) =

@@ -180,7 +180,7 @@ fn latency(tally: &Tally, percentile: u8, written: fn(Option<Span>) -> String) -
     let left_out = tally.failed - tally.timed_out + tally.refused;
     let (name, colour) = match () {
         () if tally.timed_out * 100 > counted * u64::from(100 - percentile) => {
-            (": time-out", Colour::Lost)
+            (": timeout", Colour::Lost)
         }
         () if left_out * 200 > counted => (" of answers", Colour::Ink),
         () => (" latency", Colour::Ink),
@@ -198,7 +198,7 @@ fn answered(tally: &Tally, written: String) -> Shown {
         Some(_) if tally.failed < tally.refused => Colour::Wait,
         Some(_) => Colour::Lost,
     };
-    (written, "answered".into(), colour)
+    (written, "availability".into(), colour)
 }
 
 fn price(dollars: f64, layout: &Layout) -> Shown {

@@ -44,19 +44,19 @@ impl Targets {
 fn knobs(spot: Spot) -> &'static [(&'static str, &'static str)] {
     match spot {
         Spot::Users => {
-            &[("users", "Users"), ("spike", "Spike"), ("retries", "Retries"), ("cure", "Cure")]
+            &[("users", "Users"), ("spike", "Spike"), ("retries", "Retries"), ("cure", "Fix")]
         }
         Spot::Part(Part::Cdn) => &[("cdn-hits", "Hit ratio")],
         Spot::Part(Part::Limiter) => &[("limit", "Limit")],
-        Spot::Part(Part::Balancer) => &[("balancers", "Machines"), ("policy", "Policy")],
+        Spot::Part(Part::Balancer) => &[("balancers", "Instances"), ("policy", "Policy")],
         Spot::Part(Part::Server) => &[
-            ("servers", "Machines"),
+            ("servers", "Instances"),
             ("cores", "Cores"),
             ("autoscale", "Autoscale"),
             ("shape", "Shape"),
         ],
         Spot::Part(Part::Cache) => {
-            &[("caches", "Machines"), ("memory", "Memory"), ("hits", "Hit ratio")]
+            &[("caches", "Instances"), ("memory", "Memory"), ("hits", "Hit ratio")]
         }
         Spot::Part(Part::Database | Part::HotRow) => &[
             ("shards", "Shards"),
@@ -64,8 +64,10 @@ fn knobs(spot: Spot) -> &'static [(&'static str, &'static str)] {
             ("replication", "Mode"),
             ("database-cores", "Cores"),
         ],
-        Spot::Part(Part::Queue) => &[("queues", "Machines"), ("queued-writes", "Queue the writes")],
-        Spot::Part(Part::Worker) => &[("workers", "Machines"), ("job", "Job")],
+        Spot::Part(Part::Queue) => {
+            &[("queues", "Instances"), ("queued-writes", "Queue the writes")]
+        }
+        Spot::Part(Part::Worker) => &[("workers", "Instances"), ("job", "Job")],
     }
 }
 

@@ -98,7 +98,7 @@ fn phase(reading: &Reading<'_>, layout: &Layout, change: Change, nth: usize, rec
         Some((part, _)) if is_doubled => busy(reading, tally, part),
         _ => {
             let colour = if tally.failed_writes > 0 { Colour::Lost } else { Colour::Ink };
-            (percentage(tally.failed_share_of_writes()), "of writes fail".into(), colour)
+            (percentage(tally.failed_share_of_writes()), "write errors".into(), colour)
         }
     };
     let figure = |right, shown| {

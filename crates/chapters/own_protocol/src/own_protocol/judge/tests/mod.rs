@@ -94,7 +94,7 @@ fn a_spent_budget_of_timers_is_no_missed_goal_and_grows_until_the_work_is_done()
     let verdict = judge(Key::UniqueIds, &at_fourth_ring);
     assert_eq!(verdict.standing, Standing::Proved);
     let first =
-        "2 × “generate” to any server, with up to 1 lost message, 1 crash and 4 time-outs: all ";
+        "2 × “generate” to any server, with up to 1 lost message, 1 crash and 4 timeouts: all ";
     assert!(verdict.bounds()[0].starts_with(first), "{:?}", verdict.bounds());
 }
 

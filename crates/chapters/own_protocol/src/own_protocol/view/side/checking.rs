@@ -55,7 +55,7 @@ impl Checking {
             None => "Checking".to_owned(),
             Some(Progress::Search(nth, all)) => format!("Search {nth} of {all}"),
             Some(Progress::Run(nth)) => format!("Random run {}", count(nth)),
-            Some(Progress::Shrinking) => "A law broke. Shrinking the run".to_owned(),
+            Some(Progress::Shrinking) => "Shrinking a counterexample".to_owned(),
         }
     }
 }
@@ -85,7 +85,7 @@ pub fn verdict(exercise: &Exercise, verdict: &Verdict) -> [Tag; 3] {
             let steps = counted(breach.run.steps, "step");
             let rest = match breach.law {
                 RUNS => format!(" The script fails after {steps}."),
-                law => format!(" The law “{law}” breaks in {steps}."),
+                law => format!(" The property “{law}” is violated in {steps}."),
             };
             ("tone-lost", "✕ No.", rest, breach.why.clone())
         }

@@ -13,7 +13,7 @@ const API: [(&str, &str); 14] = [
     ("function start(node)", "Runs when the server starts, and again after a crash."),
     ("function request(node, req)", "Runs when a client’s request arrives."),
     ("function message(node, from, msg)", "Runs when a server’s message arrives."),
-    ("function timer(node, name)", "Runs when a timer rings."),
+    ("function timer(node, name)", "Runs when a timer fires."),
     (
         "node.id, node.nodes, node.peers",
         "Its name, such as `\"n1\"`, all names, and those of the others.",
@@ -24,7 +24,7 @@ const API: [(&str, &str); 14] = [
     ("node.reply(req, body)", "Answers the client. You may store `req`, and answer later."),
     (
         "node.setTimer(name, ms, maxMs)",
-        "Rings once. With `maxMs` its time is random. In a search it may ring at any time.",
+        "Fires once. With `maxMs` its time is random. In model checking it may fire at any time.",
     ),
     ("node.cancelTimer(name)", "Stops that timer."),
     ("node.assert(condition, text)", "Fails the run where the condition is false."),
@@ -166,6 +166,9 @@ fn node() -> Vec<Tag> {
 fn requests(exercise: &Exercise) -> Vec<Tag> {
     let kinds = exercise.kinds.iter();
     let kinds = kinds.map(|it| entry(format!("{} → {}", it.request, it.reply), it.meaning));
-    let laws = format!("The laws are “{}” and “{}”.", exercise.safety.name, exercise.goal.name);
+    let laws = format!(
+        "The invariant is “{}”. The liveness property is “{}”.",
+        exercise.safety.name, exercise.goal.name
+    );
     vec![tag!(dl).children(kinds), tag!(p).text(laws)]
 }

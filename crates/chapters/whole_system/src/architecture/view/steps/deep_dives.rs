@@ -27,13 +27,14 @@ pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
             .to_owned(),
     );
     let Some((measured, part)) = subject.measured.and_then(|it| Some((it, it.bottleneck?))) else {
-        let why = if subject.measured.is_some() { "No part is busy." } else { subject.source() };
+        let why =
+            if subject.measured.is_some() { "No component is busy." } else { subject.source() };
         return vec![Block::Text(format!("No bottleneck is known. {why}")), failures];
     };
     let outlook = if measured.is_overloaded {
-        "This part is overloaded, so its queue is long."
+        "This component is overloaded, so its queue is long."
     } else {
-        "With more load, this part fills first."
+        "With more load, this component fills first."
     };
     let dead =
         if measured.dead > 0 { " A machine is dead, which can move the bottleneck." } else { "" };
@@ -139,7 +140,7 @@ fn for_hot_row(design: &Design) -> Vec<Offer> {
         (
             !design.queues_writes(),
             "Queue the writes",
-            "The writes of a spike wait in the queue. The user gets an answer before the row changes.",
+            "The writes of a spike wait in the queue. The user gets a response before the row changes.",
             QUEUE,
         ),
         (
@@ -178,7 +179,7 @@ fn for_less_load(design: &Design, part: Part) -> Vec<Offer> {
         (
             design.retries > 0 && matches!(design.cure, Cure::None | Cure::Jitter),
             "Limit the retries",
-            "Retries add load when a part is full. A budget or a circuit breaker bounds them.",
+            "Retries add load when a component is full. A budget or a circuit breaker bounds them.",
             STORM,
         ),
     ]

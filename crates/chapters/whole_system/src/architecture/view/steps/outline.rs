@@ -33,7 +33,7 @@ pub const STEPS: [Step; 5] = [
     Step { name: "API", question: "Which requests do clients send?", blocks: api::blocks },
     Step {
         name: "Structure",
-        question: "Which parts serve the requests, and at what price?",
+        question: "Which components serve the requests, and at what price?",
         blocks: structure::blocks,
     },
     Step {

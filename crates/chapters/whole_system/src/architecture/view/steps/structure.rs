@@ -30,9 +30,9 @@ pub fn blocks(subject: Subject<'_>) -> Vec<Block> {
     let sum = row("Sum", "", &[all, String::new(), dollars(design.cost(servers))]);
     let rows = present(design).map(line).chain([Row { is_sum: true, ..sum }]).collect();
     vec![
-        table(&["Part", "Machines", "Utilisation", "A month"], rows),
+        table(&["Component", "Instances", "Utilisation", "A month"], rows),
         Block::Note(format!(
-            "Utilisation is the share of a part’s cores that are busy. For cache and database, it is that of the \
+            "Utilisation is the share of a component’s cores that are busy. For cache and database, it is that of the \
              busiest machine. {}",
             subject.source(),
         )),

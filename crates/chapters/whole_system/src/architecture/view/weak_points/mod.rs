@@ -76,7 +76,7 @@ impl Component for Tool {
             Err(why) => return tool.child(tag!(p).text(why.clone())).into(),
         };
         let about = format!(
-            "The search runs your design under its load, once for each part. Each run kills one machine for {} s, \
+            "The search runs your design under its load, once for each component. Each run kills one machine for {} s, \
              and a primary also for the time of its failover.",
             design.outage
         );
@@ -107,17 +107,17 @@ fn outcome(search: &Search) -> String {
     let weak = search.findings.iter().filter(|it| it.has_failed).count();
     match search.findings.first() {
         Some(Finding { has_failed: true, answered, .. }) => format!(
-            "This design is overloaded or fails without a fault: {} of requests are answered. Mend that first.",
+            "This design is overloaded or fails without a fault: availability is {}. Fix that first.",
             percentage(answered.unwrap_or(0.0) / 100.0)
         ),
         _ if !search.is_done() => format!("Run {} of {}…", runs + 1, parts + 1),
         _ if search.findings.iter().any(|it| !it.is_sure) => {
-            "Too few requests came to judge every part. Raise “Daily users”, or use the tab Check."
+            "Too few requests came to judge every component. Raise “Daily users”, or use the tab Check."
                 .into()
         }
-        _ if weak == 0 => "The design survives the death of one machine in each part.".into(),
-        _ if weak == 1 => format!("1 of {parts} parts is a single point of failure."),
-        _ => format!("{weak} of {parts} parts are single points of failure."),
+        _ if weak == 0 => "The design survives the death of one machine in each component.".into(),
+        _ if weak == 1 => format!("1 of {parts} components is a single point of failure."),
+        _ => format!("{weak} of {parts} components are single points of failure."),
     }
 }
 
@@ -135,7 +135,7 @@ fn row(finding: &Finding) -> Option<Tag> {
     };
     let share = match finding.answered {
         _ if part == Part::Worker && finding.has_failed => "jobs are not done".into(),
-        Some(share) => [&percentage(share / 100.0), " answered in the outage"].concat(),
+        Some(share) => [&percentage(share / 100.0), " availability in the outage"].concat(),
         None => "no request came in the outage".into(),
     };
     let link = tag!(a, href: ["#/lab/architecture?", &finding.link].concat(), "aria-label": ["Show it: ", name].concat())
