@@ -221,7 +221,7 @@ fn meant_handler(name: &str) -> Option<&'static str> {
 fn missing_handler(input: &Input) -> Failure {
     let (cause, signature) = match input {
         Input::Message { .. } => ("A message arrived", "message(node, from, msg)"),
-        Input::Timer(_) => ("A timer rang", "timer(node, name)"),
+        Input::Timer(_) => ("A timer fired", "timer(node, name)"),
         Input::Start | Input::Request(_) => ("A request arrived", "request(node, req)"),
     };
     Failure::new(
