@@ -68,7 +68,7 @@ async function sees(page, expected, nth = 0) {
 // Waits for the verdict of the model, and returns what stands beside each law.
 async function judged(page) {
   const verdict = panel(page).locator(".chat-verdict");
-  await verdict.getByText(/^✓ All [\d,]+ lines .* no law is broken\.$/).waitFor();
+  await verdict.getByText(/^✓ All [\d,]+ lines .* no property is violated\.$/).waitFor();
   return verdict.locator(".chat-laws .why").allInnerTexts();
 }
 
@@ -122,8 +122,8 @@ test("who is cut off hears what was said meanwhile, and says once what waited", 
     await say(two.page, text);
   }
   await sees(two.page, ["before", "one", "two", "three"]);
-  await panel(two.page).getByRole("group", { name: "The room’s log, up to position 4" }).waitFor();
-  await panel(one.page).getByText("Ada is disconnected at position 1").waitFor();
+  await panel(two.page).getByRole("group", { name: "The room’s log, up to offset 4" }).waitFor();
+  await panel(one.page).getByText("Ada is disconnected at offset 1").waitFor();
   wire.plugIn();
   const all = ["before", "one", "two", "three", "from nowhere"];
   await sees(one.page, all);
@@ -290,7 +290,7 @@ test("what a server refuses, or cannot store yet, is told with a way on", async 
   await sit(page, room);
   server.tell({ waiting: { room, waiting: true } });
   const status = (text) => seat(page).getByRole("status").filter({ hasText: text }).waitFor();
-  await status("The storage does not answer");
+  await status("The storage does not respond");
   server.tell({ waiting: { room, waiting: false } });
   await connected(page);
   await say(page, "once");

@@ -38,7 +38,7 @@ const said = (page, pattern) =>
 // Waits until the picture says this of a thread.
 const shows = (page, name, words) => panel(page).getByRole("img", { name: `${name}: ${words}` }).waitFor();
 
-const timesOut = (page, name) => sheet(page, name).filter({ hasText: "time-out" }).waitFor();
+const timesOut = (page, name) => sheet(page, name).filter({ hasText: "timeout" }).waitFor();
 
 const total = async (page) => {
   const figure = panel(page).locator(".queue-figures div", { hasText: "Items in all" }).locator("dd");
@@ -81,7 +81,7 @@ test("of a million items none is lost, doubled, torn or out of order", async () 
   await button(page, "Check 1 million items").click();
   await said(page, /All threads have ended|lost/);
   const checked = Object.fromEntries(await rows(page, "Nothing lost"));
-  delete checked["Items per second"];
+  delete checked["Throughput, items/s"];
   assert.deepEqual(checked, {
     Put: "1,000,000",
     Got: "1,000,000",
@@ -133,7 +133,7 @@ for (const [victim, fellow, lock] of [
     await moves(page);
     await button(page, `Kill with the lock in hand: ${victim}`).click();
     await shows(page, victim, "killed with the lock");
-    await said(page, new RegExp(`${victim} died while it held the lock of the ${lock}`));
+    await said(page, new RegExp(`${victim} died while it held the ${lock} lock`));
     // The time-out of a fellow tells, and nothing moves any more.
     await shows(page, fellow, "waits for the lock");
     await timesOut(page, fellow);
@@ -141,6 +141,7 @@ for (const [victim, fellow, lock] of [
     const stuck = await total(page);
     await allTimeOut(page);
     assert.equal(await total(page), stuck);
+    await said(page, /All remaining threads are blocked/);
     await panel(page).getByRole("switch").check();
     await said(page, /^✓ The supervisor found that .* was dead and freed its lock/);
     await moves(page);
@@ -150,6 +151,23 @@ for (const [victim, fellow, lock] of [
     await close();
   });
 }
+
+test("consumers that drain the queue behind a dead producer are said to work, until they sleep", async () => {
+  const { page, complaints, close } = await newTab();
+  await start(page);
+  await panel(page).getByText("Queue is full").waitFor();
+  // Two consumers need four seconds for the 16 items.
+  await Promise.all([
+    said(page, /C1 and C2 are still working/),
+    button(page, "Kill with the lock in hand: P1").click(),
+  ]);
+  await said(page, /All remaining threads are blocked/);
+  for (const name of ["C1", "C2"]) {
+    await shows(page, name, "sleeps");
+  }
+  assert.deepEqual(complaints, []);
+  await close();
+});
 
 test("the ring is compared with messages, item by item and in batches", async () => {
   const { page, complaints, close } = await newTab();

@@ -116,7 +116,7 @@ test("waits wait for the companion, one after the other and then two at once", a
   const { page, complaints, close } = await newTab();
   await page.addInitScript(countSlowRequests);
   await openPanel(page, site, "waits", "small");
-  await page.waitForFunction(() => /companion’s slow answer/.test(document.querySelector(".threads-real").innerText));
+  await page.waitForFunction(() => /companion’s slow response/.test(document.querySelector(".threads-real").innerText));
   await measure(page);
   const measured = await rows(page);
   assert.equal(measured.length, 4);

@@ -42,7 +42,7 @@ test("a wrong handshake is corrected one mistake at a time", async () => {
   const verdict = handshake(page).getByRole("status");
   const press = (name) => handshake(page).getByRole("button", { name }).press("Enter");
   await press(/With two mistakes/);
-  await verdict.getByText("No answer").waitFor();
+  await verdict.getByText("No response").waitFor();
   await handshake(page).getByText("The server sends nothing.").waitFor();
   await press(/With the empty line/);
   await verdict.getByText(/400: refused/).waitFor();

@@ -55,7 +55,7 @@ test("text and bytes cross both ways with their sizes, and echoes are timed", as
   await button(page, "Send as bytes").click();
   await line(page, "48 69 00 ff").nth(1).waitFor();
   await button(page, "Measure 100 round trips").click();
-  const trips = panel(page).locator(".socket-trips p", { hasText: /^102 round trips: half within/ });
+  const trips = panel(page).locator(".socket-trips p", { hasText: /^102 round trips: p50/ });
   await trips.waitFor();
   await panel(page).getByRole("img", { name: /^102 round trips/ }).waitFor();
   t.diagnostic(await trips.innerText());
@@ -86,7 +86,7 @@ test("a lost connection is called again until it is there, or given up", async (
   await field(page, "Address").fill(`${beside(wire.site)}/nowhere`);
   wire.pullOut();
   await said(page, /^✕ (Lost: 1006|No connection\.)/);
-  await panel(page).getByText(/^Try \d+ in \d/).waitFor();
+  await panel(page).getByText(/^Attempt \d+ in \d/).waitFor();
   wire.plugIn();
   await said(page, /^✓ Connected/);
   wire.pullOut();

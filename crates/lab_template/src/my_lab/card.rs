@@ -54,7 +54,7 @@ impl Lab for MyLab {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const ANSWERS: &[(&str, &str)] = &[(
         "twice",
-        "The client resends before the answer arrives, and the server charges each copy.",
+        "The client resends before the acknowledgement arrives, and the server charges each copy.",
     )];
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;

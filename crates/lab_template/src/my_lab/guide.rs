@@ -18,7 +18,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Touch(&GESTURE), Lose("ack"), Said("sends")],
         Named("Client"),
-        "The acknowledgement is lost. After its time-out, the client resends.",
+        "The acknowledgement is lost. After its timeout, the client resends.",
     ),
     Stop::new(&[Judged(ONCE)], Law(ONCE), "The server charges the same payment again."),
     Stop::new(
@@ -31,11 +31,11 @@ const STORY: &[Stop] = &[
 pub const TRIES: &[Stop] = &[Stop::new(
     &[From("careful&timeout=500"), Rest],
     Figure("sent"),
-    "The time-out is shorter than a round trip. Watch the client send every payment twice.",
+    "The timeout is shorter than a round trip. Watch the client send every payment twice.",
 )];
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &["A short time-out"],
+    &["A short timeout"],
     &[
         ("Charge twice", &[]),
         ("Charge once", &[]),
@@ -55,7 +55,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 50,
         },
         guess: Some(Guess {
-            ask: "Can a short time-out alone cause a second charge?",
+            ask: "Can a short timeout alone cause a second charge?",
             scene: "careless&timeout=500",
             yes: Break(ONCE),
         }),
@@ -88,7 +88,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "A message takes 400 ms.",
-        why: "The acknowledgement arrives before the time-out.",
+        why: "The acknowledgement arrives before the timeout.",
     },
 ];
 

@@ -10,7 +10,7 @@ kernel::knobs! {
         /// How many payments the client makes, one after the other.
         major payments: u8 = 4, Linear(1, 20), "Payments";
         /// How long the client waits for an acknowledgement before it resends.
-        major timeout: Span = 1_500, Linear(300, 3_000), "Time-out", "ms";
+        major timeout: Span = 1_500, Linear(300, 3_000), "Timeout", "ms";
         /// Whether the server ignores a payment that it has already charged.
         major deduplicate: bool = 1, Switch, "Deduplicate";
     }

@@ -11,11 +11,11 @@ const CHECK: &[CheckQuestion] = &[
         .of("four payments", "careful")
         .with_budgets("drops=1")
         .with_cures(&[Cure::new("The server recognises a resend", "deduplicate=off")
-            .between("Careful server", "Careless server")]),
+            .between("With deduplication", "Without deduplication")]),
     CheckQuestion::new("careless", "Can a careless server charge twice without any loss?", ONCE)
         .of("four payments", "careless")
         .with_cures(&[Cure::new("The server recognises a resend", "deduplicate=on")
-            .between("Careful server", "Careless server")]),
+            .between("With deduplication", "Without deduplication")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

@@ -39,8 +39,8 @@ impl Lab for BlockingQueue {
         ("ending", &["just leaves", "closes the queue", "puts a poison pill"]),
     ];
     const ZEROS: &[(&str, &str)] = &[
-        ("put-patience", "no time-out of a put"),
-        ("get-patience", "no time-out of a get"),
+        ("put-patience", "no put timeout"),
+        ("get-patience", "no get timeout"),
         ("items", "items without end"),
     ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
@@ -75,7 +75,7 @@ impl Lab for BlockingQueue {
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
         if knobs.len() < KNOBS.len() || knobs.iter().any(|value| u16::try_from(*value).is_err()) {
-            return Err("a knob is missing or is not a whole number".into());
+            return Err("a parameter is missing or is not a whole number".into());
         }
         let knob = Values::read(knobs);
         let model = BlockingQueue {

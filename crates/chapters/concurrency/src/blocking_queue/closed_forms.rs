@@ -30,25 +30,33 @@ const OPEN: &str = "M/M/1 and M/M/c";
 const WAITING: &str = "M/M/c/K with producers that wait";
 
 pub(super) const FORMULAS: &[Formula] = &[
-    form("loss", LOSING, "share of items that find no room", |k| losing(k, |s| s.loss)),
-    form("throughput", LOSING, "items finished per second", |k| losing(k, |s| s.throughput)),
-    form("throughput", WAITING, "items finished per second", |k| waiting(k, |s| s.throughput)),
-    form("depth", LOSING, "mean number of items in the buffer", |k| losing(k, |s| s.queued)),
-    form("depth", OPEN, "mean number of items in the buffer", |k| open(k, |s| s.queued)),
-    form("depth", WAITING, "mean number of items in the buffer", |k| waiting(k, |s| s.queued)),
+    form("loss", LOSING, "share of items that find the queue full", |k| losing(k, |s| s.loss)),
+    form("throughput", LOSING, "throughput, in items finished per second", |k| {
+        losing(k, |s| s.throughput)
+    }),
+    form("throughput", WAITING, "throughput, in items finished per second", |k| {
+        waiting(k, |s| s.throughput)
+    }),
+    form("depth", LOSING, "mean queue depth", |k| losing(k, |s| s.queued)),
+    form("depth", OPEN, "mean queue depth", |k| open(k, |s| s.queued)),
+    form("depth", WAITING, "mean queue depth", |k| waiting(k, |s| s.queued)),
     form("present", LOSING, "mean number of items in the system", |k| losing(k, |s| s.present)),
     form("present", OPEN, "mean number of items in the system", |k| open(k, |s| s.present)),
     form("present", WAITING, "mean number of items in the system", |k| waiting(k, |s| s.present)),
-    form("waiting", LOSING, "mean time in the buffer", |k| losing(k, |s| s.wait)),
-    form("waiting", OPEN, "mean time in the buffer", |k| open(k, |s| s.wait)),
-    form("waiting", WAITING, "mean time in the buffer", |k| waiting(k, |s| s.wait)),
-    form("sojourn", LOSING, "mean time in the system", |k| losing(k, |s| s.stay)),
-    form("sojourn", OPEN, "mean time in the system", |k| open(k, |s| s.stay)),
-    form("sojourn", WAITING, "mean time in the system", |k| waiting(k, |s| s.stay)),
+    form("waiting", LOSING, "mean queueing delay, the time in the buffer", |k| {
+        losing(k, |s| s.wait)
+    }),
+    form("waiting", OPEN, "mean queueing delay, the time in the buffer", |k| open(k, |s| s.wait)),
+    form("waiting", WAITING, "mean queueing delay, the time in the buffer", |k| {
+        waiting(k, |s| s.wait)
+    }),
+    form("sojourn", LOSING, "mean latency, the time in the system", |k| losing(k, |s| s.stay)),
+    form("sojourn", OPEN, "mean latency, the time in the system", |k| open(k, |s| s.stay)),
+    form("sojourn", WAITING, "mean latency, the time in the system", |k| waiting(k, |s| s.stay)),
     form("busy", LOSING, "mean number of consumers at work", |k| losing(k, |s| s.busy)),
     form("busy", OPEN, "mean number of consumers at work", |k| open(k, |s| s.busy)),
     form("busy", WAITING, "mean number of consumers at work", |k| waiting(k, |s| s.busy)),
-    form("blocked", WAITING, "mean number of producers that wait", |k| waiting(k, |s| s.blocked)),
+    form("blocked", WAITING, "mean number of blocked producers", |k| waiting(k, |s| s.blocked)),
 ];
 
 const fn form(
@@ -97,7 +105,7 @@ impl Textbook {
             );
         }
         if model.put_patience.as_micros() + model.get_patience.as_micros() > 0 {
-            return Err("In the formula no thread gives up: set both time-outs to 0.".into());
+            return Err("In the formula no thread gives up: set both timeouts to 0.".into());
         }
         Ok(Textbook {
             arrivals: 1e6 / arrival.as_micros() as f64,
@@ -150,9 +158,11 @@ fn open(knobs: &[i64], of: fn(&Steady) -> f64) -> Result<f64, Cow<'static, str>>
     };
     // Beyond the memory the number in the system would go on falling by the load at each place.
     if load.powi(i32::from(model.memory)) > 1e-6 {
-        return Err("The formula has endless room, and here memory runs out too soon: raise \
+        return Err(
+            "The formula has unlimited capacity, and here memory runs out too soon: raise \
                     “memory”."
-            .into());
+                .into(),
+        );
     }
     Ok(of(&steady))
 }

@@ -29,19 +29,17 @@ const STORY: &[Stop] = &[
         ],
         Look::Stage,
         "A producer thread puts items into a queue. A consumer thread gets them and works on them. \
-         A lock lets in one thread at a time.",
+         A lock, or mutex, lets in one thread at a time.",
     ),
     Stop::new(
         &[Judged(IS_FULL)],
         Look::Stage,
-        "The producer is faster than the consumer. The queue is bounded: it has two slots, and item \
-         a3 fills the second.",
+        "The producer is faster than the consumer. The queue is bounded: its capacity is two items. With a3, the queue depth (the items waiting) reaches that limit.",
     ),
     Stop::new(
         &[Said("fell asleep")],
         Look::Stage,
-        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps. Its \
-         waiting room is called a condition variable.",
+        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps on a condition variable. That is a waiting room for threads.",
     ),
     Stop::new(
         &[Said("consumer 1 took the lock"), Touch(&GESTURE), Said("producer 1 was woken")],
@@ -58,7 +56,7 @@ const STORY: &[Stop] = &[
             Said("was woken"),
         ],
         Look::Stage,
-        "This queue has one slot, and a mistake: all threads share one waiting room. P2’s signal is \
+        "This queue has one slot, and a mistake: all threads share one condition variable. P2’s signal is \
          meant for C1. But it wakes P1, which cannot use an item.",
     ),
     Stop::new(
@@ -76,7 +74,7 @@ const STORY: &[Stop] = &[
             Said("consumer 1 was woken"),
         ],
         Look::Stage,
-        "The cure is two waiting rooms, one for producers and one for consumers. The signal after \
+        "The fix is two condition variables, one for producers and one for consumers. The signal after \
          a put can only wake a consumer, and work goes on.",
     ),
 ];
@@ -119,7 +117,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("one-condition"), Tab("check")],
         Look::Stage,
-        "Search for the shortest deadlock with one condition variable. Then judge the grids: which \
+        "Let the model checker find the shortest deadlock with one condition variable. Then judge the grids: which \
          sizes are safe?",
     ),
     Stop::new(
@@ -134,7 +132,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         "“if” instead of “while”",
         "The lock holder dies",
-        "A queue without a bound",
+        "An unbounded queue",
         "Backpressure in a pipeline",
         "A poison pill",
         "The shortest deadlock",
@@ -150,7 +148,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "nobody-sleeps",
-        ask: "These threads share one condition variable, and end in a deadlock. Change one knob \
+        ask: "These threads share one condition variable, and end in a deadlock. Change one parameter \
               so that they finish 20 items safely.",
         task: Task {
             from: "one-condition",
@@ -187,7 +185,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "short-wait",
-        ask: "Items wait over 200 ms in this queue. Change one knob so that they wait at most 60 \
+        ask: "Items wait over 200 ms in this queue. Change one parameter so that they wait at most 60 \
               ms, and none is lost.",
         task: Task {
             from: "slow-consumer",
@@ -197,15 +195,13 @@ const CHALLENGES: &[Challenge] = &[
             steps: 500,
         },
         guess: Some(Guess {
-            ask: "Items wait over 200 ms before a slow consumer. Does a queue with eight times the \
-                  room bring that below 200 ms?",
+            ask: "Items wait over 200 ms before a slow consumer. Does a queue with eight times the capacity bring that below 200 ms?",
             scene: "slow-consumer&capacity=64",
             yes: Goal::AtMost("waiting", 200.0),
         }),
         hint: "The consumer is too slow, so the queue is nearly always full. How many items are \
                ahead of a new one?",
-        why: "Under overload, a longer queue only adds waiting. A short one finishes about as many \
-              items, and holds the producers back earlier. More consumers end the overload itself.",
+        why: "Under overload, a longer queue only adds latency. A short one has about the same throughput, and holds the producers back earlier. More consumers end the overload itself.",
     },
 ];
 

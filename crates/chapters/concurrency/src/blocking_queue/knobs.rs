@@ -33,9 +33,9 @@ kernel::knobs! {
         /// memory is used up.
         minor when_full: WhenFull = 0, WhenFull::RANGE, "when the queue is full";
         /// How long a put waits for room before it gives up; 0 means for ever.
-        minor put_patience: Span = 0, Range::Linear(0, 5_000), "time-out of a put", "ms";
+        minor put_patience: Span = 0, Range::Linear(0, 5_000), "put timeout", "ms";
         /// How long a get waits for an item before it gives up; 0 means for ever.
-        minor get_patience: Span = 0, Range::Linear(0, 5_000), "time-out of a get", "ms";
+        minor get_patience: Span = 0, Range::Linear(0, 5_000), "get timeout", "ms";
         /// How many buffers stand in a row. Each has its own consumers, which put their items into
         /// the next buffer.
         minor stages: u8 = 1, Range::Linear(1, 4), "stages";

@@ -24,15 +24,15 @@ pub(super) const METRICS: &[Metric<BlockingQueue>] = &[
     },
     Metric {
         key: "throughput",
-        label: "items finished",
+        label: "throughput",
         unit: "per second",
         fold: Fold::Rate(|fact: &Fact| u64::from(matches!(fact.what, What::Finished(..)))),
     },
-    level("depth", "items in the buffers", |fact| Some(i64::from(fact.levels.depth))),
+    level("depth", "queue depth", |fact| Some(i64::from(fact.levels.depth))),
     level("present", "items in the system", |fact| Some(i64::from(fact.levels.present))),
     Metric {
         key: "waiting",
-        label: "time in a buffer, of items not lost",
+        label: "queueing delay of items not lost",
         unit: "s",
         fold: Fold::Spans(|fact: &Fact| match fact.what {
             What::Took(_, Some(_), _, wait) => Some(wait),
@@ -41,15 +41,15 @@ pub(super) const METRICS: &[Metric<BlockingQueue>] = &[
     },
     Metric {
         key: "sojourn",
-        label: "time in the system, of items not lost",
+        label: "latency of items not lost",
         unit: "s",
         fold: Fold::Spans(|fact: &Fact| match fact.what {
             What::Finished(_, _, stay) => Some(stay),
             _ => None,
         }),
     },
-    level("blocked", "producers that wait", |fact| Some(i64::from(fact.levels.blocked))),
-    level("starved", "consumers that wait", |fact| Some(i64::from(fact.levels.starved))),
+    level("blocked", "blocked producers", |fact| Some(i64::from(fact.levels.blocked))),
+    level("starved", "blocked consumers", |fact| Some(i64::from(fact.levels.starved))),
     level("busy", "consumers at work", |fact| Some(i64::from(fact.levels.busy))),
 ];
 
@@ -94,7 +94,7 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         whole("finished", "items finished", record.finished),
         number(
             "waiting",
-            "time in a buffer, of items not lost",
+            "queueing delay of items not lost",
             (record.taken > 0).then_some(mean_wait),
             "ms",
         ),
@@ -102,7 +102,7 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         number("rate", "λ: items accepted", little.map(|law| law.per_second), "per second"),
         number(
             "sojourn",
-            "W: mean time in the system, of items not lost",
+            "W: mean latency of items not lost",
             little.map(|law| law.stay * 1e3),
             "ms",
         ),

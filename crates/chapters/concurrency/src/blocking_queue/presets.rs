@@ -6,7 +6,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          until a consumer makes room. Their code is under the picture. Press “Break it” to kill \
          the thread that holds the lock.";
     "two-and-two", "Two and two", "seed=7",
-        "Two producers and two consumers share a queue with room for three items. The consumers \
+        "Two producers and two consumers share a queue with a capacity of three items. The consumers \
          keep up, so they often sleep until an item comes.";
     "one-condition", "One condition",
         "capacity=1&consumers=1&conditions=one&arrivals=at-once&services=at-once&step=300\
@@ -39,8 +39,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         "capacity=4&producers=1&consumers=1&when-full=reject&arrival=20&service=18&step=0\
          &grain=sections&seed=7",
         "A full queue rejects new items. Textbooks call it M/M/1/K: one server, and K places in \
-         all. On Many runs, “Measure my run from Play” compares \
-         losses, length and waiting times with their formulas.";
+         all. On Many runs, “Measure my run from Play” compares losses, queue depth and latency with their formulas.";
     "pipeline", "A pipeline",
         "producers=1&consumers=1&stages=3&arrival=600&service=400&slowness=4&step=20&seed=7",
         "Three stages, and the last one is slow. The buffers fill up from the last to the first, \
@@ -54,7 +53,7 @@ lab_kit::presets! { super::knobs::KNOBS;
     "offer-and-poll", "Offer and poll",
         "capacity=2&consumers=1&put-patience=900&get-patience=900&arrivals=bursts&service=1400\
          &seed=7",
-        "Puts and gets give up after a time-out, like Java's offer and poll. No thread waits for \
+        "Puts and gets give up after a timeout, like Java's offer and poll. No thread waits for \
          ever, but the producers have to handle items that were not put.";
     "filling-up", "The queue fills up",
         "consumers=1&arrival=1000&arrivals=constant&service=5000&services=constant&grain=sections\

@@ -18,9 +18,9 @@ const CHECK: &[CheckQuestion] = &[
     .of("two producers, one consumer and a queue with one slot", "one-condition&conditions=two")
     .with_cures(&[
         Cure::new("Producers and consumers have separate condition variables", "conditions=one")
-            .between("Two condition variables", "One condition variable"),
+            .between("With two condition variables", "With one condition variable"),
         Cure::new("No thread is killed", "")
-            .between("No thread is killed", "A thread is killed")
+            .between("While all threads are alive", "If a thread is killed")
             .with_budgets("threads killed=1"),
     ]),
     CheckQuestion::new(
@@ -31,9 +31,9 @@ const CHECK: &[CheckQuestion] = &[
     .of("two producers, one consumer and a queue with one slot", "one-condition")
     .with_cures(&[
         Cure::new("Producers and consumers have separate condition variables", "conditions=two")
-            .between("Two condition variables", "One condition variable"),
+            .between("With two condition variables", "With one condition variable"),
         Cure::new("Each signal wakes all waiting threads", "notify=all")
-            .between("Wake all threads", "Wake one thread"),
+            .between("If a signal wakes all threads", "If a signal wakes one thread"),
     ]),
     CheckQuestion::new(
         "gone",
@@ -43,7 +43,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("one producer, two consumers and a queue with one slot", "if-instead-of-while&guard=while")
     .with_budgets("spurious wake-ups=1")
     .with_cures(&[Cure::new("A woken thread tests again: “while”, not “if”", "guard=if")
-        .between("Test with “while”", "Test with “if”")]),
+        .between("With a “while” loop", "With an “if” test")]),
 ];
 
 const SYSTEM: &str = "one producer and one consumer, with 50 items a second at random";
@@ -59,7 +59,7 @@ const MANY: &[ManyQuestion] = &[
          waits {b there}.",
     )
     .of(SYSTEM, SCENE)
-    .across("slots in the queue", SLOTS)
+    .across("queue capacity", SLOTS)
     .showing(
         Quantity::new("Share of the time that the producer waits", "%"),
         &[
@@ -75,7 +75,7 @@ const MANY: &[ManyQuestion] = &[
         "An item waits {b at 16} in a queue of 16 slots, and {b at 2} in a queue of 2.",
     )
     .of(SYSTEM, SCENE)
-    .across("slots in the queue", SLOTS)
+    .across("queue capacity", SLOTS)
     .showing(
         Quantity::new("Time that an item waits in the queue", "s"),
         &[

@@ -101,9 +101,7 @@ fn into_stage(model: &BlockingQueue, stage: u8) -> String {
 fn say_woke(who: String, why: Waking) -> Said {
     match why {
         Waking::Notified => Said::plain(format!("{who} was woken by a signal")),
-        Waking::TimedOut => {
-            Said::mark(Tone::Wait, format!("{who} woke because its time-out was over"))
-        }
+        Waking::TimedOut => Said::mark(Tone::Wait, format!("{who} woke because its timeout fired")),
         Waking::Interrupted => Said::mark(Tone::Wait, format!("{who} was interrupted")),
         Waking::Spurious => Said::mark(Tone::Wait, format!("{who} woke without a signal")),
     }
@@ -144,7 +142,7 @@ pub(super) fn name_event(model: &BlockingQueue, event: Event) -> String {
             _ => format!("{} finishes its item", thread_name(model, thread)),
         },
         Event::TimeOut(thread) => {
-            format!("the time-out of {} is over", thread_name(model, thread))
+            format!("the timeout of {} fires", thread_name(model, thread))
         }
     }
 }

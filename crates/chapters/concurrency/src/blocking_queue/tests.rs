@@ -27,7 +27,7 @@ fn bare(turned: &[(&str, i64)]) -> Recipe {
     let mut recipe = Recipe { knobs: entry().defaults(), seed: 1, ..Recipe::default() };
     for (key, value) in BARE.iter().chain(turned) {
         let index = entry().knobs.iter().position(|knob| knob.key == *key);
-        recipe.knobs[index.expect("the knob is in the list")] = *value;
+        recipe.knobs[index.expect("the parameter is in the list")] = *value;
     }
     recipe
 }
@@ -39,7 +39,7 @@ fn queue(capacity: i64, producers: i64, consumers: i64, turned: &[(&str, i64)]) 
 }
 
 fn search(recipe: &Recipe, limits: Purse) -> (Checker, Report) {
-    let machine = entry().machine(recipe, None).expect("these knobs go together");
+    let machine = entry().machine(recipe, None).expect("these parameters go together");
     let mut checker = Checker::new(&*machine, limits, Caps::default());
     let report = checker.finish();
     (checker, report)
@@ -234,7 +234,7 @@ fn without_a_bound_the_process_dies() {
 }
 
 fn run_of(recipe: Recipe) -> Run {
-    Run::new(entry().machine(&recipe, None).expect("these knobs go together"), recipe)
+    Run::new(entry().machine(&recipe, None).expect("these parameters go together"), recipe)
 }
 
 fn preset(scene: &str) -> Recipe {

@@ -35,7 +35,7 @@ impl Lab for Threads {
             &[
                 "shared counter",
                 "compute",
-                "wait for answers",
+                "wait for I/O",
                 "compute and wait",
                 "two locks",
                 "philosophers",

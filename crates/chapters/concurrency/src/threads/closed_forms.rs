@@ -96,14 +96,14 @@ fn fixed(knobs: &[i64]) -> Result<(f64, f64, f64), Cow<'static, str>> {
 
 /// The setup, where its work computes in parallel at all.
 fn computing(knobs: &[i64]) -> Result<Setup, Cow<'static, str>> {
-    let setup = Setup::of(knobs).map_err(|_| "These knobs do not make a valid program.")?;
+    let setup = Setup::of(knobs).map_err(|_| "These parameters do not make a valid program.")?;
     match (setup.program, setup.run_as) {
         (Program::Compute, RunAs::InterpreterLock) => Err("Under an interpreter lock one thread \
              computes at a time, however many cores there are."
             .into()),
         (Program::Compute, _) => Ok(setup),
         (Program::Wait | Program::Mixed, _) => Err("The formula counts cores, and a thread that \
-                                                    waits for an answer needs none: set “program” \
+                                                    waits for I/O needs none: set “program” \
                                                     to compute."
             .into()),
         _ => Err("The formula is for work that is divided: set “program” to compute.".into()),

@@ -71,7 +71,7 @@ const STORY: &[Stop] = &[
             Said("t4 took fork 5"),
         ],
         Look::Stage,
-        "The cure: every thread takes the fork with the lower number first. Now t5 waits without a \
+        "The fix is lock ordering: every thread takes the fork with the lower number first. Now t5 waits without a \
          fork, so t4 gets both and eats.",
     ),
 ];
@@ -91,13 +91,12 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("interpreter-lock-waiting&work=4"), Said("round is over")],
         Look::Stage,
-        "These threads wait for answers under an interpreter lock. Watch the waits overlap: threads help again.",
+        "These threads wait for I/O under an interpreter lock. Watch the waits overlap: threads help again.",
     ),
     Stop::new(
         &[From("compare-and-swap&threads=2&additions=1"), Said("tries again"), Said("wrote 2")],
         Look::Stage,
-        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and try \
-         again. No update is lost.",
+        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and retry. No update is lost.",
     ),
     Stop::new(
         &[From("starvation"), Reaches("passed_over", 14.0)],
@@ -117,7 +116,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("works-on-my-machine"), Tab("check")],
         Look::Stage,
-        "Search a program that never fails on this one core. Another schedule loses an update in \
+        "Run the model checker on a program that never fails on this one core. Another schedule loses an update in \
          seven steps.",
     ),
 ];
@@ -163,7 +162,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "feed-them",
-        ask: "These philosophers end in a deadlock. Change one knob so that they do not.",
+        ask: "These philosophers end in a deadlock. Change one parameter so that they do not.",
         task: Task {
             from: "five-philosophers&cores=5",
             goals: &[Goal::Keep(NO_DEADLOCK)],
@@ -179,7 +178,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "faster",
-        ask: "Four threads compute under an interpreter lock, no faster than one. Change one knob \
+        ask: "Four threads compute under an interpreter lock, no faster than one. Change one parameter \
               so that they are twice as fast.",
         task: Task {
             from: "interpreter-lock-computing",

@@ -8,7 +8,7 @@ pub const KNOBS: &[Knob] = Values::KNOBS;
 kernel::knobs! {
     /// The values of the knobs, by their keys.
     pub struct Values {
-        /// What the threads do: add to a shared counter, compute, wait for answers, do both in
+        /// What the threads do: add to a shared counter, compute, wait for I/O, do both in
         /// turn, take two locks each, eat as philosophers who share forks, or get started, joined
         /// and cancelled.
         major program: u8 = 0,
@@ -28,7 +28,7 @@ kernel::knobs! {
         major sharing: u8 = 0, Range::Choice(&["mutex", "plain", "compare-and-swap", "messages"]),
             "sharing";
         /// How a thread takes two locks: in an order of its own, in the same order as all others,
-        /// with a try that releases the first lock again, or after a waiter let it in.
+        /// with a try-lock that releases the first lock again, or after a waiter let it in.
         minor locking: u8 = 0, Range::Choice(&["crossed", "ordered", "try-lock", "waiter"]),
             "two locks";
         /// What is wrong in a life cycle: a join that does not wait long enough, detached threads
@@ -42,13 +42,13 @@ kernel::knobs! {
         minor quantum: u8 = 2, Range::Linear(1, 20), "quantum", "steps";
         /// How long a core needs to switch to another thread; a switch to another process takes
         /// twice as long.
-        minor switch: Span = 10, Range::Linear(0, 400), "cost of a switch", "ms";
+        minor switch: Span = 10, Range::Linear(0, 400), "context switch cost", "ms";
         /// How long it takes to start a thread; a process takes ten times as long.
         minor start: Span = 10, Range::Linear(0, 400), "cost of a start", "ms";
         /// How long it takes to copy a message, or a result into the memory of another process.
         minor copy: Span = 100, Range::Linear(0, 2_000), "cost of a copy", "ms";
-        /// How long a thread waits for an answer. It needs no core meanwhile.
-        minor io: Span = 800, Range::Linear(10, 4_000), "an answer takes", "ms";
+        /// How long a thread waits for a disk or a server (I/O). It needs no core meanwhile.
+        minor io: Span = 800, Range::Linear(10, 4_000), "I/O latency", "ms";
         /// How much of the work one thread has to do alone, before the others can start.
         minor serial: u8 = 10, Range::Linear(0, 100), "serial part", "%";
         /// How many tasks a round has. If the work grows with the threads: how many a single thread

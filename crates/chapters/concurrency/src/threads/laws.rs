@@ -99,7 +99,7 @@ fn no_deadlock(model: &Threads, state: &State, _: &Bag<'_, Event>) -> Holds {
         Reason::End(other) => Some(format!("{} waits for the end of {}", name(id), name(other))),
         Reason::Place => Some(format!("{} waits for the waiter", name(id))),
         Reason::Message => Some(format!("{} waits for a message", name(id))),
-        Reason::Answer => Some(format!("{} waits for an answer", name(id))),
+        Reason::Answer => Some(format!("{} waits for I/O", name(id))),
     };
     let going = state.numbered().filter(|(_, thread)| thread.is_going());
     let waits: Vec<String> = going.filter_map(|(id, _)| wait(id)).collect();

@@ -32,7 +32,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          and the work takes as long as with one thread.";
     "interpreter-lock-waiting", "Waiting under a GIL",
         "program=wait&threads=4&cores=4&run-as=threads-with-gil&quantum=4&serial=0&seed=3",
-        "A thread that waits for an answer releases the interpreter lock. So four threads wait at \
+        "A thread that waits for I/O releases the interpreter lock. So four threads wait at \
          the same time, and are about three and a half times as fast as one.";
     "a-process-each", "Four processes",
         "program=compute&threads=4&cores=4&run-as=processes&quantum=4&seed=3",
@@ -58,11 +58,11 @@ lab_kit::presets! { super::knobs::KNOBS;
     "starvation", "Starvation",
         "program=philosophers&cores=1&locking=ordered&scheduler=priority&seed=3",
         "The scheduler prefers the thread with the smallest number. On one core t1 thinks and eats \
-         for ever, and the others never eat. No law is broken: this is starvation.";
+         for ever, and the others never eat. No property is violated: this is starvation.";
     "started-and-joined", "Started and joined", "program=lifecycle&seed=3",
         "A main thread starts three workers and joins each, that is, it waits until the worker has \
          ended. Ask a worker to stop, or crash one.";
-    "lost-join", "A join with a time-out", "program=lifecycle&mistake=lost-join&seed=3",
+    "lost-join", "A join with a timeout", "program=lifecycle&mistake=lost-join&seed=3",
         "The main thread waits for a worker only for a short time. It does not check whether the \
          worker has ended, and continues while the worker is still running.";
     "detached", "Detached threads", "program=lifecycle&mistake=detached&seed=3",

@@ -30,14 +30,14 @@ const CHECK: &[CheckQuestion] = &[
     .of("five philosophers and five forks", "five-philosophers&cores=5")
     .with_cures(&[
         Cure::new("Each takes the fork with the lower number first", "locking=ordered")
-            .between("Lower fork first", "Left fork first"),
+            .between("With lock ordering", "With the left fork first"),
         Cure::new("A waiter lets in all philosophers but one", "locking=waiter")
             .between("With a waiter", "Without a waiter"),
         Cure::new("Each puts the first fork back if the second is taken", "locking=try-lock")
-            .between("Put the fork back", "Keep the fork"),
+            .between("With a try-lock", "If each keeps its fork"),
     ])
     .with_caveat(
-        "Without a deadlock, one philosopher may still starve. The search does not test that.",
+        "Without a deadlock, one philosopher may still starve. The model checker does not test that.",
     ),
     CheckQuestion::new(
         "interpreter-lock",
@@ -50,9 +50,9 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_cures(&[
         Cure::new("The counter has a lock of its own", "sharing=mutex")
-            .between("A lock for the counter", "Only the global lock"),
+            .between("With a lock for the counter", "With only the global lock"),
         Cure::new("Threads add by compare-and-swap", "sharing=compare-and-swap")
-            .between("Compare-and-swap", "A plain addition"),
+            .between("With compare-and-swap", "With a plain addition"),
     ]),
 ];
 
@@ -77,20 +77,20 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "interpreter-lock",
         "Do more threads help under a global interpreter lock?",
-        "With four threads, work that waits is {b at 4} times as fast. Work that computes is {a at 4} times as fast.",
+        "With four threads, I/O-bound work is {b at 4} times as fast. CPU-bound work is {a at 4} times as fast.",
     )
     .of("eight cores and a job without a serial part", "run-as=threads-with-gil&cores=8&quantum=4&work=48&serial=0")
     .across("threads", "threads=1,2,3,4,6,8")
     .showing(
         Quantity::new("Speed-up over one core", ""),
         &[
-            Curve::new("work that computes", "program=compute", Metric("speed_up")),
-            Curve::new("work that waits", "program=wait", Metric("speed_up")),
+            Curve::new("CPU-bound", "program=compute", Metric("speed_up")),
+            Curve::new("I/O-bound", "program=wait", Metric("speed_up")),
         ],
     )
     .with_seeds(30)
     .with_length(Length::steps(600))
-    .with_caveat("Work that waits also computes a little, and only one thread at a time can do that."),
+    .with_caveat("I/O-bound work mostly waits, but also computes a little. Only one thread at a time can do that."),
     ManyQuestion::new(
         "race",
         "How many updates does a counter without a lock lose?",

@@ -192,7 +192,7 @@ pub struct Setup {
 impl Default for Setup {
     fn default() -> Setup {
         let defaults: Vec<i64> = KNOBS.iter().map(|knob| knob.default).collect();
-        Setup::of(&defaults).expect("every knob has a default within its range")
+        Setup::of(&defaults).expect("every parameter has a default within its range")
     }
 }
 

@@ -28,7 +28,7 @@ pub fn line(model: &Threads, place: usize, op: &Op) -> String {
         Op::Compute(_) if is_table => if place == 0 { "think" } else { "eat" }.to_owned(),
         Op::Compute(1) => "compute".to_owned(),
         Op::Compute(steps) => format!("compute {steps} steps"),
-        Op::Wait => "ask, then wait".to_owned(),
+        Op::Wait => "wait for I/O".to_owned(),
         Op::Load => "r ← counter".to_owned(),
         Op::Add => "r ← r + 1".to_owned(),
         Op::Store => "counter ← r".to_owned(),
@@ -59,7 +59,7 @@ pub fn reason(model: &Threads, reason: Reason) -> String {
         Reason::Place => "waits for the waiter".to_owned(),
         Reason::End(thread) => format!("waits for the end of {}", model.script(thread).name),
         Reason::Message => "waits for a message".to_owned(),
-        Reason::Answer => "waits for an answer".to_owned(),
+        Reason::Answer => "waits for I/O".to_owned(),
     }
 }
 
@@ -115,7 +115,7 @@ pub(super) fn say(model: &Threads, fact: &Fact) -> Said {
 fn worked(model: &Threads, name: &str, span: Span) -> String {
     let is_answer = span == model.setup.io && span != STEP && span != CALL;
     match model.setup.program {
-        Program::Wait | Program::Mixed if is_answer => format!("{name} got its answer"),
+        Program::Wait | Program::Mixed if is_answer => format!("{name} finished its I/O"),
         Program::Philosophers => format!("{name} thought or ate for {span}"),
         _ => format!("{name} worked for {span}"),
     }
@@ -125,7 +125,7 @@ fn worked(model: &Threads, name: &str, span: Span) -> String {
 pub(super) fn name_event(model: &Threads, event: &Event) -> String {
     match event {
         Event::Step(id) => format!("the next step of {}", model.script(*id).name),
-        Event::Answer(id) => format!("the answer for {}", model.script(*id).name),
+        Event::Answer(id) => format!("the I/O response for {}", model.script(*id).name),
         Event::Arrive => "a message arrives".to_owned(),
         Event::Again => "the next round".to_owned(),
     }
@@ -173,7 +173,7 @@ pub(super) fn figures(model: &Threads, state: &State) -> Vec<Figure> {
     let mut figures = vec![
         figure("running", "threads on a core", load.running.into()),
         figure("ready", "threads that wait for a core", load.ready.into()),
-        figure("waiting", "threads that wait for an answer", load.waiting.into()),
+        figure("waiting", "threads that wait for I/O", load.waiting.into()),
         figure("blocked", "threads that wait for each other", load.blocked.into()),
         figure("rounds", "rounds finished", tally.rounds),
         figure("switches", "context switches", tally.switches),
@@ -196,7 +196,7 @@ pub(super) fn summary(model: &Threads, state: &State) -> String {
     let mut parts = vec![format!("{} on a core", load.running)];
     for (count, what) in [
         (load.ready, "ready"),
-        (load.waiting, "waiting for an answer"),
+        (load.waiting, "waiting for I/O"),
         (load.blocked, "waiting for each other"),
     ] {
         if count > 0 {

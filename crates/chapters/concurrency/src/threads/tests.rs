@@ -28,14 +28,15 @@ fn with(turned: &[(&str, &str)]) -> Recipe {
     let mut recipe = Recipe { knobs: entry().defaults(), seed: 3, ..Recipe::default() };
     for (key, text) in turned {
         let index = entry().knobs.iter().position(|knob| knob.key == *key);
-        let index = index.expect("the knob is in the list");
-        recipe.knobs[index] = entry().knobs[index].read(text).expect("it is a value of the knob");
+        let index = index.expect("the parameter is in the list");
+        recipe.knobs[index] =
+            entry().knobs[index].read(text).expect("it is a value of the parameter");
     }
     recipe
 }
 
 fn machine(recipe: &Recipe) -> Box<dyn Machine> {
-    entry().machine(recipe, None).expect("these knobs go together")
+    entry().machine(recipe, None).expect("these parameters go together")
 }
 
 fn run_of(recipe: Recipe) -> Run {
@@ -350,7 +351,7 @@ fn the_room_agrees_with_the_state_whatever_hands_do() {
 }
 
 fn model(turned: &[(&str, &str)]) -> Threads {
-    Threads::new(Setup::of(&with(turned).knobs).expect("these knobs go together"))
+    Threads::new(Setup::of(&with(turned).knobs).expect("these parameters go together"))
 }
 
 /// Work of 240 tasks, even, with nothing to pay but the calls: within three per cent of the laws.

@@ -28,7 +28,7 @@ impl Lab for Chat {
     };
     const KNOBS: &'static [Knob] = KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
-        ("after-a-cut", &["with the same number", "with a new number", "never"]),
+        ("after-a-cut", &["with the same id", "with a new id", "never"]),
         (
             "mistake",
             &[

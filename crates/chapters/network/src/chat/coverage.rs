@@ -15,14 +15,14 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "after-a-cut=new-number",
             "same-number",
-            "A client resends a message under a new number.",
+            "A client resends a message under a new id.",
         ),
         Mistake::new(
             "mistake=early-ack",
             "none",
             "The server acknowledges a message before it is stored.",
         ),
-        Mistake::new("mistake=by-time", "none", "A client resumes by time instead of by position."),
+        Mistake::new("mistake=by-time", "none", "A client resumes by time instead of by offset."),
         Mistake::new(
             "mistake=no-order",
             "none",

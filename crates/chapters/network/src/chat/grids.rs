@@ -19,7 +19,7 @@ pub(super) const GRIDS: &[Grid] = &[Grid {
     rows: Axis { knob: "after-a-cut", values: &[0, 1, 2] },
     columns: Axis { knob: "servers", values: &[1, 2] },
     claim: Claim {
-        text: "a message appears twice exactly when it is resent without its number",
+        text: "a message appears twice exactly when it is resent with a new id",
         source: Source {
             title: "Apache Kafka, “KIP-98: Exactly Once Delivery and Transactional Messaging”, 2016",
             url: "https://cwiki.apache.org/confluence/display/KAFKA/KIP-98+-+Exactly+Once+Delivery+and+Transactional+Messaging",

@@ -79,7 +79,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Stage,
-        "The client resends A1 with a new number, #2. So the server stores it as a new message. \
+        "The client gives each message a message id. It resends A1 with a new id, #2, so the server stores it again. \
          Everybody sees a duplicate. That is delivery at least once.",
     ),
     Stop::new(
@@ -95,7 +95,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Stage,
-        "The cure: the client resends A1 with the same number, #1. The server recognises the \
+        "The fix: the client resends A1 with the same message id, #1. The server recognises the \
          duplicate and drops it. Resending is now idempotent.",
     ),
     Stop::new(
@@ -116,8 +116,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Stage,
-        "A correct server sends in the order of its log. Bob is disconnected at position 1. He \
-         resumes from that position, and gets A1, then A2.",
+        "A correct server sends in log order. A message’s place in the log is its offset. Bob is disconnected at offset 1. He resumes there, and gets A1, then A2.",
     ),
 ];
 
@@ -131,7 +130,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("by-time"), Judged(NO_GAP)],
         Look::Law(NO_GAP),
-        "Ada resumes by time instead of by position. A1 was written before B1 but stored after it. Watch her \
+        "Ada resumes by time instead of by offset. A1 was written before B1 but stored after it. Watch her \
          window: she never sees A1.",
     ),
     Stop::new(
@@ -148,8 +147,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("by-hand&cues="), Tab("check")],
         Look::Stage,
-        "Search every order of deliveries, a disconnect and a crash. With numbers and positions, \
-         no law breaks.",
+        "The model checker tries every order of deliveries, a disconnect and a crash. With message ids and offsets, no property is violated.",
     ),
     Stop::new(
         &[
@@ -180,7 +178,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 
 /// In its challenge, the first copy happens to be stored before the client is back. A slower store would take both.
 const RENUMBERS: Hazard = Hazard {
-    words: "a resend would get a new number, and could be stored twice",
+    words: "a resend would get a new id, and could be stored twice",
     is_there: |machine| {
         let frame = kernel::World::<Chat>::frame(machine, machine.now());
         frame.is_some_and(|frame| frame.model.policy == Policy::AtLeastOnce)
@@ -190,7 +188,7 @@ const RENUMBERS: Hazard = Hazard {
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "exactly-once",
-        ask: "Ada sends two messages, and her connection breaks. Change one knob so that both are \
+        ask: "Ada sends two messages, and her connection breaks. Change one parameter so that both are \
               stored, and nobody sees one twice.",
         task: Task {
             from: TWO_AND_A_CUT,
@@ -206,7 +204,7 @@ const CHALLENGES: &[Challenge] = &[
             yes: Goal::AtMost("stream", 0.0),
         }),
         hint: "One message arrived and one did not. The client cannot tell which.",
-        why: "The client resends unacknowledged messages with their numbers. So the server can \
+        why: "The client resends unacknowledged messages with their original ids. So the server can \
               recognise a message that it has, however early the resend comes.",
     },
     Challenge {
@@ -223,7 +221,7 @@ const CHALLENGES: &[Challenge] = &[
         guess: None,
         hint: "A1 must reach the server. Ada must be back before the slow disk has stored it.",
         why: "To the client, a late acknowledgement looks like a lost message. Only the server \
-              can tell them apart, by the message’s number.",
+              can tell them apart, by the message id.",
     },
     Challenge {
         key: "a-broken-promise",
@@ -253,8 +251,7 @@ const SHIELDS: &[Shield] = &[
     },
     Shield {
         under: "after-a-cut=never-again",
-        say: "The server acknowledges only what is stored. Other messages may be lost, but no law \
-              promises them.",
+        say: "The server acknowledges only what is stored. Other messages may be lost, but no property covers them.",
         offer: "Acknowledge before storing",
         without: EARLY,
     },
@@ -290,8 +287,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "After a disconnect, a client cannot know what arrived. The author’s number made \
-             resending safe, and the server’s position gave everybody the same conversation.",
+    ending: "After a disconnect, a client cannot know what arrived. The message id made resending safe, and the offset gave everybody the same conversation.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

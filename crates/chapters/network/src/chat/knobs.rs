@@ -7,15 +7,15 @@ use super::model::{Chat, Mistake, Policy};
 kernel::knobs! {
     /// The values of the knobs, in the order of the link.
     struct Values {
-        /// Whether a client resends messages that were not acknowledged before a disconnect. With the same number,
-        /// each is stored exactly once. With a new number, at least once. Without a resend, at most once.
+        /// Whether a client resends messages that were not acknowledged before a disconnect. With the same id,
+        /// each is stored exactly once. With a new id, at least once. Without a resend, at most once.
         major after_a_cut: Policy = 0, Policy::RANGE, "resend";
-        /// A rule that is broken. A client is ahead if it has newer messages than its server, as in the preset
-        /// “Resumed at a server that is behind”.
+        /// A bug that is built in on purpose. A client is ahead if it has newer messages than its server,
+        /// as in the preset “Resumed at a server that is behind”.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
         /// How many people chat.
         major people: u8 = 3, Range::Linear(2, 4), "people";
-        /// How many rooms the people are spread over. Each room has a stream of its own, on every
+        /// How many rooms the people are spread over. Each room has a log of its own, on every
         /// server.
         minor rooms: u8 = 1, Range::Linear(1, 2), "rooms";
         /// One server with a disk of its own, or two servers that share a log.

@@ -13,13 +13,13 @@ lab_kit::presets! { super::knobs::KNOBS;
          Messages are in order within a room, not between rooms. So neither room waits for the \
          other.";
     "slow-reader", "A slow reader", "servers=1&talk=25&outbox=4&seed=1",
-        "Cleo reads slowly. Her send queue on the server has room for four messages. When it is \
+        "Cleo reads slowly. Her send queue on the server holds four messages. When it is \
          full, the server disconnects her. She reconnects and resumes where she was, and nobody \
          else notices.",
         &[(1, 0, "slow 3")];
     "never-again", "Never resent", "people=2&talk=0&servers=1&after-a-cut=never-again&seed=1",
         "Ada’s connection breaks while her message is on its way, and her client never resends it. \
-         The message is lost. No law is broken, because the server never acknowledged the message.",
+         The message is lost. No property is violated, because the server never acknowledged the message.",
         &[(1, 0, "say 1"), (2, 300_000, "cut 1"), (3, 350_000, "say 2"), (4, 400_000, "say 2")];
     "new-number", "Resent, seen twice",
         "people=2&talk=0&servers=1&storing=1500&after-a-cut=new-number&seed=1&cues=A_.cuyoF_A2_\
@@ -29,7 +29,7 @@ lab_kit::presets! { super::knobs::KNOBS;
     "same-number", "Resent, seen once",
         "people=2&talk=0&servers=1&storing=1500&seed=1&cues=A_.cuyoF_A2_.apswF_.cuyoF_.8kn4F_\
          .4abkF_.8kn4F_.4abkF_.w5eoF1_A",
-        "The same actions as in “Resent, seen twice”, but the message keeps its number. The server \
+        "The same actions as in “Resent, seen twice”, but the message keeps its id. The server \
          recognises the duplicate and answers where the message is stored. Then Ada sends a new \
          message, A2.";
     "early-ack", "Acknowledged too early",
@@ -51,13 +51,13 @@ lab_kit::presets! { super::knobs::KNOBS;
         "people=2&talk=0&mistake=early-welcome&latency=100&storing=2500&seed=1&cues=A_.255sF_\
          .1hl0gF_.1hl0gF_.255sF_A3_.apswF1X_.255sF_F1_.255sF_F_A1",
         "Bob receives A1 from server 2 and reconnects to server 1, which does not have A1 yet. \
-         Server 1 lets him in at its own, older position. Then it gets A1 from the log and \
+         Server 1 lets him in at its own, older offset. Then it gets A1 from the log and \
          broadcasts it. Bob sees A1 twice.";
     "every-room", "Broadcast to every room",
         "people=2&rooms=2&talk=0&servers=1&mistake=every-room&seed=1&cues=A_.cuyoF_.8kn4F_\
          .cuyoF1_A1_.cuyoA_.cuyoA1",
         "The server broadcasts to everybody who is connected to it. Bob is in a room of his own, \
-         and still sees what Ada sends in hers. Then his client names a position that his room \
+         and still sees what Ada sends in hers. Then his client names an offset that his room \
          does not have. So the server refuses his messages.";
     "by-hand", "Two people, by hand", "people=2&talk=0&servers=1&seed=1",
         "After three messages nobody sends anything by themselves. Send, disconnect, crash, \

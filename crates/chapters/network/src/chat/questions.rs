@@ -16,13 +16,13 @@ const CUT_AND_CRASH: &str = "messages in the search=2&broken connections=1&serve
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "twice",
-        "With numbered messages, can a resend make a message appear twice?",
+        "With message ids, can a resend make a message appear twice?",
         NO_DOUBLE,
     )
     .of(ONE_SERVER, "by-hand&storing=1500")
     .with_budgets(CUT_AND_CRASH)
-    .with_cures(&[Cure::new("A resent message keeps its number", "after-a-cut=new-number")
-        .between("Resend with the same number", "Resend with a new number")]),
+    .with_cures(&[Cure::new("A resent message keeps its id", "after-a-cut=new-number")
+        .between("With the same message id", "With a new message id")]),
     CheckQuestion::new(
         "lost",
         "If the server stores first, can its crash lose an acknowledged message?",
@@ -31,7 +31,7 @@ const CHECK: &[CheckQuestion] = &[
     .of(ONE_SERVER, "by-hand")
     .with_budgets(CUT_AND_CRASH)
     .with_cures(&[Cure::new("The server stores first, then acknowledges", "mistake=early-ack")
-        .between("Store first", "Acknowledge first")])
+        .between("If it stores first", "If it acknowledges first")])
     .with_caveat("The disk survives the crash, and keeps every write that it has confirmed."),
     CheckQuestion::new(
         "order",
@@ -41,7 +41,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("two people, two servers with a shared log, and two messages", "two-by-hand&servers=2")
     .with_budgets("messages in the search=2&broken connections=1")
     .with_cures(&[Cure::new("Servers broadcast in the order of the log", "mistake=no-order")
-        .between("In the log’s order", "In any order")]),
+        .between("With ordered broadcast", "With unordered broadcast")]),
     CheckQuestion::new(
         "resume",
         "Can a client that resumes by time skip a message?",
@@ -49,8 +49,8 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(ONE_SERVER, "by-hand&mistake=by-time&storing=700")
     .with_budgets("messages in the search=2&broken connections=1")
-    .with_cures(&[Cure::new("The client resumes by position in the stream", "mistake=none")
-        .between("Resume by position", "Resume by time")]),
+    .with_cures(&[Cure::new("The client resumes by its offset in the log", "mistake=none")
+        .between("If it resumes by offset", "If it resumes by time")]),
 ];
 
 const A_MINUTE: Length = Length::after(Span::ZERO, Span::secs(60), 20_000);
@@ -78,15 +78,15 @@ const MANY: &[ManyQuestion] = &[
         "twice",
         "How often does a resend show a message twice?",
         "With a fault or repair every 10 s, in {a at 10} of the chats. \
-         If messages keep their number, in {b at 10}.",
+         If messages keep their id, in {b at 10}.",
     )
     .of("a minute of chat among three people on two servers", "")
     .across(FAULTS, "mishap-every=5,10,25,50,100")
     .showing(
         Quantity::new("Chats in which a message appears twice", "%"),
         &[
-            Curve::new("new number", "after-a-cut=new-number", Broken(NO_DOUBLE)),
-            Curve::new("same number", "", Broken(NO_DOUBLE)),
+            Curve::new("new id", "after-a-cut=new-number", Broken(NO_DOUBLE)),
+            Curve::new("same id", "", Broken(NO_DOUBLE)),
         ],
     )
     .with_seeds(200)
@@ -94,7 +94,7 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat(SLOW),
     ManyQuestion::new(
         "storing",
-        "How much does storing first delay a message?",
+        "How much latency does storing first add?",
         "A message takes {a at 1} with writes of 1 ms, and {a at 100} with writes of 100 ms.",
     )
     .of(
@@ -103,7 +103,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("time of a write to the disk", "storing=1,10,25,50,75,100")
     .showing(
-        Quantity::new("Time from sending to reading", "s"),
+        Quantity::new("Latency, from sending to reading", "s"),
         &[Curve::new("delivery", "", Metric("latency"))],
     )
     .with_seeds(40)

@@ -51,7 +51,7 @@ lab_kit::presets! { Login::KNOBS;
         "Mallory runs a forum. Photos ignores the audience, so Alice’s token for the forum opens the album.",
         &[(9, 5_520_000, "replay forum")];
     "removed", "Removed, and still inside", "login=token&rights=token&seed=1",
-        "Alice is taken off the list. Her token still carries the right to read.",
+        "Alice is taken off the list. Her token still carries the permission to read.",
         &[(6, 4_200_000, "remove")];
 }
 
@@ -88,7 +88,7 @@ const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "rights=token&login=token|single-sign-on",
             "list",
-            "Photos trusts the rights in a token until it expires.",
+            "Photos trusts the permissions in a token until it expires.",
         ),
         Mistake::new(
             "mistake=no-signature&login=token|single-sign-on",

@@ -62,7 +62,7 @@ const STORY: &[Stop] = &[
             Said("refuses Mallory"),
         ],
         Stage,
-        "Now only Accounts sees the password. It signs a token that lives 10 seconds. Mallory steals the token too, \
+        "Now only Accounts sees the password. It signs an access token, a pass that lives 10 seconds. Mallory steals the token too, \
          but it works only until it expires.",
     ),
     Stop::new(
@@ -74,7 +74,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("code-flow&leak=nothing&pkce=off"), Said("Alice is logged in")],
         Topic(CODE_ALONE),
-        "How does a site get the token? In OAuth’s code flow, Accounts sends the browser back with a one-time code in \
+        "A site gets its token by OAuth’s authorization code flow. Accounts redirects the browser back with a one-time code in \
          the address. Photos trades it for the token.",
     ),
     Stop::new(
@@ -90,8 +90,7 @@ const STORY: &[Stop] = &[
             Judged(LURE_REFUSED),
         ],
         Stage,
-        "Mallory’s link would log Alice into Mallory’s account. But Photos gave Alice a random value, the state. \
-         The link carries Mallory’s state, and is refused.",
+        "Mallory’s link would log Alice into Mallory’s account: a CSRF attack. But Photos gave Alice a random value, the state. The link has Mallory’s state, and is refused.",
     ),
     Stop::new(
         &[From("stolen-code"), Said("issues Alice"), Skip, Judged(NO_TAKEOVER)],
@@ -118,7 +117,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("removed"), Judged(AT_ONCE)],
         Law(AT_ONCE),
-        "Alice’s rights are in her token, and she is taken off the list. Watch her token still open the album.",
+        "Alice’s permissions are in her token, and she is taken off the list. Watch her token still open the album.",
     ),
     Stop::new(
         &[From("removed&rights=list"), Judged(REMOVED_REFUSED)],
@@ -161,8 +160,8 @@ pub const TRIES: &[Stop] = &[
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
-        "Rights in a token",
-        "Rights in a list",
+        "Permissions in a token",
+        "Permissions in a list",
         "A forged token",
         "Lured into another account",
         "An app without a secret",
@@ -198,7 +197,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "remove-now",
-        ask: "Alice is taken off the list, but she still reads the album. Change one setting so that Photos refuses \
+        ask: "Alice is taken off the list, but she still reads the album. Change one parameter so that Photos refuses \
               her next request.",
         task: Task {
             from: "removed",
@@ -208,12 +207,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 30,
         },
         guess: Some(Guess {
-            ask: "Does a token lifetime of 10 seconds end Alice’s right at once?",
+            ask: "Does a token lifetime of 10 seconds end Alice’s permission at once?",
             scene: "removed&lifetime=10",
             yes: Keep(AT_ONCE),
         }),
         hint: "A signed token cannot change after Accounts has issued it.",
-        why: "Photos reads the access control list at each request. That costs a look-up, and is never out of date.",
+        why: "Photos reads the access control list at each request. That costs a lookup, and is never stale.",
     },
     Challenge {
         key: "downgrade",

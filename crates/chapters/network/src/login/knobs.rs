@@ -78,8 +78,8 @@ kernel::knobs! {
         /// last value has the downgrade check that RFC 9700 requires: no verifier for a code without a challenge.
         major pkce: Pkce = 3, Pkce::RANGE, "PKCE";
         /// For a login by token: whether Photos reads an access control list at each request, or trusts the
-        /// rights in the token.
-        major rights: Rights = 0, Rights::RANGE, "Rights from";
+        /// permissions in the token.
+        major rights: Rights = 0, Rights::RANGE, "Permissions from";
         /// In the code flow, a confidential client proves itself with a client secret. A public client has none.
         minor client: Client = 0, Client::RANGE, "Client type";
         /// Whether Mallory can make Alice begin the code flow with a request that Mallory wrote.

@@ -19,7 +19,7 @@ impl Model for Login {
     const METRICS: &'static [Metric<Self>] = &[
         Metric {
             key: "life_left",
-            label: "Life left in a logged token",
+            label: "Lifetime left in a logged token",
             unit: "s",
             fold: Fold::Spans(|fact| {
                 if let Fact::Expired { mean_left, .. } = fact { *mean_left } else { None }

@@ -29,7 +29,7 @@ impl Refusal {
             Refusal::Signature => "the signature does not fit",
             Refusal::Expired => "the token has expired",
             Refusal::Audience => "the token is for another site",
-            Refusal::NoRight => "Alice has no right to read",
+            Refusal::NoRight => "Alice has no permission to read",
         }
     }
 }

@@ -20,7 +20,7 @@ const CHECK: &[CheckQuestion] = &[
         Cure::new("PKCE ties the code to Alice’s login", "pkce=off")
             .between("With PKCE", "Without PKCE"),
         Cure::new("Alice opens no login link from Mallory", "phishing=on")
-            .between("No phishing", "Alice opens Mallory’s link"),
+            .between("If Alice avoids phishing links", "If Alice opens Mallory’s link"),
     ]),
     CheckQuestion::new(
         "stolen-token",
@@ -37,18 +37,18 @@ const CHECK: &[CheckQuestion] = &[
     .of("one user, and an attacker who makes any number of moves", "code-flow&leak=nothing")
     .with_cures(&[
         Cure::new("Photos checks state, or uses PKCE", "state=off&pkce=off")
-            .between("With state and PKCE", "With neither"),
+            .between("With state and PKCE", "Without state or PKCE"),
         Cure::new("Alice’s login request stays secret", "leak=request")
-            .between("The request stays secret", "The request leaks"),
+            .between("If the request stays secret", "If the request leaks"),
     ]),
     CheckQuestion::new(
         "revoke",
-        "If a token carries the rights, can a removed user still get in?",
+        "If a token carries the permissions, can a removed user still get in?",
         "A removed right ends at once",
     )
     .of("one user and one site", "login=token&rights=token")
-    .with_cures(&[Cure::new("Photos looks the rights up at each request", "rights=list")
-        .between("Rights are looked up", "Rights are in the token")]),
+    .with_cures(&[Cure::new("Photos looks the permissions up at each request", "rights=list")
+        .between("If permissions are looked up", "With permissions in the token")]),
 ];
 
 const LIFETIME: &str = "lifetime of a token";

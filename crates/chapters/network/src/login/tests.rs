@@ -32,7 +32,10 @@ fn each_check_refuses_its_attack() {
         ("downgrade&pkce=s256-guarded", vec![Said("the code has no challenge")]),
         ("forged&mistake=none", vec![Said("the signature does not fit")]),
         ("token", vec![Said("refuses Mallory: the token has expired")]),
-        ("removed&rights=list", vec![Said("no right"), Do("restore"), Said("shows the album")]),
+        (
+            "removed&rights=list",
+            vec![Said("no permission"), Do("restore"), Said("shows the album")],
+        ),
     ];
     for (scene, script) in scenarios {
         assert_eq!(broken(&LAB.play(scene, &script)), [""; 0], "{scene}");
@@ -41,7 +44,8 @@ fn each_check_refuses_its_attack() {
 
 #[test]
 fn a_right_in_a_token_ends_with_that_token() {
-    let run = LAB.play("removed", &[Said("expires"), Said("refuses Alice: Alice has no right")]);
+    let run =
+        LAB.play("removed", &[Said("expires"), Said("refuses Alice: Alice has no permission")]);
     assert_eq!(broken(&run), [AT_ONCE]);
 }
 

@@ -28,12 +28,12 @@ const STORY: &[Stop] = &[
         &[From("calm"), Clock(0.045), Said("server opens")],
         Topic(HANDSHAKE),
         "A client sends one sentence twice, a word in each packet. UDP just sends. TCP first opens a connection \
-         with a handshake, which costs a round trip.",
+         with a three-way handshake, which costs a round trip.",
     ),
     Stop::new(
         &[From("calm"), Said("client opens"), Skip, Clock(0.03), Said("all up to packet 2 ")],
         Stage,
-        "TCP numbers its packets, and the server acknowledges them. Only a window of four may be unacknowledged. \
+        "TCP gives each packet a sequence number, which the server acknowledges. Only a window of four may be unacknowledged. \
          Each acknowledgement slides the window on.",
     ),
     Stop::new(
@@ -53,8 +53,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("reads TCP packet 2"), Main, Rest],
         Stage,
-        "The server kept asking for packet 2, so the client resent it. TCP delivers the whole sentence in order, \
-         but late. UDP never repairs its hole.",
+        "The server kept asking for packet 2, so the client resent it: a retransmission. TCP delivers the whole sentence in order, but late. UDP never fills its hole.",
     ),
     Stop::new(
         &[From("game"), Said("client opens"), Skip, Clock(0.08), Said("reads UDP packet 9")],
@@ -71,8 +70,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("file"), Clock(0.3), Rest],
         Stage,
-        "TCP also protects the network. It begins with 10 packets and doubles that each round trip: slow start. \
-         After the handshake, a megabyte needs seven round trips.",
+        "Congestion control protects the network. TCP begins with 10 packets and doubles that each round trip: slow start. Once connected, a megabyte needs seven round trips.",
     ),
 ];
 
@@ -80,7 +78,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("back-off"), Said("loses TCP packet 7"), Skip, Said("4000 ms expires")],
         Stage,
-        "The last word is lost three times, and only a time-out can notice that. Watch the time-out double: 1, 2, \
+        "The last word is lost three times, and only a timeout can notice that. Watch the timeout double: 1, 2, \
          4 seconds.",
     ),
     Stop::new(
@@ -133,7 +131,7 @@ pub const TRIES: &[Stop] = &[
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
-        "The time-out doubles",
+        "Exponential backoff",
         "An old SYN",
         "A two-way handshake",
         "Sequence numbers wrap",
@@ -144,7 +142,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Packets in any order",
     ],
     &[
-        ("Force a time-out", &[]),
+        ("Force a timeout", &[]),
         ("Five round trips", &["The file needs at most 5 round trips", "All 300 packets are read"]),
         ("No relay", &[]),
     ],
@@ -153,7 +151,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "time-out",
-        ask: "Lose one packet so that TCP resends a word only after its time-out.",
+        ask: "Lose one packet so that TCP resends a word only after its timeout.",
         task: Task {
             from: "calm&protocol=tcp",
             goals: &[Goal::See(TIMED_OUT)],
@@ -167,7 +165,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "five-round-trips",
-        ask: "This file of 300 packets needs 38 round trips. Change one knob so that it needs five.",
+        ask: "This file of 300 packets needs 38 round trips. Change one parameter so that it needs five.",
         task: Task {
             from: "file&packets=300&window=8",
             goals: &[Goal::AtMost("round_trips", 5.0), Goal::AtLeast("read", 300.0)],
@@ -224,7 +222,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with waiting: for the \
+    ending: "TCP turns packets that get lost into a complete, ordered stream. It pays with latency: it waits for the \
              handshake, for resends, and for its window. UDP never waits, and promises nothing.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -57,7 +57,7 @@ kernel::knobs! {
         /// A client sends a sentence, a game’s positions or a file. A call connects two browsers by WebRTC.
         /// The alternating bit is a textbook protocol.
         major example: Example = 0, Example::RANGE, "Example";
-        /// What carries the sentence or the game. With both, the laws judge TCP. A file always goes by TCP.
+        /// What carries the sentence or the game. With both, the properties are about TCP. A file always goes by TCP.
         major protocol: Protocols = 0, Protocols::RANGE, "Protocol";
         /// How many of 1,000 data packets the network loses at random: 10 ‰ is 1 %.
         major loss: u32 = 0, Linear(0, 300), "Loss", "‰";
@@ -67,7 +67,7 @@ kernel::knobs! {
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// How many packets the client has to send. A packet of a file has 1,460 bytes.
         minor packets: u32 = 7, Log(1, 10_000), "Packets";
-        /// How long a packet and its answer take together.
+        /// How long a packet and its acknowledgement take together (RTT).
         minor round_trip: Span = 200, Log(10, 1_000), "Round trip", "ms";
         /// How long the server’s application needs to read one packet from TCP’s buffer.
         minor reading: Span = 0, Linear(0, 1_000), "Reading time", "ms";

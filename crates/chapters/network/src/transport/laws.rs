@@ -130,7 +130,7 @@ fn within_room(lab: &Transport, state: &State, facts: &[Fact]) -> Holds {
             && *part > last
         {
             return Err(format!(
-                "the client sent packet {part}, but the room ends at packet {last}"
+                "the client sent packet {part}, but the receive window ends at packet {last}"
             )
             .into());
         }

@@ -29,7 +29,7 @@ pub fn figures(lab: &Transport, state: &State) -> Vec<Figure> {
     vec![
         figure("tcp_pause", "longest pause that ended, TCP", pause(lab.has_tcp(), 0), "ms"),
         figure("read", "packets read", read, ""),
-        figure("resent", "packets resent", history(lab.has_tcp()).map(|it| it.resent.into()), ""),
+        figure("resent", "retransmissions", history(lab.has_tcp()).map(|it| it.resent.into()), ""),
         figure("udp_pause", "longest pause that ended, UDP", pause(lab.has_udp(), 1), "ms"),
         figure("round_trips", "round trips of a file", rounds, ""),
         figure("per_round_trip", "packets per round trip", rate, ""),
@@ -43,8 +43,8 @@ const MATHIS_ESTIMATE: Formula = Formula {
     name: "Mathis’s estimate",
     gives: "the packets in one round trip, √(1.5 / p), where p is the share of packets that are lost",
     assumptions: &[
-        "Losses are evenly spaced, no time-out expires, and the receive window never limits.",
-        "The model’s losses are random, and it has slow start and time-outs. So expect a gap of a few percent or more.",
+        "Losses are evenly spaced, no timeout expires, and the receive window never limits.",
+        "The model’s losses are random, and it has slow start and timeouts. So expect a gap of a few percent or more.",
     ],
     source: MATHIS,
     value: |knobs| {

@@ -27,7 +27,7 @@ const CHECK: &[CheckQuestion] = &[
     .of(THREE, "protocol=tcp")
     .with_budgets("lost packets=2")
     .with_cures(&[Cure::new("The client resends what is not acknowledged", "mistake=no-resend")
-        .between("With resends", "Without resends")])
+        .between("With retransmission", "Without retransmission")])
     .with_caveat("The connection stays open. Real TCP gives up after too many resends."),
     CheckQuestion::new(
         "order",
@@ -37,7 +37,7 @@ const CHECK: &[CheckQuestion] = &[
     .of(THREE, "overtaking")
     .with_budgets("lost packets=1&early time-outs=1")
     .with_cures(&[Cure::new("Sequence numbers outlast old packets", "sequence-bits=1")
-        .between("Enough sequence numbers", "Numbers of one bit")]),
+        .between("With enough sequence numbers", "With one-bit sequence numbers")]),
     CheckQuestion::new(
         "handshake",
         "Can an old SYN open a connection that no client wants?",
@@ -46,10 +46,10 @@ const CHECK: &[CheckQuestion] = &[
     .of(THREE, "protocol=tcp")
     .with_budgets("lost packets=1&old SYNs=1")
     .with_cures(&[Cure::new("The handshake has a third packet", "mistake=two-way-handshake")
-        .between("Three-way handshake", "Two-way handshake")]),
+        .between("With a three-way handshake", "With a two-way handshake")]),
 ];
 
-const LOSS: &str = "packets lost";
+const LOSS: &str = "packet loss";
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
@@ -61,7 +61,7 @@ const MANY: &[ManyQuestion] = &[
     .of("a file of 5,000 packets and a window of 64", "sawtooth")
     .across(LOSS, "loss=5,7,10,14,20")
     .showing(
-        Quantity::new("Data delivered in each round trip", "packets"),
+        Quantity::new("Throughput per round trip", "packets"),
         &[Curve::new("TCP", "", Metric("per_round_trip"))],
     )
     .with_seeds(30)

@@ -18,7 +18,7 @@ pub const COVERAGE: Coverage = Coverage {
     size: &["packets", "window"],
     faults: &[
         ("lost packets", "lost packet"),
-        ("early time-outs", "early time-out"),
+        ("early time-outs", "early timeout"),
         ("old SYNs", "old SYN"),
     ],
     fault_knobs: &[("loss", "lost packets"), ("overtaking", "")],

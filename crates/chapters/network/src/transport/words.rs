@@ -41,7 +41,7 @@ kernel::worded! {
         Connect = About::step(CLIENT), "the client connects";
         Write = About::step(CLIENT), "the client has new data";
         Arrive { packet: Packet, lane: u32 } = wire(*packet, *lane), "{packet}";
-        TimeOut = About::timer(CLIENT), "time-out";
+        TimeOut = About::timer(CLIENT), "timeout";
         Read = About::step(SERVER), "the application reads";
         Step = About::step(CLIENT), "the next step";
     }
@@ -82,7 +82,7 @@ kernel::worded! {
         AskedAgain { part: u32 } = Sense::PLAIN, "a duplicate acknowledgement asks for packet {part}";
         Stalled = Sense::PLAIN, "the server’s buffer is full, so the client waits";
         FastRetransmit { part: u32 } = WAIT, "after three duplicates, the client takes packet {part} for lost";
-        TimedOut { ms: u64, has_data: bool } = WAIT, "the client’s time-out of {ms} ms expires";
+        TimedOut { ms: u64, has_data: bool } = WAIT, "the client’s timeout of {ms} ms expires";
 
         Restarted = Sense::PLAIN, "the protocol starts in another of its eight initial states";
         SentValue { value: char, bit: u8 } = Sense::PLAIN, "the sender sends the new value {value} with bit {bit}";
@@ -101,7 +101,7 @@ kernel::worded! {
         Unreachable { peer: Peer } = WAIT, "the private address of {peer} cannot be reached";
         Filtered { peer: Peer, port: u16 } = LOST, "the router of {peer} drops a packet from port {port}";
         Admitted { peer: Peer } = Sense::PLAIN, "a test packet reaches {peer}";
-        Connected { is_direct: bool } = GOOD, "the answer arrives, so the browsers are connected";
+        Connected { is_direct: bool } = GOOD, "the response arrives, so the browsers are connected";
         Talked { peer: Peer } = Sense::PLAIN, "{peer} receives the other browser’s data";
         GaveUp = LOST, "no path is left, so the call fails";
     }

@@ -26,13 +26,13 @@ impl Lab for WebSocket {
         &[("way", &["all four", "polling", "long polling", "server-sent events", "WebSocket"])];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Delay and overhead", &["side-by-side", "chatty", "quiet", "new-connections"]),
+        ("Latency and overhead", &["side-by-side", "chatty", "quiet", "new-connections"]),
         ("Broken connections", &["cut-with-cursor", "cut-without-cursor"]),
         ("Shortest losses", &["between-two-polls", "back-without-a-word", "sent-is-not-heard"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "lose-nothing",
-        "After each answer, the server has no request until the next one arrives. Without a \
+        "After each response, the server has no request until the next one arrives. Without a \
          cursor, that request does not ask for the news of this gap.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;

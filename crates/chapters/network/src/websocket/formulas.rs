@@ -39,7 +39,7 @@ const fn form(metric: &'static str, name: &'static str, source: Source, value: V
 
 pub(super) const FORMULAS: &[Formula] = &[
     Formula {
-        assumptions: &[RANDOM, STEADY, "An answer arrives before the next poll."],
+        assumptions: &[RANDOM, STEADY, "A response arrives before the next poll."],
         ..form("poll_down", "Half the polling interval + one-way delay", KLEINROCK, polling)
     },
     form("long_down", "One-way delay + gap between two requests", LONG_POLLING, |knobs| {
@@ -89,7 +89,7 @@ fn polling(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let model = of(knobs, Way::Polling)?;
     let trips = if model.heads.keeps_alive { 2 } else { 4 };
     if model.latency * trips >= model.poll_every {
-        return Err("An answer takes longer than the polling interval: poll less often.".into());
+        return Err("A response takes longer than the polling interval: poll less often.".into());
     }
     Ok(model.poll_every.as_secs_f64() / 2.0 + model.latency.as_secs_f64())
 }

@@ -54,26 +54,25 @@ const STORY: &[Stop] = &[
             Said("the page sends GET"),
         ],
         Look::Stage,
-        "In HTTP a server can only answer. So the page asks again and again: polling. Two answers \
-         are empty. Then the server has news, but no request to answer.",
+        "In HTTP a server can only respond. So the page asks again and again: polling. Two responses are empty. Then the server has news, but no request to answer.",
     ),
     Stop::new(
         &[EVENLY, Said("news 1 arrived")],
         Look::Stage,
-        "The news has to wait for the next poll. It arrives after 1,400 ms, though the network \
+        "The news has to wait for the next poll. Its latency, the time until it arrives, is 1,400 ms, though the network \
          needs only 250 ms.",
     ),
     Stop::new(
         &[slow!(""), NO_INPUT, EVENLY, Said("Polling: news 1 arrived")],
         Look::Topic(WITH_LONG_POLLING),
         "With long polling, the server holds the request until it has news. The same news takes \
-         only 250 ms, but each answer needs a new request.",
+         only 250 ms, but each response needs a new request.",
     ),
     Stop::new(
         &[slow!(""), NO_INPUT, EVENLY, Said("Polling: news 1 arrived")],
         Look::Topic(WITH_SOCKET),
-        "A WebSocket begins as one request for an upgrade. The server agrees with status 101, and \
-         the connection stays open. The server sends news at once.",
+        "A WebSocket begins with an upgrade handshake, one HTTP request. The server agrees with status 101, and \
+         the connection stays open. The server pushes news at once.",
     ),
     Stop::new(
         &[EVENLY, Do("word"), Said("Polling: input 1 arrived")],
@@ -114,7 +113,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("way=events&seed=3"), Said("input 1 arrived")],
         Look::Stage,
-        "Server-sent events are one answer that never ends. Watch news arrive at once. The page’s input needs a \
+        "Server-sent events are one response that never ends. Watch news arrive at once. The page’s input needs a \
          request of its own.",
     ),
     Stop::new(
@@ -144,7 +143,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("way=websocket&cursor=off"), Tab("check")],
         Look::Stage,
-        "This WebSocket has no cursor. Search for the shortest counterexample in which it loses a text.",
+        "This WebSocket has no cursor. Let the model checker find the shortest counterexample in which it loses a text.",
     ),
 ];
 
@@ -172,7 +171,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-nothing",
-        ask: "Every connection will break after three seconds. Change one knob so that no \
+        ask: "Every connection will break after three seconds. Change one parameter so that no \
               transport loses a text.",
         task: Task {
             from: "cut-without-cursor",
@@ -217,7 +216,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: None,
-        hint: "News waits half the time between two polls, and then travels for 120 ms. What does \
+        hint: "News waits half the polling interval, and then travels for 120 ms. What does \
                every request carry along?",
         why: "Faster polling means more requests, and each repeats all headers and cookies. A \
               WebSocket sends them once.",
@@ -266,8 +265,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The server could send at once only over a connection that the page had opened and \
-             left open. When that connection broke, only a cursor saved the news.",
+    ending: "A server can push only over an open connection. Server-sent events use it in one direction, a WebSocket in both. When it broke, only a cursor saved the news.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -18,14 +18,14 @@ macro_rules! of {
 }
 
 pub(super) const METRICS: &[Metric<WebSocket>] = &[
-    of!(Polling, "poll_down", "delay of received news, polling", "s", Spans, down),
-    of!(LongPolling, "long_down", "delay of received news, long polling", "s", Spans, down),
-    of!(Events, "events_down", "delay of received news, events", "s", Spans, down),
-    of!(Socket, "socket_down", "delay of received news, WebSocket", "s", Spans, down),
-    of!(Polling, "poll_up", "delay of received input, polling", "s", Spans, up),
-    of!(LongPolling, "long_up", "delay of received input, long polling", "s", Spans, up),
-    of!(Events, "events_up", "delay of received input, events", "s", Spans, up),
-    of!(Socket, "socket_up", "delay of received input, WebSocket", "s", Spans, up),
+    of!(Polling, "poll_down", "latency of received news, polling", "s", Spans, down),
+    of!(LongPolling, "long_down", "latency of received news, long polling", "s", Spans, down),
+    of!(Events, "events_down", "latency of received news, events", "s", Spans, down),
+    of!(Socket, "socket_down", "latency of received news, WebSocket", "s", Spans, down),
+    of!(Polling, "poll_up", "latency of received input, polling", "s", Spans, up),
+    of!(LongPolling, "long_up", "latency of received input, long polling", "s", Spans, up),
+    of!(Events, "events_up", "latency of received input, events", "s", Spans, up),
+    of!(Socket, "socket_up", "latency of received input, WebSocket", "s", Spans, up),
     of!(Polling, "poll_messages", "messages, polling", "per second", Rate, messages),
     of!(LongPolling, "long_messages", "messages, long polling", "per second", Rate, messages),
     of!(Events, "events_messages", "messages, events", "per second", Rate, messages),
@@ -98,15 +98,15 @@ fn missed<const WAY: usize>(fact: &Fact) -> u64 {
 /// Numbers of a state: what each transport that is shown has cost.
 pub(super) fn figures(model: &WebSocket, state: &State) -> Vec<Figure> {
     const KEYS: [[(&str, &str); 2]; 4] = [
-        [("poll_bytes", "overhead, polling"), ("poll_mean", "delay of received news, polling")],
+        [("poll_bytes", "overhead, polling"), ("poll_mean", "latency of received news, polling")],
         [
             ("long_bytes", "overhead, long polling"),
-            ("long_mean", "delay of received news, long polling"),
+            ("long_mean", "latency of received news, long polling"),
         ],
-        [("events_bytes", "overhead, events"), ("events_mean", "delay of received news, events")],
+        [("events_bytes", "overhead, events"), ("events_mean", "latency of received news, events")],
         [
             ("socket_bytes", "overhead, WebSocket"),
-            ("socket_mean", "delay of received news, WebSocket"),
+            ("socket_mean", "latency of received news, WebSocket"),
         ],
     ];
     let of = |way: Way| {

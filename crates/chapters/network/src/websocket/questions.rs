@@ -51,9 +51,9 @@ const MANY: &[ManyQuestion] = &[
         "With a poll every 2 s, news takes {a at 2000}. On a WebSocket it takes {c at 2000}.",
     )
     .of("a minute of random news, 120 ms from the server", "words-every=20000")
-    .across("time between two polls", POLLS)
+    .across("polling interval", POLLS)
     .showing(
-        Quantity::new("Time until the page has the news", "s"),
+        Quantity::new("Latency of news", "s"),
         &[
             Curve::new("polling", "", Metric("poll_down")),
             Curve::new("long polling", "", Metric("long_down")),
@@ -69,7 +69,7 @@ const MANY: &[ManyQuestion] = &[
          which is {a at 1000 / c at 1000} times the overhead of a WebSocket.",
     )
     .of("a minute with news every 1.2 s on average, and 200 bytes of cookies", "words-every=20000")
-    .across("time between two polls", POLLS)
+    .across("polling interval", POLLS)
     .showing(
         Quantity::new("Overhead: bytes beside the texts", "bytes a second").logarithmic(),
         &[

@@ -133,7 +133,7 @@ pub(super) fn link(way: Way, link: Link) -> &'static str {
         Link::Opening => "being opened",
         Link::Idle => "open, no request",
         Link::Asked => "a request is on its way",
-        Link::Answered => "the answer is on its way",
+        Link::Answered => "the response is on its way",
         Link::Held if way == Way::Socket => "accepted, but the page does not know it yet",
         Link::Held => "a request is open: the server may send",
         Link::Open => "open: both may send",

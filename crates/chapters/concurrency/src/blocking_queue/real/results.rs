@@ -5,6 +5,7 @@ use super::panel::{Aim, Wish};
 use super::race::{Race, Row};
 use super::run::{Run, Verdict};
 use super::stage::name;
+use super::words::State;
 use lab_kit::measure::numbers::count;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -56,7 +57,9 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
     }
     for (holder, what) in run.holders().into_iter().zip(["entry", "exit"]) {
         if let Some(holder) = holder.filter(|holder| run.is_dead(*holder)) {
-            return ("tone-lost", stuck(&name(holder), what));
+            let threads = 0..plan.producers + plan.consumers;
+            let states: Vec<State> = threads.map(|thread| run.seen(thread).state).collect();
+            return ("tone-lost", stuck(&name(holder), what, &states, plan.producers));
         }
     }
     match dead {
@@ -83,18 +86,24 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
     }
 }
 
-fn stuck(holder: &str, what: &str) -> String {
+/// A lock has a dead holder. The other side has its own lock, and works on until the queue is empty or full.
+fn stuck(holder: &str, what: &str, states: &[State], producers: u32) -> String {
     let side = if what == "entry" { "No item can be put in" } else { "No item can be taken out" };
-    [
-        "✕ ",
-        holder,
-        " died while it held the lock of the ",
-        what,
-        ". ",
-        side,
-        " any more, so all threads wait for ever. Turn on “Supervise” to free the lock.",
-    ]
-    .concat()
+    let works = |state: &State| matches!(state, State::Starting | State::Running | State::Rests);
+    let working: Vec<String> = (0..)
+        .zip(states)
+        .filter(|(_, state)| works(state))
+        .map(|(thread, _)| name(thread, producers))
+        .collect();
+    let others = match working.as_slice() {
+        [] => "All remaining threads are blocked.".to_owned(),
+        [one] => format!("{one} is still working."),
+        [more @ .., last] => format!("{} and {last} are still working.", more.join(", ")),
+    };
+    format!(
+        "✕ {holder} died while it held the {what} lock. {side} any more. {others} Turn on \
+         “Supervise” to free the lock."
+    )
 }
 
 fn running(run: &Run, aim: Aim) -> String {
@@ -170,7 +179,7 @@ fn report(verdict: Verdict) -> Tag {
     let (tone, sign) = if verdict.is_whole() {
         ("tone-ok", "✓ nothing lost")
     } else {
-        ("tone-lost", "✕ broken")
+        ("tone-lost", "✕ check failed")
     };
     let row = |name: &'static str, value: String| {
         tag!(tr).child(tag!(th, scope: "row").text(name)).child(tag!(td).text(value))
@@ -182,7 +191,7 @@ fn report(verdict: Verdict) -> Tag {
         .child(row("Checksums of both", same.to_owned()))
         .child(row("Out of order, by producer", count(verdict.disorder)))
         .child(row("Damaged (torn)", count(verdict.torn)))
-        .child(row("Items per second", rate(verdict.rate())));
+        .child(row("Throughput, items/s", rate(verdict.rate())));
     tag!(table, class: "queue-table").child(tag!(caption, class: tone).text(sign)).child(body)
 }
 
@@ -213,4 +222,24 @@ fn table(race: &Race) -> Tag {
         .child(tag!(caption, class: tone).text(sign))
         .child(tag!(thead).child(tag!(tr).children(head)))
         .child(tag!(tbody).children(race.rows().map(row)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::State::{Done, Killed, Rests, Running, WaitsForItem, WaitsForLock, WaitsForRoom};
+    use super::stuck;
+
+    #[test]
+    fn all_threads_are_called_blocked_only_when_none_works() {
+        for (holder, lock, states, expected) in [
+            ("P1", "entry", [Killed, WaitsForLock, Rests, Running], ". C1 and C2 are still"),
+            ("P1", "entry", [Killed, Rests, Rests, Rests], ". P2, C1 and C2 are still"),
+            ("P1", "entry", [Killed, WaitsForLock, WaitsForItem, Rests], ". C2 is still"),
+            ("P1", "entry", [Killed, WaitsForLock, WaitsForItem, WaitsForItem], "are blocked"),
+            ("C1", "exit", [WaitsForRoom, Done, Killed, WaitsForLock], "are blocked"),
+        ] {
+            let sentence = stuck(holder, lock, &states, 2);
+            assert!(sentence.contains(expected), "{sentence}");
+        }
+    }
 }

@@ -161,7 +161,7 @@ impl Run {
     pub fn hear(&mut self, thread: u32, heard: Heard, now_ms: f64) -> Result<(), String> {
         match heard {
             Heard::Ready => self.order(thread)?,
-            Heard::Broke(why) => return Err(["a worker broke down: ", &why].concat()),
+            Heard::Broke(why) => return Err(["a worker crashed: ", &why].concat()),
             Heard::Said(word) => match Word::read(&word) {
                 Some(Word::AtGate) => self.arrive(now_ms),
                 Some(Word::Done) => self.leave(thread, now_ms),

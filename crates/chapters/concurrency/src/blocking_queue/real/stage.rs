@@ -76,7 +76,7 @@ impl Stage<'_> {
         let moved = if thread < self.setup.producers { " put" } else { " got" };
         let moved = seen.map_or_else(String::new, |seen| [&count(seen.count), moved].concat());
         let late = seen.filter(|seen| seen.timeouts > 0).map(|seen| {
-            let times = if seen.timeouts == 1 { " time-out" } else { " time-outs" };
+            let times = if seen.timeouts == 1 { " timeout" } else { " timeouts" };
             tag!(span, class: "queue-late tone-lost").text([&count(seen.timeouts), times].concat())
         });
         tag!(li, class: class)
@@ -116,7 +116,7 @@ impl Stage<'_> {
         };
         tag!(dl, class: "queue-figures")
             .child(figure("Items in all", count(self.speed.total)))
-            .child(figure("Items per second, now", speed(self.speed.now())))
+            .child(figure("Throughput now, items/s", speed(self.speed.now())))
             .child(figure("Since the start", speed(self.speed.overall())))
     }
 }

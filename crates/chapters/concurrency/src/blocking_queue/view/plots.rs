@@ -80,12 +80,9 @@ fn plots(props: &PlotsProps, width: u32) -> [(&'static str, Plot); 4] {
         height: HEIGHT,
     };
     [
+        ("Queue depth", plot("", depth, format!("{} items wait in the buffers now", now.depth))),
         (
-            "Items in the buffers",
-            plot("", depth, format!("{} items wait in the buffers now", now.depth)),
-        ),
-        (
-            "Threads that wait",
+            "Blocked threads",
             plot(
                 "",
                 waiting,
@@ -101,7 +98,7 @@ fn plots(props: &PlotsProps, width: u32) -> [(&'static str, Plot); 4] {
             ),
         ),
         (
-            "Time in a buffer, seconds",
+            "Queueing delay, seconds",
             plot(
                 "",
                 vec![Layer::plain("mean", Shape::Line(wait))],

@@ -141,6 +141,6 @@ fn verb(model: &BlockingQueue, event: Event) -> &'static str {
         Event::Step(_) => "Take its next step",
         Event::Ready(thread) if model.role(thread) == Role::Producer => "Finish making its item",
         Event::Ready(_) => "Finish its work",
-        Event::TimeOut(_) => "Let its time-out end",
+        Event::TimeOut(_) => "Fire its timeout",
     }
 }

@@ -72,9 +72,9 @@ impl Form {
 
 fn kind_label(kind: Kind) -> AttrValue {
     match kind {
-        Kind::Picture => "a picture (computes)",
-        Kind::Primes => "primes (computes)",
-        Kind::Waits => "waits (input and output)",
+        Kind::Picture => "a picture (CPU-bound)",
+        Kind::Primes => "primes (CPU-bound)",
+        Kind::Waits => "waits (I/O-bound)",
     }
     .into()
 }

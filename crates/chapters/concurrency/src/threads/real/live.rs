@@ -127,7 +127,7 @@ impl Said {
                 "",
             ),
             Said::IdleWaits(true) => {
-                ("Ready. Each part waits for the companion’s slow answer.".to_owned(), "")
+                ("Ready. Each part waits for the companion’s slow response.".to_owned(), "")
             }
             Said::IdleWaits(false) => (
                 "Ready. Each part waits for a timer, because no companion answers here.".to_owned(),

@@ -76,7 +76,7 @@ pub fn by_thread(picture: &Picture<'_>) -> Tag {
             (round.lane(stretch.thread), picture.threads[usize::from(stretch.thread)].colour);
         let (words, fill, colour) = match stretch.how {
             How::Runs => ("runs", Fill::Solid, colour),
-            How::Waits => ("waits for an answer", Fill::Dashed, colour),
+            How::Waits => ("waits for I/O", Fill::Dashed, colour),
             How::Ready => ("ready", Fill::Wash, colour),
             _ => ("waits for a thread", Fill::Wash, Colour::Soft),
         };

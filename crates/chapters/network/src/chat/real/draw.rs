@@ -89,7 +89,7 @@ fn state(seat: &Seat, place: &Place, on: &Callback<Wish>, now_ms: f64) -> Tag {
     let rest = match seat.redial.standing() {
         Standing::Waits(until) => {
             let seconds = fixed((until - now_ms).max(0.0) / 1_000.0, 1);
-            let words = ["Next try in ", &seconds, " s."].concat();
+            let words = ["Next attempt in ", &seconds, " s."].concat();
             Some(
                 tag!(span, class: "chat-rest")
                     .child(tag!(span, class: "soft").text(words))
@@ -122,7 +122,7 @@ fn joined(talk: &Talk) -> (&'static str, String) {
         }
         Some(why) => ("tone-lost", ["✕ You cannot join: ", why].concat()),
         None if talk.is_waiting => {
-            let words = "◷ The storage does not answer. Your messages wait, and nothing is lost.";
+            let words = "◷ The storage does not respond. Your messages wait, and nothing is lost.";
             ("tone-wait", words.to_owned())
         }
         None if !talk.is_in => ("tone-wait", "◷ Joining the room.".to_owned()),

@@ -382,17 +382,17 @@ fn answer(members: &[&Observed]) -> String {
     let tail = members.iter().map(|member| member.position()).max().unwrap_or(0);
     match members.iter().find(|member| !member.is_connected) {
         _ if tail == 0 => {
-            "Send a message. The server gives it a position in the room’s log.".to_owned()
+            "Send a message. The server gives it an offset in the room’s log.".to_owned()
         }
         Some(member) => format!(
-            "{} is disconnected at position {}, and will ask for all that comes after it.",
+            "{} is disconnected at offset {}, and will ask for all that comes after it.",
             member.name,
             member.position()
         ),
         None if members.iter().all(|member| member.position() == tail) => format!(
-            "Each member on this page has reached position {tail} of the log. Disconnect one, send more, and reconnect."
+            "Each member on this page has reached offset {tail} of the log. Disconnect one, send more, and reconnect."
         ),
-        None => format!("The log has reached position {tail}, and a member is catching up."),
+        None => format!("The log has reached offset {tail}, and a member is catching up."),
     }
 }
 

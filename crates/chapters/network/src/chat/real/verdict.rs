@@ -14,8 +14,7 @@ pub fn verdict(judged: Option<&Judged>, record: &Record, on_save: Callback<Mouse
     let Some(Judged { sentence, replay }) = judged else {
         return section.child(tag!(p, class: "soft").text(
             "The page records what its members send and receive, without names and texts. Whenever \
-             the room has been quiet for three seconds, the model checks the recording against its \
-             laws.",
+             the room has been quiet for three seconds, the model checks the recording against its properties.",
         ));
     };
     let laws = sentence.laws.iter().map(|(law, verdict)| row(law, verdict, record));
@@ -55,12 +54,15 @@ fn headline(sentence: &Sentence, record: &Record) -> Tag {
             ("tone-lost", ["✕ The journal is not consistent: ", &say(wrong, record), "."].concat())
         }
         None if sentence.holds() => {
-            let words =
-                ["✓ All ", &lines, " lines of the journal are consistent, and no law is broken."];
+            let words = [
+                "✓ All ",
+                &lines,
+                " lines of the journal are consistent, and no property is violated.",
+            ];
             ("tone-ok", words.concat())
         }
         None => {
-            let words = ["✕ All ", &lines, " lines are consistent, but a law is broken."];
+            let words = ["✕ All ", &lines, " lines are consistent, but a property is violated."];
             ("tone-lost", words.concat())
         }
     };

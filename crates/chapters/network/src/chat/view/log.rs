@@ -91,7 +91,7 @@ pub fn entries(
     let slot = |seq: u64| rect.column((seq - first) as usize, slots, GAP);
     let cell = Rect { x: 0.0, y: 0.0, ..slot(first) };
     let below = |cell: Rect, words: String| label(cell.at(0.5, 1.0).moved(0.0, 12.0), words).note();
-    let position = |seq: u64| format!("{}{seq}", if seq < 1_000 { "position " } else { "" });
+    let position = |seq: u64| format!("{}{seq}", if seq < 1_000 { "offset " } else { "" });
     let one = |seq: u64| {
         let placed = glide(slot(seq).at(0.0, 0.0)).key(seq);
         let Some((tile, is_duplicate)) = entry(seq) else {

@@ -45,7 +45,7 @@ pub fn draw(members: &[&Observed], server: &'static str, width: u32) -> Tag {
         let state = match (member.is_connected, member.position()) {
             (false, _) => "disconnected".to_owned(),
             (true, 0) => "connected".to_owned(),
-            (true, position) => format!("at position {position}"),
+            (true, position) => format!("at offset {position}"),
         };
         let words = |down, words: String| {
             label(column.at(0.5, 0.0).moved(0.0, down), words).within(column.width, 1)
@@ -65,7 +65,7 @@ pub fn draw(members: &[&Observed], server: &'static str, width: u32) -> Tag {
     let (slots, tail) = (canvas.pick(SLOTS, 4), furthest.map_or(0, |member| member.position()));
     let title = label(rows.at(0.0, 0.0).moved(0.0, -12.0), "The room’s log").bold().start();
     canvas
-        .svg(format!("The room’s log, up to position {tail}"))
+        .svg(format!("The room’s log, up to offset {tail}"))
         .child(tag!(g).children(members.iter().enumerate().map(wire)))
         .child(icon(Icon::Server, rack.centre(), rack.width))
         .child(label(rack.at(1.0, 0.6).moved(8.0, 0.0), server).bold().start())

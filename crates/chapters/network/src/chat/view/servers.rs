@@ -92,10 +92,10 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
     let takes_as_new = frame.model.policy == Policy::AtLeastOnce && frame.model.servers == 1;
     let event = latest(frame).find_map(|fact| match fact {
         Fact::Recognised(at, name) if at == number => {
-            Some(([&word(name), " came with the same number"].concat(), Colour::Ok))
+            Some(([&word(name), " came with the same id"].concat(), Colour::Ok))
         }
         Fact::Heard { name, is_double: true, .. } if takes_as_new => {
-            Some(([&word(name), " came with a new number"].concat(), Colour::Lost))
+            Some(([&word(name), " came with a new id"].concat(), Colour::Lost))
         }
         Fact::Unknown(at, name) if at == number => {
             Some((["cannot check ", &word(name), ", refuses it"].concat(), Colour::Lost))
@@ -108,7 +108,7 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
     let (habit, tone) = match frame.model.mistake {
         Mistake::None => ("stores, then sends", Colour::Soft),
         Mistake::HastyAcknowledgement => ("acknowledges before it stores", Colour::Wait),
-        Mistake::ByTime => ("resumes by time, not by position", Colour::Wait),
+        Mistake::ByTime => ("resumes by time, not by offset", Colour::Wait),
         Mistake::Unordered => ("sends in any order", Colour::Wait),
         Mistake::HastyWelcome => ("resumes while behind", Colour::Wait),
         Mistake::EveryRoom => ("sends to every room", Colour::Wait),
@@ -118,7 +118,7 @@ pub fn note(frame: &Frame<'_, Chat>, number: ServerNo) -> (String, Colour) {
             && frame.state.guests(number).any(|guest| guest == *who)
     });
     let resumed = resumed.map(|(who, missed)| {
-        (format!("resumed {} after position {}", person(who), missed.start() - 1), Colour::Ok)
+        (format!("resumed {} after offset {}", person(who), missed.start() - 1), Colour::Ok)
     });
     event.or(resumed).unwrap_or_else(|| (habit.to_owned(), tone))
 }

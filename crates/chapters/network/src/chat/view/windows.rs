@@ -174,7 +174,7 @@ impl Pane<'_> {
     fn note(&self, name: Name, mark: Mark) -> Option<Label> {
         let is_own = name.0 == self.who;
         let seen = self.person.seen.iter().find(|seen| seen.name == name);
-        let caught_up = format!("caught up to position {}", seen.map_or(0, |seen| seen.seq));
+        let caught_up = format!("caught up to offset {}", seen.map_or(0, |seen| seen.seq));
         let words = match mark {
             Mark::Plain if !is_own => return None,
             Mark::Plain => ["acknowledged", "stored", ""],
@@ -182,7 +182,7 @@ impl Pane<'_> {
             Mark::Deduplicated => ["resent, but stored only once", "resent, stored once", "once"],
             Mark::Pending => ["sent, not acknowledged yet", "not acknowledged", "sent"],
             Mark::Resent if self.frame.model.policy == Policy::Once => {
-                ["resent with the same number", "resent, same number", "resent"]
+                ["resent with the same id", "resent, same id", "resent"]
             }
             Mark::Resent => ["no acknowledgement: resent as new", "resent as new", "resent"],
             Mark::GivenUp => ["not acknowledged, never resent", "not resent", ""],

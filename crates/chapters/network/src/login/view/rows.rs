@@ -170,7 +170,7 @@ impl Reader<'_> {
             }
             Fact::Signed(audience) => {
                 let mut pieces = vec![words("signs", Ink), token(audience)];
-                pieces.extend(self.lab.trusts_token().then(|| words("with her rights", Ink)));
+                pieces.extend(self.lab.trusts_token().then(|| words("with permissions", Ink)));
                 (Node::Accounts, Soft, pieces)
             }
             Fact::Expired { audience, .. } => {
@@ -267,7 +267,7 @@ impl Reader<'_> {
             (Err(Refusal::Audience), _) => Some("is not for Photos: refused ✕"),
             (Err(Refusal::Expired), _) => Some("is refused ✕"),
             (Err(why), _) => return self.note(Node::Photos, Lost, refused(why)),
-            _ if by == Alice => Some("still has the right"),
+            _ if by == Alice => Some("still has access"),
             (_, Origin::Forged) => Some("passes: no signature check"),
             (_, Origin::Issued { is_old: true, .. }) => Some("passes: no expiry check"),
             (_, Origin::Issued { audience: Audience::Forum, .. }) => {

@@ -47,7 +47,7 @@ fn channel(trial: &Trial, nth: usize, canvas: Canvas, area: Rect) -> Tag {
         .maybe(trial.has_burst.then(|| burst.draw("vacant", 0.0)))
         .maybe(trial.has_burst.then_some(burst_name))
         .child(label(plot.at(0.0, 0.0).moved(-5.0, 4.0), format!("{} ms", most_ms as u32)).end().note())
-        .child(label(plot.at(0.0, 0.5).moved(-5.0, 0.0), "delay").end().note())
+        .child(label(plot.at(0.0, 0.5).moved(-5.0, 0.0), "latency").end().note())
         .child(tag!(line, class: "hairline", x1: plot.x, x2: plot.right(), y1: plot.bottom(), y2: plot.bottom()))
         .child(tag!(g).children(trial.delays_ms[nth].iter().enumerate().filter_map(bar)))
         .child(label(foot(0.0), "message 1").start().note())

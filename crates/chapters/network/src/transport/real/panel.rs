@@ -20,7 +20,7 @@ const GRACE_MS: f64 = 600.0;
 const QUESTION: &str = "What does a burst do to a reliable channel, and to an unreliable one?";
 const NOTE: &str = "No packet crosses a real network, and the page cannot see whether the browser resent one. The \
     holes are mostly messages that expired in the sender’s queue. Both channels share one connection, which runs SCTP \
-    over UDP, not TCP. Delays include the time that this page needs.";
+    over UDP, not TCP. The latency includes the time that this page needs.";
 const NO_CONNECTION: &str = "The two peers could not connect. A firewall, a VPN or a privacy setting may keep \
     this browser from reaching its own address.";
 

@@ -114,7 +114,7 @@ impl Picture<'_> {
                 .child(text.within(right.x - left.right() + 30.0, 2))
         };
         tag!(g)
-            .child(rule(0.0, "client and server", "a router lets in the answer of a public server"))
+            .child(rule(0.0, "client and server", "a router lets in a public server’s response"))
             .child(rule(1.0, "peer to peer", "each router must let in the other browser"))
     }
 

@@ -117,7 +117,7 @@ fn trouble(frame: &Frame<'_, Transport>, transfer: &Transfer) -> Option<(String,
             let waits: Vec<_> = (expired.saturating_sub(4)..expired)
                 .map(|nth| seconds(lab.time_out(nth)))
                 .collect();
-            wait(format!("No answer: resent after {}", waits.join(", then ")))
+            wait(format!("No ACK: resent after {}", waits.join(", then ")))
         }
         _ => None,
     }

@@ -141,7 +141,7 @@ fn pause(panel: &Panel<'_>) -> Option<Tag> {
     let booked = panel.frame.agenda.iter().find(|booked| booked.event == Event::TimeOut)?;
     let bar = Rect::new(panel.network.x, panel.network.y + 24.0, panel.network.width, 6.0);
     let left = Rect { width: bar.width * (1.0 - panel.frame.progress(booked)), ..bar };
-    let name = format!("time-out of {}", seconds(booked.due.since(booked.born)));
+    let name = format!("timeout of {}", seconds(booked.due.since(booked.born)));
     Some(
         tag!(g)
             .child(

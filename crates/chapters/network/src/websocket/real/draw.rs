@@ -163,7 +163,7 @@ fn lost(farewell: Option<&(crate::socket::Farewell, bool)>) -> String {
 /// When the next try is, and what may be done instead of waiting.
 fn waits(panel: &Panel, rest_ms: f64, on: &Callback<Wish>) -> Tag {
     let nth = (panel.redial.failures() + 1).to_string();
-    let words = ["Try ", &nth, " in ", &seconds(rest_ms.max(0.0)), "."].concat();
+    let words = ["Attempt ", &nth, " in ", &seconds(rest_ms.max(0.0)), "."].concat();
     tag!(div, class: "row socket-waits")
         .child(tag!(span, class: "soft").text(words))
         .child(tag!(button, class: "small").clicked(on.reform(|_| Wish::Again)).text("Try now"))
@@ -288,11 +288,11 @@ fn trips(trips: &Trips, width: u32) -> Tag {
     let Summary { count, median, p99, most, bars } = summary;
     let words = [
         counted(count as u64, "round trip").as_str(),
-        ": half within ",
+        ": p50 ",
         &measured_duration(median),
-        ", 99 of 100 within ",
+        ", p99 ",
         &measured_duration(p99),
-        ", the longest ",
+        ", max ",
         &measured_duration(most),
         ".",
     ]

@@ -34,7 +34,7 @@ pub fn bars(
     let y = lane.y + 10.0;
     if !canvas.is_wide {
         let (delay, bytes) = (delay(&score(way)), Some(score(way).overhead));
-        let delay = delay.map(|_| amount(delay, " ms delay, ")).unwrap_or_default();
+        let delay = delay.map(|_| amount(delay, " ms latency, ")).unwrap_or_default();
         let words = delay + &amount(bytes, " bytes");
         return label(Place::new(lane.right(), y), words).note().end().draw();
     }
@@ -53,7 +53,7 @@ pub fn bars(
                         .colour(paint),
                 )
         };
-    tag!(g).child(bar(300.0, "delay of news", " ms", colour(Party::Server), &delay)).child(bar(
+    tag!(g).child(bar(300.0, "latency", " ms", colour(Party::Server), &delay)).child(bar(
         530.0,
         "overhead",
         " B",
@@ -77,9 +77,7 @@ pub fn figures(frame: &Frame<'_, WebSocket>, way: Way, rect: Rect) -> Tag {
             figure(at(0), "0".to_owned(), "texts lost", Colour::Ok)
         }
         (0, None) => figure(at(0), "0".to_owned(), "news received", colour(Party::Server)),
-        (0, delay) => {
-            figure(at(0), amount(delay, ""), "ms mean delay of news", colour(Party::Server))
-        }
+        (0, delay) => figure(at(0), amount(delay, ""), "ms mean latency", colour(Party::Server)),
     };
     tag!(g).child(first).child(figure(
         at(1),

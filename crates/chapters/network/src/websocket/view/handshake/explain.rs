@@ -72,6 +72,6 @@ const HEADERS: [(&str, &str); 18] = [
     ("Allow", "The method that would be right."),
     ("Content-Type", "The body is plain text and says what was wrong."),
     ("Content-Length", "How many bytes follow the empty line."),
-    ("Cache-Control", "No cache on the way may keep this answer."),
-    ("Date", "When the answer was made."),
+    ("Cache-Control", "No cache on the way may keep this response."),
+    ("Date", "When the response was made."),
 ];

@@ -59,7 +59,7 @@ pub fn Handshake() -> Html {
     tag!(section, class: "ws-handshake", "aria-label": "The handshake, byte by byte")
         .child(tag!(h2).text("The handshake, byte by byte"))
         .child(tag!(p, class: "soft").text(
-            "A WebSocket begins as an HTTP request. Edit it: the answer comes from the same code \
+            "A WebSocket begins as an HTTP request. Edit it: the response comes from the same code \
              that the companion, the server of this project, runs.",
         ))
         .child(examples(&text))
@@ -71,7 +71,7 @@ pub fn Handshake() -> Html {
             ),
         )
         .child(lines("The page sends", &bytes))
-        .child(lines("The server answers", &reply))
+        .child(lines("The server responds", &reply))
         .into()
 }
 
@@ -122,7 +122,7 @@ fn verdict(answer: &Answer, has_origin: bool) -> Tag {
         ),
         Answer::Waits => (
             "tone-wait",
-            "◷ No answer".to_owned(),
+            "◷ No response".to_owned(),
             "The request is not complete: an empty line has to end it. The server waits for the \
              rest, and after a while closes the connection without answering. The companion waits \
              15 seconds."
