@@ -132,13 +132,13 @@ test("a link is cut one way and stalled the other, and says so; what dies there 
     );
     await choices.locator("> *").nth(index).click();
   };
-  await choose("Coordinator → InventoryService", "Cut");
+  await choose("Coordinator → InventoryService", "Partition");
   await reached(page, step + 1);
-  assert.match(await link.getAttribute("aria-label"), /: is cut there, works back$/);
+  assert.match(await link.getAttribute("aria-label"), /: is partitioned there, works back$/);
   assert.ok((await page.locator(".net .loss").count()) > 0, "a cross");
   await choose("InventoryService → Coordinator", "Stall");
   await reached(page, step + 2);
-  assert.match(await page.locator(".net .badge").textContent(), /✕ cut . · ◷ stalled ./);
+  assert.match(await page.locator(".net .badge").textContent(), /✕ partition . · ◷ stalled ./);
   await choose("both ways", "Heal");
   await reached(page, step + 3);
   assert.equal(await page.locator(".net .badge").count(), 0);
@@ -154,7 +154,7 @@ test("a timer rings when its clock is pressed, and what is held says for how lon
   await page.locator(clock).focus();
   await page.keyboard.press("Enter");
   await reached(page, step + 1);
-  assert.match(await page.locator(".cluster .ticket").textContent(), /order 1.*no answer yet/);
+  assert.match(await page.locator(".cluster .ticket").textContent(), /order 1.*pending/);
   await goUntil(page, '.cluster .server:has(.lock.held) .status:has-text("in doubt for")');
   assert.match(await page.locator(".cluster .status", { hasText: "in doubt for" }).first().textContent(), /\d\.\d\d s/);
   assert.deepEqual(complaints, []);

@@ -84,10 +84,10 @@ const committed = (page, least) => reached(page, "Committed", least);
 
 // Stops, waits until the model has judged, and returns what stands beside each law.
 async function judge(page) {
-  await button(page, "Stop and check the laws").click();
-  await said(page, /Finished and checked|have not finished|cannot happen|is broken/);
+  await button(page, "Stop and check the properties").click();
+  await said(page, /Finished and checked|have not finished|cannot happen|is violated/);
   const status = await panel(page).getByRole("status").innerText();
-  assert.match(status, /^✓ Finished and checked: all [\d,]+ steps are possible in the model, and every law holds\.$/);
+  assert.match(status, /^✓ Finished and checked: all [\d,]+ steps are possible in the model, and every property holds\.$/);
   return panel(page)
     .locator(".commit-laws li")
     .evaluateAll((rows) => rows.map((row) => [...row.children].map((part) => part.textContent)));
@@ -131,7 +131,7 @@ const folderCount = (page, wanted) => until(async () => (await folders(page)).le
 
 test("orders are committed by workers whose logs are files, and the model agrees with each step", async (t) => {
   const { page, complaints, close } = await open(browser);
-  await start(page, { "A message takes": "20 ms", "An order every": "300 ms" });
+  await start(page, { Latency: "20 ms", "An order every": "300 ms" });
   await hasWorkers(page, 3);
   await committed(page, 5);
   await folderCount(page, 1);
@@ -165,7 +165,7 @@ test("the picture is there before the start, and picture and verdict fit the fir
   const { page, close } = await open(browser, { viewport: { width: 1280, height: 800 } });
   await openPanel(page);
   await isSo(page, "Coordinator", /not started/);
-  await start(page, { "A message takes": "no time" });
+  await start(page, { Latency: "0 ms" });
   await committed(page, 1);
   await judge(page);
   await page.evaluate(() => scrollTo(0, 0));
@@ -246,7 +246,7 @@ test("the files of a closed tab are removed at the next start, those of an open 
 
 test("a message that is dropped and one that is doubled change nothing", async () => {
   const { page, complaints, close } = await open(browser);
-  await start(page, { "A message takes": "1500 ms", "An order every": "by hand" });
+  await start(page, { Latency: "1500 ms", "An order every": "by hand" });
   await button(page, "Order ramen").click();
   await meddle(page, "work on order 1, from Coordinator to InventoryService", "Duplicate");
   await meddle(page, "prepare order 1, from Coordinator to DeliveryService", "Drop");

@@ -8,12 +8,12 @@ pub mod replicated_store;
 
 lab_kit::chapter! {
     title: "Replication and leaders",
-    afterwards: "how copies disagree, how a new leader takes over, and why a lock alone is not enough",
+    afterwards: "how replicas disagree, how a new leader takes over, and why a lock alone is not enough",
     labs: [
         replicated_store::ReplicatedStore => "replica quorum cap theorem partition eventual consistency vector clocks hinted handoff dynamo cassandra",
-        failure_detector::FailureDetector => "failure detector heartbeat time-out swim phi accrual incarnation number",
-        failover::Failover => "leader election consensus paxos log jitter split brain",
-        one_seat::OneSeat => "lease redis redlock fencing token seat booking",
-        coordination::Coordination => "coordination kafka leader election ephemeral log partition",
+        failure_detector::FailureDetector => "failure detector heartbeat timeout swim phi accrual incarnation number",
+        failover::Failover => "leader election consensus paxos log replication election timeout term jitter split brain",
+        one_seat::OneSeat => "lease redis redlock fencing token seat booking ttl conditional write",
+        coordination::Coordination => "coordination kafka leader election ephemeral znode session watch epoch log partition",
     ],
 }

@@ -12,10 +12,10 @@ lab_kit::chapter! {
     title: "Transactions",
     afterwards: "why a transaction over several services can block, and what each way out costs",
     labs: [
-        two_phase_commit::TwoPhaseCommit => "2pc 2 phase xa atomic blocked in doubt presumed abort forced write write-ahead log postgresql",
-        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ tcspec model checker counterexample refinement disjunct symmetry",
-        three_phase_commit::ThreePhaseCommit => "3pc 3 phase pre-commit partition",
-        saga::Saga => "compensation microservices orchestration choreography idempotency key isolation tombstone transactional outbox",
-        commit_race::CommitRace => "two-phase three-phase commit",
+        two_phase_commit::TwoPhaseCommit => "2pc 2 phase xa atomic blocked blocking coordinator participant prepare in doubt presumed abort forced write write-ahead log postgresql",
+        textbook_two_phase_commit::TextbookTwoPhaseCommit => "2pc tla+ tcspec model checker counterexample refinement disjunct symmetry invariant resource manager transaction manager",
+        three_phase_commit::ThreePhaseCommit => "3pc 3 phase pre-commit partition non-blocking termination protocol detector failure",
+        saga::Saga => "compensation microservices orchestration choreography idempotency key idempotent local transaction isolation tombstone transactional outbox",
+        commit_race::CommitRace => "two-phase three-phase commit atomic blocking isolation compensation partition",
     ],
 }

@@ -15,19 +15,19 @@ use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 lab_kit::presets! { Coordination::KNOBS;
     "line", "Next in line", "crash-after=10&back-after=4&durable=on&seed=1",
         "Each controller crashes after ten seconds. The next number takes over, and the crashed broker rejoins at the end.";
-    "members", "Who is here", "partitions=0&durable=on&seed=1",
-        "Broker 2 crashes. Its session expires, its nodes vanish, and broker 3 moves up in the line.",
+    "members", "Group membership", "partitions=0&durable=on&seed=1",
+        "Broker 2 crashes. Its session expires, its znodes vanish, and broker 3 moves up in the line.",
         &[(13, 5_000_000, "crash 2")];
-    "herd", "Every broker wakes", "brokers=6&watch=first&partitions=0&crash-after=6&durable=on&seed=1",
-        "All brokers watch the first node. Each crash wakes them all, though only one can take over.";
+    "herd", "The herd effect", "brokers=6&watch=first&partitions=0&crash-after=6&durable=on&seed=1",
+        "All brokers watch the first znode. Each crash wakes them all, though only one can take over.";
     "leaders", "Leaders for a log", "brokers=3&durable=on&seed=1",
         "Broker 2 crashes. The controller sees it leave, and gives its log partition to broker 3.",
         &[(18, 5_000_000, "crash 2")];
     "paused", "Paused, not dead", "brokers=3&epochs=off&durable=on&seed=1",
         "The controller pauses and is replaced. It resumes, and without epochs the brokers obey it again.",
         &[(18, 5_000_000, "pause 1")];
-    "lost", "The answer is lost", "named=off&durable=on&seed=1&cues=Slose%201",
-        "Broker 1 never learns its number, and takes a second one. All brokers then wait behind its first node.";
+    "lost", "The response is lost", "named=off&durable=on&seed=1&cues=Slose%201",
+        "Broker 1 never learns its number, and takes a second one. All brokers then wait behind its first znode.";
     "forgetful", "The epoch is forgotten", "brokers=2&pause=20&seed=1",
         "The controller pauses, and broker 2 replaces it. Broker 2 crashes and forgets the new epoch. After its restart it obeys the old controller.",
         &[(11, 5_000_000, "pause 1"), (16, 15_000_000, "crash 2"), (18, 24_950_000, "restart 2")];
@@ -68,7 +68,7 @@ impl Lab for Coordination {
         chapter: crate::TITLE,
         sabotage: "Pauses the controller",
         check: Some(
-            "After any crash, pause or lost answer, do all brokers end up following one controller?",
+            "After any crash, pause or lost response, do all brokers end up following one controller?",
         ),
     };
     const KNOBS: &'static [Knob] = Coordination::KNOBS;
@@ -78,7 +78,7 @@ impl Lab for Coordination {
     const PRESETS: &'static [Preset] = PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "old-controller",
-        "A shorter time-out only replaces the controller sooner. The paused broker still resumes and sends its commands, and no broker checks their epoch.",
+        "A shorter timeout only replaces the controller sooner. The paused broker still resumes and sends its commands, and no broker checks their epoch.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
@@ -94,7 +94,7 @@ impl Lab for Coordination {
     const TRIALS: &'static [Trial] = TRIALS;
     const FORMULAS: &'static [Formula] = FORMULAS;
     const PICTURE: &'static str =
-        "Numbered nodes stand in a line, each kept by its broker’s session. The first leads.";
+        "Numbered znodes stand in a line, each kept by its broker’s session. The first leads.";
     const SMALL: Option<Small> = Some(Small {
         parts: "three brokers and one log partition",
         preset: None,

@@ -4,7 +4,7 @@ use lab_kit::check::{Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["brokers", "partitions"],
-    faults: &[("faults", "crash, pause or lost answer")],
+    faults: &[("faults", "crash, pause or lost response")],
     fault_knobs: &[("crash-after", "faults")],
     mistakes: &[
         Mistake::new("epochs=off", "on", "Brokers obey an old controller."),
@@ -15,9 +15,9 @@ pub(super) const COVERAGE: Coverage = Coverage {
         )
         .with_budgets("faults=2")
         .needs("brokers=2"),
-        Mistake::new("watch=first", "previous", "All brokers watch the first node."),
-        Mistake::new("ephemeral=off", "on", "A broker’s nodes outlive its session."),
-        Mistake::new("named=off", "on", "A broker cannot find its node after a lost answer."),
+        Mistake::new("watch=first", "previous", "All brokers watch the first znode."),
+        Mistake::new("ephemeral=off", "on", "A broker’s znodes outlive its session."),
+        Mistake::new("named=off", "on", "A broker cannot find its znode after a lost response."),
     ],
     corrections: &[("durable", 1)],
     ..Coverage::NONE

@@ -19,12 +19,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("paused&cues="), Rest],
         Topic("line"),
-        "Three servers, called brokers, need one leader. Each takes a numbered node in ZooKeeper, a small shared store. The lowest number leads: it is the controller.",
+        "Three servers, called brokers, elect a leader. Each creates a numbered entry, a znode, in ZooKeeper, a small shared store. The lowest number leads: the controller.",
     ),
     Stop::new(
         &[],
         Topic("watches"),
-        "The other brokers wait in line. Each watches only the node just ahead of its own. ZooKeeper will notify the broker when that node is deleted.",
+        "The other brokers wait in line. Each sets a watch on the znode just ahead of its own. ZooKeeper will notify the broker when that znode is deleted.",
     ),
     Stop::new(
         &[Touch(&GESTURE), Do("pause 1")],
@@ -34,7 +34,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("broker 3 follows*epoch 2")],
         Topic("sessions"),
-        "The session expires. Node #1 is ephemeral, so ZooKeeper deletes it with the session. Broker 2 watched node #1, is now first, and takes over.",
+        "The session expires. ZooKeeper deletes #1, because an ephemeral znode ends with its session. Broker 2 watched #1, is now first, and takes over.",
     ),
     Stop::new(
         &[Said("broker 3 obeys")],
@@ -49,7 +49,7 @@ const STORY: &[Stop] = &[
             Said("broker 3 rejects"),
         ],
         Topic("epochs"),
-        "The cure: each new controller raises a counter, the epoch, and every command carries it. Broker 3 has seen epoch 2, so it rejects epoch 1.",
+        "The fix: each new controller raises a counter, the epoch, and every command carries it. Broker 3 has seen epoch 2, so it rejects epoch 1.",
     ),
     Stop::new(
         &[Rest],
@@ -62,19 +62,17 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("herd"), Said("broker 6 is not"), Skip, Reaches("wakeups", 5.0)],
         Figure("wakeups"),
-        "Six brokers watch the first node, and the controller crashes. Count the wake-ups: all five others wake at \
-         once, but only one can lead.",
+        "Six brokers watch the first znode, and the controller crashes. Count the wake-ups: all five others wake at once, but only one can lead.",
     ),
     Stop::new(
         &[From("members&ephemeral=off"), Judged(LISTED)],
         Named("/brokers"),
-        "The nodes are persistent, and broker 2 crashes. Watch the tree: it still lists that broker as a member.",
+        "The znodes are persistent, and broker 2 crashes. Watch the tree: it still lists that broker as a member.",
     ),
     Stop::new(
         &[From("lost&named=on"), Said("controller of epoch 1")],
         Named("/election"),
-        "The answer to a create is lost, but the node has the broker's name. Watch the broker find its node and \
-         lead.",
+        "The response to a create is lost, but the znode has the broker's name. Watch the broker find its znode and lead.",
     ),
     Stop::new(
         &[From("leaders"), Said("crashes"), Skip, Rest],
@@ -97,8 +95,8 @@ pub const TRIES: &[Stop] = &[
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "The herd effect",
-        "Persistent nodes",
-        "A lost answer",
+        "Persistent znodes",
+        "A lost response",
         "Another broker crashes",
         "A forgotten epoch",
         "A line of browser tabs",
@@ -117,7 +115,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "block-the-line",
-        ask: "Here a node does not say which broker created it. With one fault, leave the running brokers without a controller for ever.",
+        ask: "Here a znode does not say which broker created it. With one fault, leave the running brokers without a controller for ever.",
         task: Task {
             from: "lost&durable=off&cues=",
             goals: &[Goal::Break(LED)],
@@ -126,12 +124,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: None,
-        hint: "A crash removes a broker's node. Which fault at the very start leaves a node that no broker knows as its own?",
-        why: "Broker 1 creates a second node. Its session keeps the first node alive, and every broker waits behind that node.",
+        hint: "A crash removes a broker's znode. Which fault at the very start leaves a znode that no broker knows as its own?",
+        why: "Broker 1 creates a second znode. Its session keeps the first znode alive, and every broker waits behind that znode.",
     },
     Challenge {
         key: "old-controller",
-        ask: "The controller pauses. Change one knob so that it is still replaced, but no broker obeys it afterwards.",
+        ask: "The controller pauses. Change one parameter so that it is still replaced, but no broker obeys it afterwards.",
         task: Task {
             from: "paused&durable=off",
             goals: &[Goal::Keep(FENCED), Goal::See(NEXT)],
@@ -140,7 +138,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: Some(Guess {
-            ask: "Does a session time-out of one second keep brokers from obeying the old controller?",
+            ask: "Does a session timeout of one second keep brokers from obeying the old controller?",
             scene: "paused&timeout=1",
             yes: Goal::Keep(FENCED),
         }),
@@ -158,7 +156,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: None,
-        hint: "One knob decides when a crash is noticed. Another decides who is notified.",
+        hint: "One parameter decides when a crash is noticed. Another decides who is notified.",
         why: "A short session ends soon after a crash, and only the next broker wakes. The price: a short pause ends a session too.",
     },
 ];

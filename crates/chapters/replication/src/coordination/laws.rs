@@ -23,7 +23,7 @@ pub const LAWS: &[Law<Coordination>] = &[
     Law::at_rest(LED, |_, state: &State, _| {
         ensure(
             state.controller().is_some() || state.running().count() == 0,
-            "all brokers wait behind a node that no broker uses",
+            "all brokers wait behind a znode that no broker uses",
         )
     }),
     Law::at_rest(LISTED, |_, state: &State, _| {
@@ -59,7 +59,7 @@ fn never(facts: &[Fact], is_wrong: fn(&&Fact) -> bool) -> Holds {
 
 pub const METRICS: &[Metric<Coordination>] = &[Metric {
     key: "takeover",
-    label: "Time to a new controller",
+    label: "Failover time",
     unit: "s",
     fold: Fold::Lasted(|fact| match fact {
         Fact::Crashed { led: true, .. } | Fact::Paused { led: true, .. } => Some(Edge::Begins),
@@ -69,7 +69,7 @@ pub const METRICS: &[Metric<Coordination>] = &[Metric {
 }];
 
 const IN_TURN: &str =
-    "Nodes are ephemeral, and each controller crashes after all other brokers have joined.";
+    "Znodes are ephemeral, and each controller crashes after all other brokers have joined.";
 const FOR_GOOD: &str = "No broker restarts.";
 
 /// The model of these knobs, if its controllers crash in turn.
@@ -84,8 +84,8 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "takeover",
         name: "Rest of the session",
-        gives: "five sixths of the session time-out, plus two messages",
-        assumptions: &[IN_TURN, "A broker sends three heartbeats in each time-out."],
+        gives: "five sixths of the session timeout, plus two messages",
+        assumptions: &[IN_TURN, "A broker sends three heartbeats in each timeout."],
         source: GUIDEBOOK,
         value: |knobs| {
             let (shortest, longest) = WIRE.bounds();
@@ -95,7 +95,7 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "wakeups",
         name: "Herd effect",
-        gives: "for n brokers, n − 1 wake-ups, or n(n − 1)/2 if all watch the first node",
+        gives: "for n brokers, n − 1 wake-ups, or n(n − 1)/2 if all watch the first znode",
         assumptions: &[IN_TURN, FOR_GOOD],
         source: RECIPES,
         value: |knobs| {

@@ -31,17 +31,17 @@ kernel::knobs! {
         /// How many servers there are. They start one second apart.
         major brokers: u8 = 4, Linear(2, 6), "Brokers";
         /// After so long without a heartbeat, ZooKeeper ends a broker's session.
-        major timeout: u64 = 6, Linear(1, 30), "Session time-out", "s";
-        /// A waiting broker watches the node just ahead of its own, or the first node of the line.
-        major watch: Watch = 0, Watch::RANGE, "Watched node";
+        major timeout: u64 = 6, Linear(1, 30), "Session timeout", "s";
+        /// A waiting broker watches the znode just ahead of its own, or the first znode of the line.
+        major watch: Watch = 0, Watch::RANGE, "Watched znode";
         /// If on, a broker rejects commands from an older controller than the newest that it knows.
         major epochs: bool = 1, Switch, "Check epochs";
         /// Into how many parts the log is divided. The controller chooses a leader for each.
         major partitions: u8 = 3, Linear(0, 4), "Log partitions";
-        /// If on, ZooKeeper deletes a broker's nodes when its session ends.
-        minor ephemeral: bool = 1, Switch, "Ephemeral nodes";
-        /// If on, a node carries its broker's name. After a lost answer the broker finds the node again.
-        minor named: bool = 1, Switch, "Name in the node";
+        /// If on, ZooKeeper deletes a broker's znodes when its session ends.
+        minor ephemeral: bool = 1, Switch, "Ephemeral znodes";
+        /// If on, a znode carries its broker's name. After a lost response the broker finds the znode again.
+        minor named: bool = 1, Switch, "Name in the znode";
         /// How long a paused broker does nothing.
         minor pause: u64 = 12, Linear(1, 60), "Pause", "s";
         /// Each controller crashes after it has led for so long. At 0 none crashes by itself.

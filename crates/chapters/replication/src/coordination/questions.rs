@@ -21,11 +21,10 @@ const CHECK: &[CheckQuestion] = &[
         Cure::new("Brokers reject commands of an older epoch", "epochs=off")
             .between("With epochs", "Without epochs"),
         Cure::new("A broker keeps the newest epoch on disk", "durable=off")
-            .between("Epoch on disk", "Epoch in memory"),
+            .between("With the epoch on disk", "With the epoch in memory"),
     ])
     .with_caveat(
-        "A fault is a broker’s crash, its pause or a lost answer. \
-         ZooKeeper itself never fails here.",
+        "A fault is a broker’s crash, its pause or a lost response. ZooKeeper itself never fails here.",
     ),
     CheckQuestion::new(
         "two",
@@ -46,52 +45,51 @@ const CHECK: &[CheckQuestion] = &[
     .of("three brokers", "partitions=0")
     .with_budgets("faults=1")
     .with_cures(&[
-        Cure::new("A broker’s node is deleted when its session ends", "ephemeral=off")
-            .between("Ephemeral nodes", "Persistent nodes"),
-        Cure::new("A broker finds its node again after a lost answer", "named=off")
-            .between("A broker finds its node", "A broker forgets its node"),
+        Cure::new("A broker’s znode is deleted when its session ends", "ephemeral=off")
+            .between("With ephemeral znodes", "With persistent znodes"),
+        Cure::new("A broker finds its znode again after a lost response", "named=off")
+            .between("If a broker finds its znode", "If a broker forgets its znode"),
     ])
     .with_caveat(
         "ZooKeeper never fails here, and a broker reads the line and sets its watch in one step.",
     ),
     CheckQuestion::new(
         "herd",
-        "Can one deleted node wake several waiting brokers?",
+        "Can one deleted znode wake several waiting brokers?",
         "A gap in the line wakes one broker at most",
     )
     .of("three brokers", "partitions=0")
     .with_budgets("faults=1")
     .with_cures(&[Cure::new(
-        "Each broker watches only the node just ahead of its own",
+        "Each broker watches only the znode just ahead of its own",
         "watch=first",
     )
-    .between("Watch the node ahead", "Watch the first node")]),
+    .between("If each watches the one ahead", "If all watch the first znode")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "takeover",
         "How long does it take to replace a crashed controller?",
-        "{a at 6} with a session time-out of 6 s, and {a at 18} with one of 18 s.",
+        "{a at 6} with a session timeout of 6 s, and {a at 18} with one of 18 s.",
     )
-    .of("four brokers that send three heartbeats in each time-out", "line&partitions=0")
-    .across("session time-out", "timeout=1,3,6,12,18,24,30")
+    .of("four brokers that send three heartbeats in each timeout", "line&partitions=0")
+    .across("session timeout", "timeout=1,3,6,12,18,24,30")
     .showing(
-        Quantity::new("Time to a new controller", "s"),
+        Quantity::new("Failover time", "s"),
         &[Curve::new("takeover", "", Metric("takeover"))],
     )
     .with_seeds(50)
     .with_length(Length::steps(200))
     .with_failures(Failures::Impossible)
-    .with_caveat("A short time-out also replaces a controller that has only paused."),
+    .with_caveat("A short timeout also replaces a controller that has only paused."),
     ManyQuestion::new(
         "old-controller",
         "How often do brokers go back to a controller that had paused for 12 s?",
-        "With a time-out of 6 s: in {a at 6} of the runs without epochs, and in {b at 6} with \
-         them.",
+        "With a timeout of 6 s: in {a at 6} of the runs without epochs, and in {b at 6} with them.",
     )
     .of("three brokers, and one pause of the controller", "paused")
-    .across("session time-out", "timeout=6,9,11,12,14,16,18,21")
+    .across("session timeout", "timeout=6,9,11,12,14,16,18,21")
     .showing(
         Quantity::new("Runs in which a broker goes back", "%"),
         &[
@@ -99,12 +97,11 @@ const MANY: &[ManyQuestion] = &[
             Curve::new("with epochs", "epochs=on", Broken(FENCED)),
         ],
     )
-    .with_caveat("A longer time-out is no cure: a longer pause outlasts it."),
+    .with_caveat("A longer timeout is no fix: a longer pause outlasts it."),
     ManyQuestion::new(
         "herd",
         "How many wake-ups does the herd effect cost?",
-        "Six brokers wake {a at 6} times if all watch the first node, and {b at 6} times if each \
-         watches the node ahead.",
+        "Six brokers wake {a at 6} times if all watch the first znode, and {b at 6} times if each watches the znode ahead.",
     )
     .of(
         "five minutes in which each controller crashes after 10 s, and comes back",
@@ -115,7 +112,7 @@ const MANY: &[ManyQuestion] = &[
         Quantity::new("Wake-ups", ""),
         &[
             Curve::new("all watch the first", "watch=first", Metric("wakeups")),
-            Curve::new("each watches the node ahead", "", Metric("wakeups")),
+            Curve::new("each watches the znode ahead", "", Metric("wakeups")),
         ],
     )
     .with_length(Length::after(Span::ZERO, Span::secs(300), 20_000)),

@@ -33,7 +33,7 @@ kernel::worded! {
     pub enum Action: Aim {
         Crash { broker: u8 } = Aim::at(*broker).for_one(FAULTS).or_by_chance(), "Crash broker {broker}";
         Pause { broker: u8 } = Aim::at(*broker).for_one(FAULTS).or_by_chance(), "Pause broker {broker}";
-        Lose { broker: u8 } = Aim::at(*broker).for_one(FAULTS), "Lose the answer to broker {broker}";
+        Lose { broker: u8 } = Aim::at(*broker).for_one(FAULTS), "Lose the response to broker {broker}";
         Restart { broker: u8 } = Aim::at(*broker), "Restart broker {broker}";
         Stall = Aim::default(), "Pause the controller";
     }
@@ -42,9 +42,9 @@ kernel::worded! {
 kernel::worded! {
     /// What there is to tell.
     pub enum Fact: Sense {
-        Created { broker: u8, number: u32 } = Sense::note(Plain, KEEPER), "broker {broker} creates node n-{number}";
-        Found { broker: u8, number: u32 } = Sense::note(Good, KEEPER), "broker {broker} finds its name in n-{number}, and keeps that node";
-        Lost { broker: u8 } = Sense::note(Lost, *broker), "the answer is lost, so broker {broker} does not know its number";
+        Created { broker: u8, number: u32 } = Sense::note(Plain, KEEPER), "broker {broker} creates znode n-{number}";
+        Found { broker: u8, number: u32 } = Sense::note(Good, KEEPER), "broker {broker} finds its name in n-{number}, and keeps that znode";
+        Lost { broker: u8 } = Sense::note(Lost, *broker), "the response is lost, so broker {broker} does not know its number";
         Watches { broker: u8, number: u32 } = Sense::PLAIN, "broker {broker} is not first, and watches n-{number}";
         Leads { broker: u8, epoch: u32 } = Sense::decision(Good, *broker), "broker {broker} is first in line: controller of epoch {epoch}";
         Moved { partition: u8, broker: u8 } = Sense::note(Lock, KEEPER), "the controller gives log partition p{partition} to broker {broker}";
@@ -60,6 +60,6 @@ kernel::worded! {
         Resumed { broker: u8 } = Sense::mark(Plain), "broker {broker} resumes";
         Restarted { broker: u8 } = Sense::mark(Plain), "broker {broker} restarts";
         Armed = Sense::mark(Wait), "the next controller will pause";
-        Doomed { broker: u8 } = Sense::mark(Wait), "the next answer to broker {broker} will be lost";
+        Doomed { broker: u8 } = Sense::mark(Wait), "the next response to broker {broker} will be lost";
     }
 }

@@ -20,7 +20,7 @@ lab_kit::presets! { Failover::KNOBS;
     "steady", "A steady leader", "lifetime=0&seed=1",
         "Nothing fails by itself. Press a server to crash or disconnect it.";
     "early-ack", "Acknowledged too early", "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201",
-        "The leader acknowledges write B before it is copied, and crashes. The next leader lacks B.";
+        "The leader acknowledges write B before it is replicated, and crashes. The next leader lacks B.";
     "blind-vote", "The wrong server wins", "mistake=blind-vote&lifetime=0&seed=1&cues=1.gz4D1_2.hqwScrash%201",
         "Write A reaches s2 but not s3. The leader crashes, and s2 votes for s3 without comparing logs.";
     "old-copies", "A majority is not enough",
@@ -72,7 +72,7 @@ const fn split_votes(scene: &'static str, seeds: u64, value: f64) -> Trial {
         value,
         assumptions: &[
             "Four of five servers are up. All logs are equal, and all messages take equally long.",
-            "Only the ratio of the latency to the range of time-outs counts. It is 0.1 for 5.2 %, and 0.2 for 18.1 %.",
+            "Only the ratio of the latency to the range of timeouts counts. It is 0.1 for 5.2 %, and 0.2 for 18.1 %.",
         ],
         source: ONGARO,
     })
@@ -86,7 +86,7 @@ impl Lab for Failover {
         chapter: crate::TITLE,
         sabotage: "Crashes the leader, or another server while there is no leader",
         check: Some(
-            "In any order of messages and time-outs, does each new leader have every acknowledged write?",
+            "In any order of messages and timeouts, does each new leader have every acknowledged write?",
         ),
     };
     const KNOBS: &'static [Knob] = Failover::KNOBS;
@@ -94,9 +94,9 @@ impl Lab for Failover {
         "mistake",
         &[
             "none",
-            "acknowledges before copying",
+            "acks before replicating",
             "votes without comparing logs",
-            "counts an old term’s copies",
+            "counts an old term’s replicas",
             "leads without a vote",
         ],
     )];
@@ -119,7 +119,7 @@ impl Lab for Failover {
         ),
         (
             "quick-failover",
-            "Without jitter, both followers still time out at the same instant. Each votes for itself, however long the time-out is.",
+            "Without jitter, both followers still time out at the same instant. Each votes for itself, however long the timeout is.",
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;

@@ -11,13 +11,13 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=early-ack",
             "none",
-            "The leader acknowledges a write before it is copied.",
+            "The leader acknowledges a write before it is replicated.",
         ),
         Mistake::new("mistake=blind-vote", "none", "Servers vote without comparing logs."),
         Mistake::new(
             "mistake=old-copies",
             "none",
-            "The leader counts the copies of an earlier term’s write.",
+            "The leader counts the replicas of an earlier term’s write.",
         ),
         Mistake::new("mistake=no-vote", "none", "A server leads without an election."),
     ],

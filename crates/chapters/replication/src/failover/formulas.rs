@@ -16,7 +16,7 @@ pub const FORMULAS: &[Formula] = &[
         gives: "the mean time from a leader’s crash to the next leader",
         assumptions: &[
             ALIKE,
-            "Each term lasts for the shortest time-out of all followers, plus one latency.",
+            "Each term lasts for the shortest timeout of all followers, plus one latency.",
             "A repeated vote splits as often as the first. This is an approximation.",
         ],
         source: ONGARO,
@@ -26,7 +26,7 @@ pub const FORMULAS: &[Formula] = &[
         metric: "split",
         name: "Ongaro’s split vote rate",
         gives: "the chance that too many followers time out before the first candidate’s request arrives",
-        assumptions: &[ALIKE, "Time-outs are uniform within the jitter."],
+        assumptions: &[ALIKE, "Timeouts are uniform within the jitter."],
         source: ONGARO,
         value: |knobs| Ok(100.0 * split(&Failover::read(knobs))?),
     },
@@ -47,7 +47,7 @@ fn split(it: &Failover) -> Result<f64, Cow<'static, str>> {
     }
     if it.heartbeat == Span::ZERO || it.timeout <= it.heartbeat.max(it.latency) + it.latency {
         return Err(
-            "It assumes that heartbeats and votes arrive within the election time-out.".into()
+            "It assumes that heartbeats and votes arrive within the election timeout.".into()
         );
     }
     if it.jitter <= it.latency {

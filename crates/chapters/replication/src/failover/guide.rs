@@ -11,7 +11,7 @@ use lab_kit::guide::{
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".leads"),
-    "The leader s1 takes write C. No follower has a copy of C yet.",
+    "The leader s1 takes write C. No follower has C yet.",
     "Press s1 to crash it.",
 );
 
@@ -20,38 +20,38 @@ const STORY: &[Stop] = &[
         &[
             From("steady"),
             Said("took write A"),
-            Hold("copy A: s1 to s3", 40),
+            Hold("append A: s1 to s3", 40),
             Said("took write B"),
-            Hold("copy B: s1 to s3", 40),
+            Hold("append B: s1 to s3", 40),
             Said("acknowledged write B"),
         ],
         Stage,
-        "In Raft, the leader s1 adds each write to its log and copies it to the followers. A write is saved once a majority has it: 2 of 3. The slow s3 gets it later.",
+        "Raft’s leader s1 sends each write to its followers: log replication. A write is committed and acknowledged (acked) once a majority has it: 2 of 3. Slow s3 lags.",
     ),
     Stop::new(
         &[Said("took write C"), Touch(&GESTURE), Do("crash 1")],
         Stage,
-        "The leader takes write C, and crashes before C is copied. The followers notice only silence. Each waits for a random time, its election time-out.",
+        "The leader takes write C, and crashes before C is replicated. The followers notice only silence. Each waits for a random time, its election timeout.",
     ),
     Stop::new(
         &[Said("started an election")],
         Stage,
-        "The time-out of s2 ends first. It becomes a candidate and asks for votes. Each election has a number: this is term 2.",
+        "The timeout of s2 fires first. Server s2 becomes a candidate and asks for votes: a leader election. Each election has a number: this is term 2.",
     ),
     Stop::new(
         &[Judged(SURVIVED)],
         Stage,
-        "Server s3 votes for s2. With its own vote, s2 has a majority and leads term 2. The saved writes A and B are still there, and writes go on.",
+        "Server s3 votes for s2. With its own vote, s2 has a majority and leads term 2. The committed writes A and B are still there, and writes go on.",
     ),
     Stop::new(
-        &[From("early-ack"), Said("s3 copied"), Skip, Judged(KEPT)],
+        &[From("early-ack"), Said("s3 replicated"), Skip, Judged(KEPT)],
         Stage,
-        "From the start again, with a mistake: the leader says “saved” before it has copied write B. It crashes. The new leader has never seen B.",
+        "From the start again, with a mistake: the leader acknowledges write B before it replicates B. It crashes. The new leader has never seen B.",
     ),
     Stop::new(
         &[From("blind-vote"), Said("s2 discarded")],
         Stage,
-        "Another mistake: votes without comparing logs. Write A is saved on s1 and s2, but s3 missed it. Still s3 is elected, and overwrites A on s2.",
+        "Another mistake: votes without comparing logs. Write A is committed on s1 and s2, but s3 missed it. Still s3 is elected, and overwrites A on s2.",
     ),
     Stop::new(
         &[From("blind-vote&mistake=none"), Said("crashed"), Skip, Said("no vote")],
@@ -63,7 +63,7 @@ const STORY: &[Stop] = &[
 const EARLY: Stop = Stop::new(
     &[From("early-ack"), Judged(KEPT)],
     Law(KEPT),
-    "The leader acknowledges write B and crashes before a copy arrives. The next leader lacks B.",
+    "The leader acknowledges write B and crashes before a follower has it. The next leader lacks B.",
 );
 
 pub const TRIES: &[Stop] = &[
@@ -76,7 +76,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("split-votes"), Said("crashed"), Skip, Reaches("elections", 6.0)],
         Figure("elections"),
-        "The time-outs have no jitter. Watch the terms rise: no candidate ever gets a second vote.",
+        "The timeouts have no jitter. Watch the terms rise: no candidate ever gets a second vote.",
     ),
     Stop::new(
         &[From("split-votes&mistake=no-vote"), Said("crashed"), Skip, Judged(ONE)],
@@ -86,13 +86,13 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("old-copies"), Rest],
         Law(KEPT),
-        "This leader counts the copies of an earlier term’s write. Watch write A: it reaches two of three servers, \
+        "This leader counts the replicas of an earlier term’s write. Watch write A: it reaches two of three servers, \
          and is still replaced.",
     ),
     Stop::new(
         &[From("five"), Tab("many=runs:100,turn:timeout:100:500:5,show:gap")],
         Stage,
-        "Measure the time without a leader under longer time-outs. It stays a little above one time-out, as the formula says.",
+        "Measure the time without a leader under longer timeouts. It stays a little above one timeout, as the formula says.",
     ),
     Stop::new(
         &[From("five"), Tab("many=runs:100,turn:jitter:30:150:5,show:split")],
@@ -106,7 +106,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Two leaders at once",
         "Split votes",
         "Leaders without a vote",
-        "Copies from an earlier term",
+        "A write from an earlier term",
         "How long a failover takes",
         "Jitter against split votes",
     ],
@@ -120,7 +120,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "lose-a-write",
-        ask: "This leader acknowledges before it copies. Crash one server so that an acknowledged write is lost.",
+        ask: "This leader acknowledges before it replicates. Crash one server so that an acknowledged write is lost.",
         task: Task {
             from: "steady&mistake=early-ack&latency=50",
             goals: &[Goal::Break(KEPT)],
@@ -129,7 +129,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 300,
         },
         guess: None,
-        hint: "Pause while the copies of a new write are on their way.",
+        hint: "Pause while a new write is on its way to the followers.",
         why: "Only the leader had the write. The followers elected one of themselves, and neither had seen it.",
     },
     Challenge {
@@ -152,7 +152,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "quick-failover",
-        ask: "No candidate wins here. Change two knobs so that a failover takes at most 200 ms on average. No running leader may be replaced.",
+        ask: "No candidate wins here. Change two parameters so that a failover takes at most 200 ms on average. No running leader may be replaced.",
         task: Task {
             from: "split-votes",
             goals: &[Goal::AtMost("gap", 0.2), Goal::Keep(DEPOSED)],
@@ -161,12 +161,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 400,
         },
         guess: Some(Guess {
-            ask: "The time-out is doubled, still without jitter. Does the first vote split again?",
+            ask: "The timeout is doubled, still without jitter. Does the first vote split again?",
             scene: "split-votes&timeout=300",
             yes: Goal::See(SPLIT),
         }),
-        hint: "Jitter should be several latencies long. A time-out need only outlast the 75 ms between heartbeats.",
-        why: "Jitter lets one candidate ask before the other times out. A shorter time-out notices the crash sooner.",
+        hint: "Jitter should be several latencies long. A timeout need only outlast the 75 ms between heartbeats.",
+        why: "Jitter lets one candidate ask before the other times out. A shorter timeout notices the crash sooner.",
     },
 ];
 
@@ -181,7 +181,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A follower took over with the votes of a majority. Acknowledged writes survived only when a majority \
+    ending: "Raft is a consensus algorithm: its servers agree on one log. A follower took over with the votes of a majority. Acknowledged writes survived only when a majority \
         stored them and voters compared logs.",
     tries: TRIES,
     challenges: CHALLENGES,
@@ -190,7 +190,7 @@ pub const GUIDE: Guide = Guide {
             under: "mistake=none",
             say: "A majority has every acknowledged write, and votes only for a server that has it too. \
                 Without a majority, writes stop.",
-            offer: "Acknowledge before copying",
+            offer: "Acknowledge before replicating",
             without: EARLY,
         },
         Shield {

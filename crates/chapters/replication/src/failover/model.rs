@@ -30,20 +30,20 @@ kernel::knobs! {
         /// How many servers there are. At the start, s1 leads.
         major servers: u8 = 3, Linear(2, 7), "servers";
         /// A follower that receives nothing from a leader for this long starts an election.
-        major timeout: Span = 150, Log(20, 2_000), "election time-out", "ms";
-        /// Each time-out is longer by a random time, up to this much.
+        major timeout: Span = 150, Log(20, 2_000), "election timeout", "ms";
+        /// Each timeout is longer by a random time, up to this much.
         major jitter: Span = 150, Linear(0, 600), "jitter", "ms";
-        /// Leaves out one rule: copy before acknowledging, compare logs, count only this term’s writes, or vote.
+        /// Leaves out one rule: replicate before acknowledging, compare logs, count only this term’s writes, or vote.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
         /// Each leader crashes soon after this time, and restarts once another leads. At 0, only you crash servers.
         major lifetime: Span = 400, Linear(0, 5_000), "leaders crash after", "ms";
         /// How long a message takes from one server to another.
         minor latency: Span = 15, Log(1, 200), "latency", "ms";
         /// An idle leader sends a heartbeat this often. At 0 it resends nothing, and messages without effect vanish.
-        minor heartbeat: Span = 75, Linear(0, 500), "heartbeat every", "ms";
+        minor heartbeat: Span = 75, Linear(0, 500), "heartbeat interval", "ms";
         /// The time from one write to the next. At 0, only you write.
         minor every: Span = 150, Linear(0, 1_000), "a write every", "ms";
-        /// After so many elections no server times out. This bounds the terms of a search. At 0 there is no limit.
+        /// After so many elections no server times out. This bounds the terms for model checking. At 0 there is no limit.
         minor elections: u8 = 0, Linear(0, 9), "elections at most";
     }
 }

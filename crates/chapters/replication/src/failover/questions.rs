@@ -18,13 +18,13 @@ const CHECK: &[CheckQuestion] = &[
                 "The leader acknowledges only when a majority has the write",
                 "mistake=early-ack",
             )
-            .between("Wait for a majority", "Acknowledge at once")
+            .between("If acks wait for a majority", "If the leader acks at once")
             .with_remark("Write A was never acknowledged, so the new leader may lack it"),
             Cure::new(
                 "A server never votes for a candidate with an older log",
                 "mistake=blind-vote",
             )
-            .between("Compare logs, then vote", "Vote without comparing"),
+            .between("If voters compare logs", "Without comparing logs"),
         ])
         .with_caveat(
             "Any message may be late, so a slow leader is replaced like a crashed one. \
@@ -53,9 +53,9 @@ const MANY: &[ManyQuestion] = &[
         "How long is the cluster without a leader after a crash?",
         "{a at 150} with the jitter that the Raft paper recommends, and {a at 30} with a fifth of it.",
     )
-    .of("five servers, a time-out of 150 ms and messages of 15 ms", "five")
+    .of("five servers, a timeout of 150 ms and messages of 15 ms", "five")
     .across(
-        "jitter: the random extra time of each time-out",
+        "jitter: the random extra time of each timeout",
         "jitter=30,40,50,75,100,150,300,450,600",
     )
     .showing(
@@ -72,7 +72,7 @@ const MANY: &[ManyQuestion] = &[
          150} at 150 ms.",
     )
     .of("a crashed leader, and messages of 15 ms", "five")
-    .across("jitter: the random extra time of each time-out", "jitter=30,50,75,100,150,300")
+    .across("jitter: the random extra time of each timeout", "jitter=30,50,75,100,150,300")
     .showing(
         Quantity::new("Failovers with a split vote", "%").times(0.01),
         &[
@@ -83,7 +83,7 @@ const MANY: &[ManyQuestion] = &[
     .with_length(Length::after(Span::secs(1), Span::secs(12), 20_000)),
     ManyQuestion::new(
         "lost",
-        "How many writes are lost if the leader acknowledges before it copies?",
+        "How many writes are lost if the leader acknowledges before it replicates?",
         "On average {a at 30} in 5 s, if a message takes 30 ms. \
          A leader that waits for a majority loses {b at 30}.",
     )
@@ -91,7 +91,7 @@ const MANY: &[ManyQuestion] = &[
         "three servers, 50 writes a second, and leaders that crash after 0.4 s",
         "takeover&every=20",
     )
-    .across("time of a message between servers", "latency=1,5,10,20,30,40")
+    .across("latency between servers", "latency=1,5,10,20,30,40")
     .showing(
         Quantity::new("Acknowledged writes that are lost in 5 s", ""),
         &[

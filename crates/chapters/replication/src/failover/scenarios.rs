@@ -25,15 +25,15 @@ fn one_second_later(mut run: Run) -> Run {
 
 #[test]
 fn a_write_is_acknowledged_once_a_majority_has_it() {
-    let two = [Do("write 1"), Fire("copy A: s1 to s2"), Fire("has A: s2")];
+    let two = [Do("write 1"), Fire("append A: s1 to s2"), Fire("has A: s2")];
     assert_eq!(acknowledged(&LAB.play(FIVE, &two)), 0);
-    let three = [&two[..], &[Fire("copy A: s1 to s3"), Fire("has A: s3")]].concat();
+    let three = [&two[..], &[Fire("append A: s1 to s3"), Fire("has A: s3")]].concat();
     assert_eq!(acknowledged(&LAB.play(FIVE, &three)), 1);
 }
 
 #[test]
 fn a_write_is_acknowledged_with_all_writes_before_it() {
-    let script = [Do("write 1"), Do("write 1"), Fire("copy B: s1 to s2"), Fire("has B: s2")];
+    let script = [Do("write 1"), Do("write 1"), Fire("append B: s1 to s2"), Fire("has B: s2")];
     assert_eq!(acknowledged(&LAB.play(THREE, &script)), 2);
 }
 
@@ -46,20 +46,22 @@ fn an_early_acknowledgement_loses_the_write_of_a_crashed_leader() {
 
 #[test]
 fn a_leader_resends_its_log_until_the_follower_has_it() {
-    let run = LAB.play(THREE, &[Do("write 1"), Lose("copy A: s1 to s2"), Said("s2 copied")]);
+    let run = LAB.play(THREE, &[Do("write 1"), Lose("append A: s1 to s2"), Said("s2 replicated")]);
     assert_eq!(run.playhead().at, Time::ZERO + Span::millis(75 + 15));
 }
 
 #[test]
 fn an_overtaken_message_does_not_shorten_a_log() {
-    let script = [Do("write 1"), Do("write 1"), Fire("copy B: s1 to s2"), Fire("copy A: s1 to s2")];
+    let script =
+        [Do("write 1"), Do("write 1"), Fire("append B: s1 to s2"), Fire("append A: s1 to s2")];
     assert_eq!(LAB.state(&LAB.play(THREE, &script)).server(2).log, B);
 }
 
 #[test]
 fn an_overtaken_reply_does_not_lower_the_count_of_copies() {
-    let copies = [Do("write 1"), Do("write 1"), Fire("copy A: s1 to s2"), Fire("copy B: s1 to s2")];
-    let replies = [Fire("has B: s2"), Fire("has A: s2"), Fire("copy B: s1 to s3"), Fire("has B")];
+    let copies =
+        [Do("write 1"), Do("write 1"), Fire("append A: s1 to s2"), Fire("append B: s1 to s2")];
+    let replies = [Fire("has B: s2"), Fire("has A: s2"), Fire("append B: s1 to s3"), Fire("has B")];
     assert_eq!(acknowledged(&LAB.play(FIVE, &[copies, replies].concat())), 2);
 }
 
@@ -85,7 +87,7 @@ fn a_follower_without_heartbeats_starts_an_election_after_its_time_out() {
 
 #[test]
 fn jitter_ends_split_votes() {
-    let script = [Do("crash 1"), Fire("time-out: s2"), Fire("time-out: s3")];
+    let script = [Do("crash 1"), Fire("timeout: s2"), Fire("timeout: s3")];
     let leader = |scene| LAB.state(&one_second_later(LAB.play(scene, &script))).leader();
     assert_eq!(leader("lifetime=0&every=0&jitter=0"), None);
     assert!(leader(THREE).is_some());
@@ -93,7 +95,7 @@ fn jitter_ends_split_votes() {
 
 #[test]
 fn a_candidate_leads_once_a_majority_has_voted_for_it() {
-    let two = [Do("crash 1"), Fire("time-out: s2"), Fire("vote?: s2 to s3"), Fire("yes: s3")];
+    let two = [Do("crash 1"), Fire("timeout: s2"), Fire("vote?: s2 to s3"), Fire("yes: s3")];
     assert_eq!(LAB.state(&LAB.play(FIVE, &two)).leader(), None);
     let three = [&two[..], &[Fire("vote?: s2 to s4"), Fire("yes: s4")]].concat();
     assert_eq!(LAB.state(&LAB.play(FIVE, &three)).leader(), Some(2));
@@ -101,7 +103,7 @@ fn a_candidate_leads_once_a_majority_has_voted_for_it() {
 
 #[test]
 fn a_server_votes_once_in_a_term_even_after_a_restart() {
-    let vote = [Fire("time-out: s2"), Fire("time-out: s3"), Fire("vote?: s2 to s1")];
+    let vote = [Fire("timeout: s2"), Fire("timeout: s3"), Fire("vote?: s2 to s1")];
     let again = [Do("crash 1"), Do("restart 1"), Fire("vote?: s3 to s1")];
     let run = LAB.play(THREE, &[vote, again].concat());
     assert_eq!(times(&run, "s1 gave s3 no vote: it has already chosen").len(), 1);
@@ -109,19 +111,19 @@ fn a_server_votes_once_in_a_term_even_after_a_restart() {
 
 #[test]
 fn a_candidate_votes_for_itself() {
-    let script = [Fire("time-out: s2"), Fire("time-out: s3"), Fire("vote?: s2 to s3")];
+    let script = [Fire("timeout: s2"), Fire("timeout: s3"), Fire("vote?: s2 to s3")];
     assert_eq!(times(&LAB.play(THREE, &script), "s3 gave s2 no vote").len(), 1);
 }
 
 #[test]
 fn without_votes_a_term_has_two_leaders() {
-    let script = [Fire("time-out: s2"), Fire("time-out: s3")];
+    let script = [Fire("timeout: s2"), Fire("timeout: s3")];
     assert_eq!(broken(&LAB.play("lifetime=0&every=0&mistake=no-vote", &script)), [ONE]);
 }
 
 /// Server s2 has write A. Server s3 lacks it, and asks s2 for its vote.
 const BEHIND: &[Go] =
-    &[Do("write 1"), Fire("copy A: s1 to s2"), Fire("time-out: s3"), Fire("vote?: s3 to s2")];
+    &[Do("write 1"), Fire("append A: s1 to s2"), Fire("timeout: s3"), Fire("vote?: s3 to s2")];
 
 #[test]
 fn a_candidate_with_a_shorter_log_gets_no_vote() {
@@ -134,26 +136,26 @@ fn a_candidate_with_a_shorter_log_gets_no_vote() {
 fn a_denied_vote_does_not_restart_the_time_out() {
     let due = |script| {
         let events = LAB.play(THREE, script).offers().events;
-        events.iter().find(|it| it.label == "time-out: s2").unwrap().due
+        events.iter().find(|it| it.label == "timeout: s2").unwrap().due
     };
     assert_eq!(due(BEHIND), due(&BEHIND[..3]));
 }
 
 /// Server s1 is disconnected, and still leads term 1. Server s2 leads term 2.
-const REPLACED: &[Go] = &[Do("disconnect 1"), Fire("time-out: s2"), Said("s2 became the leader")];
+const REPLACED: &[Go] = &[Do("disconnect 1"), Fire("timeout: s2"), Said("s2 became the leader")];
 
 #[test]
 fn the_last_term_of_a_log_counts_before_its_length() {
-    let writes = [Do("write 2"), Fire("copy A: s2 to s3"), Do("write 1"), Do("write 1")];
+    let writes = [Do("write 2"), Fire("append A: s2 to s3"), Do("write 1"), Do("write 1")];
     let restart = [Do("crash 1"), Do("restart 1"), Do("reconnect 1")];
-    let election = [Fire("time-out: s1"), Fire("time-out: s1"), Fire("vote?: s1 to s3 in term 3")];
+    let election = [Fire("timeout: s1"), Fire("timeout: s1"), Fire("vote?: s1 to s3 in term 3")];
     let run = LAB.play(THREE, &[REPLACED, &writes, &restart, &election].concat());
     assert_eq!(times(&run, "s3 gave s1 no vote: the candidate’s log is older").len(), 1);
 }
 
 #[test]
 fn a_message_of_an_older_term_is_ignored() {
-    let script = [Do("reconnect 1"), Do("write 1"), Fire("copy A: s1 to s3 in term 1")];
+    let script = [Do("reconnect 1"), Do("write 1"), Fire("append A: s1 to s3 in term 1")];
     assert_eq!(LAB.state(&LAB.play(THREE, &[REPLACED, &script].concat())).server(3).log, EMPTY);
 }
 
@@ -167,7 +169,7 @@ fn a_leader_that_learns_of_a_higher_term_becomes_a_follower() {
 
 #[test]
 fn a_candidate_follows_the_leader_of_its_term() {
-    let election = [Fire("time-out: s2"), Fire("time-out: s3"), Fire("vote?: s2 to s1")];
+    let election = [Fire("timeout: s2"), Fire("timeout: s3"), Fire("vote?: s2 to s1")];
     let run =
         LAB.play(THREE, &[&election[..], &[Fire("yes"), Fire("heartbeat: s2 to s3")]].concat());
     assert_eq!(LAB.state(&run).server(3).role, Role::Follower);
@@ -181,8 +183,8 @@ fn a_follower_discards_writes_that_conflict_with_the_leader() {
 
 #[test]
 fn copies_of_an_earlier_term_count_only_with_a_write_of_this_term() {
-    let election = [Do("write 1"), Do("crash 1"), Do("restart 1"), Fire("time-out: s1")];
-    let copy = [Said("s1 became the leader"), Fire("copy A: s1 to s2"), Fire("has A: s2")];
+    let election = [Do("write 1"), Do("crash 1"), Do("restart 1"), Fire("timeout: s1")];
+    let copy = [Said("s1 became the leader"), Fire("append A: s1 to s2"), Fire("has A: s2")];
     let old = [&election[..], &copy].concat();
     assert_eq!(acknowledged(&LAB.play(THREE, &old)), 0);
     assert_eq!(acknowledged(&LAB.play("lifetime=0&every=0&mistake=old-copies", &old)), 1);
@@ -201,14 +203,14 @@ fn a_restarted_leader_is_a_follower_with_its_term_and_log() {
 fn a_crashed_server_neither_sends_nor_receives() {
     for crash in ["crash 1", "crash 2"] {
         let run = one_second_later(LAB.play(THREE, &[Do("write 1"), Do(crash)]));
-        assert_eq!(times(&run, "s2 copied"), [], "{crash}");
+        assert_eq!(times(&run, "s2 replicated"), [], "{crash}");
     }
 }
 
 #[test]
 fn a_disconnection_drops_the_messages_on_their_way() {
     for disconnect in ["disconnect 1", "disconnect 2"] {
-        let script = [Do("write 1"), Do(disconnect), Fire("copy A: s1 to s2")];
+        let script = [Do("write 1"), Do(disconnect), Fire("append A: s1 to s2")];
         assert_eq!(LAB.state(&LAB.play(THREE, &script)).server(2).log, EMPTY, "{disconnect}");
     }
 }
@@ -216,7 +218,7 @@ fn a_disconnection_drops_the_messages_on_their_way() {
 #[test]
 fn a_message_that_is_sent_during_a_disconnection_never_arrives() {
     for (cut, heal) in [("disconnect 1", "reconnect 1"), ("disconnect 2", "reconnect 2")] {
-        let run = LAB.play(THREE, &[Do(cut), Do("write 1"), Do(heal), Said("s2 copied")]);
+        let run = LAB.play(THREE, &[Do(cut), Do("write 1"), Do(heal), Said("s2 replicated")]);
         assert_eq!(run.playhead().at, Time::ZERO + Span::millis(75 + 15), "{cut}");
     }
 }

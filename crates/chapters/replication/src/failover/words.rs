@@ -17,7 +17,7 @@ kernel::worded! {
     #[derive(Copy)]
     pub enum Message {
         Heartbeat = "heartbeat";
-        Append { log: Write } = "copy {log}";
+        Append { log: Write } = "append {log}";
         Stored { log: Write } = "has {log}";
         Ask { log: Write } = "vote?";
         Vote = "yes";
@@ -35,7 +35,7 @@ kernel::worded! {
     pub enum Event: About {
         Arrive { from: u8, to: u8, term: u32, message: Message } = About::wire(*from, *to),
             "{message}: s{from} to s{to} in term {term}";
-        TimeOut { server: u8 } = About::timer(*server), "time-out: s{server}";
+        TimeOut { server: u8 } = About::timer(*server), "timeout: s{server}";
         Beat { server: u8 } = About::timer(*server), "next heartbeat: s{server}";
         Fail { server: u8 } = About::timer(*server), "crash: s{server}";
         Recover { server: u8 } = About::timer(*server), "restart: s{server}";
@@ -59,7 +59,7 @@ kernel::worded! {
     /// What there is to tell.
     pub enum Fact: Sense {
         Took { server: u8, write: Write } = Sense::PLAIN, "s{server} took write {write} from a client";
-        Copied { server: u8, log: Write } = Sense::PLAIN, "s{server} copied the log up to {log}";
+        Copied { server: u8, log: Write } = Sense::PLAIN, "s{server} replicated the log up to {log}";
         Discarded { server: u8, write: Write } = Sense::note(Wait, *server),
             "s{server} discarded the end of its log, with write {write}";
         Acknowledged { server: u8, write: Write } = Sense::note(Good, *server),

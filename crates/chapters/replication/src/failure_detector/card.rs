@@ -15,12 +15,12 @@ lab_kit::presets! { FailureDetector::KNOBS;
     "slow", "Slow is not dead", "detector=swim&servers=100&timeout=5000&fault=pauses&fault-after=0&stops=log-n&persistence=4&seed=1",
         "Server s1 pauses and is suspected. It wakes up, and refutes the rumour in time.";
     "heartbeats", "Heartbeats to all", "seed=1",
-        "Each heartbeat resets the time-outs. Crash or freeze s1, and watch them run out.";
+        "Each heartbeat resets the timeouts. Crash or freeze s1, and watch them run out.";
     "bad-link", "One bad link", "fault=cut-link&seed=1",
         "Only s2 misses the heartbeats, and it declares a healthy server dead.";
     "majority", "A majority must agree", "detector=majority&fault=cut-link&seed=1",
-        "The same link is cut. One suspicion among five servers is not enough.";
-    "helpers", "SWIM asks helpers", "detector=swim&servers=4&fault=cut-link&helpers=1&round-robin=on&seed=1",
+        "The same link is partitioned. One suspicion among five servers is not enough.";
+    "helpers", "SWIM: indirect probes", "detector=swim&servers=4&fault=cut-link&helpers=1&round-robin=on&seed=1",
         "The ping from s2 is lost. A helper repeats it, and passes the ack back.";
     "swim", "SWIM finds a crash", "detector=swim&servers=1000&fault=crash&stops=log-n&persistence=4&seed=1",
         "One unanswered ping starts a suspicion. Three seconds later it becomes a verdict.";
@@ -31,7 +31,7 @@ lab_kit::presets! { FailureDetector::KNOBS;
     "dies-out", "A rumour dies out", "detector=gossip&servers=1000&timeout=1000&fault=crash&stops=counter&seed=1",
         "Each sender stops at the first receiver that already knows. About a sixth never learn.";
     "phi", "Phi accrual", "detector=phi&jitter=1000&seed=1",
-        "Heartbeats arrive unevenly, so each server lengthens its own time-out.";
+        "Heartbeats arrive unevenly, so each server lengthens its own timeout.";
 }
 
 const TRIALS: &[Trial] = &[
@@ -119,7 +119,7 @@ impl Lab for FailureDetector {
     const KNOBS: &'static [Knob] = FailureDetector::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("detector", &["heartbeats", "majority", "phi accrual", "gossip", "SWIM"]),
-        ("fault", &["none", "crash", "pauses", "cut link", "crash at any time"]),
+        ("fault", &["none", "crash", "pauses", "partition", "crash at any time"]),
         ("stops", &["never", "by a counter", "by a coin", "after log n messages"]),
     ];
     const PRESETS: &'static [Preset] = PRESETS;
@@ -131,8 +131,7 @@ impl Lab for FailureDetector {
     const ANSWERS: &'static [(&'static str, &'static str)] = &[
         (
             "false-verdict",
-            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat \
-             arrives just before the time-out of 3 s is over.",
+            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat arrives just before the timeout of 3 s is over.",
         ),
         (
             "cheap-gossip",
@@ -155,7 +154,7 @@ impl Lab for FailureDetector {
     const FORMULAS: &'static [Formula] = FORMULAS;
     const MEASURE: Length = Length::steps(800);
     const SMALL: Option<Small> = Some(Small {
-        parts: "three servers with a period and a time-out of 1 s, without loss or jitter",
+        parts: "three servers with a period and a timeout of 1 s, without loss or jitter",
         preset: None,
         knobs: &[
             ("servers", 3),

@@ -9,7 +9,7 @@ pub(super) const COVERAGE: Coverage = Coverage {
         ("crashes", "crash"),
         ("freezes", "freeze"),
         ("pauses", "pause"),
-        ("cut links", "cut link"),
+        ("cut links", "partition"),
     ],
     fault_knobs: &[("fault", ""), ("loss", "lost messages")],
     mistakes: &[Mistake::new(

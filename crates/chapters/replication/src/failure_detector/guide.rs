@@ -39,17 +39,17 @@ const STORY: &[Stop] = &[
             until!(FailureDetector, |state| state.servers[1].waited >= 17),
         ],
         Stage,
-        "Now s1 freezes, as in a long garbage collection. Its heartbeats stop, and the silence runs towards the time-out of three seconds.",
+        "Now s1 freezes, as in a long garbage collection. Its heartbeats stop, and the silence runs towards the timeout of three seconds.",
     ),
     Stop::new(
         &[SLOWLY, Judged(ACCURATE)],
         Stage,
-        "When the time-out is over, all declare s1 dead. But s1 is alive. From outside, slow and dead look the same.",
+        "When the timeout is over, all declare s1 dead. But s1 is alive: a false positive. From outside, slow and dead look the same.",
     ),
     Stop::new(
         &[From("swim&fault=pauses&timeout=5000"), Said("suspects s1")],
         Stage,
-        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one other. Without an answer, it only suspects s1.",
+        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one other. Without a response, it only suspects s1.",
     ),
     Stop::new(
         &[until!(FailureDetector, |state| state.counts.suspect >= 200)],
@@ -72,12 +72,12 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("majority"), Said("s2 suspects"), Said("heartbeat"), Said("heartbeat")],
         Named("s2"),
-        "One link is cut, and a majority must agree. Watch s2: it suspects s1, but cannot declare it dead.",
+        "One link is partitioned, and a majority must agree. Watch s2: it suspects s1, but cannot declare it dead.",
     ),
     Stop::new(
         &[From("helpers"), Said("s2 has no ack"), Skip, Said("s2 has its ack")],
         Stage,
-        "The same link is cut in SWIM. Follow the ping through a helper, and the ack back to s2.",
+        "The same link is partitioned in SWIM. Follow the ping through a helper, and the ack back to s2.",
     ),
     Stop::new(
         &[From("slow&incarnations=off"), Said("runs again"), Skip, Said(" 99 dead")],
@@ -87,7 +87,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("phi&jitter=0&fault=crash&fault-after=17"), Rest],
         Named("s2"),
-        "Phi accrual has a steady network here. Watch the time-out shrink from 2.5 s to 1.6 s before s1 crashes.",
+        "Phi accrual has a steady network here. Watch the timeout shrink from 2.5 s to 1.6 s before s1 crashes.",
     ),
     Stop::new(
         &[From("dies-out"), Rest],
@@ -114,17 +114,17 @@ pub const TRIES: &[Stop] = &[
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "A majority must agree",
-        "A ping through a helper",
+        "An indirect probe",
         "No incarnation numbers",
-        "A time-out that adapts",
+        "A timeout that adapts",
         "Gossip dies out",
         "How soon SWIM notices",
         "Round robin bounds the wait",
         "How long gossip takes",
     ],
     &[
-        ("A false verdict", &[]),
-        ("A tight time-out", &["The crash is noticed within 3 periods"]),
+        ("A false positive", &[]),
+        ("A tight timeout", &["The crash is noticed within 3 periods"]),
         (
             "Cheap gossip",
             &["At most 2 % of the servers miss the rumour", "A server sends at most 5.5 messages"],
@@ -144,16 +144,16 @@ const CHALLENGES: &[Challenge] = &[
             steps: 500,
         },
         guess: Some(Guess {
-            ask: "The time-out is 3 s. Does a pause of 2 s get s1 declared dead?",
+            ask: "The timeout is 3 s. Does a pause of 2 s get s1 declared dead?",
             scene: "heartbeats&fault=pauses",
             yes: Break(ACCURATE),
         }),
         hint: "Each server decides alone. Look at the link between s1 and s2.",
-        why: "Server s2 cannot tell a cut link from a crash. A majority or a helper could.",
+        why: "Server s2 cannot tell a partition from a crash. A majority or a helper could.",
     },
     Challenge {
         key: "tight-time-out",
-        ask: "Heartbeats are up to 1 s late. Choose a time-out that avoids false verdicts, and notices the crash within 3 periods.",
+        ask: "Heartbeats are up to 1 s late. Choose a timeout that avoids false positives, and notices the crash within 3 periods.",
         task: Task {
             from: "timeout=1200&jitter=1000&fault=crash&fault-after=12&seed=1",
             goals: &[Keep(ACCURATE), AtMost("notice", 3.0)],
@@ -163,7 +163,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "How long is the silence between a quick heartbeat and a late one?",
-        why: "The longest silence is one period plus the jitter: 2 s. A longer time-out only delays the verdict.",
+        why: "The longest silence is one period plus the jitter: 2 s. A longer timeout only delays the verdict.",
     },
     Challenge {
         key: "cheap-gossip",
@@ -192,7 +192,10 @@ pub(super) const PLAY: Play = Play {
     preset: "heartbeats",
     knob: "fault",
     tested_by: &[
-        (ACCURATE, &[Seen(CLEARED), Marked("stands still"), Marked("is cut"), Marked("suspects")]),
+        (
+            ACCURATE,
+            &[Seen(CLEARED), Marked("is paused"), Marked("is partitioned"), Marked("suspects")],
+        ),
         (SPREAD, &[Seen(KNOWN)]),
     ],
 };

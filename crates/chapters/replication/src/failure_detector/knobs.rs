@@ -37,12 +37,12 @@ kernel::knobs! {
         /// How many servers there are. More than six are drawn as dots.
         major servers: u16 = 5, Log(3, 1_000), "Servers";
         /// How long a server waits for a heartbeat, or in SWIM for a suspect to refute. Phi accrual
-        /// computes its own time-out.
-        major timeout: Span = 3_000, Log(200, 8_000), "Time-out", "ms";
-        /// What happens to s1: a crash, repeated pauses of 2 s, or a cut link to s2. In SWIM, “crash” comes
+        /// computes its own timeout.
+        major timeout: Span = 3_000, Log(200, 8_000), "Timeout", "ms";
+        /// What happens to s1: a crash, repeated pauses of 2 s, or a partition from s2. In SWIM, “crash” comes
         /// just as a period begins, and “crash at any time” in a random round.
         major fault: Fault = 0, Fault::RANGE, "Fault";
-        /// The share of messages that are lost. Above six servers, only this knob loses messages.
+        /// The share of messages that are lost. Above six servers, only this parameter loses messages.
         major loss: u32 = 0, Linear(0, 50), "Loss", "%";
         /// The time between heartbeats or pings. A period has eight rounds of gossip.
         minor period: Span = 1_000, Log(200, 5_000), "Period", "ms";
@@ -50,8 +50,8 @@ kernel::knobs! {
         minor jitter: Span = 0, Linear(0, 2_000), "Jitter", "ms";
         /// How long s1 runs before its fault.
         minor fault_after: u16 = 1, Linear(0, 30), "Fault after", "periods";
-        /// How many other servers repeat an unanswered ping in SWIM.
-        minor helpers: u16 = 3, Linear(0, 5), "Helpers";
+        /// How many other servers, the helpers, repeat an unanswered ping in SWIM.
+        minor helpers: u16 = 3, Linear(0, 5), "Indirect probes";
         /// Whether SWIM goes through a shuffled list of servers, instead of drawing each target.
         minor round_robin: bool = 0, Switch, "Round robin";
         /// Whether s1 can overrule a rumour with a higher incarnation number.

@@ -147,7 +147,7 @@ impl Model for FailureDetector {
         let rounds = ledger.rumour.map(|it| f64::from(it.last_arrival - it.began));
         let unaware = rounds.map(|_| 100.0 * state.unaware() as f64 / others);
         vec![
-            figure("notice", "First noticed after", "periods", notice),
+            figure("notice", "Detection time", "periods", notice),
             figure("load", "Messages a period to watch s1", "", load),
             figure("rounds", "The rumour spread for", "rounds", rounds),
             figure("unaware", "Servers without the rumour", "%", unaware),

@@ -14,26 +14,25 @@ const CHECK: &[CheckQuestion] = &[
         .of("three servers that send a heartbeat each second", "timeout=2000")
         .with_budgets("pauses=1")
         .with_cures(&[Cure::new(
-            "The time-out is 3 s instead of 2 s: the pause plus one period",
+            "The timeout is 3 s instead of 2 s: the pause plus one period",
             "timeout=3000",
         )
-        .between("A time-out of 3 s", "A time-out of 2 s")])
+        .between("With a timeout of 3 s", "With a timeout of 2 s")])
         .with_caveat(
-            "Whatever the time-out, a pause can be longer. \
-         Silence cannot tell a slow server from a dead one.",
+            "Whatever the timeout, a pause can be longer. Silence cannot tell a slow server from a dead one.",
         ),
     CheckQuestion::new(
         "link",
-        "If a majority must agree, can one cut link get a live server declared dead?",
+        "If a majority must agree, can one partition get a live server declared dead?",
         ACCURATE,
     )
-    .of("three servers, a heartbeat each second and a time-out of 1 s", "detector=majority")
+    .of("three servers, a heartbeat each second and a timeout of 1 s", "detector=majority")
     .with_budgets("cut=1")
     .with_cures(&[
         Cure::new("No server decides alone", "detector=heartbeats")
-            .between("A majority decides", "Each decides alone"),
-        Cure::new("No pause outlasts the time-out", "")
-            .between("No long pause", "One long pause")
+            .between("If a majority decides", "If each server decides alone"),
+        Cure::new("No pause outlasts the timeout", "")
+            .between("Without a long pause", "With one long pause")
             .with_budgets("pauses=1"),
     ]),
     CheckQuestion::new(
@@ -44,7 +43,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("three servers that spread the news of a crash", "dies-out")
     .with_budgets("crashes=1")
     .with_cures(&[Cure::new("Servers never stop spreading the rumour", "stops=never")
-        .between("Never stop", "Stop early")])
+        .between("If gossip never stops", "If gossip stops early")])
     .with_caveat(
         "Gossip reaches all servers only with high probability. \
          Real systems also exchange whole member lists.",
@@ -66,12 +65,12 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat("No message is lost here, and no server stops spreading the rumour."),
     ManyQuestion::new(
         "time-out",
-        "How long must the time-out be when heartbeats get lost?",
+        "How long must the timeout be when heartbeats get lost?",
         "About {where a below 0.05} if 5 % are lost, and {where b below 0.05} if 20 % are. \
-         Then under 5 % of the runs have a false verdict.",
+         Then under 5 % of the runs have a false positive.",
     )
     .of("one minute of three servers that send a heartbeat each second", "servers=3")
-    .across("time-out", "timeout=1500,2500,3500,4500,5500,6500")
+    .across("timeout", "timeout=1500,2500,3500,4500,5500,6500")
     .showing(
         Quantity::new("Runs that declare a live server dead", "%"),
         &[
@@ -81,8 +80,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .with_length(Length::after(Span::ZERO, Span::secs(60), 20_000))
     .with_caveat(
-        "A longer time-out also finds each real crash later. \
-         Losses are independent here, and real ones come in bursts.",
+        "A longer timeout also finds each real crash later. Losses are independent here, and real ones come in bursts.",
     ),
     ManyQuestion::new(
         "helpers",

@@ -48,9 +48,9 @@ fn a_heartbeat_clears_a_false_alarm() {
 
 #[test]
 fn repeated_pauses_last_two_seconds_with_six_periods_between_them() {
-    let run = LAB.play("servers=3&fault=pauses", &[Said("stands still"), Said("stands still")]);
+    let run = LAB.play("servers=3&fault=pauses", &[Said("is paused"), Said("is paused")]);
     let at = |seconds| Time::ZERO + Span::secs(seconds);
-    assert_eq!(times(&run, "stands still"), [at(1), at(9)]);
+    assert_eq!(times(&run, "is paused"), [at(1), at(9)]);
     assert_eq!(times(&run, "runs again"), [at(3)]);
 }
 

@@ -67,17 +67,17 @@ kernel::worded! {
         Freeze = Aim::at(0).for_one(FREEZES).or_by_chance(), "Freeze s1 for 10 s";
         Crash = Aim::at(0).for_one(CRASHES).or_by_chance(), "Crash s1";
         Resume = Aim::at(0), "Resume s1";
-        Cut = LINK.for_one(CUTS).or_by_chance(), "Cut the link from s1 to s2";
-        Heal = LINK, "Heal the link";
+        Cut = LINK.for_one(CUTS).or_by_chance(), "Partition s1 from s2";
+        Heal = LINK, "Heal the partition";
     }
 }
 
 kernel::worded! {
     pub enum Fact: Sense {
-        Paused { seconds: u64 } = Sense::mark(Wait), "s1 stands still for {seconds} s";
+        Paused { seconds: u64 } = Sense::mark(Wait), "s1 is paused for {seconds} s";
         Crashed = Sense::mark(Lost), "s1 crashes";
         Resumed = Sense::mark(Plain), "s1 runs again";
-        Cut = Sense::mark(Lost), "the link between s1 and s2 is cut";
+        Cut = Sense::mark(Lost), "the link between s1 and s2 is partitioned";
         Healed = Sense::mark(Plain), "the link between s1 and s2 works again";
         Beat = Sense::PLAIN, "s1 sends its heartbeat";
         Received { it: Message } = Sense::PLAIN, "{it}";
@@ -92,6 +92,6 @@ kernel::worded! {
         Ignored = Sense::PLAIN, "s1 says that it is alive, but the old rumour wins";
         Counted { alive: u16, suspect: u16, dead: u16 } = Sense::PLAIN,
             "beliefs about s1: {alive} alive, {suspect} suspect, {dead} dead";
-        Cleared = Sense::mark(Good), "all servers take s1 for alive again";
+        Cleared = Sense::mark(Good), "all servers believe that s1 is alive again";
     }
 }

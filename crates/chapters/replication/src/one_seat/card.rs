@@ -14,7 +14,7 @@ use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { OneSeat::KNOBS;
-    "key", "A key with a lifetime", "seats=18&seed=1",
+    "key", "A key with a TTL", "seats=18&seed=1",
         "Two buyers want the same seats. A lock in Redis lets one buyer pay at a time.";
     "paused", "A pause of a minute", "seats=1&seed=1&cues=Sstall",
         "Buyer A pauses while it pays. Its lock expires, and the seat is sold twice.";
@@ -28,7 +28,7 @@ lab_kit::presets! { OneSeat::KNOBS;
         "Buyer A locks Redis 1, 2 and 3. The clock of Redis 3 jumps, and buyer B locks 3, 4 and 5.",
         &[(6, 900_000, "jump 3")];
     "before", "Redlock: early pause", "lock=redlock&seats=2&seed=1&cues=1Spause%20A",
-        "Buyer A pauses before it reads the answers. Redlock's time check then notices that the lock has expired.";
+        "Buyer A pauses before it reads the responses. Redlock's time check then notices that the lock has expired.";
     "after", "Redlock: late pause", "lock=redlock&seats=2&seed=1&cues=Sstall",
         "Buyer A pauses after Redlock's time check. Five servers do no better than one.";
     "race", "Redlock: no majority", "lock=redlock&buyers=3&gap=0&seats=2&seed=1",
@@ -37,7 +37,7 @@ lab_kit::presets! { OneSeat::KNOBS;
         "Buyers lock the same two seats in opposite orders. Each waits for the other: a deadlock.";
     "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
         "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";
-    "checked", "The database checks too", "guard=only-if-free&seats=18&seed=1",
+    "checked", "A conditional write", "guard=only-if-free&seats=18&seed=1",
         "A lock in Redis lets one buyer pay at a time. The database sells a seat only if it is still free.";
 }
 

@@ -16,7 +16,7 @@ const ANSWERED: Go =
 
 const GESTURE: Gesture = Gesture::press(
     Named("Buyer A: pays"),
-    "Buyer A holds the lock, and pays. The lock has a lifetime of 10 seconds.",
+    "Buyer A holds the lock, and pays. The lock expires after 10 seconds.",
     "Press buyer A to pause it.",
 );
 
@@ -29,7 +29,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Touch(&GESTURE), Do("pause A"), Said("expires")],
         Stage,
-        "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its lifetime of 10 seconds.",
+        "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its time to live (TTL) of 10 seconds.",
     ),
     Stop::new(
         &[Said("sold to buyer B"), Main, ANSWERED],
@@ -69,7 +69,7 @@ const STORY: &[Stop] = &[
             ANSWERED,
         ],
         Stage,
-        "The cure: the database sells a seat only if it is still free, in one step. Buyer A gets the seat, and B gets a refund.",
+        "The fix is a conditional write: the database sells a seat only if it is still free, in one step. Buyer A gets the seat, and B gets a refund.",
     ),
 ];
 
@@ -89,8 +89,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("before&seats=1"), Said("checks its clock")],
         Named("Buyer A"),
-        "This is Kleppmann's second counterexample: A pauses before it reads the answers. Watch Redlock's time \
-         check catch this pause.",
+        "This is Kleppmann's second counterexample: A pauses before it reads the responses. Watch Redlock's time check catch this pause.",
     ),
     Stop::new(
         &[From("after&seats=1"), Judged(ONCE)],
@@ -105,7 +104,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("key&mistake=no-expiry"), Said("B does not get"), Do("crash A")],
         Law(ENDS),
-        "The lock has no lifetime, and its holder crashes. Watch the seat stay locked for ever.",
+        "The lock has no TTL, and its holder crashes. Watch the seat stay locked for ever.",
     ),
     Stop::new(
         &[From("stadium&scope=block"), Rest],
@@ -128,7 +127,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Redlock: an early pause",
         "Redlock: a late pause",
         "Releasing another’s lock",
-        "A lock without a lifetime",
+        "A lock without a TTL",
         "Smaller locks",
         "A proof that trusts timing",
     ],
@@ -152,8 +151,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Which server do both buyers reach? Act soon after A has its lock.",
-        why: "The two majorities share only Redis 3. When that server loses its key, both buyers get three of five. \
-            So Redlock keeps a crashed server down for one lifetime. That does not help against a clock jump.",
+        why: "The two majorities share only Redis 3. When that server loses its key, both buyers get three of five. So Redlock keeps a crashed server down for one TTL. That does not help against a clock jump.",
     },
     Challenge {
         key: "save-the-seat",
@@ -175,7 +173,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "sell-all",
-        ask: "Five buyers deadlock over pairs of seats. Change only what one lock covers, and sell all four seats.",
+        ask: "Five buyers deadlock over pairs of seats. Change only the lock granularity, and sell all four seats.",
         task: Task {
             from: "crosswise",
             goals: &[Goal::AtLeast("sold", 4.0), Goal::Keep(ENDS)],

@@ -44,7 +44,7 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
 
 const QUEUE: &str = "At least three buyers want different seats, behind one row lock for the stadium, without pauses.";
 const BUSY: &str = "Seats divide evenly among the buyers, and the next buyer always waits already.";
-const CRON: &str = "Buyers want different seats, each with its own status, and random pauses outlast lifetime and cron job.";
+const CRON: &str = "Buyers want different seats, each with its own status, and random pauses outlast TTL and cron job.";
 const RACE: &str = "All buyers ask all of Redlock's servers for the same seat at the same time.";
 
 pub(super) const FORMULAS: &[Formula] = &[

@@ -13,7 +13,7 @@ const ONE_SEAT: &str = "two buyers, one seat and one Redis server";
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "pause",
-        "Can a seat be sold twice, although each buyer takes a lock with a lifetime?",
+        "Can a seat be sold twice, although each buyer takes a lock with a TTL?",
         ONCE,
     )
     .of(ONE_SEAT, "punctual=on")
@@ -23,12 +23,12 @@ const CHECK: &[CheckQuestion] = &[
             "The database sells a seat only if it is still free",
             "guard=only-if-free&punctual=off",
         )
-        .between("Sell only if free", "Trust the lock"),
+        .between("With a conditional write", "With only the lock"),
         Cure::new(
             "The database checks fencing tokens on reads and writes",
             "guard=token-on-read-too&punctual=off",
         )
-        .between("Fencing tokens", "Trust the lock"),
+        .between("With fencing tokens", "With only the lock"),
     ]),
     CheckQuestion::new(
         "tokens",
@@ -41,7 +41,7 @@ const CHECK: &[CheckQuestion] = &[
         "A read raises the seat’s token too",
         "guard=token-on-write&punctual=on&pause=13",
     )
-    .between("Tokens on reads too", "Tokens only on writes")])
+    .between("With tokens on reads too", "With tokens only on writes")])
     .with_caveat(
         "The token counter is never lost here. \
          A buyer whose write is rejected has paid, and needs a refund.",
@@ -52,9 +52,9 @@ const CHECK: &[CheckQuestion] = &[
             "The database sells a seat only if it is still free",
             "guard=only-if-free",
         )
-        .between("Sell only if free", "Trust Redlock")])
+        .between("With a conditional write", "With only Redlock")])
         .with_caveat(
-            "Any step may be late in this search, as after a pause. \
+            "The model checker lets any step be late, as after a pause. \
          More lock servers do not change that.",
         ),
     CheckQuestion::new(
@@ -64,8 +64,8 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(ONE_SEAT, "guard=only-if-free")
     .with_budgets("crashes=1")
-    .with_cures(&[Cure::new("A lock expires after its lifetime", "mistake=no-expiry")
-        .between("The lock expires", "The lock never expires")]),
+    .with_cures(&[Cure::new("A lock expires after its TTL", "mistake=no-expiry")
+        .between("With a TTL", "Without a TTL")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

@@ -80,12 +80,12 @@ kernel::knobs! {
         major lock: Lock = 3, Lock::RANGE, "Lock";
         /// What the database checks before it sells a seat. Redlock gives no tokens, so token checks do nothing there.
         major guard: Guard = 0, Guard::RANGE, "Database checks";
-        /// After this time a lock expires. A row lock has no lifetime.
-        major lifetime: u64 = 10, Log(1, 600), "Lifetime", "s";
+        /// The time to live: after this time a lock expires. A row lock has no TTL.
+        major lifetime: u64 = 10, Log(1, 600), "Lock TTL", "s";
         /// How long a paused buyer does nothing.
         major pause: u64 = 60, Log(1, 300), "Pause", "s";
         /// What one lock covers. The stadium has two blocks.
-        major scope: Scope = 0, Scope::RANGE, "One lock for each";
+        major scope: Scope = 0, Scope::RANGE, "Lock granularity";
         /// How many buyers there are. Each buys until no seat is left.
         minor buyers: u8 = 2, Linear(2, 5), "Buyers";
         /// How many seats are for sale. There are at least two if buyers want pairs.

@@ -97,7 +97,7 @@ kernel::worded! {
         Paused { who: Who, seconds: u64 } = Sense::mark(Wait), "{who} pauses for {seconds} s";
         Resumed { who: Who } = Sense::mark(Plain), "{who} resumes";
         Crashed { who: Who } = Sense::mark(Lost), "{who} crashes";
-        Jumped { at: Server } = Sense::note(Lost, at.node), "the clock of {at} jumps forward by one lifetime";
+        Jumped { at: Server } = Sense::note(Lost, at.node), "the clock of {at} jumps forward by one TTL";
         Restarted { at: Server } = Sense::note(Lost, at.node), "{at} restarts, and its locks are gone";
     }
 }

@@ -79,7 +79,7 @@ impl Lab for ReplicatedStore {
     const CARD: Card = Card {
         slug: "replicated-store",
         title: lesson::TITLE,
-        question: "What do you read when one copy was away while another was written?",
+        question: "What do you read when one replica was away while another was written?",
         chapter: crate::TITLE,
         sabotage: "Partitions one replica from the others, while the client uses both sides",
         check: Some(

@@ -29,7 +29,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("quorums"),
-        "N = 3 replicas hold a shopping cart. Each letter is one item. A write adds item T and waits for W = 2 replicas, its quorum. The copy for s3 is lost.",
+        "N = 3 replicas hold a shopping cart. Each letter is one item. A write adds item T and waits for W = 2 replicas, its quorum. The message to s3 is lost.",
     ),
     Stop::new(
         &[Do("read 3"), Hold("s3 to s1", 100), Said("read returned")],
@@ -114,7 +114,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("quorums"), Tab("check")],
         Stage,
-        "Search the three CAP grids. No R and W keeps reads fresh while both sides answer everything.",
+        "Check the three CAP grids. No R and W keeps reads fresh while both sides answer everything.",
     ),
     Stop::new(
         &[From("hints"), Said("CART was acknowledged")],
@@ -195,7 +195,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 60,
         },
         guess: None,
-        hint: "Write at a replica that has not received the write before. Then let the copies meet.",
+        hint: "Write at a replica that has not received the write before. Then let the replicas meet.",
         why: "The second write did not include the first. Its timestamp was later, so it replaced the first everywhere.",
     },
     Challenge {
@@ -240,8 +240,7 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums \
-        answered on both sides. The price was a conflict, which vector clocks revealed.",
+    ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums kept availability, but the replicas agreed only later: eventual consistency. Vector clocks revealed their conflict.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {

@@ -70,7 +70,7 @@ pub const METRICS: &[Metric<ReplicatedStore>] = &[
     },
     Metric {
         key: "read_time",
-        label: "time of an answered read",
+        label: "latency of successful reads",
         unit: "s",
         fold: Fold::Lasted(|fact| match fact {
             Fact::Asked { .. } => Some(Edge::Begins),
@@ -80,7 +80,7 @@ pub const METRICS: &[Metric<ReplicatedStore>] = &[
     },
     Metric {
         key: "write_time",
-        label: "time of an acknowledged write",
+        label: "latency of acknowledged writes",
         unit: "s",
         fold: Fold::Lasted(|fact| match fact {
             Fact::Wrote { .. } => Some(Edge::Begins),

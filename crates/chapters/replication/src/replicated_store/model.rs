@@ -44,8 +44,8 @@ kernel::knobs! {
         /// A write is acknowledged once so many servers have it.
         major w: u8 = 2, Linear(1, 5), "write quorum W";
         /// Vector clocks keep both of two conflicting versions. Last write wins keeps only the later one.
-        major conflicts: Conflicts = 0, Conflicts::RANGE, "conflicts";
-        /// When a replica gets the writes that it missed: before a read returns (blocking), in the background, or both.
+        major conflicts: Conflicts = 0, Conflicts::RANGE, "conflict resolution";
+        /// When a replica gets the writes that it missed: before a read returns (blocking), in the background (anti-entropy), or both.
         major repair: Repair = 3, Repair::RANGE, "repair";
         /// A fallback server counts in place of an unreachable replica. Hinted handoff returns the copy later.
         major sloppy: bool = 0, Switch, "sloppy quorum";
@@ -58,11 +58,11 @@ kernel::knobs! {
         /// The time from a write’s acknowledgement to the read after it.
         minor pause: Span = 0, Linear(0, 1_000), "read after", "ms";
         /// The mean time that a write takes to reach a replica.
-        minor write_latency: Span = 20, Log(1, 500), "write latency", "ms";
+        minor write_latency: Span = 20, Log(1, 500), "write message latency", "ms";
         /// The mean time that any other message takes.
-        minor latency: Span = 20, Log(1, 500), "other latency", "ms";
+        minor latency: Span = 20, Log(1, 500), "other message latency", "ms";
         /// Latencies are exponential: most are short, a few are long. Otherwise they stay near their mean.
-        minor long_tail: bool = 0, Switch, "long tail";
+        minor long_tail: bool = 0, Switch, "tail latency";
     }
 }
 
@@ -272,7 +272,7 @@ impl Model for ReplicatedStore {
         let count =
             |key, label, count: u32| Figure { key, label, value: Some(count.into()), unit: "" };
         vec![
-            count("answered", "requests answered", state.record.0.answered),
+            count("answered", "successful requests", state.record.0.answered),
             count("refused", "requests refused", state.record.0.refused),
             count("stale", "stale reads", state.record.0.stale),
             // The first write has three letters.

@@ -45,7 +45,7 @@ pub const GRIDS: &[Grid] = &[
         Some(Axis { knob: "sloppy", values: &[1] }),
         Claim::none(
             DYNAMO,
-            "Dynamo gives up the strict quorum, and promises no fresh reads. The law holds in some cells only \
+            "Dynamo gives up the strict quorum, and promises no fresh reads. The property holds in some cells only \
              because this store has a single fallback server.",
         ),
     ),
@@ -107,7 +107,7 @@ fn fresh(it: &ReplicatedStore) -> Result<f64, Cow<'static, str>> {
     }
     if it.coordinator != Coordinator::Client || !it.long_tail || it.repair > Repair::OnRead {
         return Err(
-            "It assumes the client as coordinator, a long tail, and no background repair.".into()
+            "It assumes the client as coordinator, tail latency, and no background repair.".into(),
         );
     }
     let [write, other, pause] = [it.write_latency, it.latency, it.pause].map(|it| it.as_secs_f64());

@@ -15,9 +15,9 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("writes=1&reads=1&partitions=1")
     .with_cures(&[
         Cure::new("The read and write quorums overlap: R + W > N", "r=1&w=1")
-            .between("R = W = 2", "R = W = 1"),
+            .between("With R = W = 2", "With R = W = 1"),
         Cure::new("No fallback server counts towards a quorum", "sloppy=on")
-            .between("Strict quorum", "Sloppy quorum"),
+            .between("With a strict quorum", "With a sloppy quorum"),
     ])
     .with_caveat("The price: the small side of a partition refuses requests."),
     CheckQuestion::new(
@@ -27,9 +27,8 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("three replicas and one write", "")
     .with_budgets("writes=1&partitions=1")
-    .with_cures(&[
-        Cure::new("A write waits for only one replica: W = 1", "w=1").between("W = 1", "W = 2")
-    ])
+    .with_cures(&[Cure::new("A write waits for only one replica: W = 1", "w=1")
+        .between("With W = 1", "With W = 2")])
     .with_caveat(
         "With W = 1, a read from two replicas can be stale. That choice is the CAP theorem.",
     ),
@@ -47,7 +46,7 @@ const CHECK: &[CheckQuestion] = &[
         "Vector clocks keep both versions of a conflict",
         "conflicts=vector-clocks",
     )
-    .between("Vector clocks", "Last write wins")]),
+    .between("With vector clocks", "If the last write wins")]),
     CheckQuestion::new(
         "back",
         "With blocking read repair, can a read return less than the read before?",
@@ -56,7 +55,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("three replicas with quorums of two, one write and two reads", "long-tail=on")
     .with_budgets("writes=1&reads=2")
     .with_cures(&[Cure::new("A read repairs the replicas before it returns", "repair=background")
-        .between("Repair, then return", "Repair in the background")])
+        .between("With blocking read repair", "With only background repair")])
     .with_caveat("Dynamo and Riak repair after they answer, so their reads can go back."),
 ];
 
@@ -90,7 +89,7 @@ const MANY: &[ManyQuestion] = &[
     .of("five replicas, and messages of 20 ms on average", "n=5&r=1&coordinator=client&repair=none")
     .across("write quorum W: the replicas that a write waits for", "w=1,2,3,4,5")
     .showing(
-        Quantity::new("Mean time of a write", "s"),
+        Quantity::new("Mean latency of a write", "s"),
         &[
             Curve::new("a few messages are slow", "long-tail=on", Metric("write_time")),
             Curve::new("all take about as long", "", Metric("write_time")),

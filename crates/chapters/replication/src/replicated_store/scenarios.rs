@@ -93,14 +93,14 @@ fn a_partition_or_a_crash_drops_the_messages_on_their_way() {
 #[test]
 fn a_request_without_enough_replies_times_out_but_its_write_stays() {
     let run = LAB.play(STRICT, &[Do("write 1"), Lose("s1 to s2"), Lose("s1 to s3"), Rest]);
-    assert_eq!(times(&run, "without an answer"), [Time::ZERO + Span::millis(1_600)]);
+    assert_eq!(times(&run, "without a response"), [Time::ZERO + Span::millis(1_600)]);
     assert_eq!(copies(&run), ["CAR", "nothing", "nothing"]);
 }
 
 #[test]
 fn a_crash_of_the_coordinator_ends_its_request_and_keeps_its_copy() {
     let run = LAB.play(STRICT, &[Do("write 1"), Do("crash 1"), Do("restart 1")]);
-    assert_eq!(times(&run, "without an answer").len(), 1);
+    assert_eq!(times(&run, "without a response").len(), 1);
     assert_eq!(copies(&run)[0], "CAR");
 }
 

@@ -74,7 +74,7 @@ kernel::worded! {
     pub enum Event: About {
         Arrive { from: Node, to: Node, message: Message } = About::wire(from.0, to.0), "{message}: {from} to {to}";
         Next = About::timer(CLIENT), "next request";
-        TimeOut = About::timer(CLIENT), "time-out";
+        TimeOut = About::timer(CLIENT), "timeout";
         Repair { at: Node } = About::timer(at.0), "repair: {at}";
         HandOff { at: Node } = About::timer(at.0), "handoff: {at}";
     }
@@ -102,7 +102,7 @@ kernel::worded! {
         Wrote { at: Node, versions: Siblings } = Sense::PLAIN, "{at} took the write {versions:#}";
         Stored { at: Node, versions: Siblings } = Sense::PLAIN, "{at} stored {versions:#}";
         Ignored { at: Node, versions: Siblings } = Sense::note(Wait, at.0),
-            "{at} ignored {versions:#}: its own copy is later";
+            "{at} ignored {versions:#}: its own version is later";
         Acknowledged { at: Node, versions: Siblings } = Sense::note(Good, at.0), "the write {versions} was acknowledged";
         Asked { at: Node } = Sense::PLAIN, "{at} began a read";
         Replied { at: Node, versions: Siblings } = Sense::PLAIN, "{at} replied with {versions}";
@@ -114,7 +114,7 @@ kernel::worded! {
         Vanished { missing: Cart } = Sense::mark(Lost), "{missing} was acknowledged, but no server has it any more";
         Refused { at: Node, what: &'static str, reached: u8, needed: u8 } = Sense::note(Lost, at.0),
             "{at} refused a {what}: it needs {needed} servers and reaches {reached}";
-        Failed = Sense::mark(Wait), "the request ended without an answer";
+        Failed = Sense::mark(Wait), "the request ended without a response";
         Hinted { at: Node, owner: Node } = Sense::note(Wait, at.0), "{at} kept a hint: this copy belongs to {owner}";
         Offered { at: Node, owner: Node } = Sense::PLAIN, "{at} began to hand its copy to {owner}";
         HandedOff { at: Node, owner: Node } = Sense::note(Good, at.0), "{at} deleted its hint for {owner}";

@@ -120,7 +120,7 @@ pub(super) fn name<P: Protocol>(protocol: &P, action: &Action<P>) -> String {
         Action::Restart(node) => of("Restart", node),
         Action::Pause(node) => of("Pause", node),
         Action::Resume(node) => of("Resume", node),
-        Action::Cut(a, b, ways) => link("Cut", a, b, ways),
+        Action::Cut(a, b, ways) => link("Partition", a, b, ways),
         Action::Clog(a, b, ways) => link("Stall", a, b, ways),
         Action::Heal(a, b, ways) => link("Heal", a, b, ways),
         Action::Isolate(node) => of("Isolate", node),

@@ -23,10 +23,10 @@ kernel::knobs! {
     /// The values of the knobs, by their keys.
     struct Values {
         /// The shortest time that a message takes from server to server.
-        minor delay: Span = 30, Range::Linear(1, 500), "shortest delay", "ms";
-        /// How much longer a message may take than the shortest delay. A later message can overtake
+        minor delay: Span = 30, Range::Linear(1, 500), "minimum latency", "ms";
+        /// How much longer a message may take than the minimum latency. A later message can overtake
         /// an earlier one.
-        minor jitter: Span = 30, Range::Linear(0, 1_000), "extra delay", "ms";
+        minor jitter: Span = 30, Range::Linear(0, 1_000), "jitter", "ms";
         /// How many of a thousand messages are lost. This happens to datagrams only: a connection
         /// loses messages when it breaks.
         minor loss: u32 = 0, Range::Linear(0, 500), "messages lost", "‰";
@@ -38,7 +38,7 @@ kernel::knobs! {
         /// How long a forced write takes. The server writes a record to its log and waits until the
         /// record is on disk.
         minor disk: Span = 8, Range::Linear(0, 200), "forced write", "ms";
-        /// The mean time until a crashed server restarts and a cut link is healed. With zero,
+        /// The mean time until a crashed server restarts and a partition heals. With zero,
         /// nothing is repaired by itself.
         minor repair: Span = 0, Range::Linear(0, 60_000), "repair after", "ms";
     }

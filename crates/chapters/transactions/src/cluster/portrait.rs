@@ -86,7 +86,7 @@ fn links<P: Protocol>(protocol: &P, state: &State<P>, rows: &mut Vec<Row>) {
     let nodes = protocol.nodes();
     for (from, to) in (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to))) {
         if from != to && !state.links.is_open(from, to) {
-            let how = if state.links.is_cut(from, to) { "cut" } else { "stalled" };
+            let how = if state.links.is_cut(from, to) { "partitioned" } else { "stalled" };
             let key = format!("{} → {}", protocol.name(from), protocol.name(to));
             rows.push(Row::new("Links", key, how));
         }

@@ -73,7 +73,7 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
         Fact::Arrived(envelope) => Said::plain(message(envelope, " arrived")),
         Fact::Lost(envelope, why) => {
             let why = match why {
-                Loss::Cut => " lost: the link is cut",
+                Loss::Cut => " lost in a partition",
                 Loss::Down => " lost: the receiver is down",
                 Loss::Sender => " lost: the sender is down",
                 Loss::Chance => " lost on the way",
@@ -117,7 +117,7 @@ pub(super) fn say<P: Protocol>(protocol: &P, fact: &Fact<P>) -> Said {
         Fact::Resumed(node) => Said::mark(Tone::Ok, format!("{} resumes", name(node))),
         Fact::Cut(from, to) => Said::mark(
             Tone::Lost,
-            format!("{} → {} is cut: messages are lost", name(from), name(to)),
+            format!("{} → {} is partitioned: messages are lost", name(from), name(to)),
         ),
         Fact::Clogged(from, to) => Said::mark(
             Tone::Wait,

@@ -21,18 +21,20 @@ impl Lab for CommitRace {
         check: None,
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
-    const CHOICES: &[(&str, &[&str])] = &[("conflict", &["refuse the order", "wait for the lock"])];
+    const CHOICES: &[(&str, &[&str])] = &[
+        ("conflict", &["refuse the order", "wait for the lock"]),
+        ("detector", &["perfect", "timeouts"]),
+    ];
     const ZEROS: &[(&str, &str)] = &[
         ("order-every", "orders only by hand"),
-        ("patience", "customers never ask again"),
+        ("patience", "customers never retry"),
         ("back-after", "riders do not come back"),
         ("repair", "no automatic repair"),
     ];
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "split",
-        "In two-phase commit, a service that has voted yes never decides alone. It keeps its lock \
-         until the link is healed, and then does what the coordinator has decided.",
+        "In two-phase commit, a participant that has voted yes never decides alone. It keeps its lock until the partition heals, and then does what the coordinator has decided.",
     )];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;

@@ -32,8 +32,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(one_order!()), EVENLY, Said("3PC*has committed"), Said("3PC*has committed")],
         Look::Stage,
-        "Three shops get the same order. Two-phase and three-phase commit lock dish and rider until \
-         all agree. The saga takes one after the other.",
+        "Three shops get one order, which must be atomic: dish and rider, or neither. Two-phase and three-phase commit lock both. The saga takes one after the other.",
     ),
     Stop::new(
         &[Rest, Skip],
@@ -44,8 +43,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(one_order!("riders=0")), EVENLY, Rest],
         SAGA,
-        "You want no order to be seen half done? Locks win. No rider is free here. Only the saga \
-         takes a dish, and must put it back.",
+        "You want isolation, so that no order is seen half done? Locks win. No rider is free here. Only the saga takes a dish, and must put it back: a compensation.",
     ),
     Stop::new(
         &[
@@ -58,14 +56,12 @@ const STORY: &[Stop] = &[
             Said("2PC: Delivery*is in doubt"),
         ],
         TWO,
-        "Each coordinator crashes. The saga is lucky: it has sent its last step. In two-phase commit \
-         the services are in doubt, and their locks stay held.",
+        "Each coordinator crashes. The saga is lucky: it has sent its last step. Two-phase commit is blocking: its participants are in doubt, and keep their locks.",
     ),
     Stop::new(
         &[EVENLY, Said("3PC: Delivery*has aborted")],
         THREE,
-        "You want a decision without the coordinator? Three-phase commit wins. Its services agree \
-         to abort, and release their locks.",
+        "You want a decision without the coordinator? Three-phase commit wins. Its participants agree to abort, and release their locks.",
     ),
     Stop::new(
         &[
@@ -78,14 +74,13 @@ const STORY: &[Stop] = &[
             Judged(THREE_IS_WHOLE),
         ],
         Look::Law(THREE_IS_WHOLE),
-        "Now the DeliveryService is only cut off. Three-phase commit mistakes the silence for a \
+        "Now a network partition separates the DeliveryService from the others. Three-phase commit mistakes the silence for a \
          crash. One side commits, and the other aborts.",
     ),
     Stop::new(
         &[Do("rejoin 2"), EVENLY, Said("2PC: Delivery*has committed")],
         TWO,
-        "You want locks and agreement on any network? Two-phase commit wins. Its service has \
-         waited, and commits when the link is healed.",
+        "You want locks and agreement on any network? Two-phase commit wins. Its participant has waited, and commits when the partition heals.",
     ),
 ];
 
@@ -118,8 +113,7 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Saga: Order 1 is confirmed"),
         ],
         SAGA,
-        "The order needs five services. Watch the saga ask one after the other, so that its customer gets the \
-         answer last.",
+        "The order needs five participants. Watch the saga ask one after the other, so that its customer gets the response last.",
     ),
     Stop::new(
         &[From("bad-network"), Tab("many")],
@@ -130,7 +124,7 @@ pub(super) const TRIES: &[Stop] = &[
 ];
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
-    &["All coordinators crash", "One rider", "Five services", "A bad network"],
+    &["All coordinators crash", "One rider", "Five participants", "A bad network"],
     &[
         (
             "Only the saga commits",
@@ -168,14 +162,13 @@ const CHALLENGES: &[Challenge] = &[
             steps: 120,
         },
         guess: None,
-        hint: "The saga is finished with one service before that service has voted in the other \
-               shops.",
+        hint: "The saga is finished with one participant before that participant has voted in the other shops.",
         why: "A saga needs each server only for its own step. The other protocols need every \
               server again for the vote.",
     },
     Challenge {
         key: "split",
-        ask: "Cut at most two links so that one shop ends with half an order.",
+        ask: "Partition at most two links so that one shop ends with half an order.",
         task: Task {
             from: one_order!("detector=time-outs"),
             goals: &[Goal::Break(THREE_IS_WHOLE)],
@@ -184,18 +177,17 @@ const CHALLENGES: &[Challenge] = &[
             steps: 150,
         },
         guess: Some(Guess {
-            ask: "A service is cut off after its vote. Does two-phase commit end with half an \
-                  order?",
+            ask: "A participant is partitioned after its vote. Does two-phase commit end with half an order?",
             scene: "cut-off",
             yes: Goal::Break(TWO_IS_WHOLE),
         }),
-        hint: "Cut one service off from both other servers while the pre-commit is on its way.",
+        hint: "Partition one participant from both other servers while the pre-commit is on its way.",
         why: "Three-phase commit decides on both sides of a partition. The other two protocols \
-              wait until the link is healed.",
+              wait until the partition heals.",
     },
     Challenge {
         key: "far-apart",
-        ask: "These servers are far apart, and two-phase commit aborts the order. Change one knob \
+        ask: "These servers are far apart, and two-phase commit aborts the order. Change one parameter \
               so that all three shops commit it.",
         task: Task {
             from: one_order!("delay=250"),
@@ -209,9 +201,8 @@ const CHALLENGES: &[Challenge] = &[
             steps: 200,
         },
         guess: None,
-        hint: "A question and its answer take more than 500 ms.",
-        why: "The time-out must be longer than a round trip. Locks are then held for several long \
-              round trips, so distant services often use sagas.",
+        hint: "A request and its response take more than 500 ms.",
+        why: "The timeout must be longer than a round trip. Locks are then held for several long round trips, so distant services often use sagas.",
     },
 ];
 
@@ -240,8 +231,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Each wish had another winner. Choose a protocol by the price that you can accept: \
-             waiting, disagreement in a partition, or visible half-done orders.",
+    ending: "Each wish had another winner. Choose a protocol by the price that you can accept: blocking, disagreement in a partition, or visible half-done orders.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -16,17 +16,17 @@ kernel::knobs! {
         /// knows it.
         minor presume: Presumption = 1, Presumption::RANGE, "presume";
         /// Three-phase commit: how servers learn of a crash. Perfect: they are told of every crash,
-        /// and only of crashes. Time-outs: they treat silence as a crash.
+        /// and only of crashes. Timeouts: they treat silence as a crash.
         major detector: Detector = 0, Detector::RANGE, "failure detector";
-        /// Saga. Orchestrated: the coordinator asks one service after the other. Choreographed:
-        /// each service tells the next.
+        /// Saga. Orchestrated: the coordinator asks one participant after the other. Choreographed:
+        /// each participant tells the next.
         major style: Style = 0, Style::RANGE, "style";
         /// What happens to an order that needs something which another order has locked: it is
         /// refused, or it waits. A saga locks nothing.
         minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
-        /// How long the coordinator waits for answers before it gives up; a saga’s waits four times
+        /// How long the coordinator waits for responses before it gives up; a saga’s waits four times
         /// as long. With the perfect detector, also how long after a crash the servers are told.
-        major time_out: u16 = 400, Range::Linear(20, 5_000), "time-out", "ms";
+        major time_out: u16 = 400, Range::Linear(20, 5_000), "timeout", "ms";
         /// How often a server resends what was not answered.
         minor ask_every: u16 = 300, Range::Linear(20, 5_000), "resend every", "ms";
     }

@@ -42,11 +42,11 @@ macro_rules! of_each {
 }
 
 const QUANTITIES: [[Metric<CommitRace>; 3]; 7] = [
-    of_each!("commit_rate", "share of orders committed", "%", Sample, commit_rate, None),
+    of_each!("commit_rate", "commit rate", "%", Sample, commit_rate, None),
     of_each!("committed", "orders committed", "", Count, committed, 0),
     of_each!("messages", "messages", "", Count, messages, 0),
     of_each!("forced_writes", "forced writes", "", Count, forced_writes, 0),
-    of_each!("lock_time", "time a released lock was held", "s", Spans, lock_time, None),
+    of_each!("lock_time", "hold time of released locks", "s", Spans, lock_time, None),
     of_each!(
         "unsettled",
         "time in doubt or half done of ended orders",

@@ -5,12 +5,10 @@ lab_kit::presets! { super::knobs::KNOBS;
         "Nothing fails: compare what each protocol spends on the same orders. Then press “Break \
          it”. A crashed server restarts after some seconds.";
     "coordinator-crashes", "The coordinator crashes", "repair=4000&seed=3",
-        "All three coordinators crash at the same time, and restart after some seconds. In \
-         two-phase commit, the decision is already sent, so no service is blocked. In three-phase \
-         commit, a backup coordinator decides. In the saga, order 2 stays half done until the restart.",
+        "All three coordinators crash at the same time, and restart after some seconds. In two-phase commit, the decision is already sent, so no participant is blocked. In three-phase commit, a backup coordinator decides. In the saga, order 2 stays half done until the restart.",
         &[(60, 1_500_000, "crash 0")];
-    "cut-off", "A service is cut off", "detector=time-outs&time-out=200&repair=4000&seed=4",
-        "The DeliveryService is cut off after its vote. In two-phase commit it waits and keeps its \
+    "cut-off", "A participant is partitioned", "detector=time-outs&time-out=200&repair=4000&seed=4",
+        "The DeliveryService is partitioned after its vote. In two-phase commit it waits and keeps its \
          lock. In three-phase commit it times out and aborts, while the others commit. That is the \
          price of not waiting: the order is half done.",
         &[(39, 560_000, "isolate 2")];

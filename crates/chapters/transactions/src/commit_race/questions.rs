@@ -15,7 +15,7 @@ const MANY: &[ManyQuestion] = &[
     )
     // By step 40 the services have voted, and the saga has done a step.
     .of(
-        "three services, one order, and a crash after the votes",
+        "three participants, one order, and a crash after the votes",
         "services=3&order-every=0&refusals=0&back-after=0&patience=0&jitter=10&cues=Sorder%20ramen_12Scrash%200",
     )
     .across("mean time until the coordinator is back", "repair=500,1000,2000,4000,6000,8000")
@@ -32,13 +32,13 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "messages",
         "How many messages does an order cost?",
-        "With 5 services: {a at 5} in two-phase commit, {b at 5} in three-phase commit, {c at 5} in a saga.",
+        "With 5 participants: {a at 5} in two-phase commit, {b at 5} in three-phase commit, {c at 5} in a saga.",
     )
     .of(
-        "one order, which each service refuses one time in twenty",
+        "one order, which each participant refuses one time in twenty",
         "order-every=0&refusals=50&back-after=0&patience=0&cues=Sorder%20ramen",
     )
-    .across("services", "services=2,3,4,5")
+    .across("participants", "services=2,3,4,5")
     .showing(
         Quantity::new("Messages for one order", ""),
         &[
@@ -51,14 +51,13 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "half-done",
         "How often does a slow network make an order end half done?",
-        "With a time-out of 500 ms: {a at 500} in two-phase commit, {b at 500} in three-phase commit, {c at \
-         500} in a saga.",
+        "With a timeout of 500 ms: {a at 500} in two-phase commit, {b at 500} in three-phase commit, {c at 500} in a saga.",
     )
     .of(
         "one order, no crash, and messages that take 30 to 330 ms",
         "detector=time-outs&jitter=300&order-every=0&refusals=0&back-after=0&patience=0&cues=Sorder%20ramen",
     )
-    .across("time-out", "time-out=200,300,400,500,600,700")
+    .across("timeout", "time-out=200,300,400,500,600,700")
     .showing(
         Quantity::new("Orders that end half done", "%"),
         &[

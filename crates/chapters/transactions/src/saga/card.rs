@@ -16,9 +16,9 @@ impl Lab for Saga {
         question: "How do several servers complete an order, or undo it, without holding locks \
                    while they wait?",
         chapter: crate::TITLE,
-        sabotage: "Crashes a service that an order still needs, or the coordinator",
+        sabotage: "Crashes a participant that an order still needs, or the coordinator",
         check: Some(
-            "The search tries every order of messages, with the crashes, cuts and losses that you \
+            "The model checker tries every order of messages, with the crashes, partitions and losses that you \
              allow. Does every order end all done or all undone, and is nothing done twice?",
         ),
     };
@@ -29,14 +29,14 @@ impl Lab for Saga {
             "none",
             "no idempotency key",
             "compensation sent once",
-            "answers before logging",
+            "responds before logging",
             "no tombstone",
             "coordinator logs too late",
         ],
     )];
     const ZEROS: &[(&str, &str)] = &[
         ("order-every", "orders only by hand"),
-        ("patience", "customers never ask again"),
+        ("patience", "customers never retry"),
         ("back-after", "riders do not come back"),
         ("repair", "no automatic repair"),
         ("give-up", "the coordinator never gives up"),
@@ -53,8 +53,7 @@ impl Lab for Saga {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "twice",
-        "The coordinator cannot tell a late answer from a lost request, so it resends the request. \
-         The service does not recognise the duplicate, and takes a second dish.",
+        "The coordinator cannot tell a late response from a lost request, so it resends the request. The participant does not recognise the duplicate, and takes a second dish.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =

@@ -7,14 +7,14 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=keyless",
             "none",
-            "A service repeats a step when the request is resent.",
+            "A participant repeats a step when the request is resent.",
         ),
         Mistake::new("mistake=one-try", "none", "A compensation is sent only once."),
-        Mistake::new("mistake=hasty", "none", "A service answers before its step is on disk."),
+        Mistake::new("mistake=hasty", "none", "A participant responds before its step is on disk."),
         Mistake::new(
             "mistake=no-tombstone",
             "none",
-            "A service keeps no record of a compensation.",
+            "A participant keeps no record of a compensation.",
         ),
         Mistake::new("mistake=forgetful", "none", "The coordinator does not wait for its disk."),
     ],

@@ -21,13 +21,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("one-order&stock=1&riders=1"), Said("has done its step")],
         Look::Stage,
-        "An order needs a dish and a rider, from two servers. A saga does one step after the \
-         other. The dish is taken at once, without a lock: the order is half done.",
+        "An order needs a dish and a rider, from two services: the participants. In a saga, each step is a local transaction, which commits at once. The dish is taken.",
     ),
     Stop::new(
         &[Said("is confirmed")],
         Look::Stage,
-        "The coordinator writes down its progress and asks for the rider. That step succeeds too, \
+        "The coordinator logs its progress and asks for the rider. One server leads all steps: this is orchestration. That step succeeds too, \
          so the order is done.",
     ),
     Stop::new(
@@ -56,7 +55,7 @@ const STORY: &[Stop] = &[
             Said("no dish is available"),
         ],
         Look::Stage,
-        "The price: other orders see the time in between. A second customer finds the dish sold \
+        "The price: a saga has no isolation, so others see a half-done order. A second customer finds the dish sold \
          out, though it is about to come back.",
     ),
     Stop::new(
@@ -81,8 +80,7 @@ const STORY: &[Stop] = &[
             Said("Order 1 is refused"),
         ],
         Look::Stage,
-        "A correct coordinator resends the compensation until it is acknowledged. The dish is \
-         back, and the order ends with every step undone.",
+        "A correct coordinator resends the compensation until it is acknowledged. The compensation is idempotent: a duplicate changes nothing. The dish is back.",
     ),
 ];
 
@@ -97,30 +95,27 @@ pub(super) const TRIES: &[Stop] = &[
             Said("lost"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you \
-         restart the service.",
+        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you restart the participant.",
     ),
     Stop::new(
         &[From("one-order&style=choreographed&services=3&refusals=0"), Rest],
         Look::Stage,
-        "This saga uses choreography. Watch each service tell the next one. The coordinator leads only the first \
-         step.",
+        "This saga uses choreography. Watch each participant tell the next one. The coordinator leads only the first step.",
     ),
     Stop::new(
         &[From("keyless"), Judged(STEPS_ONCE)],
         Look::Stage,
-        "A request is resent without an idempotency key. Watch the service take a second dish.",
+        "A request is resent without an idempotency key. Watch the participant take a second dish.",
     ),
     Stop::new(
         &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "A compensation overtakes its step, and the service keeps no tombstone. Watch it take a dish for a \
-         cancelled order.",
+        "A compensation overtakes its step, and the participant keeps no tombstone. Watch it take a dish for a cancelled order.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
         Look::Stage,
-        "Search with one crash, one lost and one duplicated message. Every order can still end all \
+        "Run the model checker with one crash, one lost and one duplicated message. Every order can still end all \
          done or all undone.",
     ),
     Stop::new(
@@ -133,21 +128,20 @@ pub(super) const TRIES: &[Stop] = &[
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
-        "A service crashes",
+        "A participant crashes",
         "Choreography",
         "No idempotency key",
         "A compensation overtakes",
         "Every order of events",
         "A bad network",
     ],
-    &[("A step done twice", &[]), ("An abandoned dish", &[]), ("More patience", &[])],
+    &[("A step done twice", &[]), ("An abandoned dish", &[]), ("A slow step", &[])],
 );
 
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "twice",
-        ask: "These services do not recognise a resent request. Lose one message so that a step is \
-              done twice.",
+        ask: "These participants do not recognise a resent request. Lose one message so that a step is done twice.",
         task: Task {
             from: "one-order&mistake=keyless",
             goals: &[Goal::Break(STEPS_ONCE)],
@@ -156,14 +150,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 50,
         },
         guess: Some(Guess {
-            ask: "These services do not recognise a resent request. An answer is late, but no \
-                  message is lost. Is a step done twice?",
+            ask: "These participants do not recognise a resent request. A response is late, but no message is lost. Is a step done twice?",
             scene: "keyless",
             yes: Goal::Break(STEPS_ONCE),
         }),
-        hint: "The coordinator resends a request when no answer comes. Was the step done by then?",
-        why: "The coordinator cannot tell a lost request from a lost answer. It must resend, so \
-              each step must be idempotent.",
+        hint: "The coordinator resends a request when no response comes. Was the step done by then?",
+        why: "The coordinator cannot tell a lost request from a lost response. It must resend, so each step must be idempotent.",
     },
     Challenge {
         key: "abandoned",
@@ -183,7 +175,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "patient",
-        ask: "This coordinator undoes an order that is only slow. Change one knob so that the \
+        ask: "This coordinator undoes an order that is only slow. Change one parameter so that the \
               order is done.",
         task: Task {
             from: "one-order&delay=200&give-up=350",
@@ -193,22 +185,21 @@ const CHALLENGES: &[Challenge] = &[
             steps: 200,
         },
         guess: None,
-        hint: "A request and its answer take more than 400 ms together.",
-        why: "A time-out does not mean that the step failed. A coordinator that gives up too soon \
-              undoes good orders.",
+        hint: "A request and its response take more than 400 ms together.",
+        why: "A timeout does not mean that the step failed. A coordinator that gives up too soon undoes good orders.",
     },
 ];
 
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "mistake=none",
-        say: "Each server writes its progress to disk before it answers. So an order stays half \
+        say: "Each server writes its progress to disk before it responds. So an order stays half \
               done only until the crashed server is back.",
         offer: "Try it without waiting for the disk",
         without: Stop::new(
             &[From("hasty"), Judged(WHAT_ENDED_IS_WHOLE)],
             Look::Law(WHAT_ENDED_IS_WHOLE),
-            "The InventoryService answers before its step is on disk. Then it crashes. The order \
+            "The InventoryService responds before its step is on disk. Then it crashes. The order \
              counts as done, but no dish is taken.",
         ),
     },

@@ -8,7 +8,7 @@ use lab_kit::question::{CheckQuestion, Cure, Curve, Failures, ManyQuestion, Quan
 pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const STEPS_ONCE: &str = "No step takes effect twice";
-const ONE_ORDER: &str = "two services and one order";
+const ONE_ORDER: &str = "two participants and one order";
 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("ends", "Can a crash or a lost message make an order end half done?", "No order ends half done")
@@ -16,11 +16,11 @@ const CHECK: &[CheckQuestion] = &[
         .with_budgets("orders=1&crashes=1&drops=1")
         .with_cures(&[
             Cure::new("A compensation is resent until it is acknowledged", "mistake=one-try")
-                .between("Resend the compensation", "Send it once"),
-            Cure::new("A service answers only when its step is on disk", "mistake=hasty")
-                .between("Store, then answer", "Answer, then store"),
-            Cure::new("A service remembers what it has compensated", "mistake=no-tombstone")
-                .between("Remember compensations", "Forget compensations"),
+                .between("If compensations are resent", "If they are sent only once"),
+            Cure::new("A participant responds only when its step is on disk", "mistake=hasty")
+                .between("If a step is logged first", "If the response is sent first"),
+            Cure::new("A participant remembers what it has compensated", "mistake=no-tombstone")
+                .between("With tombstones", "Without tombstones"),
         ])
         .with_caveat("An order stays half done while a server is down. Every compensation succeeds in this model."),
     CheckQuestion::new("meanwhile", "Can an order be half done for a while, even without a fault?", "An order \
@@ -31,7 +31,7 @@ const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("twice", "Can a resent request take a second dish for the same order?", STEPS_ONCE)
         .of(ONE_ORDER, "one-order")
         .with_budgets("orders=1&drops=1&copies=1")
-        .with_cures(&[Cure::new("A service remembers the order’s number, its idempotency key", "mistake=keyless")
+        .with_cures(&[Cure::new("A participant remembers the order’s number, its idempotency key", "mistake=keyless")
             .between("With an idempotency key", "Without a key")]),
 ];
 
@@ -39,15 +39,15 @@ const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "half-done",
         "How long is an order half done when messages are lost?",
-        "With 5 services: {b at 0} without loss, and {b at 200} when one message in five is lost.",
+        "With 5 participants: {b at 0} without loss, and {b at 200} when one message in five is lost.",
     )
     .of("one order, and resends after 300 ms", "one-order&refusals=0")
     .across("messages lost", "loss=0,50,100,200,300,400")
     .showing(
         Quantity::new("Time that an order is half done", "s"),
         &[
-            Curve::new("2 services", "", Metric("half_done")),
-            Curve::new("5 services", "services=5", Metric("half_done")),
+            Curve::new("2 participants", "", Metric("half_done")),
+            Curve::new("5 participants", "services=5", Metric("half_done")),
         ],
     )
     .with_seeds(200)

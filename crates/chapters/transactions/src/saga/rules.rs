@@ -53,16 +53,16 @@ kernel::choices! {
 kernel::knobs! {
     /// The knobs before those of the shop.
     struct Own {
-        /// Orchestrated: the coordinator asks one service after the other. Choreographed: each
-        /// service tells the next.
+        /// Orchestrated: the coordinator asks one participant after the other. Choreographed: each
+        /// participant tells the next.
         major style: Style = 0, Style::RANGE, "style";
-        /// How long a server waits for an answer before it resends the message.
+        /// How long a server waits for a response before it resends the message.
         minor retry: u16 = 300, Range::Linear(20, 5_000), "retry after", "ms";
         /// How long the coordinator waits for a step before it undoes the order, that step
         /// included. With zero, it waits for ever. If the style is choreographed, no server gives
         /// up.
-        minor give_up: u16 = 0, Range::Linear(0, 10_000), "give up after", "ms";
-        /// Breaks one rule. Without an idempotency key, a service repeats a step that is resent. A tombstone is the
+        minor give_up: u16 = 0, Range::Linear(0, 10_000), "step timeout", "ms";
+        /// Breaks one rule. Without an idempotency key, a participant repeats a step that is resent. A tombstone is the
         /// note of a compensation. Logging a step means that its record is on disk.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }

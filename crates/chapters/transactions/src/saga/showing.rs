@@ -21,8 +21,7 @@ pub(super) fn memory(rules: &Sagas, memory: &Memory) -> Vec<Line> {
         }
         Memory::Customers(customers) => {
             let open = customers.open.iter();
-            open.map(|order| Line::plain(order.number, "no answer yet").in_tone(Tone::Wait))
-                .collect()
+            open.map(|order| Line::plain(order.number, "pending").in_tone(Tone::Wait)).collect()
         }
     }
 }
@@ -88,7 +87,7 @@ pub(super) fn waits(rules: &Sagas, node: Node, memory: &Memory, disk: &Disk) -> 
         }
         (Memory::Customers(customers), _) => {
             let open = customers.open.iter();
-            let answer = |number| Waiting { on: COORDINATOR, why: format!("answer to {number}") };
+            let answer = |number| Waiting { on: COORDINATOR, why: format!("response to {number}") };
             open.map(|order| answer(order.number)).collect()
         }
         _ => Vec::new(),

@@ -28,8 +28,8 @@ pub(super) fn name_message(message: &Message) -> String {
 pub(super) fn name_timer(timer: &Timer) -> String {
     match timer {
         Timer::Customers(wish) => wish.name(),
-        Timer::Retry(number) => format!("no answer about order {number} yet"),
-        Timer::GiveUp(number) => format!("time-out for order {number}"),
+        Timer::Retry(number) => format!("no response about order {number} yet"),
+        Timer::GiveUp(number) => format!("timeout for order {number}"),
         Timer::Back(number) => format!("what order {number} took comes back"),
     }
 }

@@ -144,7 +144,7 @@ impl Wish {
     pub fn name(self) -> String {
         match self {
             Wish::Hunger(_) => "the next order".to_owned(),
-            Wish::Impatience(number) => format!("no answer to order {number} yet"),
+            Wish::Impatience(number) => format!("no response to order {number} yet"),
         }
     }
 }

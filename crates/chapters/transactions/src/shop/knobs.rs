@@ -32,7 +32,7 @@ kernel::knobs! {
     struct Values {
         /// How many services take part in an order: inventory and delivery, then also payment,
         /// loyalty and receipt.
-        minor services: u8 = 2, Range::Linear(2, 5), "services";
+        minor services: u8 = 2, Range::Linear(2, 5), "participants";
         /// How many dishes are on the menu.
         minor dishes: u8 = 2, Range::Linear(1, DISHES.len() as i64), "dishes";
         /// How many portions of each dish the InventoryService has.
@@ -43,13 +43,13 @@ kernel::knobs! {
         minor at_once: u8 = 2, Range::Linear(1, 4), "orders at once";
         /// The mean time between two orders. With zero, you place them yourself.
         major order_every: u16 = 600, Range::Linear(0, 5_000), "an order every", "ms";
-        /// How long a customer waits for an answer before asking again. With zero, a customer never
-        /// asks again.
-        minor patience: u16 = 1_500, Range::Linear(0, 10_000), "customer’s patience", "ms";
+        /// How long a customer waits for a response before it retries. With zero, a customer never
+        /// retries.
+        minor patience: u16 = 1_500, Range::Linear(0, 10_000), "customer retries after", "ms";
         /// How long it takes until a rider is back and a dish is cooked again. With zero, that
         /// never happens.
         minor back_after: u16 = 1_200, Range::Linear(0, 10_000), "rider back after", "ms";
-        /// How many of a thousand orders a service refuses for a reason of its own. A dish is
+        /// How many of a thousand orders a participant refuses for a reason of its own. A dish is
         /// burnt, for example, or a card is declined.
         minor refusals: u16 = 30, Range::Linear(0, 1_000), "orders refused", "‰";
     }

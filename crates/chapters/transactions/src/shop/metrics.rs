@@ -8,14 +8,14 @@ use kernel::{Fold, Metric, Span};
 /// The metrics that all have, in their order.
 pub const fn common<P: Trade>() -> [Metric<Cluster<P>>; 8] {
     [
-        metric("commit_rate", "share of orders committed", "%", Fold::Sample(commit_rate)),
+        metric("commit_rate", "commit rate", "%", Fold::Sample(commit_rate)),
         metric("committed", "orders committed", "", Fold::Count(committed)),
         metric("aborted", "orders aborted", "", Fold::Count(aborted)),
         metric("messages", "messages", "", Fold::Count(messages)),
         metric("commit_messages", "protocol messages", "", Fold::Count(of_protocol)),
         metric("forced_writes", "forced writes", "", Fold::Count(forced_writes)),
         metric("written", "records written", "", Fold::Count(written)),
-        metric("lock_time", "time a released lock was held", "s", Fold::Spans(lock_time)),
+        metric("lock_time", "hold time of released locks", "s", Fold::Spans(lock_time)),
     ]
 }
 

@@ -34,7 +34,7 @@ pub(crate) const SCENARIO_KNOBS: &str = "services dishes stock riders at-once or
 
 /// The shop that a search can finish, under any protocol.
 pub(crate) const SMALL: lab_kit::check::Small = lab_kit::check::Small {
-    parts: "two services, one dish and one order at a time",
+    parts: "two participants, one dish and one order at a time",
     preset: Some("one-order"),
     knobs: &[("services", 2), ("repair", 0)],
     budgets: &[],
@@ -45,7 +45,7 @@ pub(crate) const SMALL: lab_kit::check::Small = lab_kit::check::Small {
 pub(crate) const COVERAGE: lab_kit::check::Coverage = lab_kit::check::Coverage {
     size: &["services", "dishes", "at-once"],
     workload: &[("orders", "order")],
-    faults: &[("crashes", "crash"), ("cuts", "cut")],
+    faults: &[("crashes", "crash"), ("cuts", "partition")],
     fault_knobs: &[("loss", "lost messages"), ("copies", "duplicated messages")],
     ..lab_kit::check::Coverage::NONE
 };

@@ -33,7 +33,7 @@ impl Lab for TextbookTwoPhaseCommit {
         sabotage: "Takes the worst step that is allowed: an abort, a commit that does not wait, or a \
                    duplicate of the decision",
         check: Some(
-            "The search tries every sequence of steps. Can one resource manager commit while \
+            "The model checker tries every sequence of steps. Can one resource manager commit while \
              another has aborted?",
         ),
     };
@@ -63,7 +63,7 @@ impl Lab for TextbookTwoPhaseCommit {
 
     fn build(knobs: &[i64], _: Option<&Data>) -> Result<Self, String> {
         let [1..=7, _, _] = knobs else {
-            return Err("this lab has three knobs, and one to seven resource managers".into());
+            return Err("this lab has three parameters, and one to seven resource managers".into());
         };
         let Values { managers, steps, guard } = Values::read(knobs);
         let spec = Spec { is_guarded: guard, ..Spec::new(managers) };

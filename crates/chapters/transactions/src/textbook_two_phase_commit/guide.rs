@@ -20,8 +20,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(TWO), Do("prepare:1"), Do("prepare:2")],
         Look::Stage,
-        "This is two-phase commit as it is specified in the language TLA+. The two services are \
-         called resource managers. Each prepares: it votes yes with a message.",
+        "This is two-phase commit as it is specified in the language TLA+. The participants are called resource managers. Each prepares: it votes yes with a message.",
     ),
     Stop::new(
         &[Do("hear:1"), Do("hear:2"), Do("tm-commit")],
@@ -59,8 +58,7 @@ const STORY: &[Stop] = &[
             Do("commit:1"),
         ],
         Look::Law(CONSISTENT),
-        "Without the rule, the transaction manager does not wait for manager 2. One commits, the \
-         other has aborted. One such run disproves a protocol.",
+        "Without the rule, manager 1 commits, though manager 2 has aborted. That violates an invariant, which must hold in every state. Such a run is a counterexample.",
     ),
     Stop::new(
         &[From("the-seed-draws"), Rest],
@@ -86,17 +84,17 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("managers=3"), Tab("check")],
         Look::Stage,
-        "Prove it for three managers. Compare the search’s 288 states with the published count.",
+        "Prove it for three managers. Compare the model checker’s 288 states with the published count.",
     ),
     Stop::new(
         &[From("managers=5"), Tab("check")],
         Look::Stage,
-        "Search five managers. Then treat them as identical: 314 states stand for all 8,832.",
+        "Check five managers. Then treat them as identical: 314 states stand for all 8,832.",
     ),
     Stop::new(
         &[From("guard=off"), Tab("check")],
         Look::Stage,
-        "Search without the rule that a commit waits for all. The shortest counterexample has two \
+        "Run the model checker without the rule that a commit waits for all. The shortest counterexample has two \
          steps.",
     ),
 ];
@@ -125,7 +123,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "The transaction manager must receive each “prepared” before it may commit.",
-        why: "Each manager prepares, is heard and receives the decision. With the decision itself, \
+        why: "Each manager prepares, has its vote received, and receives the decision. With the decision itself, \
               N managers need 3N + 1 steps.",
     },
     Challenge {
@@ -195,8 +193,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "One rule kept the managers together: commit only when all are prepared. One bad run \
-             disproves a protocol, but a proof needs every reachable state.",
+    ending: "One rule kept the managers together: commit only when all are prepared. One counterexample disproves a protocol, but a proof needs every reachable state.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -16,7 +16,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("three resource managers", "managers=3")
     .with_cures(&[Cure::new("A commit waits until all managers are prepared", "guard=off")
-        .between("Wait for all managers", "Commit without waiting")])
+        .between("If a commit waits for all", "Without waiting")])
     .with_caveat(
         "The specification has no crashes, and does not promise that the managers ever decide.",
     ),
@@ -37,7 +37,7 @@ const CHECK: &[CheckQuestion] = &[
         "The transaction manager waits for every “prepared”",
         "guard=off",
     )
-    .between("Wait for all managers", "Commit without waiting")]),
+    .between("If a commit waits for all", "Without waiting")]),
 ];
 
 const MANY: &[ManyQuestion] = &[

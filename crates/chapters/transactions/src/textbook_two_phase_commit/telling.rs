@@ -126,9 +126,11 @@ pub fn say(fact: &Fact) -> Said {
             let text = format!("the transaction manager learned that {} is prepared", manager(rm));
             return Said::plain(text);
         }
-        Action::RmPrepare(rm) => (Tone::Wait, format!("{} is prepared and says so", manager(rm))),
+        Action::RmPrepare(rm) => {
+            (Tone::Wait, format!("{} is prepared and sends its vote", manager(rm)))
+        }
         Action::RmChooseToAbort(rm) => {
-            (Tone::Lost, format!("{} aborted by itself and told no one", manager(rm)))
+            (Tone::Lost, format!("{} aborted by itself and sent no message", manager(rm)))
         }
         Action::RmRcvCommitMsg(rm) => (Tone::Ok, format!("{} committed", manager(rm))),
         Action::RmRcvAbortMsg(rm) => (Tone::Lost, format!("{} aborted", manager(rm))),

@@ -16,7 +16,7 @@ impl Lab for ThreePhaseCommit {
         chapter: crate::TITLE,
         sabotage: "Crashes the coordinator, or the next running server",
         check: Some(
-            "The search tries every order of messages, with the crashes, restarts, cuts and losses \
+            "The model checker tries every order of messages, with the crashes, restarts, partitions and losses \
              that you allow. Do all servers agree, and can a running server always finish without \
              a crashed one?",
         ),
@@ -24,11 +24,12 @@ impl Lab for ThreePhaseCommit {
     const KNOBS: &'static [Knob] = KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("conflict", &["refuse the order", "wait for the lock"]),
-        ("mistake", &["none", "a service decides alone", "backup commits too early"]),
+        ("mistake", &["none", "a participant decides alone", "backup commits too early"]),
+        ("detector", &["perfect", "timeouts"]),
     ];
     const ZEROS: &[(&str, &str)] = &[
         ("order-every", "orders only by hand"),
-        ("patience", "customers never ask again"),
+        ("patience", "customers never retry"),
         ("back-after", "riders do not come back"),
         ("repair", "no automatic repair"),
         ("ask-every", "no resends"),
@@ -45,8 +46,7 @@ impl Lab for ThreePhaseCommit {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "commit-without-it",
-        "No service is pre-committed, so no server can have committed. The backup coordinator finds \
-         all services uncertain, and aborts the order.",
+        "No participant is pre-committed, so no server can have committed. The backup coordinator finds all participants uncertain, and aborts the order.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
@@ -57,7 +57,7 @@ impl Lab for ThreePhaseCommit {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("crash the coordinator", "Can the services decide without it?");
+        ("crash the coordinator", "Can the participants decide without it?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("votes yes");
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;

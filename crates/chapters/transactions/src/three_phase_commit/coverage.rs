@@ -3,18 +3,18 @@
 use lab_kit::check::{Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
-    faults: &[("crashes", "crash"), ("restarts", "restart"), ("cuts", "cut")],
+    faults: &[("crashes", "crash"), ("restarts", "restart"), ("cuts", "partition")],
     mistakes: &[
         Mistake::new("detector=time-outs", "perfect", "Servers treat silence as a crash."),
         Mistake::new(
             "mistake=alone",
             "none",
-            "A service that loses the coordinator decides alone.",
+            "A participant that loses the coordinator decides alone.",
         ),
         Mistake::new(
             "mistake=hasty",
             "none",
-            "A backup commits before all services are pre-committed.",
+            "A backup commits before all participants are pre-committed.",
         )
         .with_budgets("crashes=2"),
     ],

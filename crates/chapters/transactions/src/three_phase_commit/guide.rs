@@ -10,7 +10,7 @@ use lab_kit::guide::{
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".server .symbol"),
-    "Both services are pre-committed. Can they finish the order alone?",
+    "Both participants are pre-committed. Can they finish the order alone?",
     "Press the coordinator to crash it.",
 );
 
@@ -24,26 +24,22 @@ const STORY: &[Stop] = &[
             Said("votes yes"),
         ],
         Look::Stage,
-        "An order needs a dish and a rider, both or neither. Each service locks its part and votes \
-         yes. It does not know the other’s vote: it is uncertain.",
+        "An order needs a dish and a rider, both or neither. Each server, a participant, locks its part and votes yes. It does not know the other’s vote: it is uncertain.",
     ),
     Stop::new(
         &[Said("Delivery*pre-commit” on disk")],
         Look::Stage,
-        "In three-phase commit, the coordinator does not commit yet. It first tells both services \
-         that all voted yes. This extra phase is the pre-commit.",
+        "In three-phase commit, the coordinator does not commit yet. It first tells both participants that all voted yes. This extra phase is the pre-commit.",
     ),
     Stop::new(
         &[Touch(&GESTURE), Do("crash 0"), Judged(COMMITTED), Rest],
         Look::Stage,
-        "The coordinator crashes. The InventoryService takes over and finds both services \
-         pre-committed. So all voted yes, and both commit.",
+        "The coordinator crashes. The participants compare their states: the termination protocol. Both are pre-committed, so all voted yes, and both commit.",
     ),
     Stop::new(
         &[From("all-uncertain"), Said("yes to order 1 arrived"), Skip, Rest],
         Look::Stage,
-        "Now the crash comes before a pre-commit is sent. Both services are uncertain, so no server can \
-         have committed. They abort and release their locks.",
+        "Now the crash comes before a pre-commit is sent. Both participants are uncertain, so no server can have committed. They abort and release their locks.",
     ),
     Stop::new(
         &[
@@ -53,8 +49,7 @@ const STORY: &[Stop] = &[
             Said("decides to commit"),
         ],
         Look::Stage,
-        "But real servers detect a crash only by silence. Here the DeliveryService is cut off \
-         before its pre-commit. Each side declares the other crashed.",
+        "But a real failure detector sees only silence. Here a network partition isolates the DeliveryService before its pre-commit. Each side declares the other crashed.",
     ),
     Stop::new(
         &[Judged(ALL_AGREE)],
@@ -66,31 +61,29 @@ const STORY: &[Stop] = &[
 
 pub(super) const TRIES: &[Stop] = &[
     Stop::new(
-        &[From("one-is-ahead"), Said("is cut"), Skip, Rest],
+        &[From("one-is-ahead"), Said("is partitioned"), Skip, Rest],
         Look::Stage,
-        "The coordinator crashes between two pre-commits. Watch one service bring the other to pre-committed, so \
-         that both commit.",
+        "The coordinator crashes between two pre-commits. Watch one participant bring the other to pre-committed, so that both commit.",
     ),
     Stop::new(
-        &[From("alone"), Said("is cut"), Skip, Judged(ALL_AGREE)],
+        &[From("alone"), Said("is partitioned"), Skip, Judged(ALL_AGREE)],
         Look::Law(ALL_AGREE),
-        "Each service decides alone after a crash between two pre-commits. Watch one commit, and the other abort.",
+        "Each participant decides alone after a crash between two pre-commits. Watch one commit, and the other abort.",
     ),
     Stop::new(
-        &[From("known-to-be-up"), Said("is cut"), Skip, Judged(COMMITTED)],
+        &[From("known-to-be-up"), Said("is partitioned"), Skip, Judged(COMMITTED)],
         Look::Stage,
-        "A service is cut off, and the failure detector is never wrong. Watch all servers wait until the link is \
-         healed, and agree.",
+        "A participant is partitioned, and the failure detector is never wrong. Watch all servers wait until the partition heals, and agree.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
         Look::Stage,
-        "This search has the perfect detector. It proves that no running server has to wait for a crashed one.",
+        "The failure detector is perfect here. The model checker proves that no running server has to wait for a crashed one.",
     ),
     Stop::new(
         &[From("one-order&detector=time-outs"), Tab("check")],
         Look::Stage,
-        "Search with time-outs, and allow no crash. Slow messages alone are enough for half an \
+        "Run the model checker with timeouts, and allow no crash. Slow messages alone are enough for half an \
          order.",
     ),
 ];
@@ -98,10 +91,10 @@ pub(super) const TRIES: &[Stop] = &[
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
         "A crash between pre-commits",
-        "Each service decides alone",
+        "Each participant decides alone",
         "A perfect failure detector",
         "The proof that nobody waits",
-        "Time-outs break it",
+        "Timeouts break it",
     ],
     &[
         ("Commit without the coordinator", &[]),
@@ -113,7 +106,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "commit-without-it",
-        ask: "Crash the coordinator so that the services decide to commit without it.",
+        ask: "Crash the coordinator so that the participants decide to commit without it.",
         task: Task {
             from: "one-order",
             goals: &[Goal::See(COMMIT_ALONE)],
@@ -122,19 +115,16 @@ const CHALLENGES: &[Challenge] = &[
             steps: 60,
         },
         guess: Some(Guess {
-            ask: "Both services vote yes. The coordinator crashes before any pre-commit. Is the \
-                  order committed?",
+            ask: "Both participants vote yes. The coordinator crashes before any pre-commit. Is the order committed?",
             scene: "all-uncertain",
             yes: Goal::See(COMMITTED),
         }),
         hint: "Crash it after it has sent the pre-commit, and before it sends the commit.",
-        why: "A pre-commit proves that all services voted yes. So the backup coordinator can \
-              safely commit.",
+        why: "A pre-commit proves that all participants voted yes. So the backup coordinator can safely commit.",
     },
     Challenge {
         key: "no-crash",
-        ask: "These servers use time-outs. Leave the order half done without a crash, by at most \
-              two cuts.",
+        ask: "These servers use timeouts. Leave the order half done without a crash, by at most two partitions.",
         task: Task {
             from: "one-order&detector=time-outs",
             goals: &[Goal::Break(ALL_AGREE)],
@@ -143,14 +133,14 @@ const CHALLENGES: &[Challenge] = &[
             steps: 80,
         },
         guess: None,
-        hint: "Cut one service off from both other servers, after its vote has arrived and before \
+        hint: "Partition one participant from both other servers, after its vote has arrived and before \
                its pre-commit arrives.",
         why: "To each side, a partition looks like a crash of the other side. The sides are in \
               different states, so they decide differently.",
     },
     Challenge {
         key: "slow-network",
-        ask: "On this slow network an order ends half done. Change one knob so that orders are \
+        ask: "On this slow network an order ends half done. Change one parameter so that orders are \
               committed and all servers agree.",
         task: Task {
             from: "slow-network",
@@ -160,18 +150,16 @@ const CHALLENGES: &[Challenge] = &[
             steps: 300,
         },
         guess: None,
-        hint: "A message takes up to 330 ms. How long can a question and its answer take?",
-        why: "A time-out is safe only if it is longer than the slowest answer. Real networks have \
-              no such limit.",
+        hint: "A message takes up to 330 ms. How long can a request and its response take?",
+        why: "A timeout is safe only if it is longer than the slowest response. Real networks have no such limit.",
     },
 ];
 
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "mistake=none",
-        say: "After a crash, the running services compare their states and decide together. The \
-              pre-commit shows them whether any server can have committed.",
-        offer: "Let each service decide alone",
+        say: "After a crash, the running participants compare their states and decide together. The pre-commit shows them whether any server can have committed.",
+        offer: "Let each participant decide alone",
         without: TRIES[1],
     },
     Shield {
@@ -208,8 +196,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The pre-commit let the services finish without their coordinator. But when they \
-             mistook a partition for a crash, they did half an order.",
+    ending: "The pre-commit let the participants finish without their coordinator: the protocol is non-blocking. But when they mistook a partition for a crash, they did half an order.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -170,7 +170,9 @@ fn nobody_waits(model: &Model, state: &State<ThreePhase>, _: &Booked<'_>) -> Hol
         open.find(|deal| deal.stage != Stage::Committed).map(|deal| deal.order.number)
     };
     if let Some(number) = desk(state).and_then(waits) {
-        return Err(format!("the coordinator still waits for answers about order {number}").into());
+        return Err(
+            format!("the coordinator still waits for responses about order {number}").into()
+        );
     }
     for node in shop.services() {
         let Some(counter) = counter(state, node) else { continue };
@@ -223,7 +225,7 @@ fn in_doubt_and_alone(model: &Model, state: &State<ThreePhase>, _: &Booked<'_>) 
     if is_coordinator_down(state) && up.any(in_doubt) {
         Ok(())
     } else {
-        Err("no service is in doubt, or the coordinator is up".into())
+        Err("no participant is in doubt, or the coordinator is up".into())
     }
 }
 
@@ -233,6 +235,6 @@ fn terminated(state: &State<ThreePhase>, facts: &[Fact<ThreePhase>], outcome: Ou
     if is_coordinator_down(state) && decided.any(|decided| decided == outcome) {
         Ok(())
     } else {
-        Err("no service decided this without the coordinator".into())
+        Err("no participant decided this without the coordinator".into())
     }
 }

@@ -6,7 +6,7 @@ use lab_kit::question::{CheckQuestion, Cure, Curve, Failures, ManyQuestion, Quan
 pub(super) const QUESTIONS: Questions = Questions::new(CHECK, MANY);
 
 const ALL_AGREE: &str = "No order is both committed and aborted";
-const ONE_ORDER: &str = "two services and one order";
+const ONE_ORDER: &str = "two participants and one order";
 
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
@@ -17,14 +17,14 @@ const CHECK: &[CheckQuestion] = &[
     .of(ONE_ORDER, "one-order&jitter=1000")
     .with_budgets("orders=1&crashes=2")
     .with_cures(&[
-        Cure::new("The running services decide together", "mistake=alone")
-            .between("Decide together", "Decide alone"),
+        Cure::new("The running participants decide together", "mistake=alone")
+            .between("With a termination protocol", "If participants decide alone"),
         Cure::new("No running server is declared crashed", "detector=time-outs")
-            .between("A perfect detector", "Time-outs"),
+            .between("With a perfect detector", "With timeouts"),
         Cure::new("A backup commits only when all are pre-committed", "mistake=hasty")
-            .between("Pre-commit all first", "Commit at once"),
+            .between("If all pre-commit first", "If the backup commits at once"),
     ])
-    .with_caveat("Real servers detect a crash only by a time-out, which can be wrong."),
+    .with_caveat("Real servers detect a crash only by a timeout, which can be wrong."),
     CheckQuestion::new(
         "time-outs",
         "Can an order end half done if servers take silence for a crash?",
@@ -33,19 +33,19 @@ const CHECK: &[CheckQuestion] = &[
     .of(ONE_ORDER, "one-order&detector=time-outs")
     .with_budgets("orders=1")
     .with_cures(&[Cure::new("A failure detector that is never wrong", "detector=perfect")
-        .between("A perfect detector", "Time-outs")])
+        .between("With a perfect detector", "With timeouts")])
     .with_caveat("Such a detector needs a limit on delays, and real networks have none."),
     CheckQuestion::new(
         "blocked",
         "Can a crash block the servers that still run?",
         "No running server has to wait for a crashed one",
     )
-    .of("two services, one order and a failure detector that is never wrong", "one-order")
+    .of("two participants, one order and a failure detector that is never wrong", "one-order")
     .with_budgets("orders=1&crashes=2")
     .with_cures(&[Cure::new("Every message between running servers arrives", "")
-        .between("No message is lost", "A message is lost")
+        .between("Without message loss", "With message loss")
         .with_budgets("crashes=0&drops=1")])
-    .with_caveat("During a partition, these servers wait until the link is healed."),
+    .with_caveat("During a partition, these servers wait until the partition heals."),
 ];
 
 const SLOW: &str = "one order, no crash, and messages that take 30 to 330 ms";
@@ -54,25 +54,24 @@ const SLOW_SCENE: &str = "one-order&refusals=0&detector=time-outs&jitter=300";
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "time-out",
-        "How often does a short time-out leave an order half done?",
-        "Most often with a time-out of {where a most}: then {there} of the orders end half done.",
+        "How often does a short timeout leave an order half done?",
+        "Most often with a timeout of {where a most}: then {there} of the orders end half done.",
     )
     .of(SLOW, SLOW_SCENE)
-    .across("time-out", "time-out=200,300,350,400,475,550,600,700,800")
+    .across("timeout", "time-out=200,300,350,400,475,550,600,700,800")
     .showing(Quantity::new("Orders that end half done", "%"), &[Curve::new("half done", "", Broken(ALL_AGREE))])
     .with_seeds(2_500)
-    .with_caveat("A very short time-out aborts nearly every order. A long one is safe only because delays have \
-                  a limit here."),
+    .with_caveat("A very short timeout aborts nearly every order. A long one is safe only because delays have a limit here."),
     ManyQuestion::new(
         "locks",
         "How long do locks stay held when the coordinator crashes for good?",
         "{a at 400} if the crash is detected after 400 ms. Without a crash, a lock is held for {b at 400}.",
     )
-    .of("two services, one order and a failure detector that is never wrong", "one-order&refusals=0")
+    .of("two participants, one order and a failure detector that is never wrong", "one-order&refusals=0")
     .across("time until a crash is detected", "time-out=200,400,800,1200,1600")
     // The two services have voted after step 10.
     .showing(
-        Quantity::new("Time that a service holds its lock", "s"),
+        Quantity::new("Lock hold time of a participant", "s"),
         &[
             Curve::new("crash after the votes", "cues=Sorder%20ramen_9Scrash%200", Metric("lock_time")),
             Curve::new("no crash", "", Metric("lock_time")),
@@ -82,11 +81,11 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat("In two-phase commit, these locks would stay held until the coordinator is back."),
     ManyQuestion::new(
         "aborts",
-        "How long must the time-out be so that orders commit?",
+        "How long must the timeout be so that orders commit?",
         "With {where a above 0.95}, {there} of the orders commit. With 400 ms, {a at 400} do.",
     )
     .of(SLOW, SLOW_SCENE)
-    .across("time-out", "time-out=200,300,400,500,600,700,800")
+    .across("timeout", "time-out=200,300,400,500,600,700,800")
     .showing(
         Quantity::new("Orders that the coordinator confirms", "%").times(0.01),
         &[Curve::new("confirmed", "", Metric("commit_rate"))],

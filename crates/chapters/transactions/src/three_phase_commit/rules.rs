@@ -51,18 +51,18 @@ kernel::knobs! {
     /// The knobs before those of the shop.
     struct Own {
         /// How servers learn that another one has crashed. Perfect: they are told of every crash,
-        /// and only of crashes. Time-outs: they treat silence as a crash.
+        /// and only of crashes. Timeouts: they treat silence as a crash.
         major detector: Detector = 0, Detector::RANGE, "failure detector";
         /// What happens to an order that needs something which another order has locked: it is
         /// refused, or it waits.
         minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
-        /// Perfect detector: how long after a crash the other servers are told. Time-outs: how long
-        /// a server waits for an answer before it treats the silence as a crash.
-        major time_out: u16 = 400, Range::Linear(20, 5_000), "time-out", "ms";
+        /// Perfect detector: how long after a crash the other servers are told. Timeouts: how long
+        /// a server waits for a response before it treats the silence as a crash.
+        major time_out: u16 = 400, Range::Linear(20, 5_000), "timeout", "ms";
         /// How often a server resends what was not answered. With zero, it never does, which is
         /// enough where no message is lost.
         minor ask_every: u16 = 300, Range::Linear(0, 5_000), "resend every", "ms";
-        /// Breaks one rule. A service that loses the coordinator decides by itself. Or a backup coordinator commits
+        /// Breaks one rule. A participant that loses the coordinator decides by itself. Or a backup coordinator commits
         /// before all others are pre-committed.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }

@@ -95,7 +95,7 @@ fn of_outcome(number: Number, outcome: Outcome) -> Line {
 }
 
 fn of_customers(customers: &Customers) -> Vec<Line> {
-    let wait = |number| Line::plain(number, "waits for an answer").in_tone(Tone::Wait);
+    let wait = |number| Line::plain(number, "waits for a response").in_tone(Tone::Wait);
     customers.open.iter().map(|order| wait(order.number)).collect()
 }
 
@@ -154,7 +154,7 @@ pub(super) fn waits(rules: &ThreePhase, node: Node, memory: &Memory) -> Vec<Wait
             counter.jobs.iter().flat_map(|job| of_counter(rules, node, job)).collect()
         }
         Memory::Customers(customers) => {
-            let answer = |number| Waiting { on: COORDINATOR, why: format!("answer to {number}") };
+            let answer = |number| Waiting { on: COORDINATOR, why: format!("response to {number}") };
             customers.open.iter().map(|order| answer(order.number)).collect()
         }
     }

@@ -38,7 +38,7 @@ pub(super) fn name_message(message: &Message) -> String {
 pub(super) fn name_timer(timer: &Timer) -> String {
     match timer {
         Timer::Customers(wish) => wish.name(),
-        Timer::Silence(number) => format!("time-out for order {number}"),
+        Timer::Silence(number) => format!("timeout for order {number}"),
         Timer::Again(number) => format!("time to resend for order {number}"),
         Timer::Back(number) => format!("order {number} returns what it used"),
     }
@@ -86,7 +86,9 @@ pub(super) fn say(rules: &ThreePhase, node: Node, news: &News) -> Said {
             let other = rules.shop.name(other);
             Said::mark(
                 Tone::Wait,
-                format!("{name} declares {other} crashed: no answer about order {number} in time"),
+                format!(
+                    "{name} declares {other} crashed: no response about order {number} in time"
+                ),
             )
         }
         News::Leads(number) => Said::mark(
@@ -94,7 +96,7 @@ pub(super) fn say(rules: &ThreePhase, node: Node, news: &News) -> Said {
             format!("{name} becomes the backup coordinator of order {number}"),
         ),
         News::Moves(number) => Said::plain(format!(
-            "{name} brings all running services to pre-committed for order {number}"
+            "{name} brings all running participants to pre-committed for order {number}"
         )),
         News::Asks(number) => toned(
             Tone::Wait,
@@ -123,17 +125,21 @@ fn decided(rules: &ThreePhase, node: Node, number: u16, outcome: Outcome, why: W
             "it does not wait until all others are pre-committed"
         }
         // With time-outs, a server cannot know who has crashed.
-        Why::AllYes if rules.suspects() => "every service is pre-committed or counts as crashed",
-        Why::AllYes => "all services that have not crashed are pre-committed",
-        Why::Refused => "a service said no",
-        Why::Crash => "a service crashed before all had voted",
-        Why::Silence => "a service did not answer in time",
+        Why::AllYes if rules.suspects() => {
+            "every participant is pre-committed or counts as crashed"
+        }
+        Why::AllYes => "all participants that have not crashed are pre-committed",
+        Why::Refused => "a participant said no",
+        Why::Crash => "a participant crashed before all had voted",
+        Why::Silence => "a participant did not answer in time",
         Why::Told => "another server had already decided this",
         Why::TotalFailure => "all servers have crashed and restarted, and all had said yes",
-        Why::AllUncertain if rules.suspects() => "every service is uncertain or counts as crashed",
+        Why::AllUncertain if rules.suspects() => {
+            "every participant is uncertain or counts as crashed"
+        }
         // Here a hasty backup may have committed.
-        Why::AllUncertain if is_hasty => "all running services are uncertain",
-        Why::AllUncertain => "all running services are uncertain, so no server has committed",
+        Why::AllUncertain if is_hasty => "all running participants are uncertain",
+        Why::AllUncertain => "all running participants are uncertain, so no server has committed",
         Why::Alone => "it does not ask the others",
     };
     let tone = match (why, outcome) {
@@ -160,7 +166,7 @@ pub(super) fn summary(model: &Model, state: &State<ThreePhase>) -> String {
     let open = laws::desk(state).map_or(0, |desk| desk.deals.len());
     let orders = if open == 1 { "order is" } else { "orders are" };
     format!(
-        "{open} {orders} open at the coordinator. Services in doubt: {}. Servers down: {}.",
+        "{open} {orders} open at the coordinator. Participants in doubt: {}. Servers down: {}.",
         names(&in_doubt),
         names(&is_down)
     )

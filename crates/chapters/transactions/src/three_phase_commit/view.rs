@@ -24,12 +24,17 @@ impl View for ThreePhaseCommit {
         signs::TIMER,
         signs::WAITS,
         signs::IN_VAIN,
-        Sign::rare("cluster", 121, || message("work on order 1"), "asks a service for its part"),
+        Sign::rare(
+            "cluster",
+            121,
+            || message("work on order 1"),
+            "asks a participant for its part",
+        ),
         Sign::rare(
             "cluster",
             114,
             || message("ack of order 1"),
-            "the pre-commit is on the service’s disk",
+            "the pre-commit is on the participant’s disk",
         ),
         Sign::rare("cluster", 134, || message("state of order 1?"), "a backup asks for the state"),
         signs::FORCED,
@@ -111,7 +116,7 @@ fn note(board: &mut Board, fact: &Fact<ThreePhase>) {
                 Why::AllUncertain => "all uncertain: ",
                 Why::Refused => "one no: ",
                 Why::Crash => "a crash: ",
-                Why::Silence => "time-out: ",
+                Why::Silence => "timeout: ",
                 Why::Alone => "alone: ",
                 Why::Told | Why::TotalFailure => "decides to ",
             };
@@ -140,7 +145,7 @@ mod tests {
     #[test]
     fn a_backup_finishes_the_order_and_each_log_has_three_records() {
         let mut world = one_order(&[]);
-        until(&mut world, "Each service knows");
+        until(&mut world, "Each participant knows");
         act(&mut world, "crash 0");
         let done = until(&mut world, "Committed without");
         assert!(done.parts[1].leads && !done.parts[2].leads);

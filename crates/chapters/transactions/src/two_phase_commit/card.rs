@@ -15,9 +15,9 @@ impl Lab for TwoPhaseCommit {
         title: lesson::TITLE,
         question: "How do several servers all do something, or none of them, when any may crash?",
         chapter: crate::TITLE,
-        sabotage: "Crashes the coordinator, or a service if the coordinator is down",
+        sabotage: "Crashes the coordinator, or a participant if the coordinator is down",
         check: Some(
-            "The search tries every sequence of messages, with the crashes, cuts and losses that \
+            "The model checker tries every sequence of messages, with the crashes, partitions and losses that \
              you allow. Can an order be committed at one server and aborted at another? Can every \
              order be finished?",
         ),
@@ -40,7 +40,7 @@ impl Lab for TwoPhaseCommit {
     ];
     const ZEROS: &[(&str, &str)] = &[
         ("order-every", "orders only by hand"),
-        ("patience", "customers never ask again"),
+        ("patience", "customers never retry"),
         ("back-after", "riders do not come back"),
         ("repair", "no automatic repair"),
     ];
@@ -59,12 +59,13 @@ impl Lab for TwoPhaseCommit {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "locks-stay-held",
-        "The time-out that aborts an order runs at the coordinator, which is down. The services have \
-         voted yes, so they may only ask again and keep their locks.",
+        "The timeout that aborts an order runs at the coordinator, which is down. The participants have voted yes, so they may only ask again and keep their locks.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
-    const PRICES: &'static [(&'static str, &'static str)] =
-        &[(BLOCKED, "But the services can be blocked: their locks are held, and none can decide.")];
+    const PRICES: &'static [(&'static str, &'static str)] = &[(
+        BLOCKED,
+        "But the participants can be blocked: their locks are held, and none can decide.",
+    )];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;
     const QUESTIONS: lab_kit::question::Questions = super::questions::QUESTIONS;
@@ -73,7 +74,7 @@ impl Lab for TwoPhaseCommit {
     const PRACTICE: lab_kit::guide::Practice = super::guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = super::guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("crash the coordinator", "Can the services release their locks?");
+        ("crash the coordinator", "Can the participants release their locks?");
     const FIRST_TRY_AFTER: Option<&'static str> = Some("votes yes");
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [lab_kit::check::Trial] = super::trials::TRIALS;

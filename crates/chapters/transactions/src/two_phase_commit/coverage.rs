@@ -7,9 +7,9 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "protocol=none",
             "two-phase",
-            "Two-phase commit is switched off: each service acts at once.",
+            "Two-phase commit is switched off: each participant acts at once.",
         ),
-        Mistake::new("mistake=impatient", "none", "A service in doubt aborts alone."),
+        Mistake::new("mistake=impatient", "none", "A participant in doubt aborts alone."),
         Mistake::new(
             "mistake=hasty",
             "none",
@@ -18,10 +18,10 @@ pub(super) const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=forgetful",
             "none",
-            "A service votes yes before the record is on disk.",
+            "A participant votes yes before the record is on disk.",
         ),
         Mistake::new("mistake=hopeful", "none", "The coordinator counts a missing vote as yes."),
-        Mistake::new("mistake=repeating", "none", "A service applies a decision twice."),
+        Mistake::new("mistake=repeating", "none", "A participant applies a decision twice."),
     ],
     ..crate::shop::COVERAGE
 };

@@ -12,7 +12,7 @@ const ONE_ORDER: &str = "one-order&refusals=0";
 
 const GESTURE: Gesture = Gesture::press(
     Look::Part(".server .symbol"),
-    "Once more, both services have voted yes. Their votes are on the way.",
+    "Again, both participants have voted yes. Their votes are on the way.",
     "Press the coordinator to crash it.",
 );
 
@@ -25,26 +25,22 @@ const STORY: &[Stop] = &[
             Judged(ALL_AGREE),
         ],
         Look::Stage,
-        "An order needs a dish and a rider, from two servers. One takes the dish, but the other \
-         crashes. Half of the order is done.",
+        "An order needs a dish and a rider, from two servers. One takes the dish, but the other crashes. Half of the order is done: it is not atomic.",
     ),
     Stop::new(
         &[From(ONE_ORDER), Said("locked"), Said("locked")],
         Look::Stage,
-        "The same order, with two-phase commit. The services take nothing yet. They only lock the \
-         dish and the rider, so no other order gets them.",
+        "The same order, with two-phase commit. A coordinator leads the two servers, its participants. They take nothing yet: they only lock dish and rider.",
     ),
     Stop::new(
         &[Said("votes yes"), Said("votes yes")],
         Look::Stage,
-        "Phase one: the coordinator sends “prepare”. Each service writes “prepared” to its log \
-         on disk. Then it votes yes, which is a promise.",
+        "Phase one: the coordinator sends “prepare”. Each participant writes “prepared” to its log on disk. Then it votes yes, which is a promise.",
     ),
     Stop::new(
         &[Said("Coordinator has*commit” on disk"), Clock(0.035), Rest],
         Look::Stage,
-        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That \
-         one write decides. Then both services do their part.",
+        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That one write decides. Then both participants do their part.",
     ),
     Stop::new(
         &[
@@ -70,14 +66,12 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price: the coordinator crashes once both voted. The services are in doubt: they may \
-         not decide alone. They are blocked, and both locks stay held.",
+        "The price is blocking: the coordinator crashes once both voted. The participants are in doubt: they may not decide alone. Both locks stay held.",
     ),
     Stop::new(
         &[Do("restart 0"), Rest],
         Look::Law(ALL_AGREE),
-        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both \
-         services release their locks. The customer asks again, and is refused.",
+        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both participants release their locks. The customer retries, and is refused.",
     ),
 ];
 
@@ -85,12 +79,12 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lost-vote"), Said("prepare order 1 sent"), Skip, Rest],
         Look::Stage,
-        "Both services vote yes, but one vote is lost. Watch the coordinator time out and abort the order.",
+        "Both participants vote yes, but one vote is lost. Watch the coordinator time out and abort the order.",
     ),
     Stop::new(
         &[From("lost-decision"), Said("decides to commit"), Skip, Rest],
         Look::Law(ALL_AGREE),
-        "The decision is lost. Watch the service in doubt ask the coordinator, and commit too.",
+        "The decision is lost. Watch the participant in doubt ask the coordinator, and commit too.",
     ),
     Stop::new(
         &[
@@ -102,19 +96,17 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Inventory*has aborted"),
         ],
         Look::Stage,
-        "The coordinator crashes. Watch the services ask each other: one has not voted yet, so both can safely \
-         abort.",
+        "The coordinator crashes. Watch the participants ask each other: one has not voted yet, so both can safely abort.",
     ),
     Stop::new(
         &[From("hasty"), Said("Delivery*is in doubt"), Skip, Judged(ALL_AGREE)],
         Look::Law(ALL_AGREE),
-        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell \
-         the second service to abort.",
+        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell the second participant to abort.",
     ),
     Stop::new(
         &[From("one-order&mistake=forgetful"), Tab("check")],
         Look::Stage,
-        "A service votes before its record is on disk. The search finds the shortest counterexample.",
+        "A participant votes before its record is on disk. The model checker finds the shortest counterexample.",
     ),
     Stop::new(
         &[From("bad-network"), Tab("many")],
@@ -125,7 +117,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("two-phase"), Tab("real")],
         Look::Stage,
-        "Run the servers for real, and crash one every 2 s. Then stop them and check the laws.",
+        "Run the servers for real, and crash one every 2 s. Then stop them and check the properties.",
     ),
 ];
 
@@ -133,7 +125,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         "A lost vote",
         "A lost decision",
-        "The services ask each other",
+        "The participants ask each other",
         "A commit that is not on disk",
         "A vote that is not on disk",
         "A bad network",
@@ -141,7 +133,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     ],
     &[
         ("Keep the locks held", &[]),
-        ("Impatient services", &[]),
+        ("Impatient participants", &[]),
         ("Twelve messages", &["At most 12 messages are sent"]),
     ],
 );
@@ -158,18 +150,16 @@ const CHALLENGES: &[Challenge] = &[
             steps: 50,
         },
         guess: Some(Guess {
-            ask: "The coordinator crashes after both votes. Does a time-out abort the order?",
+            ask: "The coordinator crashes after both votes. Does a timeout abort the order?",
             scene: "blocked",
             yes: Goal::See("An order is aborted by a time-out"),
         }),
-        hint: "Until it votes, a service may give up alone. Go step by step until both have voted.",
-        why: "A service that has voted yes must wait for the decision. Only the coordinator can \
-              make it.",
+        hint: "Until it votes, a participant may give up alone. Go step by step until both have voted.",
+        why: "A participant that has voted yes must wait for the decision. Only the coordinator can make it.",
     },
     Challenge {
         key: "impatient",
-        ask: "These services abort when the decision takes too long. Lose one message so that half \
-              of the order is done.",
+        ask: "These participants abort when the decision takes too long. Lose one message so that half of the order is done.",
         task: Task {
             from: "one-order&refusals=0&mistake=impatient",
             goals: &[Goal::Break(ALL_AGREE)],
@@ -178,13 +168,12 @@ const CHALLENGES: &[Challenge] = &[
             steps: 50,
         },
         guess: None,
-        hint: "One service must learn the decision, and the other must not.",
-        why: "To a service, a lost “commit” looks the same as a lost “abort”. So no time-out can \
-              safely end its doubt.",
+        hint: "One participant must learn the decision, and the other must not.",
+        why: "To a participant, a lost “commit” looks the same as a lost “abort”. So no timeout can safely end its doubt.",
     },
     Challenge {
         key: "twelve-messages",
-        ask: "This order takes 14 messages. Change one knob so that it is committed with 12.",
+        ask: "This order takes 14 messages. Change one parameter so that it is committed with 12.",
         task: Task {
             from: ONE_ORDER,
             goals: &[Goal::See(COMMITTED), Goal::AtMost("sent", 12.0)],
@@ -203,15 +192,13 @@ const CHALLENGES: &[Challenge] = &[
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "protocol=none",
-        say: "Only luck protected the shop. Without a protocol, a service that crashes during an \
-              order leaves it half done.",
-        offer: "Crash a service during an order",
+        say: "Only luck protected the shop. Without a protocol, a participant that crashes during an order leaves it half done.",
+        offer: "Crash a participant during an order",
         without: STORY[0],
     },
     Shield {
         under: "mistake=none",
-        say: "A service that has voted yes waits for the decision, however long that takes. So a \
-              crash can block an order, but cannot leave it half done.",
+        say: "A participant that has voted yes waits for the decision, however long that takes. So a crash can block an order, but cannot leave it half done.",
         offer: "Try it without waiting",
         without: Stop::new(
             &[
@@ -223,8 +210,7 @@ const SHIELDS: &[Shield] = &[
                 Judged(ALL_AGREE),
             ],
             Look::Law(ALL_AGREE),
-            "The coordinator crashes, and only one service receives “commit”. The other stops \
-             waiting and aborts. Half of the order is done.",
+            "The coordinator crashes, and only one participant receives “commit”. The other stops waiting and aborts. Half of the order is done.",
         ),
     },
     Shield {
@@ -261,8 +247,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Without a protocol, one crash left half an order. With two-phase commit the services \
-             always agreed, but they had to wait for a crashed coordinator.",
+    ending: "Without a protocol, one crash left half an order. With two-phase commit the participants always agreed, but they had to wait for a crashed coordinator.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -29,14 +29,14 @@ fn commit(knobs: &[i64]) -> Result<Cost, String> {
 const fn row(scene: &'static str, [coordinator, service, replies]: [f64; 3]) -> [Trial; 3] {
     [
         cell("Forced writes of the coordinator", scene, "coordinator", coordinator),
-        cell("Forced writes of a service", scene, "service", service),
-        cell("Messages from a service", scene, "replies", replies),
+        cell("Forced writes of a participant", scene, "service", service),
+        cell("Messages from a participant", scene, "replies", replies),
     ]
 }
 
 const fn cell(what: &'static str, scene: &'static str, metric: &'static str, value: f64) -> Trial {
     let assumptions = &[
-        "One order commits without a fault, and every service changes data.",
+        "One order commits without a fault, and every participant changes data.",
         "A write is forced if the server waits until the disk has it.",
     ];
     Trial::Published(Printed { what, scene, metric, seeds: 1, value, assumptions, source: MOHAN })

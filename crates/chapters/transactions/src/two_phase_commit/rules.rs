@@ -73,25 +73,25 @@ kernel::choices! {
 kernel::knobs! {
     /// The knobs before those of the shop.
     struct Own {
-        /// With “two-phase commit”, the services agree before they act. With “none”, each service does its
+        /// With “two-phase commit”, the participants agree before they act. With “none”, each participant does its
         /// part at once.
         major protocol: Agreement = 1, Agreement::RANGE, "protocol";
         /// What the coordinator answers about an order that it no longer knows. With “nothing”, it
-        /// keeps every outcome until all services have acknowledged it. With “abort” or “commit”,
-        /// services need not acknowledge that outcome.
+        /// keeps every outcome until all participants have acknowledged it. With “abort” or “commit”,
+        /// participants need not acknowledge that outcome.
         major presume: Presumption = 1, Presumption::RANGE, "presume";
         /// What happens to an order that needs a row which another order has locked.
         minor conflict: bool = 1, Range::Choice(&["refuse", "wait"]), "locked rows";
-        /// Whether a service in doubt also asks the other services how the order ended (cooperative
-        /// termination).
-        minor cooperative: bool = 0, Range::Switch, "ask each other";
-        /// How long the coordinator waits for answers before it aborts an order. A service waits
+        /// Whether a participant in doubt also asks the other participants how the order
+        /// ended.
+        minor cooperative: bool = 0, Range::Switch, "cooperative termination";
+        /// How long the coordinator waits for responses before it aborts an order. A participant waits
         /// twice as long for “prepare” before it releases its lock.
-        minor time_out: u16 = 400, Range::Linear(20, 5_000), "time-out", "ms";
-        /// How often a service in doubt asks for the decision. The coordinator resends a decision
+        minor time_out: u16 = 400, Range::Linear(20, 5_000), "timeout", "ms";
+        /// How often a participant in doubt asks for the decision. The coordinator resends a decision
         /// as often, until all have acknowledged it.
-        minor ask_every: u16 = 300, Range::Linear(20, 5_000), "ask every", "ms";
-        /// Breaks one rule. A service is in doubt from its yes until it learns the decision. Logging a vote or a
+        minor ask_every: u16 = 300, Range::Linear(20, 5_000), "resend every", "ms";
+        /// Breaks one rule. A participant is in doubt from its yes until it learns the decision. Logging a vote or a
         /// decision means that its record is on disk.
         major mistake: Mistake = 0, Mistake::RANGE, "mistake";
     }

@@ -20,8 +20,7 @@ pub(super) fn memory(memory: &Memory) -> Vec<Line> {
         }
         Memory::Customers(customers) => {
             let open = customers.open.iter();
-            open.map(|order| Line::plain(order.number, "no answer yet").in_tone(Tone::Wait))
-                .collect()
+            open.map(|order| Line::plain(order.number, "pending").in_tone(Tone::Wait)).collect()
         }
     }
 }
@@ -103,7 +102,7 @@ pub(super) fn waits(rules: &TwoPhase, node: Node, memory: &Memory) -> Vec<Waitin
         Memory::Service(counter) => service_waits(rules, node, counter),
         Memory::Customers(customers) => {
             let open = customers.open.iter();
-            let answer = |number| Waiting { on: COORDINATOR, why: format!("answer to {number}") };
+            let answer = |number| Waiting { on: COORDINATOR, why: format!("response to {number}") };
             open.map(|order| answer(order.number)).collect()
         }
     }

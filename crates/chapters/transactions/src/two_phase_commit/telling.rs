@@ -29,7 +29,7 @@ pub(super) fn name_message(message: &Message) -> String {
 pub(super) fn name_timer(timer: &Timer) -> String {
     match timer {
         Timer::Customers(wish) => wish.name(),
-        Timer::Gather(number) => format!("time-out for order {number}"),
+        Timer::Gather(number) => format!("timeout for order {number}"),
         Timer::Repeat(number) => format!("no ack for order {number} yet"),
         Timer::Unasked(number) => format!("no “prepare” for order {number}"),
         Timer::InDoubt(number) => format!("no decision on order {number}"),
@@ -87,9 +87,9 @@ pub(super) fn say(rules: &TwoPhase, node: Node, news: &News) -> Said {
         }
         News::Decided(number, outcome, why) => {
             let why = match why {
-                Why::AllYes => "every service said yes",
-                Why::Refused => "a service said no",
-                Why::TimeOut => "a service did not answer in time",
+                Why::AllYes => "every participant said yes",
+                Why::Refused => "a participant said no",
+                Why::TimeOut => "a participant did not answer in time",
                 Why::Recovery => "its log holds no decision",
             };
             let tone = if outcome == Outcome::Commit { Tone::Ok } else { Tone::Wait };
@@ -119,7 +119,7 @@ pub(super) fn summary(model: &Cluster<TwoPhase>, state: &State<TwoPhase>) -> Str
     let list = |names: &[&str]| if names.is_empty() { "none".to_owned() } else { names.join(", ") };
     let orders = if open == 1 { "order is" } else { "orders are" };
     format!(
-        "{open} {orders} open at the coordinator. Services in doubt: {}. Servers down: {}.",
+        "{open} {orders} open at the coordinator. Participants in doubt: {}. Servers down: {}.",
         list(&in_doubt),
         list(&down)
     )

@@ -78,7 +78,7 @@ fn board(source: &Source<'_, TwoPhase>, shown: &Shown) -> Board {
         let (heard, all) = (deal.heard.len(), rules.shop.services);
         match deal.phase {
             Phase::Working if board.is_uncoordinated => {
-                board.parts[0].status.1 = "asks each service".to_owned();
+                board.parts[0].status.1 = "sends the work".to_owned();
             }
             Phase::Working => board.parts[0].status.1 = "asks for the locks".to_owned(),
             Phase::Voting => board.parts[0].status.1 = format!("has {heard} of {all} votes"),
@@ -125,7 +125,7 @@ fn decided(board: &mut Board, outcome: Outcome, why: Why) {
         Why::AllYes if board.is_uncoordinated => "all done: ",
         Why::AllYes => "all yes: ",
         Why::Refused => "one no: ",
-        Why::TimeOut => "time-out: ",
+        Why::TimeOut => "timeout: ",
         Why::Recovery => "no decision: ",
     };
     board.parts[0].status = (colour_of(outcome), [reason, outcome.word()].concat());
@@ -151,7 +151,8 @@ fn Costs(props: &CostsProps) -> Html {
         let of = costs.iter().filter(move |cost| cost.outcome == outcome);
         of.map(|cost| row(cost, cost.presumption == props.presumed))
     };
-    let head = ["presumed", "coordinator", "each service", "to service", "from service"];
+    let head =
+        ["presumed", "coordinator", "each participant", "to participant", "from participant"];
     let head = head.into_iter().map(|text| tag!(th, scope: "col").text(text));
     let part = |title: &'static str, outcome| {
         let title = tag!(th, scope: "colgroup", colspan: 5_u32).text(title);
@@ -159,11 +160,7 @@ fn Costs(props: &CostsProps) -> Html {
     };
     tag!(figure, class: "commit-costs")
         .child(tag!(figcaption).text(
-            "What one order costs when nothing fails, for each presumed outcome. First come the \
-             records that the coordinator and each service write. In brackets stands how many of \
-             them are forced to disk. Then come the messages to and from a service that votes yes. \
-             All are counted by running one order. Those of a commit are the published ones \
-             (Mohan, Lindsay and Obermarck, 1986).",
+            "What one order costs when nothing fails, for each presumed outcome. First come the records that the coordinator and each participant write. In brackets stands how many of them are forced to disk. Then come the messages to and from a participant that votes yes. All are counted by running one order. Those of a commit are the published ones (Mohan, Lindsay and Obermarck, 1986).",
         ))
         .child(
             tag!(table)

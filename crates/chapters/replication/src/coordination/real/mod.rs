@@ -20,8 +20,7 @@ pub static REAL: Chunk<Real> = chunk!(real_coordination: Real = Real {
 });
 
 const QUESTION: &str = "Who leads when the leader’s tab closes, and how many tabs wake up?";
-const NOTE: &str = "The browser knows for certain when a tab is gone, so it needs no time-out. The price: a leader that \
-    hangs keeps its lock.";
+const NOTE: &str = "The browser knows for certain when a tab is gone, so it needs no timeout. The price: a leader that hangs keeps its lock.";
 
 /// The lock under which a number is taken, and the key of the last number in the browser's storage.
 const SEQUENCE: &str = "faultline-election";

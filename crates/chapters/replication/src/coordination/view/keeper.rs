@@ -218,6 +218,6 @@ mod tests {
     #[test]
     fn a_deleted_node_keeps_its_place_until_another_is_created() {
         assert_eq!(line_when("deletes n-1"), [(1, 1, true), (2, 2, false), (3, 3, false)]);
-        assert_eq!(line_when("creates node n-4"), [(2, 2, false), (3, 3, false), (4, 1, false)]);
+        assert_eq!(line_when("creates znode n-4"), [(2, 2, false), (3, 3, false), (4, 1, false)]);
     }
 }

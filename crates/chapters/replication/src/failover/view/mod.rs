@@ -131,9 +131,9 @@ fn colour_of(term: u32) -> Colour {
 fn mistake(model: &Failover, layout: &Layout) -> Option<Label> {
     let words = match model.mistake {
         Mistake::None => return None,
-        Mistake::EarlyAck => "says “saved” before copying",
+        Mistake::EarlyAck => "acks before replicating",
         Mistake::BlindVote => "voters do not compare logs",
-        Mistake::OldCopies => "counts copies of an old term",
+        Mistake::OldCopies => "counts old-term replicas",
         Mistake::NoVote => "leads without votes",
     };
     let text = ["Mistake: ", layout.canvas.pick(words, model.mistake.name())].concat();
@@ -158,7 +158,7 @@ fn clients(model: &Failover, state: &State, layout: &Layout) -> Tag {
     let answer = |(nth, write): (usize, u32)| {
         let (word, colour, fill) = match state.writes.get(Write(write)).fate {
             Fate::Open => ("waits", Colour::Soft, Fill::Dashed),
-            Fate::Acknowledged => ("saved", Colour::Soft, Fill::Wash),
+            Fate::Acknowledged => ("acked", Colour::Soft, Fill::Wash),
             Fate::Lost => ("lost!", Colour::Lost, Fill::Solid),
         };
         let tile = Tile::new(Write(write).to_string()).note(word).colour(colour).fill(fill);
@@ -209,13 +209,13 @@ fn time_out(frame: &Frame<'_, Failover>, layout: &Layout, at: u8, scene: &Scene)
         ..track
     };
     let colour = if frame.state.leader().is_some() { Colour::Soft } else { Colour::Wait };
-    let words = format!("{}{} ms", layout.canvas.pick("time-out in ", ""), left.as_micros() / 1000);
+    let words = format!("{}{} ms", layout.canvas.pick("timeout in ", ""), left.as_micros() / 1000);
     let words = label(track.at(0.0, 1.0).moved(0.0, 9.0), words).note().start().colour(colour);
     let deed = scene.hand.deed.clone();
     let area = track.inset(-2.0, -5.0);
     let button = tag!(rect, class: "press", role: "button", tabindex: "0", x: area.x, y: area.y,
         width: area.width, height: area.height,
-        "aria-label": format!("Time-out of s{at}. Fire this timer now"));
+        "aria-label": format!("Timeout of s{at}. Fire this timer now"));
     let timer = tag!(g, class: "time-out")
         .child(bar(booked.due.since(booked.born)).draw(Fill::Outline.class(colour), 3.0))
         .child(bar(left).draw(Fill::Solid.class(colour), 3.0))

@@ -84,12 +84,12 @@ fn harm(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
             (format!("{write} was here, and is overwritten"), Colour::Lost, instead)
         }
         (_, Some(write)) => {
-            (format!("{write} was “saved”, but the new leader lacks it"), Colour::Lost, lost)
+            (format!("{write} was acked, but the new leader lacks it"), Colour::Lost, lost)
         }
         _ if writes.get(own).fate == Fate::Acknowledged
             && copies(frame, own) < model.majority() =>
         {
-            (format!("{own} is “saved”, but no majority has it"), Colour::Lost, Some(own))
+            (format!("{own} is acked, but no majority has it"), Colour::Lost, Some(own))
         }
         _ => return None,
     };
@@ -145,7 +145,7 @@ fn role(frame: &Frame<'_, Failover>, at: u8) -> Option<Note> {
                     (text + ": waits for a reply", Colour::Soft)
                 }
                 Fate::Open => (text, Colour::Soft),
-                _ => (text + ": saved", Colour::Ok),
+                _ => (text + ": acked", Colour::Ok),
             }
         }
     };
@@ -183,19 +183,19 @@ mod tests {
     fn the_story_saves_a_write_that_one_follower_still_lacks() {
         let entry = lab_kit::testing::entry::<Failover>();
         let (run, _) = Stop::reach(entry, &entry.guide.story[..1]).unwrap();
-        assert_eq!(said(&run, 1).unwrap(), "2 of 3 have B: saved");
+        assert_eq!(said(&run, 1).unwrap(), "2 of 3 have B: acked");
     }
 
     #[test]
     fn a_write_that_a_majority_has_waits_only_for_a_reply() {
-        let run = LAB.play("steady", &[Said("s2 copied")]);
+        let run = LAB.play("steady", &[Said("s2 replicated")]);
         assert_eq!(said(&run, 1).unwrap(), "2 of 3 have A: waits for a reply");
     }
 
     #[test]
     fn an_early_acknowledgement_is_marked_before_the_write_is_lost() {
         let run = LAB.play("early-ack", &[Said("acknowledged write B")]);
-        assert_eq!(said(&run, 1).unwrap(), "B is “saved”, but no majority has it");
+        assert_eq!(said(&run, 1).unwrap(), "B is acked, but no majority has it");
         assert_eq!(said(&run, 2), None);
     }
 }

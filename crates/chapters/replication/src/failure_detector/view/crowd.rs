@@ -186,7 +186,7 @@ fn first(frame: &Frame<'_>, field: &Field, canvas: Canvas) -> Option<Tag> {
     let reach = field.disc.radius - 72.0;
     let words = Place::new(at.x.max(centre.x - reach).min(centre.x + reach), at.y + down);
     let ground = Rect::around(words, canvas.pick(164.0, 156.0), 40.0);
-    let why = if is_ping { "its ping got no ack" } else { "its time-out is over" };
+    let why = if is_ping { "its ping got no ack" } else { "its timeout is over" };
     let mark = tag!(g)
         .maybe(is_ping.then(|| arrow(field.way(by, 1)).dashed().thick().colour(colour)))
         .child(spotlight(Rect::around(at, 10.0, 10.0), colour))
@@ -250,6 +250,6 @@ fn timer(frame: &Frame<'_>, canvas: Canvas) -> Option<Tag> {
     let words = label(track.at(0.0, 0.0).moved(0.0, -11.0), words).start().bold();
     let limit =
         canvas.pick(track.at(1.0, 1.0).moved(0.0, 14.0), track.at(1.0, 0.0).moved(0.0, -12.0));
-    let limit = label(limit, ["time-out ", &seconds(lab, silence.limit)].concat()).note().end();
+    let limit = label(limit, ["timeout ", &seconds(lab, silence.limit)].concat()).note().end();
     Some(silence.draw(track).child(words.colour(silence.colour())).child(limit))
 }

@@ -70,7 +70,8 @@ pub fn rows(frame: &Frame<'_>, canvas: Canvas, hand: &Callbacks) -> Html {
         let status = server.belief.status;
         let tone = [Tone::Ok, Tone::Wait, Tone::Lost][status as usize];
         shown.nodes[usize::from(node)].status = (tone, format!("“s1 is {}”", status.name()));
-        shown.wire(0, node).trouble = if node == 1 && state.is_cut { "cut" } else { "" }.into();
+        shown.wire(0, node).trouble =
+            if node == 1 && state.is_cut { "partition" } else { "" }.into();
     }
     for message in &mut shown.messages {
         message.is_quiet = !canvas.is_wide && message.text == Kind::Heartbeat.name();
@@ -91,7 +92,7 @@ fn watcher(frame: &Frame<'_>, node: u8, (row, sheet): (Rect, Rect), canvas: Canv
     let bar = match Silence::of(lab, number, server) {
         Some(silence) => {
             let words = label(above, [measure(lab), &seconds(lab, silence.waited)].concat());
-            let limit = ["time-out ", &seconds(lab, silence.limit)].concat();
+            let limit = ["timeout ", &seconds(lab, silence.limit)].concat();
             let limit = label(track.at(1.0, 1.0).moved(0.0, 13.0), limit).note().end();
             silence
                 .draw(track)

@@ -87,7 +87,7 @@ fn bar(layout: &Layout, history: &History, axis: &TimeAxis, bar: &Bar) -> Tag {
     let text = fitting(texts, size, past.width - 4.0);
     let outline = |rest: Rect| {
         let left = format!("{} s left", (due.unwrap_or(until) - until).round() as u64);
-        let long = format!("lock: {left}");
+        let long = format!("TTL: {left}");
         let texts: &[&str] = match kind {
             Kind::Lock(_) => &[&long, &left],
             Kind::Pause if !text.is_empty() => &[&left],

@@ -15,7 +15,7 @@ const NOTE: &str = "A row is one run, with the buyers A and B as processes. A co
     A pays for that seat. Both pauses outlast A’s lock.";
 const COMMANDS: [(&str, &str); 1] = [(
     "faultline one-seat --real --lock redlock --seats 2 --faults kill-redis,delayed-restart",
-    "A server that restarts at once lets a second buyer in. One that stays down for a lifetime does not.",
+    "A server that restarts at once lets a second buyer in. One that stays down for a TTL does not.",
 )];
 
 fn recording() -> Recording {
@@ -41,7 +41,7 @@ fn words(key: &'static str) -> &'static str {
         "--lock=redlock" => "Five lock servers",
         "--guard=token-on-write" => "Token on writes",
         "--guard=token-on-read-too" => "Token on reads too",
-        "--guard=only-if-free" => "Sell only if free",
+        "--guard=only-if-free" => "Conditional write",
         "long-pause" => "A pauses for long",
         "short-pause" => "A pauses briefly",
         "kill-buyer" => "A is killed",

@@ -223,7 +223,7 @@ fn client<'a>(frame: &Frame<'a, ReplicatedStore>) -> Holding<'a> {
         ),
         Some(Fact::Returned { versions, .. }) => holding(Some(versions), READ, "fresh read"),
         Some(Fact::Refused { .. }) => holding(None, Colour::Lost, "refused"),
-        Some(_) => holding(None, Colour::Lost, "no answer"),
+        Some(_) => holding(None, Colour::Lost, "no reply"),
         None => holding(None, Colour::Soft, ""),
     }
 }

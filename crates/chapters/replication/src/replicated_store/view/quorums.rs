@@ -186,7 +186,7 @@ fn verdict(
         (Outcome::Open, _) => (String::new(), Colour::Soft),
         (Outcome::Stale, Some([])) => ("No overlap: the read is stale".to_owned(), Colour::Lost),
         (Outcome::Stale, _) => ("The read misses an acknowledged write".to_owned(), Colour::Lost),
-        (_, Some([])) => ("No overlap, but a copy arrived in time".to_owned(), Colour::Wait),
+        (_, Some([])) => ("No overlap, but the write arrived in time".to_owned(), Colour::Wait),
         (_, Some([at, ..])) => (format!("Overlap at {at}: the read finds the write"), Colour::Ok),
         _ if read.is_some() => ("The read is fresh".to_owned(), Colour::Ok),
         _ => ("The write has its quorum: acknowledged".to_owned(), WRITE),

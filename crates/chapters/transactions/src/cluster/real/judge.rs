@@ -169,7 +169,7 @@ impl<'a, P: Real> Court<'a, P> {
             Kind::Always => Verdict::Holds,
             Kind::Sometimes => Verdict::NotYet,
             Kind::AtRest => Verdict::Waiting("the run ended before all was done".to_owned()),
-            Kind::Recoverable => Verdict::Waiting("only a search can decide this".to_owned()),
+            Kind::Recoverable => Verdict::Waiting("only model checking can decide this".to_owned()),
         });
         Court {
             cluster,

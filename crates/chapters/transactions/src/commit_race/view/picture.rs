@@ -91,7 +91,7 @@ fn faults(frame: &Frame<'_, CommitRace>, axis: &TimeAxis, plot: Rect) -> Tag {
             Of::Two(Fact::Restarted(node)) => (Colour::Ok, node, " restarts"),
             Of::Two(Fact::Paused(node)) => (Colour::Wait, node, " pauses"),
             Of::Two(Fact::Resumed(node)) => (Colour::Ok, node, " resumes"),
-            Of::Two(Fact::Cut(a, b)) => (Colour::Lost, a.max(b), " is cut off"),
+            Of::Two(Fact::Cut(a, b)) => (Colour::Lost, a.max(b), " is partitioned"),
             Of::Two(Fact::Healed(a, b)) => (Colour::Ok, a.max(b), " is back"),
             _ => continue,
         };
@@ -104,7 +104,8 @@ fn faults(frame: &Frame<'_, CommitRace>, axis: &TimeAxis, plot: Rect) -> Tag {
         let state = &frame.state.two.state;
         let down = (0..shop.customers()).find(|node| state.server(*node).power == Power::Down);
         let cut = shop.services().find(|node| state.links.is_cut(0, *node));
-        let lasting = down.map(|node| (node, " is down")).or(cut.map(|node| (node, " is cut off")));
+        let lasting =
+            down.map(|node| (node, " is down")).or(cut.map(|node| (node, " is partitioned")));
         marks.extend(lasting.map(|(node, what)| (plot.x, Colour::Lost, name(node), what)));
     }
     let mark = |(nth, (x, colour, who, what)): (usize, &(f64, Colour, &str, &str))| {
@@ -145,7 +146,7 @@ fn result(lane: &Lane, now: f64) -> Remark {
         (_, Some((order, Some(Outcome::Abort)))) => (order, Colour::Soft, "aborted"),
         (_, Some((order, None))) if has(Held::Released) => (order, Colour::Soft, "aborted"),
         (_, Some((order, None))) if has(Held::Taken) && !has(Held::Locked) => {
-            (order, Colour::Ok, "done, no answer yet")
+            (order, Colour::Ok, "done, unconfirmed")
         }
         (_, Some((order, None))) => (order, Colour::Soft, "open"),
     };

@@ -246,7 +246,7 @@ impl Board {
         let (colour, words) = if self.is_split {
             (Colour::Lost, self.split())
         } else if services.iter().any(|part| part.count("commit") > 1) {
-            (Colour::Lost, "Done twice: a service has committed the order again".to_owned())
+            (Colour::Lost, "Done twice: a participant has committed again".to_owned())
         } else if self.decision() == Some(Outcome::Commit) && services.iter().any(has_forgotten) {
             (Colour::Lost, "Committed, but one yes is in no log".to_owned())
         } else if !self.has_backup && is_blocked(shown) {
@@ -270,7 +270,7 @@ impl Board {
         } else if self.decision().is_some() || locks == 0 || locks < services.len() {
             return None;
         } else if all(&|part| part.has("pre-commit")) {
-            (PRE_COMMIT, "Each service knows that all have voted yes".to_owned())
+            (PRE_COMMIT, "Each participant knows that all voted yes".to_owned())
         } else if all(&|part| part.has("prepared") || part.has("yes")) {
             (Colour::Wait, "All have promised: they wait for the decision".to_owned())
         } else {
@@ -289,7 +289,7 @@ impl Board {
             (Some(one), Some(other)) => {
                 ["Half done: the ", one, " is taken, the ", other, " is not"].concat()
             }
-            _ => "The coordinator and the services disagree".to_owned(),
+            _ => "Coordinator and participants disagree".to_owned(),
         }
     }
 

@@ -58,7 +58,7 @@ pub(crate) fn ticket(shown: &Shown, order: Number, answer: Option<Outcome>, rect
     let (colour, fill, words) = match answer {
         Some(Outcome::Commit) => (Colour::Ok, Fill::Tint, "✓ confirmed"),
         Some(Outcome::Abort) => (Colour::Lost, Fill::Tint, "✕ refused"),
-        None if is_open => (Colour::Ink, Fill::Outline, "no answer yet"),
+        None if is_open => (Colour::Ink, Fill::Outline, "pending"),
         None if order == 0 => (Colour::Soft, Fill::Dashed, "not placed yet"),
         None => (Colour::Soft, Fill::Outline, "answered"),
     };
@@ -93,7 +93,7 @@ pub(crate) fn timer_names(
         let word = match &timer.text {
             text if text.contains("next order") => "next order",
             text if text.contains("comes back") || text.contains("returns") => "restock",
-            text if text.starts_with("time-out") => "time-out",
+            text if text.starts_with("timeout") => "timeout",
             _ => "timer",
         };
         let corner = places.sheets[node].at(1.0, 0.0);

@@ -138,7 +138,7 @@ pub(super) fn waiting(way: Way, is_vain: bool) -> Arrow {
 fn phases(board: &Board, layout: &Layout) -> Tag {
     let (last, reached, decision) = (board.phases.len(), board.reached(), board.decision());
     if last == 0 {
-        let words = label(layout.phases.centre(), "No protocol: each service commits alone");
+        let words = label(layout.phases.centre(), "No protocol: participants commit alone");
         return tag!(g).maybe(board.is_uncoordinated.then(|| words.bold().colour(Colour::Soft)));
     }
     let is_decided = decision.is_some() || board.is_commit_early();
@@ -238,7 +238,7 @@ fn is_cut_off(shown: &Shown, node: Node) -> bool {
 /// A partition, around the service that it cuts off.
 fn fence(column: Rect, canvas: Canvas) -> Tag {
     let around = column.inset(canvas.pick(-4.0, -1.5), -5.0);
-    let words = label(around.at(1.0, 0.0).moved(-4.0, -10.0), "cut off").end().bold().halo();
+    let words = label(around.at(1.0, 0.0).moved(-4.0, -10.0), "partitioned").end().bold().halo();
     tag!(g).child(around.draw("fence", 12.0)).child(words.colour(Colour::Lost))
 }
 

@@ -348,7 +348,7 @@ impl<'a, P: Protocol> Source<'a, P> {
             (Action::Restart(node), "Restart"),
             (Action::Pause(node), "Pause"),
             (Action::Resume(node), "Resume"),
-            (Action::Isolate(node), "Cut all its links"),
+            (Action::Isolate(node), "Partition from the others"),
             (Action::Rejoin(node), "Heal all its links"),
         ] {
             actions.push((action, Some(label)));
@@ -366,7 +366,7 @@ impl<'a, P: Protocol> Source<'a, P> {
         let group = |(x, y, ways, name): (Node, Node, Ways, String)| {
             let actions = vec![
                 (Action::Heal(x, y, ways), Some("Heal")),
-                (Action::Cut(x, y, ways), Some("Cut")),
+                (Action::Cut(x, y, ways), Some("Partition")),
                 (Action::Clog(x, y, ways), Some("Stall")),
             ];
             self.menu(Some(name), actions)

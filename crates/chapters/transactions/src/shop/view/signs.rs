@@ -20,7 +20,7 @@ pub const LOCKING: &[Sign] = &[
     TIMER,
     WAITS,
     IN_VAIN,
-    Sign::rare(CLUSTER, 121, || message("work on order 1"), "asks a service for its part"),
+    Sign::rare(CLUSTER, 121, || message("work on order 1"), "asks a participant for its part"),
     DONE,
     CANNOT,
     FORCED,
@@ -32,7 +32,7 @@ pub const WAITS: Sign =
     Sign::usual(CLUSTER, 36, || wait(false), "in doubt: waits for the decision");
 /// It waits for a server that does not run, or cannot be reached.
 pub const IN_VAIN: Sign =
-    Sign::usual(CLUSTER, 36, || wait(true), "waits in vain: no answer can arrive");
+    Sign::usual(CLUSTER, 36, || wait(true), "waits in vain: no response can arrive");
 /// A record for which the server waits.
 pub const FORCED: Sign =
     Sign::rare(CLUSTER, 32, || unwritten(true), "forced write: the server waits for the disk");
@@ -41,10 +41,10 @@ pub const UNWRITTEN: Sign =
     Sign::rare(CLUSTER, 32, || unwritten(false), "not on disk yet: a crash loses it");
 /// A service has done what it was asked.
 pub const DONE: Sign =
-    Sign::rare(CLUSTER, 134, || message("done with order 1"), "the service has done its part");
+    Sign::rare(CLUSTER, 134, || message("done with order 1"), "the participant has done its part");
 /// A service cannot do it.
 pub const CANNOT: Sign =
-    Sign::rare(CLUSTER, 134, || message("cannot do order 1"), "the service cannot do its part");
+    Sign::rare(CLUSTER, 134, || message("cannot do order 1"), "the participant cannot do its part");
 /// What a service has several of.
 pub const UNITS: Sign = Sign::rare(CLUSTER, 22, || ware(Service::Inventory), "a dish");
 /// What there is only one of.

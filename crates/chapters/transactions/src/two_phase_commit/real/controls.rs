@@ -32,7 +32,7 @@ pub fn settings(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<Wish
     let pick = Pick { plan, on };
     tag!(div, class: "row")
         .child(pick.select(
-            "Services",
+            "Participants",
             &SERVICES,
             plan.services,
             is_fixed,
@@ -41,16 +41,9 @@ pub fn settings(plan: Plan, run: Option<&Run>, is_busy: bool, on: &Callback<Wish
                 plan.services = n;
             },
         ))
-        .child(pick.select(
-            "A message takes",
-            &WIRES_MS,
-            plan.wire_ms,
-            is_fixed,
-            wire,
-            |plan, n| {
-                plan.wire_ms = n;
-            },
-        ))
+        .child(pick.select("Latency", &WIRES_MS, plan.wire_ms, is_fixed, wire, |plan, n| {
+            plan.wire_ms = n;
+        }))
         .child(pick.select("Presume", &PRESUMED, plan.presume, is_fixed, presumed, |plan, n| {
             plan.presume = n;
         }))
@@ -85,9 +78,11 @@ fn main_buttons(run: Option<&Run>, is_busy: bool, on: &Callback<Wish>) -> Tag {
     };
     let buttons = match run.map(|run| run.phase) {
         None => vec![button("go", "Start the servers", Wish::Start, is_busy)],
-        Some(Phase::Going) => vec![button("go", "Stop and check the laws", Wish::Finish, false)],
+        Some(Phase::Going) => {
+            vec![button("go", "Stop and check the properties", Wish::Finish, false)]
+        }
         Some(Phase::Settling(_)) => {
-            vec![button("go", "Stop and check the laws", Wish::Finish, true)]
+            vec![button("go", "Stop and check the properties", Wish::Finish, true)]
         }
         Some(Phase::AtRest | Phase::Restless) => vec![button("go", "Continue", Wish::GoOn, false)],
     };
@@ -167,7 +162,7 @@ impl Pick<'_> {
 }
 
 fn wire(ms: u32) -> String {
-    if ms == 0 { "no time".to_owned() } else { [&ms.to_string(), " ms"].concat() }
+    [&ms.to_string(), " ms"].concat()
 }
 
 fn hand(ms: u32) -> String {

@@ -202,7 +202,7 @@ fn links(cluster: &TwoPhaseCommit, run: Option<&Run>) -> Vec<Link> {
     let pairs = (0..nodes).flat_map(|a| (a + 1..nodes).map(move |b| (a, b)));
     let link = |(a, b)| {
         let (carries, action, label) = match run.is_none_or(|run| run.mail.carries(a, b)) {
-            true => (Carries::Yes, Action::Cut(a, b, Ways::Both), "Cut"),
+            true => (Carries::Yes, Action::Cut(a, b, Ways::Both), "Partition"),
             false => (Carries::Cut, Action::Heal(a, b, Ways::Both), "Heal"),
         };
         let is_fixed = protocol.is_client(b) || run.is_none_or(|run| run.phase != Phase::Going);

@@ -70,8 +70,7 @@ fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
         (Some(_), false) => (
             "tone-wait",
             [
-                "◷ A service has voted yes and waits for the decision. It keeps its locks until \
-                 then. Down: ",
+                "◷ A participant has voted yes and waits for the decision. It keeps its locks until then. Down: ",
                 &down.join(", "),
                 ".",
             ]
@@ -80,7 +79,7 @@ fn tell(run: &Run, now_ms: f64) -> (&'static str, String) {
         (None, false) => ("tone-wait", ["✕ Down: ", &down.join(", "), "."].concat()),
         _ if run.is_opening() => ("soft", "The servers are starting.".to_owned()),
         _ if run.has_trap => {
-            ("", "Running. The coordinator will crash when all services are in doubt.".to_owned())
+            ("", "Running. The coordinator will crash when all participants are in doubt.".to_owned())
         }
         _ => {
             ("", "Running. Crash a server, or let the page crash one every few seconds.".to_owned())

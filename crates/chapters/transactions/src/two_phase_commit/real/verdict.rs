@@ -51,11 +51,15 @@ impl Sentence {
             None if self.holds() => [
                 "✓ Finished and checked: all ",
                 &entries,
-                " steps are possible in the model, and every law holds.",
+                " steps are possible in the model, and every property holds.",
             ]
             .concat(),
-            None => ["✕ All ", &entries, " steps are possible in the model, but a law is broken."]
-                .concat(),
+            None => [
+                "✕ All ",
+                &entries,
+                " steps are possible in the model, but a property is violated.",
+            ]
+            .concat(),
         }
     }
 
