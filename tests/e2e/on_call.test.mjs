@@ -33,28 +33,28 @@ test("a shift is lost, won by going back, explained, and its design mended", asy
   await press(page, "Restart auth");
   assert.ok(await page.getByRole("button", { name: "Restart redis" }).isDisabled());
   await press(page, "Skip to the end");
-  await title(page, "The shift is lost");
+  await title(page, "The incident missed its SLOs");
   await page.getByRole("slider").fill("60");
   await press(page, "retry only once");
   await press(page, "Skip to the end");
-  await title(page, "The shift is won");
+  await title(page, "The incident is mitigated");
   await page.waitForURL(/square-2017\?v=1&do=restart-auth:30,cap-retries:60&at=180&fp=[\da-f]{4}$/);
   const { won, notices } = natively(["replay", page.url()]);
   assert.deepEqual({ won, notices }, { won: true, notices: [] });
-  await press(page, "See what happened");
-  await page.getByText(/Restart auth\. Without it, the shift ends about the same/).waitFor();
-  await page.getByText(/only once\. Without it, the shift is lost: the system does not recover/).waitFor();
+  await press(page, "See the postmortem");
+  await page.getByText(/Restart auth\. Without it, the incident ends about the same/).waitFor();
+  await page.getByText(/only once\. Without it, the SLOs are missed: the system does not recover/).waitFor();
   await press(page, /^Prevent it/);
-  await press(page, "Mend it on the whiteboard");
+  await press(page, "Fix it on the whiteboard");
   await press(page, "auth.check");
   await press(page, /^Step 2: write session/);
   await page.getByLabel("Retry budget").check();
   await press(page, "Run and judge");
-  await page.getByText("It meets every goal.").waitFor();
+  await page.getByText("It meets every SLO.").waitFor();
   await page.getByRole("link", { name: "Back to the outage" }).click();
   await page.getByText("Two solutions").click();
   await press(page, "Back off between retries");
-  await page.getByText("It meets every goal.").waitFor();
+  await page.getByText("It meets every SLO.").waitFor();
   await page.goto(`${site}#/interview`);
   await page.getByRole("link", { name: /Outage: No payment.*Solved/ }).click();
   await page.getByText("Day 8, 1 of 3. Next: Most logins fail").waitFor();
@@ -66,7 +66,7 @@ test("a copied link opens its shift through the static page, on a phone", async 
   const { page, complaints, close } = await newTab({ ...PHONE, permissions: ["clipboard-read", "clipboard-write"] });
   const link = `${site}lab/on-call/twilio-2013/#/lab/on-call/twilio-2013?do=stop:40,rebuild:50,start:130&at=200`;
   await page.goto(link);
-  await title(page, "The shift is won");
+  await title(page, "The incident is mitigated");
   await press(page, "Copy link");
   await page.getByText("is copied").waitFor();
   const copied = await page.evaluate(() => navigator.clipboard.readText());
@@ -74,7 +74,7 @@ test("a copied link opens its shift through the static page, on a phone", async 
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.goto(copied.replace("stop:40", "stop:41"));
   await page.getByRole("alert").filter({ hasText: "this run differs" }).waitFor();
-  for (const act of ["2 What happened", "3 Prevent it"]) {
+  for (const act of ["2 Postmortem", "3 Prevent it"]) {
     await press(page, act);
     await assertAccessible(page);
   }
@@ -117,7 +117,7 @@ test("a team's own file is refused with its cause, or plays from its link with i
   await press(page, "Skip to the end");
   await page.waitForURL(/at=140/);
   await page.reload();
-  await title(page, "The shift is won");
+  await title(page, "The incident is mitigated");
   assert.equal(await page.getByRole("alert").count(), 0);
   assert.equal(natively(["judge", page.url()]).solved, true);
   assert.deepEqual(complaints, []);

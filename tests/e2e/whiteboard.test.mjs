@@ -63,7 +63,7 @@ test("a brief fails with its explanation, is solved through the text, is ticked,
   const solution = readFileSync(new URL(`${folder}/tickets-if-free.toml`, import.meta.url), "utf8");
   const { page, complaints, close } = await newTab({ ...STILL, everyFrame: true });
   await openLab(page, site, "example=tickets&task=tickets", LAB);
-  await judge(page, /No\. It misses \d of \d goals/);
+  await judge(page, /No\. It misses \d of \d SLOs/);
   assert.match(await page.locator(".goals li.tone-lost").first().innerText(), /seat .* twice/);
   assert.match(await page.locator(".board-reasons").innerText(), /seat.*worst of 5 runs/is);
   await page.getByRole("button", { name: "Play again" }).waitFor();
@@ -72,7 +72,7 @@ test("a brief fails with its explanation, is solved through the text, is ticked,
 
   await type(page, solution);
   await stands(page, "Changed since the verdict");
-  await judge(page, /Yes\. It meets every goal/);
+  await judge(page, /Yes\. It meets every SLO/);
   assert.equal(await page.locator(".goals li:not(:has(.tone-ok))").count(), 0);
   await page.getByRole("button", { name: "Next challenge" }).waitFor();
 
@@ -91,8 +91,8 @@ test("a race that no run meets is found by the verdict's search, and shown", asy
   const rare = (text) => text.replace("rate = 100", 'rate = 2, arrivals = "steady"');
   const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, design(rare(SHOP)), LAB);
-  await judge(page, /No\. It misses its goal/);
-  assert.match(await page.locator(".board-reasons").innerText(), /The search found .* both found seat 1 free/);
+  await judge(page, /No\. It misses its SLO/);
+  assert.match(await page.locator(".board-reasons").innerText(), /The model checker found .* both found seat 1 free/);
   await page.locator(".stage", { hasText: "given out twice" }).waitFor();
   await page.waitForURL(/traffic=manual/);
   await type(page, rare(SAFE_SHOP));
@@ -122,7 +122,7 @@ test("a teacher makes a task of a design, and a solution is judged under that ta
   await press(page, "Make the task");
   const task = await page.getByLabel("Link to the task").inputValue();
   await page.goto(task);
-  await judge(page, /No\. It misses its goal/);
+  await judge(page, /No\. It misses its SLO/);
   await type(page, SAFE_SHOP);
   await judge(page, /Yes\./);
   await page.goto(`${task}&${design(SAFE_SHOP.replace("rate = 100", "rate = 1"))}`);
@@ -158,7 +158,7 @@ test("Compare takes the version before or a pasted link, says what differs, and 
   await press(page, "Compare with the version before");
   await heading("Run A", "“write seat to ledger”");
   await heading("Run B", "“write seat to ledger if-free”");
-  await page.locator(".wb-strip", { hasText: /answers.*A .*B / }).waitFor();
+  await page.locator(".wb-strip", { hasText: /throughput.*A .*B / }).waitFor();
   const shown = page.url();
   const larger = design(SHOP.replace("machines = 2", "machines = 7"));
   await page.getByLabel("Link of another design").fill(`${site}#/lab/${LAB}?${larger}`);

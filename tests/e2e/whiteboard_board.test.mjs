@@ -65,7 +65,7 @@ test("a drag says what it would do, a part waits on the ground, and is renamed a
   const [x, y] = await middle(page, "cache,");
   assert.ok(Math.hypot(x - 900, y - 150) < 40, `${x}, ${y}`);
   await carry(page, "cache,", "Arrow from api to db");
-  assert.equal(await page.locator(".wb-line").innerText(), "Read item from the cache first");
+  assert.equal(await page.locator(".wb-line").innerText(), "Read item from the cache first (cache-aside)");
   await page.mouse.up();
   await drag(page, "api,", "cache,");
   assert.match(await page.locator(".wb-answers [aria-disabled]").innerText(), /has a cache already/);
@@ -106,14 +106,14 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
   assert.ok(Math.abs(axis.x - ruler.x) + Math.abs(axis.width - ruler.width) < 2);
   const whole = await charts.locator(".line").first().getAttribute("d");
   await page.locator(".wb-seek").click();
-  await charts.locator(".wb-strip", { hasText: "tries0/s20/s" }).waitFor();
+  await charts.locator(".wb-strip", { hasText: "attempts0/s20/s" }).waitFor();
   const pressed = await step(page);
 
   await drag(page, "db,", [1100, 160]);
   await runs(page, "[places]");
   assert.deepEqual([await step(page), await charts.locator(".line").first().getAttribute("d")], [pressed, whole]);
   assert.match(await page.locator(".board-standing").innerText(), /No\./);
-  await charts.getByRole("button", { name: "A request of this moment" }).click();
+  await charts.getByRole("button", { name: "Trace of this moment" }).click();
   await charts.getByText(/^A failed request at/).waitFor();
   await page.getByRole("button", { name: "Step back" }).click();
   assert.ok(await isAbove());

@@ -31,7 +31,7 @@ async function openBoard(text, options) {
 test("a mouse gives an arrow a time-out, sizes a part, and undoes that and a preset", async () => {
   const { page, editor, button, complaints, close } = await openBoard(BUILT);
   await onBoard(page, "Arrow from api to db").click();
-  await editor.getByRole("checkbox", { name: "Time-out" }).check();
+  await editor.getByRole("checkbox", { name: "Timeout" }).check();
   await runs(page, "timeout 200ms");
   assert.deepEqual(await violations(page, ".editor"), []);
 
@@ -83,13 +83,13 @@ test("on a phone the board stays in sight above the steps and a part's panel", a
   const { page, editor, button, complaints, close } = await openBoard(BUILT, PHONE);
   await button("+ step").tap();
   assert.deepEqual(await violations(page, ".editor"), []);
-  await button("Read, write or call a part").tap();
+  await button("Read, write or call a component").tap();
   await onBoard(page, "db").tap();
   await onBoard(page, "Write item").tap();
   await runs(page, "write item to db");
 
   await onBoard(page, "api").tap();
-  await button("Machines: more").tap();
+  await button("Instances: more").tap();
   await runs(page, "machines = 2");
   await button("Kill").tap();
   await page.locator(".stage text", { hasText: /^1 (of 2 )?dead/ }).first().waitFor();

@@ -79,7 +79,7 @@ test("a phone shows a large design part by part", async () => {
   const { picture, words, complaints, close } = await openPicture(`${linkTo(text)}&seed=1&tab=practice`, phone);
   await words("tier1").waitFor();
   assert.equal(await words("tier2").count(), 0);
-  await picture.getByRole("button", { name: "More parts" }).click();
+  await picture.getByRole("button", { name: "More components" }).click();
   await words("tier2").waitFor();
   assert.deepEqual(complaints, []);
   await close();

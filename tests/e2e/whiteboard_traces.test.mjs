@@ -30,8 +30,8 @@ test("traces are reported and corrected before they become the design, and a can
   await page.getByLabel("Make a design from traces").setInputFiles({ name: "shop.gz", mimeType: "", buffer: SHOP });
   await dialog.getByText(/hit ratio of 75/).waitFor();
   assert.equal(await title.count(), 0);
-  await dialog.getByLabel("postgres", { exact: true }).selectOption("is an outside provider");
-  await press("Undo: postgres is an outside provider");
+  await dialog.getByLabel("postgres", { exact: true }).selectOption("is a third-party API");
+  await press("Undo: postgres is a third-party API");
   await dialog.getByLabel("mailer", { exact: true }).selectOption("is the same as shop");
   await press("Leave this flow out");
   await dialog.getByText("is left out").waitFor();

@@ -44,7 +44,7 @@ pub const OUTLIVING: Finding = (
 pub const NEEDED_CACHE: Finding = (
     Guessed,
     "step",
-    "at a cache with no store behind it. If the cache dies, the request fails. Otherwise add “optional”.",
+    "at a cache with no database behind it. If the cache dies, the request fails. Otherwise add “optional”.",
 );
 
 pub const DOUBLED: Finding =
@@ -52,7 +52,7 @@ pub const DOUBLED: Finding =
 pub const SHARED_ID: Finding =
     (Merged, "server span", "with the id of a client span: each pair is one call.");
 pub const CLUSTER: Finding =
-    (Merged, "call", "to the machines of a cluster, which is one part. Enter its size.");
+    (Merged, "call", "to the machines of a cluster, which is one component. Enter its size.");
 pub const COMMIT: Finding = (Merged, "commit", "added to the time of the statement before it.");
 pub const TRANSPORT: Finding = (Merged, "call", "to a broker: a part of the step “send”.");
 pub const BATCH: Finding =
@@ -87,7 +87,7 @@ pub const CYCLIC: Finding = (Dropped, "span", "in or below a cycle of parents.")
 pub const OVERHANGING: Finding = (
     Dropped,
     "span",
-    "outlived the parent in the same service. Work after the answer is left out.",
+    "outlived the parent in the same service. Work after the response is left out.",
 );
 pub const NO_ROOM: Finding =
     (Dropped, "call", "beyond the limits of a design: the time counts as work of the caller.");

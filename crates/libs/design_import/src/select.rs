@@ -231,7 +231,7 @@ impl Selection {
                 .join(", ");
             let more = if missing.len() > 5 { " and more" } else { "" };
             notes.add(Heading::Dropped, format!(
-"Too many services or endpoints: a design has at most {PARTS_MAX} parts and {} endpoints. \
+"Too many services or endpoints: a design has at most {PARTS_MAX} components and {} endpoints. \
                  Left out {} of {all} services: {some}{more}.",
                 Room::ALL.endpoints, missing.len()), Some(&system.spans[first.span]));
         }

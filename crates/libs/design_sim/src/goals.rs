@@ -33,6 +33,8 @@ pub struct Line {
     pub goal: Goal,
     /// A sentence without its full stop.
     pub text: String,
+    /// What people read. Programs know the goal by its `text`, so that never changes.
+    pub label: String,
     /// The figure in words: “84 ms”.
     pub value: String,
     /// The figure and its bound: a count, a share, milliseconds or dollars. Before the first answer there may be none.
@@ -135,7 +137,8 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
             number.is_some_and(|it| if goal == Goal::Answered { it >= bound } else { it <= bound });
         let none = if goal == Goal::Recovers { "never" } else { "no answer" };
         let value = number.map_or_else(|| none.to_owned(), |it| figure(goal, it, bound));
-        Line { goal, text: sentence(design, goal, bound), value, number, bound, is_met }
+        let (text, label) = (sentence(design, goal, bound), label(design, goal, bound));
+        Line { goal, text, label, value, number, bound, is_met }
     };
     all.into_iter().flatten().map(line).collect()
 }
@@ -188,6 +191,32 @@ fn figure(goal: Goal, number: f64, bound: f64) -> String {
         }
         Goal::OwnStale => count(number as u64) + " stale",
         Goal::Late => count(number as u64) + " late",
+    }
+}
+
+fn label(design: &Design, goal: Goal, bound: f64) -> String {
+    match goal {
+        Goal::Answered => format!("Availability ≥ {} %", plain(bound * 100.0)),
+        Goal::P99(_) if design.flows.len() == 1 => {
+            format!("p99 latency ≤ {}", duration(bound / 1e3))
+        }
+        Goal::P99(flow) => format!(
+            "p99 latency of {} ≤ {}",
+            design.flows[usize::from(flow)].name,
+            duration(bound / 1e3)
+        ),
+        Goal::Lag => format!("Consumer lag ≤ {}", duration(bound / 1e3)),
+        Goal::Recovers => format!("Time to recover ≤ {} s", plain(bound / 1e3)),
+        Goal::Stale if bound > 0.0 => format!("At most {} stale reads", count(bound as u64)),
+        Goal::Stale => "No stale reads".into(),
+        Goal::OwnStale if bound > 0.0 => {
+            format!("At most {} reads without the user’s own write", count(bound as u64))
+        }
+        Goal::Throttled if bound > 0.0 => {
+            format!("At most {} calls over a third party’s rate limit", count(bound as u64))
+        }
+        Goal::Throttled => "No call exceeds a third party’s rate limit".into(),
+        _ => sentence(design, goal, bound),
     }
 }
 

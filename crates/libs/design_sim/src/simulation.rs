@@ -101,9 +101,10 @@ impl Simulation {
     /// “db”, or “machine 2 of api” if the part has several.
     pub fn machine_name(&self, machine: MachineId) -> String {
         let part = self.plan.owner(machine);
+        let unit = machine_label(self.plan.site(part).kind);
         match self.plan.site(part).machines.len() {
             1 => self.part_name(part).to_owned(),
-            _ => format!("machine {} of {}", self.machine_number(machine), self.part_name(part)),
+            _ => format!("{unit} {} of {}", self.machine_number(machine), self.part_name(part)),
         }
     }
 
@@ -189,4 +190,20 @@ impl Simulation {
             _ => outcome.word(),
         }
     }
+}
+
+/// A kind as people read it. A file has [`Kind::name`].
+pub fn kind_label(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Store => "database",
+        Kind::Outside => "third-party API",
+        Kind::Gateway => "WebSocket gateway",
+        Kind::Blobs => "object storage",
+        Kind::Service | Kind::Cache | Kind::Queue => kind.name(),
+    }
+}
+
+/// What people call one machine of a kind.
+pub fn machine_label(kind: Kind) -> &'static str {
+    if kind == Kind::Service { "instance" } else { "machine" }
 }

@@ -18,12 +18,12 @@ use lab_kit::{Card, Data, Illustration, Lab, Lesson, PinnedTrace, Preset, Role, 
 
 lab_kit::presets! { Knobs::KNOBS;
     "example", "Short links with a queue", "seed=1",
-        "The primary of the store dies after 20 s, and no click is lost.";
-    "empty", "An empty board", "example=empty&seed=1", "Drag clients and parts from the palette.";
-    "catalogue", "A service and a store", "example=catalogue&seed=1",
+        "The primary of the database dies after 20 s, and no click is lost.";
+    "empty", "An empty board", "example=empty&seed=1", "Drag clients and components from the palette.";
+    "catalogue", "A service and a database", "example=catalogue&seed=1",
         "Each request reads one item. Raise “Load”, and find the bottleneck.";
     "overload", "Too much load", "example=catalogue&load=300&seed=1",
-        "The store gets 600 reads a second, and can do 500.";
+        "The database gets 600 reads a second, and can do 500.";
     "race", "Three buyers, one seat", "example=seats&traffic=manual&seed=1",
         "All buyers read “free” before the first one writes.",
         &[(1, 0, "send buy"), (2, 0, "send buy"), (3, 0, "send buy")];
@@ -32,9 +32,9 @@ lab_kit::presets! { Knobs::KNOBS;
     "hotrod", "Jaeger’s HotROD", "example=hotrod&seed=1",
         "The delays of a real demo program. One lock limits it to 3.33 requests a second.";
     "rate-limiter", "A rate limiter", "example=rate-limiter&seed=1",
-        "A few accounts send most requests. A limit for each account refuses their excess.";
+        "A few accounts send most requests. A rate limit for each account rejects their excess.";
     "key-value", "A key-value store", "example=key-value&seed=1",
-        "Four shards have three copies each. A primary dies after 4 s, and no write is lost.";
+        "Four shards have a primary and two replicas each. A primary dies after 4 s, and no write is lost.";
     "autocomplete", "Autocomplete", "example=autocomplete&seed=1",
         "A cache answers most keystrokes. Searches are counted behind a queue.";
     "photos", "Photo sharing", "example=photos&seed=1",
@@ -91,7 +91,7 @@ impl Lab for Whiteboard {
     };
     const MEASURE: Length = Length::after(Span::ZERO, Span::secs(90), 5_000);
     const SMALL: Option<Small> = Some(Small {
-        parts: "single requests for one key, with at most two machines of each part, and without bytes or deadlines",
+        parts: "single requests for one key, with at most two machines of each component, and without bytes or deadlines",
         preset: None,
         knobs: &[("traffic", 0)],
         budgets: &[],

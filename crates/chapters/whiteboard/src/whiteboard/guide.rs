@@ -13,7 +13,7 @@ use lab_kit::guide::{
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("db"),
-    "This design counts likes. Each like passes through a queue to the store db.",
+    "This design counts likes. Each like passes through a queue to the database db.",
     "Press db to kill its primary.",
 );
 
@@ -22,18 +22,17 @@ const STORY: &[Stop] = &[
         &[From("catalogue"), Clock(1.0), Reaches("answered", 800.0)],
         Topic("request"),
         "This design is drawn, and it runs. For each request, the service api does some work, and then reads an \
-         item from the store db.",
+         item from the database db.",
     ),
     Stop::new(
         &[From("overload"), Clock(1.0), Reaches("answered", 2_000.0)],
         Topic("diagram"),
-        "The load triples. The store gets 600 reads a second, and can do 500. It is the bottleneck, and requests \
-         pile up.",
+        "The load triples to 600 requests a second. Throughput, the rate of requests served, cannot pass 500. The database sets that limit: it is the bottleneck.",
     ),
     Stop::new(
         &[From("overload&example=large-cache"), Clock(1.0), Reaches("answered", 2_400.0)],
         Topic("diagram"),
-        "The cache hot answers three of four reads. The same load passes, and the store is idle most of the time.",
+        "The cache hot serves three of four reads. Throughput now matches the load, and the database is idle most of the time.",
     ),
     Stop::new(
         &[From("example=seats&traffic=manual&seed=1"), Do("send buy"), Do("send buy"), Rest],
@@ -49,19 +48,18 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Stage,
-        "With “if-free”, the store checks and writes in one step. Ann gets the seat, and Bob is told “taken”.",
+        "With a conditional write, the database checks and writes in one step. Ann gets the seat, and Bob is told “taken”.",
     ),
     Stop::new(
         &[From("likes"), Clock(1.0), Touch(&GESTURE), Said("dies"), Reaches("lag", 2.5)],
         Topic("diagram"),
-        "This design counts likes. The primary of db dies. Clients still get answers, because their likes wait in \
+        "This design counts likes. The primary of db dies. The service stays available, because the likes wait in \
          the queue.",
     ),
     Stop::new(
         &[Clock(1.0), Said("takes over"), Said("the run ends")],
         Topic("diagram"),
-        "The replica takes over, and the queue empties. No like is lost or counted twice. A design of your own is \
-         judged the same way.",
+        "The replica takes over, and the queue empties. No like is lost. None counts twice: its idempotency key lets db recognise a retry.",
     ),
 ];
 
@@ -74,12 +72,12 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("example=short-links&seed=1"), Clock(1.0), Reaches("answered", 4_000.0)],
         Stage,
-        "One link gets a fifth of all clicks. Watch its writes wait for one lock, while cores of the store are idle.",
+        "One link gets a fifth of all clicks. Watch its writes wait for one lock, while cores of the database are idle.",
     ),
     Stop::new(
         &[From("example=payments&seed=1"), Clock(1.0), Judged(ONCE)],
         Law(ONCE),
-        "The bank charges, and its answer gets lost. Watch the shop retry, so that the bank charges again.",
+        "The bank charges, and its response is lost. Watch the shop retry, so that the bank charges again.",
     ),
     Stop::new(
         &[From("hotrod&load=500"), Clock(2.0), Reaches("answered", 30.0)],
@@ -114,12 +112,12 @@ const CHALLENGES: &[Challenge] = &[
     challenge(
         briefs::ALL[2],
         "example=tickets&seed=1",
-        "2,000 buyers come each second, and one server dies. Change the design so that no seat is sold twice.",
+        "2,000 buyers come each second, and one instance dies. Change the design so that no seat is sold twice.",
     ),
     challenge(
         briefs::ALL[4],
         "example=payments&seed=1",
-        "The bank sometimes charges and gives no answer. Change the design so that each customer is charged once.",
+        "The bank sometimes charges and does not respond. Change the design so that each customer is charged once.",
     ),
     Challenge {
         guess: Some(Guess {
@@ -130,7 +128,7 @@ const CHALLENGES: &[Challenge] = &[
         ..challenge(
             briefs::ALL[3],
             "example=search&seed=1",
-            "Each query asks 50 shards, and now and then one stalls. Change the design so that the p99 stays below \
+            "Each query asks 50 shards, and now and then one stalls. Change the design so that the p99 latency stays below \
              80 ms.",
         )
     },
@@ -148,7 +146,7 @@ const CHALLENGES: &[Challenge] = &[
     challenge(
         briefs::ALL[5],
         "example=chat&seed=1",
-        "A gateway with 1,000 users dies. Change the design so that each message arrives, and sending stays fast.",
+        "A WebSocket gateway with 1,000 users dies. Change the design so that each message arrives, and sending stays fast.",
     ),
     challenge(
         briefs::ALL[6],
@@ -195,14 +193,13 @@ pub const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Load found the bottleneck, two requests found a race, and a dead machine tested the replica. \
-             Draw your own design on Play, or take a brief on Practice.",
+    ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own on Play, or solve a design problem on Practice.",
     tries: TRIES,
     challenges: CHALLENGES,
     // The knobs do not know the design of a link, so these words are true of every design.
     shields: &[Shield {
         under: "",
-        say: "A dead store keeps its disk. A stored write is lost only if a replica takes over without it.",
+        say: "A dead database keeps its disk. A stored write is lost only if a replica takes over without it.",
         offer: "Try an asynchronous replica",
         without: Stop::new(
             &[

@@ -153,13 +153,13 @@ impl Fit<'_> {
         let guess = match part.kind {
             _ if traced.node != node || !holds_data(node) => return part,
             Kind::Outside => format!(
-                "“{name}” has calls without a server span. It is an outside provider, which is never overloaded."
+                "“{name}” has calls without a server span. It is a third-party API, which is never overloaded."
             ),
             kind if span.peer.is_guess => {
                 format!("“{name}” is a {}, by a name alone.", kind.name())
             }
             _ if span.peer.host == 0 => format!(
-                "“{name}” has no address. It may be several servers, or the same as another part."
+                "“{name}” has no address. It may be several servers, or the same as another component."
             ),
             _ => return part,
         };

@@ -79,11 +79,11 @@ fn effect(with: &Ending, without: &Ending) -> String {
             if other > own { "more" } else { "fewer" }
         )
     });
-    let result = if without.is_won { "won" } else { "lost" };
+    let result = if without.is_won { "met" } else { "missed" };
     match (Vec::from_iter(recovery.into_iter().chain(harm)).join(", and ").as_str(), is_decisive) {
-        ("", false) => "Without it, the shift ends about the same.".to_owned(),
-        ("", true) => format!("Without it, the shift is narrowly {result}."),
+        ("", false) => "Without it, the incident ends about the same.".to_owned(),
+        ("", true) => format!("Without it, the SLOs are narrowly {result}."),
         (changes, false) => format!("Without it, {changes}."),
-        (changes, true) => format!("Without it, the shift is {result}: {changes}."),
+        (changes, true) => format!("Without it, the SLOs are {result}: {changes}."),
     }
 }

@@ -38,7 +38,7 @@ impl Case<'_> {
             .find(|bar| model.plan.op(bar.op).options.is_if_free && self.part(bar.op) != store)
         {
             format!(
-                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs “if-free” too.",
+                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs a conditional write (“if-free”) too.",
                 self.part(hold.op)
             )
         } else if let Some(read) = last.bars.iter().rfind(is_read).filter(|read| {
@@ -50,11 +50,11 @@ impl Case<'_> {
                 format!(" in {}", self.part(read.op))
             };
             format!(
-                "Two requests both found {record} free{source}. Then the store “{store}” took both writes."
+                "Two requests both found {record} free{source}. Then the database “{store}” took both writes."
             )
         } else {
             format!(
-                "The step writes {record} to {store} without a look, so the second request replaced the first."
+                "The step writes {record} to {store} unconditionally, so the second request replaced the first."
             )
         };
         let has_key = matches!(model.plan.op(write.op).action, Action::Change(it) if it.is_once);
@@ -95,7 +95,7 @@ impl Case<'_> {
                 name(read)
             ),
             Some(Need::Stored(data)) => format!(
-                "The cache {} got {} before a store or queue had it. If that write fails, the cache shows what was never saved.",
+                "The cache {} got {} before a database or queue had it. If that write fails, the cache shows what was never saved.",
                 self.part(op),
                 name(data)
             ),
@@ -124,14 +124,14 @@ impl Case<'_> {
             (
                 Some(op),
                 format!(
-                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add “else” and the store.",
+                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add “else” and the database.",
                     model.op_name(op),
                     self.part(op)
                 ),
             )
         } else if let Some(op) = find(&|bar| bar.outcome == Outcome::Erased && writes(bar.op)) {
             let why = "acknowledged the write before its replica had it. Then the primary died, and the replica took over.";
-            (Some(op), format!("The store {} {why}", self.part(op)))
+            (Some(op), format!("The database {} {why}", self.part(op)))
         } else if trace.is_unfinished {
             let (op, why) = self.lagging(trace).unwrap_or_default();
             (op, format!("Its job was not done {} after the last request. {why}", seconds(DRAIN)))
@@ -176,7 +176,7 @@ impl Case<'_> {
             (
                 None,
                 format!(
-                    "An answer to “{flow}” promises to write {data}, but no step brings it to a store."
+                    "A response to “{flow}” promises to write {data}, but no step brings it to a database."
                 ),
             )
         }

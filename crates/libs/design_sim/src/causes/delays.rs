@@ -54,7 +54,7 @@ impl Case<'_> {
             ),
             None => {
                 let busy = percentage(self.tally.part_busy(plan, plan.op(op).part));
-                (Some(op), format!("Its cores were {busy} busy {}.", self.period()))
+                (Some(op), format!("Its CPU was at {busy} {}.", self.period()))
             }
         }
     }
@@ -126,7 +126,7 @@ impl Case<'_> {
             Some((Waited::Core | Waited::Lock, _)) => {
                 let cause = match self.tally.machine_busy(bar.machine?) {
                     busy @ 0.7.. => {
-                        format!("That machine was {} busy {}.", percentage(busy), self.period())
+                        format!("That machine’s CPU was at {} {}.", percentage(busy), self.period())
                     }
                     _ => "For a while, that machine had more work than cores.".to_owned(),
                 };
@@ -173,7 +173,7 @@ impl Case<'_> {
                 time(2 * plan.far_hop)
             ),
             None if bar.timing.is_dropped => format!(
-                "The provider {part} never answered {step}, and {} waited {work}.",
+                "The third-party API {part} never answered {step}, and {} waited {work}.",
                 self.caller(op)
             ),
             None if bar.timing.has_stalled => {

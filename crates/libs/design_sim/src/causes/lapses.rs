@@ -67,7 +67,7 @@ impl Case<'_> {
                     format!("The user polls only every {}.", time(every))
                 } else {
                     format!(
-                        "The user polls every {}, but no answer had this write in time.",
+                        "The user polls every {}, but no response had this write in time.",
                         time(every)
                     )
                 };
@@ -80,7 +80,7 @@ impl Case<'_> {
                 format!("No step pushed {name} to the user, and the user does not poll.")
             }
             (Some(_), None) if sessions.connect.is_none() => {
-                "No step connects the user to a gateway.".to_owned()
+                "No step connects the user to a WebSocket gateway.".to_owned()
             }
             (Some(push), None) => {
                 let is_early =
@@ -131,7 +131,7 @@ impl Case<'_> {
         let (plan, (op, key)) = (&self.model.plan, trace.throttled?);
         let (part, limit) = (self.part(op), count(plan.site(plan.op(op).part).limit));
         let why = format!(
-            "The provider {part} takes {limit} calls a second for each key. Key {} got more.",
+            "The third-party API {part} takes {limit} calls a second for each key. Key {} got more.",
             count(key + 1)
         );
         Some((format!("A call passed the limit of {part}"), (Some(op), why), vec![trace.clone()]))
@@ -157,7 +157,7 @@ impl Case<'_> {
                     Each::Link
                 ),
             ),
-            None => (None, format!("No step got the {name} from the part where it lives.")),
+            None => (None, format!("No step got the {name} from the component where it lives.")),
         };
         Some((format!("A {name} was never fetched"), reason, vec![trace.clone()]))
     }

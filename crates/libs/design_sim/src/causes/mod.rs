@@ -17,7 +17,7 @@ use crate::gauges::incidents::Incident;
 use crate::gauges::{Gauges, Tally, cost};
 use crate::goals::{self, Goal};
 use crate::plan::{Action, FlowId, OpId, Outage, PartId, Trouble, nanos};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, kind_label};
 use crate::system::call::Outcome;
 use crate::system::timing::Barrier;
 use crate::system::trace::{Lack, Trace};
@@ -106,7 +106,7 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
                 return explain(model, state, Goal::Answered);
             };
             let trace = evidence.slow(flow, nanos(p99))?;
-            let headline = format!("1 in 100 requests takes {} or longer", time(nanos(p99)));
+            let headline = format!("The p99 latency is {}", time(nanos(p99)));
             (
                 headline,
                 case.slowest(&trace.critical_path(&model.plan), "One request")?,
@@ -179,14 +179,14 @@ pub fn bottleneck_words(model: &Simulation, bottleneck: Bottleneck) -> String {
     let name = model.part_name(bottleneck.part);
     match bottleneck.cause {
         Cause::Busiest => {
-            format!("{name} has the busiest machine, at {}", percentage(bottleneck.busy))
+            format!("{name} has the highest CPU, at {}", percentage(bottleneck.busy))
         }
         Cause::Cores => format!("{name} cannot keep up"),
         Cause::Lock { op, key } => {
             let record = model.plan.op(op).action.data().map(|data| model.record_name(data, key));
             format!("the writes of {} take turns in {name}", record.unwrap_or_default())
         }
-        Cause::Threads => format!("{name} has no free thread"),
+        Cause::Threads => format!("the thread pool of {name} is exhausted"),
         Cause::Link => format!("the network link of {name} is full"),
         Cause::Jobs => format!("jobs pile up in {name}"),
     }
@@ -219,15 +219,23 @@ impl Case<'_> {
     }
 
     fn trouble_words(&self, outage: &Outage) -> String {
-        let machines = if outage.is_all { "all machines" } else { "a machine" };
+        let machines = |part: PartId| {
+            let which = match (self.model.plan.site(part).kind, outage.is_all) {
+                (design::Kind::Service, true) => "all instances",
+                (design::Kind::Service, false) => "an instance",
+                (_, true) => "all machines",
+                (_, false) => "a machine",
+            };
+            format!("{which} of {}", self.model.part_name(part))
+        };
         match outage.trouble {
             Trouble::Pause(part) => format!("{} was paused", self.model.part_name(part)),
             Trouble::Surge(flow, factor) => {
                 format!("“{}” rose to {factor} times its rate", self.model.flow_name(flow))
             }
-            Trouble::Death(part) => format!("{machines} of {} died", self.model.part_name(part)),
+            Trouble::Death(part) => format!("{} died", machines(part)),
             Trouble::Slowdown(part, _) => {
-                format!("{machines} of {} became slow", self.model.part_name(part))
+                format!("{} became slow", machines(part))
             }
             Trouble::Partition(region) => {
                 format!("a partition cut {} off", self.model.region_name(region))
@@ -255,7 +263,7 @@ impl Case<'_> {
                 (
                     None,
                     format!(
-                        "An answer to “{name}” needs {work} of work, and its steps did less before they answered."
+                        "A response to “{name}” needs {work} of work, and its steps did less before they responded."
                     ),
                 )
             }
@@ -269,7 +277,7 @@ impl Case<'_> {
                 (
                     left,
                     format!(
-                        "The answer promised to write {data}, but no store or queue had confirmed that write."
+                        "The response promised to write {data}, but no database or queue had confirmed that write."
                     ),
                 )
             }
@@ -282,7 +290,7 @@ impl Case<'_> {
                 });
                 (
                     failed.map(|bar| bar.op),
-                    format!("An answer to “{name}” needs {}, and {cause}.", model.data_name(data)),
+                    format!("A response to “{name}” needs {}, and {cause}.", model.data_name(data)),
                 )
             }
             (_, Some(Lack::Shards(data, read)), _) => {
@@ -296,7 +304,7 @@ impl Case<'_> {
                 (
                     late,
                     format!(
-                        "The answer had {read} of the {all} shards of {}, and needs {needed} of them.",
+                        "The response had {read} of the {all} shards of {}, and needs {needed} of them.",
                         model.data_name(data)
                     ),
                 )
@@ -304,15 +312,15 @@ impl Case<'_> {
             (_, _, Some(bar)) if bar.timing.barrier.is_some() => {
                 let why = match bar.timing.barrier? {
                     Barrier::Action => {
-                        format!("An operator’s action refused {}.", model.op_name(bar.op))
+                        format!("An operator’s load shedding rejected {}.", model.op_name(bar.op))
                     }
                     Barrier::Breaker => format!(
-                        "The breaker of {} was open, after failures at {}.",
+                        "The circuit breaker of {} was open, after failures at {}.",
                         model.op_name(bar.op),
                         self.part(bar.op)
                     ),
                     Barrier::Probe => format!(
-                        "No machine of {} passed its probe, so none got calls.",
+                        "No instance of {} passed its health check, so none got calls.",
                         self.part(bar.op)
                     ),
                 };
@@ -332,13 +340,13 @@ impl Case<'_> {
                 let connect = plan.source(flow).sessions.and_then(|it| it.connect);
                 let herd = match connect.is_some_and(|op| plan.site(plan.op(op).part).jitter == 0) {
                     true => {
-                        " Without jitter the refused users come back together, so most tokens go unused."
+                        " Without jitter the refused users come back as a thundering herd, so most tokens go unused."
                     }
                     false => "",
                 };
                 (
                     Some(bar.op),
-                    format!("The limit in {} had no token left.{herd}", self.part(bar.op)),
+                    format!("The rate limit in {} had no token left.{herd}", self.part(bar.op)),
                 )
             }
             (Outcome::Refused, _, Some(bar))
@@ -346,10 +354,7 @@ impl Case<'_> {
             {
                 (
                     Some(bar.op),
-                    format!(
-                        "The gateway {} had no room for another connection.",
-                        self.part(bar.op)
-                    ),
+                    format!("The gateway {} had reached its connection limit.", self.part(bar.op)),
                 )
             }
             (Outcome::Refused, _, Some(bar)) => {
@@ -357,7 +362,7 @@ impl Case<'_> {
                 (
                     op,
                     format!(
-                        "Too many calls waited at {}, so it refused this one. {root}",
+                        "The queue limit of {} was reached, so it rejected this call. {root}",
                         self.part(bar.op)
                     ),
                 )
@@ -365,7 +370,7 @@ impl Case<'_> {
             _ => self.slowest(&path, "One request")?,
         };
         Some((
-            format!("{} of “{name}” got no answer", percentage(1.0 - share)),
+            format!("{} of “{name}” failed", percentage(1.0 - share)),
             reason,
             vec![trace.clone()],
         ))
@@ -384,8 +389,8 @@ impl Case<'_> {
         Some(Guilt {
             headline: format!("The design costs ${} a month", count(cost::total(design))),
             why: format!(
-                "The {} {} wastes most: it costs ${}, and was {busy} busy.",
-                part.kind.name(),
+                "The {} {} wastes most: it costs ${}, at a utilisation of {busy}.",
+                kind_label(part.kind),
                 part.name,
                 count(cost::price(design, part))
             ),

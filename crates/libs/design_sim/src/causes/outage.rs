@@ -24,7 +24,7 @@ pub fn outage(model: &Simulation, state: &State) -> Option<String> {
         let is_silent =
             usual.is_some_and(|it| length.saturating_sub(3 * nanos(it)) / source.gap >= UNANSWERED);
         (length >= FAILING.0 && (flow.errors >= FAILING.1 || is_silent)).then(|| {
-            format!("most of “{}” has had no answer for {}", model.flow_name(id), time(length))
+            format!("most of “{}” has had no response for {}", model.flow_name(id), time(length))
         })
     });
     // The jobs of a crawl's busiest hosts pile up in every design.

@@ -5,6 +5,7 @@ use crate::gauges::bottleneck::{self, Bottleneck, Cause};
 use crate::gauges::incidents::{Impaired, Incident};
 use crate::gauges::{OpTally, Tally};
 use crate::plan::{Action, Caller, OpId, Outage, PartId, Trouble, nanos};
+use crate::simulation::kind_label;
 use crate::system::timing::Waited;
 use kernel::Span;
 use number_words::{percentage, share};
@@ -290,7 +291,7 @@ impl Overload<'_> {
                 "one of its machines was dead, and the others were too few.".to_owned()
             }
             Root::ColdCache(op) => format!(
-                "the cache {} was cold. {} of its reads went on to {}{}.",
+                "{} was a cold cache. {} of its reads went on to {}{}.",
                 case.part(op),
                 percentage(miss_ratio(self.tally(op))),
                 model.plan.op(op).next.map_or(name, |it| case.part(it)),
@@ -321,18 +322,18 @@ impl Overload<'_> {
                     Caller::Step { .. } => format!("{} sent {step} again", case.caller(op)),
                 };
                 format!(
-                    "retries multiplied its load. {} of its calls came because {who}.",
+                    "retries multiplied its load (a retry storm). {} of its calls came because {who}.",
                     percentage(share(load.in_retries, load.ended))
                 )
             }
             Root::Backlog(op) => format!(
-                "a backlog of calls that nobody waited for. {} of {} were done after their time-out.",
+                "a backlog of calls that nobody waited for. {} of {} finished after their deadline.",
                 percentage(waste(self.tally(op))),
                 model.op_name(op)
             ),
         };
         let symptom = if self.found.cause == Cause::Threads {
-            "had no free thread"
+            "exhausted its thread pool"
         } else {
             "could not keep up"
         };
@@ -346,7 +347,7 @@ impl Overload<'_> {
         let start = trigger.map(|it| format!(" It began after {}.", case.trouble_words(it)));
         format!(
             "The {} {name} {symptom} {}. The cause: {cause}{}",
-            model.plan.site(self.found.part).kind.name(),
+            kind_label(model.plan.site(self.found.part).kind),
             case.period(),
             start.unwrap_or_default()
         )

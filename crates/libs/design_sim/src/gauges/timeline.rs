@@ -128,24 +128,24 @@ impl Quantity {
 
     pub fn name(self) -> &'static str {
         match self {
-            Quantity::Tries => "tries",
-            Quantity::Answers => "answers",
+            Quantity::Tries => "attempts",
+            Quantity::Answers => "throughput",
             Quantity::Failures => "failed requests",
-            Quantity::Answered => "answered",
-            Quantity::P99(_) => "p99",
-            Quantity::OldestJob => "oldest job",
+            Quantity::Answered => "availability",
+            Quantity::P99(_) => "p99 latency",
+            Quantity::OldestJob => "consumer lag",
             Quantity::Cases(Wrong::Lost) => "lost so far",
             Quantity::Cases(Wrong::Duplicate) => "duplicates so far",
             Quantity::Cases(Wrong::Stale | Wrong::OwnStale) => "stale so far",
             Quantity::Cases(Wrong::Late) => "late so far",
             Quantity::Cases(Wrong::Throttled) => "throttled so far",
-            Quantity::Waiting(_) => "waiting",
-            Quantity::Busy(_) => "busy",
+            Quantity::Waiting(_) => "queue depth",
+            Quantity::Busy(_) => "CPU",
             Quantity::HitRatio(_) => "hit ratio",
             Quantity::Calls(_) => "calls",
             Quantity::Machines(_) => "in service",
-            Quantity::Wanted(_) => "autoscaler’s goal",
-            Quantity::TooLate(_) => "done too late",
+            Quantity::Wanted(_) => "autoscaler’s target",
+            Quantity::TooLate(_) => "deadline exceeded",
             Quantity::Connections(_) => "connected",
         }
     }

@@ -96,11 +96,12 @@ impl Simulation {
         let (plan, mut words) = (&*self.plan, Vec::new());
         for (id, site) in (0..).zip(&plan.sites) {
             let name = self.part_name(id);
-            words.extend(self.can_die(id).then(|| format!("a machine of {name} dies")));
+            let one = if site.kind == Kind::Service { "an instance" } else { "a machine" };
+            words.extend(self.can_die(id).then(|| format!("{one} of {name} dies")));
             words.extend(site.is_relied_on.then(|| format!("{name} is emptied")));
         }
         let regions = self.regions().filter(|id| self.can_be_cut_off(*id));
-        words.extend(regions.map(|id| format!("{} is cut off", self.region_name(id))));
+        words.extend(regions.map(|id| format!("{} is partitioned", self.region_name(id))));
         let is_limit = |op: &Op| matches!(op.action, plan::Action::Limit(it) if it.excess != design::Excess::Wait);
         for (is_tried, kind) in [
             (plan.ops.iter().any(|op| self.can_be_late(op)), "a call times out"),

@@ -51,7 +51,7 @@ pub const fn all<M: Simulated>() -> [Law<M>; 12] {
             let lines =
                 if state.is_over() { goals::lines(model.simulation(), state) } else { Vec::new() };
             match lines.iter().find(|line| !line.is_met) {
-                Some(line) => Err(format!("“{}” is missed: {}", line.text, line.value).into()),
+                Some(line) => Err(format!("“{}” is missed: {}", line.label, line.value).into()),
                 None => Ok(()),
             }
         }),
@@ -111,7 +111,7 @@ fn harmless(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds 
     // A search keeps no traces, and a request under load may not be settled yet.
     let headline = causes::explain(model, state, goal).map(|guilt| guilt.headline);
     let plain = match goal {
-        Goal::Lost => "a client was told “done”, and no store has the write".into(),
+        Goal::Lost => "a client was told “done”, and no database has the write".into(),
         Goal::Duplicates => model.duplicate_words(),
         Goal::Late => "an online user never gets an acknowledged write".into(),
         _ => "a client got a value that was older than an acknowledged write".into(),

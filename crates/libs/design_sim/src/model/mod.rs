@@ -31,7 +31,7 @@ pub trait Simulated: Model<State = State, Event = Event, Action = Action, Fact =
 pub const fn metrics<M: Simulated>() -> [Metric<M>; 1] {
     [Metric {
         key: "goodput",
-        label: "answered requests",
+        label: "throughput",
         unit: "/s",
         fold: Fold::Rate(|fact| match fact {
             Fact::Window { answered, .. } => *answered,
@@ -42,10 +42,10 @@ pub const fn metrics<M: Simulated>() -> [Metric<M>; 1] {
 }
 
 const LATENCIES: [&str; 4] = [
-    "mean latency of answers and time-outs",
-    "p50 of answers and time-outs",
-    "p95 of answers and time-outs",
-    "p99 of answers and time-outs",
+    "mean latency, with timeouts",
+    "p50 latency, with timeouts",
+    "p95 latency, with timeouts",
+    "p99 latency, with timeouts",
 ];
 
 impl Simulation {
@@ -119,7 +119,7 @@ impl Simulation {
         [
             (
                 "own_stale",
-                "answers without the user’s own write",
+                "reads without the user’s own write",
                 has_flow(|it| it.own.is_some()),
                 lapses.own_stale.into(),
                 "",
@@ -324,17 +324,17 @@ impl Model for Simulation {
         let lag =
             (has_jobs && !plan.is_manual).then(|| goals::lag(self, state, &tally) as f64 / 1e9);
         let mut figures = vec![
-            percent("answered_share", "share answered in the whole run", all.share()),
-            figure("answered", "answered", Some(all.answered() as f64), ""),
+            percent("answered_share", "availability over the whole run", all.share()),
+            figure("answered", "successful requests", Some(all.answered() as f64), ""),
             figure("lost", "lost writes", Some(harm.lost.into()), ""),
             figure("duplicates", "duplicate writes", Some(harm.duplicates.into()), ""),
-            figure("stale", "stale answers", Some(harm.stale.into()), ""),
+            figure("stale", "stale reads", Some(harm.stale.into()), ""),
         ];
         // With manual traffic, steps stand for time.
         let timed = |it: Figure| Figure { value: it.value.filter(|_| !plan.is_manual), ..it };
         figures.extend(all.latencies.labelled(LATENCIES).map(timed));
         figures.extend([
-            figure("lag", "longest time of a job", lag, "s"),
+            figure("lag", "highest consumer lag", lag, "s"),
             percent("utilisation", "highest utilisation", busiest(None)),
             percent(
                 "service_utilisation",

@@ -15,7 +15,7 @@ impl Simulation {
             }
             Event::Done(id, op) => format!("the work on {}", of(id, op)),
             Event::Reply(id, op) => format!("the reply to {}", of(id, op)),
-            Event::Timer(id, op) => format!("another try of {}", of(id, op)),
+            Event::Timer(id, op) => format!("another attempt at {}", of(id, op)),
             Event::Ship(part, _) => format!("a write to the replica of {}", self.part_name(part)),
             Event::Due(op) => format!("the delay of {}", self.op_name(op)),
             Event::Redeliver(part, _) => format!("another delivery by {}", self.part_name(part)),
@@ -172,14 +172,14 @@ impl Simulation {
                 format!("“{}” takes effect", self.design.actions[usize::from(nth)].name),
             ),
             Fact::Probed(id, false) => {
-                (Tone::Lost, format!("{} fails its probe", self.machine_name(id)))
+                (Tone::Lost, format!("{} fails its health check", self.machine_name(id)))
             }
             Fact::Probed(id, true) => {
-                (Tone::Ok, format!("{} passes its probe again", self.machine_name(id)))
+                (Tone::Ok, format!("{} passes its health check again", self.machine_name(id)))
             }
             Fact::Scaled(id, machines) => (
                 Tone::Wait,
-                format!("{} scales to {}", self.part_name(id), counted(machines, "machine")),
+                format!("{} scales to {}", self.part_name(id), counted(machines, "instance")),
             ),
             Fact::TimePassed => (Tone::Plain, "time passes, so all writes must be seen".into()),
             Fact::Erased(id, writes) => (

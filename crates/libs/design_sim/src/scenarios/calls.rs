@@ -71,7 +71,7 @@ fn a_dead_machine_gets_calls_until_it_is_noticed_and_a_retry_avoids_it() {
     };
     let plain = dying(r#""call back.go""#);
     assert_near(plain.share(Outcome::Dead), 0.05, 0.01);
-    assert!(plain.why(Goal::Answered).contains("machine 1 of back, which was dead"));
+    assert!(plain.why(Goal::Answered).contains("instance 1 of back, which was dead"));
     assert_eq!(dying(r#""call back.go retries 1""#).share(Outcome::Done), 1.0);
 }
 

@@ -169,7 +169,7 @@ fn a_part_that_was_nearly_full_has_still_kept_up() {
 #[test]
 fn a_system_that_is_still_down_says_so_beside_its_ticks() {
     let down = crate::judge(&storm(30)).unwrap();
-    assert!(down.is_met && down.outage.unwrap().contains("most of “go” has had no answer"));
+    assert!(down.is_met && down.outage.unwrap().contains("most of “go” has had no response"));
     assert_eq!(crate::judge(&edited(&storm(30), " retries 10", "")).unwrap().outage, None);
 }
 

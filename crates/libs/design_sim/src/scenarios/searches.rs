@@ -114,7 +114,7 @@ fn a_verdict_searches_the_faults_that_its_design_names() {
             &format!("faults = ['{fault} at 99s']"),
         )
     };
-    let scope = "The search tried every order of 2 requests and 1 fault, for one key. Its faults: a machine of api dies.";
+    let scope = "The model checker tried every order of 2 requests and 1 fault, for one key. Its faults: an instance of api dies.";
     assert_eq!(under("kill api"), (Some("proved"), scope.to_owned()));
     assert_eq!(
         (under("slow db 2x").0, under("kill each store").0),
@@ -143,7 +143,9 @@ fn a_partition_makes_a_job_repeat_its_first_write() {
     assert!(crate::judge(&text).unwrap().is_met);
     let report = crate::judge(&format!("{text}faults = ['partition eu at 99s']")).unwrap();
     assert!(
-        report.goals[0].why.starts_with("The search found a run in which a partition cuts eu off.")
+        report.goals[0]
+            .why
+            .starts_with("The model checker found a run in which a partition cuts eu off.")
     );
 }
 

@@ -47,7 +47,7 @@ fn the_users_of_a_dead_machine_come_back_and_need_a_read_after_their_connect() {
 fn a_full_gateway_refuses_users_and_each_counts_once() {
     let played = play(&chat(CONNECT, ", connections = 60", KILL));
     assert_near(played.tally().flows[0].outcomes[Outcome::Refused as usize] as f64, 40.0, 1.0);
-    assert!(played.why(Goal::Answered).contains("no room for another connection"));
+    assert!(played.why(Goal::Answered).contains("reached its connection limit"));
 }
 
 #[test]

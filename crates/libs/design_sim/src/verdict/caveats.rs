@@ -24,14 +24,13 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
     let caveats = [
         (
             has_part(|it| it.get(Setting::Autoscale) > 0),
-            "A new machine is always to be had here, and is at full speed after its \
+            "A new instance is always available here, and is at full speed after its \
                 start-up. The price is that of the greatest size.",
         ),
         (!design.actions.is_empty(), "An action always succeeds here, and what it adds is free."),
         (
             has_step(|it| it.options.is_single_flight),
-            "All machines share one flight for a key here, without a call. A real one is \
-                often for each machine.",
+            "Request coalescing spans all instances here, without a call. In reality each instance often coalesces alone.",
         ),
         (
             has_step(|it| it.options.is_once),
@@ -64,7 +63,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             design.run.goals.stale.is_some(),
-            "A late write never replaces a newer one in a store here.",
+            "A late write never replaces a newer one in a database here.",
         ),
         (has_part(|it| it.get(Setting::Threads) > 200), "Threads need no memory here."),
         (
@@ -73,7 +72,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_step(|it| matches!(it.verb, Verb::Limit { .. })),
-            "The machines of a service share a limit here without a call.",
+            "The instances of a service share a rate limit here without a call.",
         ),
         (
             has_step(|it| it.options.each == Some(Each::Follower)),
@@ -81,7 +80,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_death,
-            "A dead machine fails its calls at once here. A real one may stay silent until a time-out.",
+            "A dead machine fails its calls at once here. A real one may stay silent until a timeout.",
         ),
         (
             has_part(|it| it.kind == Kind::Gateway),
@@ -122,15 +121,15 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         (
             design.run.goals.lost.is_some()
                 && has_part(|it| it.kind == Kind::Store && it.get(Setting::Replicas) == 0),
-            "No disk fails here. A real store needs a replica to keep its writes.",
+            "No disk fails here. A real database needs a replica to keep its writes.",
         ),
         (
             has_cache_step(|it| matches!(it.verb, Verb::Add { .. })),
-            "A count in a cache is not compared with that in a store here. Real ones drift apart.",
+            "A count in a cache is not compared with that in a database here. Real ones drift apart.",
         ),
         (
             has_cache_step(|it| it.options.is_if_free),
-            "A hold whose request has failed blocks its key until it expires. No goal \
+            "A hold whose request has failed blocks its key until it expires. No SLO \
                 counts those whom it turns away.",
         ),
         (
@@ -143,8 +142,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_cache_step(|it| matches!(it.verb, Verb::Drop { .. })),
-            "A slow read can put an old value back after a drop. That takes three \
-                requests, so the search misses it.",
+            "A slow read can put an old value back after an invalidation. That takes three \
+                requests, so model checking misses it.",
         ),
         (
             has_client_job,
@@ -153,7 +152,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_cached_write,
-            "A cached write is not counted as wrong here if it then fails in the store.",
+            "A cached write is not counted as wrong here if it then fails in the database.",
         ),
     ];
     caveats.into_iter().filter_map(|(applies, caveat)| applies.then_some(caveat)).collect()

@@ -51,6 +51,9 @@ pub struct GoalReport {
     pub key: &'static str,
     /// The goal in words.
     pub text: String,
+    /// The goal as the page shows it.
+    #[doc(hidden)]
+    pub label: String,
     /// The figure in words.
     pub value: String,
     /// The figure: a count, a share, milliseconds or dollars.
@@ -124,6 +127,7 @@ pub fn report(
         |((line, why), searched)| GoalReport {
             key: line.goal.key(),
             text: line.text.clone(),
+            label: line.label.clone(),
             value: line.value.clone(),
             number: line.number,
             is_met: line.is_met,
@@ -184,6 +188,20 @@ mod tests {
     #[should_panic = "the design has no goal"]
     fn a_design_without_a_goal_passes_no_test() {
         judge(&DESIGN.replace(", p99 = '5ms'", "")).unwrap().assert_goals();
+    }
+
+    #[test]
+    fn a_goal_has_a_text_for_programs_and_a_label_for_people() {
+        let report = judge(&format!("{DESIGN}run.goals.answered = '99%'")).unwrap();
+        assert_eq!(report.goals[0].text, "99 % get an answer");
+        assert_eq!(report.goals[0].label, "Availability ≥ 99 %");
+    }
+
+    #[test]
+    fn a_mark_calls_an_instance_a_machine() {
+        let design = DESIGN.replace("'service'", "'service', machines = 2");
+        let report = judge(&format!("{design}run.faults = 'kill api at 500ms'")).unwrap();
+        assert_eq!(report.series.marks[0].1, "machine 1 of api dies");
     }
 
     #[test]

@@ -154,13 +154,15 @@ impl Search {
         let (all, finished) =
             (words(&LADDER[LADDER.len() - 1]), Vec::from_iter(self.finished.iter().map(words)));
         let tried = match finished.len() {
-            _ if self.open.is_empty() => format!("The search tried up to {all}, for one key."),
-            count if count == LADDER.len() => {
-                format!("The search tried every order of {all}, for one key.")
+            _ if self.open.is_empty() => {
+                format!("The model checker tried up to {all}, for one key.")
             }
-            0 => format!("The design has too many orders for a search of {all}."),
+            count if count == LADDER.len() => {
+                format!("The model checker tried every order of {all}, for one key.")
+            }
+            0 => format!("The design has too many orders for model checking with {all}."),
             _ => format!(
-                "The search tried every order of {}. With {all} there were too many.",
+                "The model checker tried every order of {}. With {all} there were too many.",
                 finished.join(", and of ")
             ),
         };
@@ -183,11 +185,11 @@ fn left_out(design: &Design) -> Vec<&'static str> {
             "the death of all machines at once",
         ),
         (has_fault(|it| matches!(it.effect, Effect::Surge(_))), "surges"),
-        (design.parts.iter().any(|it| it.probe.is_some()), "probes"),
+        (design.parts.iter().any(|it| it.probe.is_some()), "health checks"),
         (design.parts.iter().any(|it| it.get(Setting::Autoscale) > 0), "autoscaling"),
-        (has_step(|it| it.has_breaker), "breakers"),
+        (has_step(|it| it.has_breaker), "circuit breakers"),
         (has_step(|it| it.has_budget), "retry budgets"),
-        (has_step(|it| it.is_single_flight), "single flight"),
+        (has_step(|it| it.is_single_flight), "request coalescing"),
         (
             has_step(|it| it.retries > SEARCHED_RETRIES)
                 || design.flows.iter().any(|it| it.retries > SEARCHED_RETRIES),
@@ -229,7 +231,7 @@ fn counterexample(
     Counterexample {
         cues,
         steps: run.machine().step(),
-        why: format!("The search found {run_words}. {why}"),
+        why: format!("The model checker found {run_words}. {why}"),
     }
 }
 

@@ -4,6 +4,7 @@ use super::Verdict;
 use crate::gauges::timeline::{Quantity, Timeline};
 use crate::goals::Goal;
 use crate::simulation::Simulation;
+use crate::system::events::Fact;
 use design::Kind;
 use kernel::{Span, Time};
 use number_words::seconds;
@@ -27,6 +28,16 @@ pub struct Miss {
     pub title: String,
     pub values: Vec<f64>,
     pub worst: Time,
+}
+
+/// Programs know a mark only by its text, which has the words of the file: “machine” and “probe”.
+fn mark(model: &Simulation, fact: Fact) -> String {
+    let text = model.fact_words(fact).text.replace(" its health check", " its probe");
+    match text.strip_prefix("instance ") {
+        Some(rest) if rest.starts_with(|it: char| it.is_ascii_digit()) => format!("machine {rest}"),
+        _ if matches!(fact, Fact::Scaled(..)) => text.replace(" instance", " machine"),
+        _ => text,
+    }
 }
 
 impl Series {
@@ -82,7 +93,7 @@ impl Series {
             marks: timeline
                 .marks
                 .iter()
-                .map(|(at, fact)| (*at as f64 / 1e9, model.fact_words(*fact).text))
+                .map(|(at, fact)| (*at as f64 / 1e9, mark(model, *fact)))
                 .collect(),
             miss,
         }

@@ -69,7 +69,7 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
     }
     if solution.run != task.run {
         return fixed(
-            "the length of the run, the regions and round trips, the faults and the goals",
+            "the length of the run, the regions and round trips, the faults and the SLOs",
         );
     }
     let is_done = |action: &&design::Action| {
@@ -84,7 +84,9 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
     let parts = solution.parts.iter().find_map(|part| part_foul(part, task));
     let missing = || providers.clone().find(|part| solution.part(&part.name).is_none());
     parts
-        .or_else(|| missing().and_then(|part| fixed(&format!("the provider “{}”", part.name))))
+        .or_else(|| {
+            missing().and_then(|part| fixed(&format!("the third-party API “{}”", part.name)))
+        })
         .or_else(|| home_foul(solution, task))
         .or_else(|| work_foul(solution, task))
         .or_else(|| chance_foul(solution, task))
@@ -97,18 +99,21 @@ fn part_foul(part: &Part, task: &Design) -> Option<String> {
     let given = new_part(task, &part.name, part.kind);
     if part.kind == Kind::Outside && task.part(&part.name).is_none_or(|it| it.kind != Kind::Outside)
     {
-        return Some(format!("The task has no provider “{}”, and you cannot add one.", part.name));
+        return Some(format!(
+            "The task has no third-party API “{}”, and you cannot add one.",
+            part.name
+        ));
     }
     if part.kind == Kind::Outside
         && task.part(&part.name).is_some_and(|it| it.location != part.location)
     {
-        return Some(format!("The task fixes the region of the provider “{}”.", part.name));
+        return Some(format!("The task fixes the region of the third-party API “{}”.", part.name));
     }
     let mut settings = part.kind.settings().iter().map(|it| it.0).filter(|it| it.is_given());
     let setting = settings.find(|setting| part.get(*setting) != given.get(*setting))?;
     let value = setting_text(setting, given.get(setting));
     Some(format!(
-        "The task fixes the speed of each kind of part: “{}” needs “{}” to be {value}.",
+        "The task fixes the speed of each kind of component: “{}” needs “{}” to be {value}.",
         part.name,
         setting.name()
     ))
@@ -132,7 +137,7 @@ fn home_foul(solution: &Design, task: &Design) -> Option<String> {
             }
             None => is.kind != Kind::Outside,
         };
-        let home = was.map_or("a store".to_owned(), |was| format!("“{}” or its like", was.name));
+        let home = was.map_or("a database".to_owned(), |was| format!("“{}” or its like", was.name));
         (!is_same)
             .then(|| format!("The task keeps “{}” in {home}, and not in “{}”.", data.name, is.name))
     })
@@ -242,6 +247,7 @@ fn fault_foul(solution: &Design, task: &Design, fault: &Fault) -> Option<String>
     let is_replaced = !is_used(name)
         && !solution.flows.iter().any(is_there)
         && solution.parts.iter().any(|it| it.kind == kind && task.part(&it.name).is_none());
-    (!flows || !data || is_replaced)
-        .then(|| format!("A fault of the task strikes “{name}”, so that part must keep its job."))
+    (!flows || !data || is_replaced).then(|| {
+        format!("A fault of the task strikes “{name}”, so that component must keep its job.")
+    })
 }

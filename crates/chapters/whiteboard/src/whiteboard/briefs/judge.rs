@@ -11,7 +11,7 @@ use lab_kit::document;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
 
 /// The words beside a goal whose search has not seen all states.
-pub const UNPROVED: &str = "not proved: the search did not finish";
+pub const UNPROVED: &str = "not proved: model checking did not finish";
 
 /// The model of a machine of this lab.
 pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {

@@ -40,12 +40,12 @@ pub const ALL: &[Brief] = &[
         text: Example::ShortLinks.text(),
         hint: "One link gets a fifth of all clicks, and the writes of one key take turns. \
                Make fewer writes of that key, or give it more keys.",
-        why: "A queue merges many clicks of one link into one write. Another solution: a split counter has several locks. \
-              Both need an idempotency key, because a dead machine makes work repeat.",
+        why: "A queue merges many clicks of one link into one write. Another solution: a sharded counter has several locks. \
+              Both need an idempotency key, because a dead instance makes work repeat.",
         estimate: &[
             "The most popular link gets 20 % of 2,000 clicks a second: 400.",
             "A write holds the lock of its key for 4 ms, so one key takes at most 250 writes a second.",
-            "All clicks together need 2,000 × 4 ms = 8 cores of the store.",
+            "All clicks together need 2,000 × 4 ms = 8 cores of the database.",
         ],
         figures: &[figure(
             "Busy cores of db, at 250 writes of the hot link a second",
@@ -63,16 +63,16 @@ pub const ALL: &[Brief] = &[
         text: Example::Feed.text(),
         hint: "A post of the celebrity needs five million copies. Must each post be copied? \
                A reader can also fetch posts, with “each followee” or “each celebrity”.",
-        why: "Copying on write is cheap for 20 followers, and impossible for five million. \
+        why: "Fan-out on write is cheap for 20 followers, and impossible for five million. \
               So readers fetch the celebrity’s post themselves, or all posts, from a cache.",
         estimate: &[
             "A usual post needs 20 copies. 50 posts a second make 1,000 writes of 1 ms: one core.",
             "The celebrity’s post needs 5,000,000 × 1 ms: 1,000 cores for 5 s.",
-            "Gathering on read makes 21 reads for each of 300 views a second: 6,300.",
+            "Fan-out on read makes 21 reads for each of 300 views a second: 6,300.",
         ],
         figures: &[
             figure("Busy cores of api", 1.05, BusyCores("api")),
-            figure("Answers a second", 350.0, AnswersASecond),
+            figure("Throughput, in requests a second", 350.0, AnswersASecond),
         ],
         labs: &[
             ("blog", "Feeds over shards"),
@@ -84,7 +84,7 @@ pub const ALL: &[Brief] = &[
         key: "tickets",
         text: Example::Tickets.text(),
         hint: "Two buyers can both read “free” before either writes. \
-               Let the store check and write in one step, or let one consumer handle each seat.",
+               Let the database check and write in one step, or let one consumer handle each seat.",
         why: "A conditional write checks and writes under one lock. Another solution: a partition of a queue gives each seat one \
               consumer. Either way, no second buyer comes between the check and the write.",
         estimate: &[
@@ -94,7 +94,7 @@ pub const ALL: &[Brief] = &[
         ],
         figures: &[
             figure("Busy cores of shop", 8.0, BusyCores("shop")),
-            figure("Answers a second", 2_000.0, AnswersASecond),
+            figure("Throughput, in requests a second", 2_000.0, AnswersASecond),
         ],
         labs: &[("one-seat", "One seat for one buyer"), ("isolation", "Isolation levels")],
     },
@@ -103,7 +103,7 @@ pub const ALL: &[Brief] = &[
         text: Example::Search.text(),
         hint: "A query waits for its slowest shard. Ask a second time when a shard is slow, \
                or answer without that shard.",
-        why: "A hedge asks again after a short wait, and takes the first answer. Another solution: a deadline gives up on the \
+        why: "A hedged request cuts tail latency: it asks again after a short wait, and takes the first response. Another solution: a deadline gives up on the \
               slowest shards. Neither needs the stall to end.",
         estimate: &[
             "One call in 500 stalls for 300 ms.",
@@ -119,9 +119,9 @@ pub const ALL: &[Brief] = &[
     Brief {
         key: "payments",
         text: Example::Payments.text(),
-        hint: "After a time-out the shop cannot know whether the bank has charged. \
-               Let the bank recognise the retry. Asking first is not enough: a late charge can follow the answer.",
-        why: "With an idempotency key the bank ignores the second try. Another solution: a queue keeps the \
+        hint: "After a timeout the shop cannot know whether the bank has charged. \
+               Let the bank recognise the retry. Asking first is not enough: a late charge can follow the response.",
+        why: "With an idempotency key the bank ignores the second attempt. Another solution: a queue keeps the \
               payment through a crash, and its worker charges with the same key.",
         estimate: &[
             "The bank drops 2 % of 100 calls a second, and has charged half of these.",
@@ -130,7 +130,7 @@ pub const ALL: &[Brief] = &[
         ],
         figures: &[
             figure("Double charges in 30 s", 30.0, Duplicates),
-            figure("Calls that wait for the bank, with time-outs", 12.0, OpenCalls("bank")),
+            figure("Calls that wait for the bank, with timeouts", 12.0, OpenCalls("bank")),
         ],
         labs: &[
             ("saga", "Sagas"),
@@ -148,7 +148,7 @@ pub const ALL: &[Brief] = &[
         estimate: &[
             "10 users come each second and stay for 300 s. By Little’s law, 3,000 are connected.",
             "A dead gateway sends 1,000 users to log in again: 1,000 × 10 ms = 10 s of one core.",
-            "A poll every 3 s makes 1,000 reads a second: two cores of the store.",
+            "A poll every 3 s makes 1,000 reads a second: two cores of the database.",
         ],
         figures: &[
             figure("Connections", 3_000.0, Connections),
@@ -163,13 +163,13 @@ pub const ALL: &[Brief] = &[
     Brief {
         key: "video",
         text: Example::Video.text(),
-        hint: "An upload holds a thread and a part of the link for 4 s. Keep its bytes away from the machines that serve \
+        hint: "An upload holds a thread and a share of the link for 4 s. Keep its bytes away from the instances that serve \
                pages. Let viewers fetch clips directly from a cache in their region.",
-        why: "With a signed address, the client sends its bytes straight to the blobs. A CDN brings clips closer, \
-              and its bytes cost half as much. Another solution: uploads get machines of their own.",
+        why: "With a presigned URL, the client sends its bytes straight to object storage. A CDN brings clips closer, \
+              and its bytes cost half as much. Another solution: uploads get instances of their own.",
         estimate: &[
-            "An upload needs 4 s to api and 1.2 s to the blobs. Two a second hold about 10 threads.",
-            "They bring 200 MB a second, and one machine’s link carries 125.",
+            "An upload needs 4 s to api and 1.2 s to object storage. Two a second hold about 10 threads.",
+            "They bring 200 MB a second, and one instance’s link carries 125.",
             "Pages and clips send 32 MB a second. At $0.10 a GB, that is $8,290 a month.",
         ],
         figures: &[
@@ -187,7 +187,7 @@ pub const ALL: &[Brief] = &[
         text: Example::Rides.text(),
         hint: "The next report replaces a position after 4 s. Must each one reach a disk? \
                Or can one write carry many positions of a cell?",
-        why: "A cache holds the cells in memory, and only rides go to the store. Another solution: a queue merges the reports of \
+        why: "A cache holds the cells in memory, and only rides go to the database. Another solution: a queue merges the reports of \
               each cell into one write.",
         estimate: &[
             "8,000 drivers / 4 s = 2,000 positions a second.",
@@ -222,17 +222,17 @@ pub const ALL: &[Brief] = &[
     Brief {
         key: "two-regions",
         text: Example::TwoRegions.text(),
-        hint: "The near replica is late, and the primary is far. \
-               Move the primary to its users. Those who only visit may get a late copy.",
+        hint: "The near replica lags, and the primary is far. \
+               Move the primary to its users. Those who only visit may read stale data.",
         why: "With a home region, each user’s primary is near, also during a partition. Another solution: all writers are \
-              in Europe, so the store moves there, and a job copies each write to a cache for the visitors.",
+              in Europe, so the database moves there, and a job copies each write to a cache for the visitors.",
         estimate: &[
             "A save crosses the Atlantic and comes back: 80 ms, and 2 ms of work.",
             "The near replica has it 100 ms after the user was told “done”.",
             "A user reads once a second, so one save in ten is followed by a stale read: 18 of 180.",
         ],
         figures: &[
-            figure("Answers without the user’s own write", 18.0, OwnStale),
+            figure("Reads without the user’s own write", 18.0, OwnStale),
             figure("Milliseconds of a near read", 3.0, Latency(1)),
         ],
         labs: &[
@@ -248,7 +248,7 @@ pub fn design(key: &str) -> Result<Design, String> {
         Some(brief) => Design::read(brief.text).map_err(|mistake| mistake.to_string()),
         None => {
             let keys: Vec<&str> = ALL.iter().map(|brief| brief.key).collect();
-            Err(format!("there is no brief “{key}”: the briefs are {}", keys.join(", ")))
+            Err(format!("there is no brief “{key}”: the design problems are {}", keys.join(", ")))
         }
     }
 }

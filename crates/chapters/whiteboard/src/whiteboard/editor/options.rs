@@ -26,21 +26,21 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::IfFree,
-        words: ("Only if free", "The store refuses a key that is taken."),
+        words: ("Conditional write", "The database refuses a key that is taken."),
         number: None,
-        note: |_| "if free".into(),
+        note: |_| "conditional write".into(),
     },
     Row {
         option: StepOption::Once,
-        words: ("Once", "An idempotency key makes a repeat harmless."),
+        words: ("Idempotency key", "A repeated write takes effect only once."),
         number: None,
-        note: |_| "once".into(),
+        note: |_| "idempotency key".into(),
     },
     Row {
         option: StepOption::Split,
-        words: ("Split", "Several counters share a hot key."),
+        words: ("Sharded counter", "Several counters share a hot key."),
         number: Some((8, Scale(Measure::Doubling, 2, 256))),
-        note: |count| format!("split in {count}"),
+        note: |count| format!("sharded counter × {count}"),
     },
     Row {
         option: StepOption::Primary,
@@ -50,9 +50,9 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::SingleFlight,
-        words: ("Single flight", "Of the misses of one key, only one reads on."),
+        words: ("Request coalescing", "Misses of one key share one read (single flight)."),
         number: None,
-        note: |_| "single flight".into(),
+        note: |_| "request coalescing".into(),
     },
     Row {
         option: StepOption::Delay,
@@ -62,9 +62,9 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::Timeout,
-        words: ("Time-out", "Gives up a slow try."),
+        words: ("Timeout", "Gives up a slow attempt."),
         number: Some((200 * MILLI, TIME)),
-        note: |time| format!("time-out {}", TIME.write(time)),
+        note: |time| format!("timeout {}", TIME.write(time)),
     },
     Row {
         option: StepOption::Retries,
@@ -74,13 +74,13 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::Backoff,
-        words: ("Own back-off", "The first pause. It doubles with each retry."),
+        words: ("Backoff", "The first pause. It doubles with each retry."),
         number: Some((100 * MILLI, PAUSE)),
-        note: |time| format!("back-off {}", PAUSE.write(time)),
+        note: |time| format!("backoff {}", PAUSE.write(time)),
     },
     Row {
         option: StepOption::BackoffCap,
-        words: ("Longest back-off", ""),
+        words: ("Maximum backoff", ""),
         number: Some((60 * SECOND, PAUSE)),
         note: |time| format!("up to {}", PAUSE.write(time)),
     },
@@ -92,13 +92,13 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::Breaker,
-        words: ("Circuit breaker", "Six failures stop all tries for 60 s."),
+        words: ("Circuit breaker", "Six failures stop all attempts for 60 s."),
         number: None,
         note: |_| "circuit breaker".into(),
     },
     Row {
         option: StepOption::Hedge,
-        words: ("Hedge", "Races a slow try with a second."),
+        words: ("Hedge", "Races a slow attempt with a second."),
         number: Some((20 * MILLI, TIME)),
         note: |time| format!("hedge after {}", TIME.write(time)),
     },
@@ -110,7 +110,7 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::Takes,
-        words: ("Own time", "The part works so long on this step."),
+        words: ("Service time", "The component works so long on this step."),
         number: Some((10 * MILLI, TIME)),
         note: |time| format!("takes {}", TIME.write(time)),
     },
@@ -122,7 +122,7 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::AtOnce,
-        words: ("At once", "Otherwise 100 run in parallel."),
+        words: ("Concurrency", "Otherwise 100 run in parallel."),
         number: Some((10, REPETITIONS)),
         note: |count| format!("{count} at once"),
     },

@@ -2,7 +2,7 @@
 
 use super::amount::time;
 use super::options::ROWS;
-use design::{Address, Each, Excess, Options, Spread, Step, StepOption, Verb};
+use design::{Address, Each, Excess, Spread, Step, StepOption, Verb};
 use lab_kit::measure::numbers::things;
 
 /// A piece of a sentence.
@@ -38,7 +38,7 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
             ]
         }
         Verb::Add { data, to } => vec![text(&["add 1 to "]), Data(data), text(&[" in "]), Part(to)],
-        Verb::Drop { data, from } => vec![text(&["drop ", data, " from "]), Part(from)],
+        Verb::Drop { data, from } => vec![text(&["invalidate ", data, " in "]), Part(from)],
         Verb::Send { to, via } => vec![
             text(&["send the job "]),
             Endpoint(to),
@@ -54,7 +54,13 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
                 Excess::Wait => ", and let the rest wait",
                 Excess::Requeue(_) => ", and requeue the rest",
             };
-            vec![text(&["admit ", &things(*rate, "request", "requests"), " a second", keys, rest])]
+            vec![text(&[
+                "rate-limit to ",
+                &things(*rate, "request", "requests"),
+                " a second",
+                keys,
+                rest,
+            ])]
         }
         Verb::Connect { to, .. } => vec![text(&["connect the user to "]), Part(to)],
         Verb::Push { data, via } => vec![text(&["push ", data, " via "]), Part(via)],
@@ -77,8 +83,11 @@ pub fn repetition(each: Option<Each>) -> &'static str {
     }
 }
 
-/// The options that are on, such as `once · 2 retries`.
-pub fn notes(options: &Options) -> String {
+/// The options that are on, such as `optional · 2 retries`.
+pub fn notes(Step { verb, options }: &Step) -> String {
+    let is_aside = matches!(verb, Verb::Read { or_else: Some(_), .. })
+        && options.get(StepOption::Direct).is_none();
+    let pattern = is_aside.then(|| "cache-aside".to_owned());
     let each = options.each.map(|each| match each {
         Each::Times(times) => things(times, "time", "times"),
         _ => repetition(Some(each)).to_owned(),
@@ -86,7 +95,7 @@ pub fn notes(options: &Options) -> String {
     let others = StepOption::ALL.iter().filter_map(|&option| {
         options.get(option).map(ROWS.iter().find(|row| row.option == option)?.note)
     });
-    each.into_iter().chain(others).collect::<Vec<_>>().join(" · ")
+    pattern.into_iter().chain(each).chain(others).collect::<Vec<_>>().join(" · ")
 }
 
 /// A step with its options, as one text.
@@ -97,7 +106,7 @@ pub fn sentence(step: &Step) -> String {
         Word::Endpoint(address) => address.name.clone(),
     };
     let said: String = words(&step.verb).into_iter().map(plain).collect();
-    match notes(&step.options) {
+    match notes(step) {
         notes if notes.is_empty() => said,
         notes => format!("{said} ({notes})"),
     }

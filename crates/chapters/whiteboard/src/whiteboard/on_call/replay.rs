@@ -5,6 +5,16 @@ use super::playback::Playback;
 use design_sim::case::{Ending, clock};
 use kernel::link::Notice;
 
+/// Buttons of shipped cases, each with the text by which programs know its move.
+const MOVE_NAMES: [(&str, &str); 6] = [
+    ("Add 2 gateway instances", "Add two gateway machines"),
+    ("Shed 70 % of the load", "Let 30 % in"),
+    ("Shed load: admit 15 % of logins", "Let in 15 % of logins"),
+    ("Double the instances of web", "Double the machines of web"),
+    ("Double the instances of auth", "Double the machines of auth"),
+    ("Grow web to 16 instances", "Grow web to 16 machines"),
+];
+
 /// A shift, and how it has come out.
 pub struct Replayed {
     /// The case and the seed, as [`task_of`] gives them.
@@ -47,7 +57,11 @@ pub fn replay(address: &str) -> Result<Replayed, String> {
     let notice = address.notice(playback.catch_up());
     playback.seek(u64::MAX);
     let digest = playback.catch_up();
-    let moves = moves.iter().map(|made| format!("{} {}", clock(made.at), case.button(made.action)));
+    let moves = moves.iter().map(|made| {
+        let button = case.button(made.action);
+        let named = MOVE_NAMES.iter().find(|it| address.shipped.is_some() && it.0 == button);
+        format!("{} {}", clock(made.at), named.map_or(button, |it| it.1))
+    });
     Ok(Replayed {
         task: address.task(),
         title: case.model.design.title.clone(),

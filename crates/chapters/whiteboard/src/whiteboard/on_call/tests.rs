@@ -159,6 +159,11 @@ fn a_link_tells_when_it_was_cut_or_changed_or_its_case_was() {
 }
 
 #[test]
+fn a_replay_names_a_move_as_programs_know_it() {
+    assert_eq!(replay("/slack-2022?do=throttle:40").unwrap().moves, ["0:40 Let in 15 % of logins"]);
+}
+
+#[test]
 fn a_mistake_in_a_case_names_its_key_and_line() {
     for (right, wrong, words) in [
         (

@@ -7,7 +7,7 @@ use design_sim::engine::State;
 use design_sim::gauges::bottleneck::{Bottleneck, Cause};
 use design_sim::gauges::snapshot::Peak;
 use design_sim::goals::{self, Goal};
-use design_sim::simulation::Simulation;
+use design_sim::simulation::{Simulation, machine_label};
 
 use design_sim::system::Machine;
 use design_sim::system::controls::Duty;
@@ -92,14 +92,14 @@ impl Headline {
             is_met && gauges.bottleneck.is_some_and(|it| is_by_design(model, state, it));
         match gauges.bottleneck {
             _ if is_met && is_clean && state.is_over() => {
-                plain("This run meets every goal: 0 lost, 0 twice", Tone::Ok)
+                plain("This run meets every SLO: 0 lost, 0 twice", Tone::Ok)
             }
             Some(it) if it.is_overloaded() && !is_expected && !state.is_over() => {
                 plain(&named(it), Tone::Lost)
             }
             _ if is_down => plain("The system is down", Tone::Lost),
-            _ if is_met && state.is_over() => plain("This run meets every goal", Tone::Ok),
-            _ if is_met => plain("Every goal is met so far", Tone::Ok),
+            _ if is_met && state.is_over() => plain("This run meets every SLO", Tone::Ok),
+            _ if is_met => plain("Every SLO is met so far", Tone::Ok),
             Some(it) => plain(&named(it), Tone::Plain),
             None if state.is_over() => plain("No machine had work in this run", Tone::Plain),
             None if state.system.observer.sent == 0 => plain("No request is sent yet", Tone::Plain),
@@ -130,7 +130,10 @@ fn impaired(model: &Simulation, state: &State) -> Option<String> {
         Some(match (own.clone().filter(|it| is_so(it.1)).count(), own.count()) {
             (1, _) => format!("{} is {how}", model.machine_name(first)),
             (some, all) if some == all => format!("{} is {how}", model.part_name(part)),
-            (some, _) => format!("{some} machines of {} are {how}", model.part_name(part)),
+            (some, _) => {
+                let unit = machine_label(model.plan.site(part).kind);
+                format!("{some} {unit}s of {} are {how}", model.part_name(part))
+            }
         })
     };
     let words =

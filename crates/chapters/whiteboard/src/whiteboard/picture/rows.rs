@@ -146,14 +146,14 @@ impl<'a> Writer<'a> {
             None => (String::new(), false),
             Some((outcome, _)) if outcome.is_failure() => (outcome.word().to_owned(), true),
             _ if is_link => ("found by an earlier job".to_owned(), false),
-            _ if is_stale => ("answered: stale".to_owned(), true),
+            _ if is_stale => ("response: stale".to_owned(), true),
             _ if trace.late.is_some() && source.sessions.is_some() => {
                 ("lacks a write".to_owned(), true)
             }
             _ if trace.late.is_some() && source.crawl.is_none() => {
                 ("not delivered".to_owned(), true)
             }
-            Some((outcome, _)) => (["answered: ", outcome.word()].concat(), false),
+            Some((outcome, _)) => (["response: ", outcome.word()].concat(), false),
         };
         let name = if is_poll { "poll" } else { self.model.flow_name(trace.flow) };
         let name = if is_link {
@@ -260,7 +260,7 @@ impl<'a> Writer<'a> {
     fn step_name(&self, id: OpId) -> String {
         let (op, (verb, object)) = (self.model.plan.op(id), self.model.op_words(id));
         match (op.caller, op.action) {
-            (Caller::Flow(_), Action::Run { .. }) => "try".to_owned(),
+            (Caller::Flow(_), Action::Run { .. }) => "attempt".to_owned(),
             (Caller::Part(_), Action::Run { .. }) => format!("run job “{object}”"),
             (Caller::Step { .. }, Action::Run { .. }) => {
                 [verb, " ", self.model.part_name(op.part)].concat()
@@ -287,7 +287,7 @@ impl<'a> Writer<'a> {
             }
             (Caller::Flow(_), Action::Run { .. }, _) => {
                 let is_earlier = |it: &&Bar| it.op == bar.op && it.timing.sent <= bar.timing.sent;
-                format!("try {}", trace.children(0).filter(is_earlier).count())
+                format!("attempt {}", trace.children(0).filter(is_earlier).count())
             }
             (_, Action::Connect(_), _) => self.step_name(bar.op),
             (_, Action::Change(change), _) if change.is_new => self.step_name(bar.op),
@@ -349,9 +349,9 @@ impl<'a> Writer<'a> {
         let word = model.outcome_words(bar.op, bar.outcome);
         let failure = if bar.is_late() { Outcome::TimedOut.word() } else { word };
         let failure = match timing.barrier {
-            Some(Barrier::Action) => "not let in",
+            Some(Barrier::Action) => "load shed",
             Some(Barrier::Breaker) => "breaker open",
-            Some(Barrier::Probe) => "no healthy machine",
+            Some(Barrier::Probe) => "no healthy instance",
             None if timing.is_cut_off => "partitioned",
             None => failure,
         };

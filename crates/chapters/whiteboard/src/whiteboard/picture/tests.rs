@@ -347,7 +347,7 @@ fn manual_traffic_has_its_calls_under_way_and_no_times() {
     assert_eq!(notes(15).1, "|free|||free|");
     let (headline, notes) = notes(1_000);
     assert_eq!(headline, "Seat 1 was given out twice");
-    assert_eq!(notes, "answered: done|free|written|answered: done|free|Bob, over Ann");
+    assert_eq!(notes, "response: done|free|written|response: done|free|Bob, over Ann");
 }
 
 #[test]
@@ -371,7 +371,7 @@ fn a_store_that_batches_keep_busy_raises_no_alarm() {
     let model = model(include_str!("../../../designs/solutions/rides-batch.toml"));
     let state = run(&model, 300);
     assert!(state.gauges.0.bottleneck.is_some_and(|it| it.is_overloaded()));
-    assert_eq!(Headline::of(&model, &state, None).text, "Every goal is met so far");
+    assert_eq!(Headline::of(&model, &state, None).text, "Every SLO is met so far");
 }
 
 #[test]
@@ -400,7 +400,10 @@ fn no_green_headline_stands_above_a_dead_machine_or_a_system_that_is_down() {
             30,
         )
     };
-    assert_eq!(several("['kill api at 100ms', 'kill api at 200ms']"), "2 machines of api are dead");
+    assert_eq!(
+        several("['kill api at 100ms', 'kill api at 200ms']"),
+        "2 instances of api are dead"
+    );
     assert_eq!(several("'slow all api 2x at 100ms'"), "api is slow");
     let lenient = Example::Likes
         .text()

@@ -131,7 +131,7 @@ pub const FORMULAS: &[Formula] = &[
         gives: "the mean time of a lone request: a query, a search, ten lookups, and ten routes on three workers",
         assumptions: &[
             "The delays are those in HotROD’s source. The program itself was not run.",
-            "Every fifth try of a lookup fails after 30 ms. Here a random quarter of the lookups takes 30 ms more.",
+            "Every fifth attempt of a lookup fails after 30 ms. Here a random quarter of the lookups takes 30 ms more.",
             "The time of the routes has no closed form. It is the mean of 5,000 draws, made without the engine.",
         ],
         source: HOTROD,
@@ -222,7 +222,7 @@ pub const FORMULAS: &[Formula] = &[
     Formula {
         metric: "answered_share",
         name: "Availability as a share of time",
-        gives: "the share of requests that reach their store: a partition cuts it off for 2 of 10 s",
+        gives: "the share of requests that reach their database: a partition cuts it off for 2 of 10 s",
         assumptions: &[
             "Requests arrive at random, and none is retried. A round trip is much shorter than the partition.",
         ],

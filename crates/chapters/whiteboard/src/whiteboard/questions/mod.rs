@@ -18,13 +18,16 @@ const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new("race", "Can two buyers get the same seat?", ONCE)
         .of("two requests to a shop that reads a seat and then writes it", "example=seats")
         .with_budgets(BUDGETS)
-        .with_cures(&[Cure::new("The store writes only a free seat", "example=seats-if-free")
-            .between("Write only if free", "Read, then write")]),
+        .with_cures(&[Cure::new(
+            "A conditional write takes only a free seat",
+            "example=seats-if-free",
+        )
+        .between("With a conditional write", "With a separate read and write")]),
     CheckQuestion::new("failover", "Can a failover lose a like that was acknowledged?", KEPT)
-        .of("two likes, a queue, and a store with a synchronous replica", "example=likes")
+        .of("two likes, a queue, and a database with a synchronous replica", "example=likes")
         .with_budgets(BUDGETS)
         .with_cures(&[Cure::new("The primary waits for its replica", "example=likes-async")
-            .between("Synchronous replica", "Asynchronous replica")])
+            .between("With a synchronous replica", "With an asynchronous replica")])
         .with_caveat(
             "A queue never loses a job here. A real queue needs replicas of its own for that.",
         ),
@@ -34,9 +37,9 @@ const CHECK: &[CheckQuestion] = &[
         .with_cures(&[Cure::new("The write has an idempotency key", "example=likes-no-key")
             .between("With an idempotency key", "Without a key")])
         .with_caveat(
-            "The store saves the key and the write in one step, and keeps the key for ever.",
+            "The database saves the key and the write in one step, and keeps the key for ever.",
         ),
-    CheckQuestion::new("retry", "Can a retry after a time-out charge a customer twice?", ONCE)
+    CheckQuestion::new("retry", "Can a retry after a timeout charge a customer twice?", ONCE)
         .of("one payment to a shop that retries its call to the bank", "example=payments")
         .with_budgets("requests=1&faults=1"),
 ];
@@ -47,7 +50,7 @@ const MANY: &[ManyQuestion] = &[
         "How does latency grow with load, and how much does a cache help?",
         "From {a at 50} to {a at 225} without a cache. With one, a request takes {b at 225} at the highest load.",
     )
-    .of("a catalogue whose store is full at a load of 250 %", "catalogue")
+    .of("a catalogue whose database is saturated at a load of 250 %", "catalogue")
     .across("load, in %", "load=50,100,150,200,225")
     .showing(
         Quantity::new("Mean latency", "s").times(1e-3),
@@ -86,7 +89,7 @@ const MANY: &[ManyQuestion] = &[
         Quantity::new("Second sales of a seat", ""),
         &[
             Curve::new("read, then write", "", Metric("duplicates")),
-            Curve::new("write if free", "example=seats-if-free", Metric("duplicates")),
+            Curve::new("conditional write", "example=seats-if-free", Metric("duplicates")),
         ],
     )
     .with_seeds(40)

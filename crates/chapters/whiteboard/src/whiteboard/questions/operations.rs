@@ -11,7 +11,7 @@ use lab_kit::measure::Formula;
 pub const PAUSE_FORMULA: Formula = Formula {
     metric: "recovery",
     name: "Backlog after a pause",
-    gives: "the time until no request fails: (backlog − capacity × time-out) / (capacity − rate), and one time-out",
+    gives: "the time until no request fails: (backlog − capacity × timeout) / (capacity − rate), and one timeout",
     assumptions: &[
         "100 requests a second wait for 10 s. The service does 200 a second, and clients wait for 1 s.",
     ],
@@ -41,16 +41,16 @@ pub const SLOW_FLEET_FORMULA: Formula = Formula {
 
 pub const THROTTLE_FORMULA: Formula = Formula {
     metric: "answered_share",
-    name: "Share behind a throttle",
+    name: "Availability under load shedding",
     gives: "all requests of the first half of the run, and a fifth of the second",
-    assumptions: &["An action refuses four of five tries, and no client retries."],
+    assumptions: &["An action refuses four of five attempts, and no client retries."],
     source: PASTA,
     value: |knobs| as_written(knobs, Example::Throttle, 100.0 * (0.5 + 0.5 * 0.2)),
 };
 
 pub const START_UP_FORMULA: Formula = Formula {
     metric: "answered_share",
-    name: "Share during a restart",
+    name: "Availability during a restart",
     gives: "the share of the time in which the service runs: 6 s of 10",
     assumptions: &["A restart takes all machines away for their start-up of 4 s."],
     source: PASTA,
@@ -59,9 +59,9 @@ pub const START_UP_FORMULA: Formula = Formula {
 
 pub const BACKOFF_FORMULA: Formula = Formula {
     metric: "mean_latency",
-    name: "Back-off with full jitter",
-    gives: "five time-outs, and half of each bound of a pause: 1 s, 2 s, 4 s and 4 s",
-    assumptions: &["Each try times out after 5 ms."],
+    name: "Backoff with full jitter",
+    gives: "five timeouts, and half of each bound of a pause: 1 s, 2 s, 4 s and 4 s",
+    assumptions: &["Each attempt times out after 5 ms."],
     source: JITTER,
     value: |knobs| as_written(knobs, Example::Backoff, 5.0 * 5.0 + (1e3 + 2e3 + 4e3 + 4e3) / 2.0),
 };
@@ -69,8 +69,8 @@ pub const BACKOFF_FORMULA: Formula = Formula {
 pub const BUDGET_FORMULA: Formula = Formula {
     metric: "utilisation",
     name: "Load under a retry budget",
-    gives: "1.1 tries for each of 2,500 requests and a reserve of ten, times 2 ms, in 10 s",
-    assumptions: &["Each try times out, and its work is still done."],
+    gives: "1.1 attempts for each of 2,500 requests and a reserve of ten, times 2 ms, in 10 s",
+    assumptions: &["Each attempt times out, and its work is still done."],
     source: OVERLOAD,
     value: |knobs| {
         as_written(knobs, Example::Budget, 100.0 * (1.1 * 2_500.0 + 10.0) * 0.002 / 10.0)
@@ -79,7 +79,7 @@ pub const BUDGET_FORMULA: Formula = Formula {
 
 pub const BREAKER_FORMULA: Formula = Formula {
     metric: "answered_share",
-    name: "Share behind a circuit breaker",
+    name: "Availability behind a circuit breaker",
     gives: "all requests but six failures, and those of the 60 s for which the breaker is open",
     assumptions: &["50 requests a second come for 80 s. The called service is dead for 1 s."],
     source: BREAKER,
@@ -88,10 +88,10 @@ pub const BREAKER_FORMULA: Formula = Formula {
 
 pub const PROBE_FORMULA: Formula = Formula {
     metric: "answered_share",
-    name: "Share until a probe acts",
+    name: "Availability with a health check",
     gives: "all of 60 s, but half of the requests for 26 s: a stuck machine is out after 21 to 31 s",
     assumptions: &[
-        "A probe comes every 10 s, and waits for 1 s. Three failures take one of two machines out.",
+        "A health check comes every 10 s, and waits for 1 s. Three failures take one of two machines out.",
     ],
     source: PROBES,
     value: |knobs| as_written(knobs, Example::Probe, 100.0 * (1.0 - 0.5 * 26.0 / 60.0)),
@@ -100,7 +100,7 @@ pub const PROBE_FORMULA: Formula = Formula {
 pub const AUTOSCALE_FORMULA: Formula = Formula {
     metric: "machines",
     name: "Rule of the autoscaler",
-    gives: "2 machines, times 90 % busy, divided by the target of 50 %, and rounded up",
+    gives: "2 machines, times 90 % CPU, divided by the target of 50 %, and rounded up",
     assumptions: &["The load is steady."],
     source: AUTOSCALER,
     value: |knobs| as_written(knobs, Example::Autoscale, libm::ceil(2.0 * 90.0 / 50.0)),
@@ -109,7 +109,7 @@ pub const AUTOSCALE_FORMULA: Formula = Formula {
 pub const SINGLE_FLIGHT_FORMULA: Formula = Formula {
     metric: "utilisation",
     name: "One read for each expiry",
-    gives: "one read of 100 ms, in a cycle with an expiry of 400 ms and 10 ms until the next miss",
+    gives: "one read of 100 ms, in a cycle with a TTL of 400 ms and 10 ms until the next miss",
     assumptions: &[
         "All requests ask for one key. About ten misses wait for each read.",
         "Calls of the cache take no time. Otherwise a miss can cross the fill, and read again.",
@@ -131,7 +131,7 @@ pub const RETRY_LIMIT: &[&str] = &[
 pub const CACHE_LIMIT: &[&str] = &[
     "A cache with 90 % hits is lost. The database does 300 queries a second, which is \
         the paper’s limit.",
-    "We chose 100,000 equally popular keys, and a time-out of 1 s on the read.",
+    "We chose 100,000 equally popular keys, and a timeout of 1 s on the read.",
 ];
 const TRIGGERS: &[&str] = &[
     "As in the paper, clients wait for 3 s and retry four times. The scale is smaller.",

@@ -61,7 +61,7 @@ pub fn standing(shown: &Standing<'_>) -> Tag {
             None => headline.text(before_verdict(shown)),
         })
         .child(
-            tag!(ul, class: "goals", "aria-label": "Goals", hidden: rows.is_empty()).children(rows),
+            tag!(ul, class: "goals", "aria-label": "SLOs", hidden: rows.is_empty()).children(rows),
         )
         .maybe(outage.map(|text| tag!(p, class: "board-outage tone-lost").text(text)))
         .maybe(shown.judged.map(|judged| reasons(shown, judged)))
@@ -70,7 +70,9 @@ pub fn standing(shown: &Standing<'_>) -> Tag {
 fn before_verdict(shown: &Standing<'_>) -> &'static str {
     match (shown.is_judging, shown.judged.is_some(), shown.props.is_over) {
         (true, ..) => "Judging… In the picture’s run:",
-        _ if shown.props.lines.is_empty() => "This design has no goals yet.",
+        _ if shown.props.lines.is_empty() => {
+            "This design has no service level objectives (SLOs) yet."
+        }
         (_, true, _) => "Changed since the verdict. So far:",
         (_, _, true) => "Not judged yet. In this one run:",
         _ => "Not judged yet. In this run so far:",
@@ -82,15 +84,14 @@ fn answer(line: Tag, verdict: &Verdict) -> Tag {
     let rest = match (&verdict.foul, missed, verdict.lines.len()) {
         (Some(_), ..) => "It breaks a rule of the task.".to_owned(),
         (None, _, 0) => {
-            return line
-                .text("There is no goal to judge. Add some below, under “Faults and goals”.");
+            return line.text("There is no SLO to judge. Add some below, under “Faults and SLOs”.");
         }
         (None, 0, _) if verdict.outage.is_some() => {
-            "It meets every goal, but does not recover.".to_owned()
+            "It meets every SLO, but does not recover.".to_owned()
         }
-        (None, 0, _) => "It meets every goal.".to_owned(),
-        (None, _, 1) => "It misses its goal.".to_owned(),
-        (None, _, all) => format!("It misses {missed} of {all} goals."),
+        (None, 0, _) => "It meets every SLO.".to_owned(),
+        (None, _, 1) => "It misses its SLO.".to_owned(),
+        (None, _, all) => format!("It misses {missed} of {all} SLOs."),
     };
     let (tone, word) =
         if verdict.is_met() { ("tone-ok", "✓ Yes. ") } else { ("tone-lost", "✕ No. ") };
@@ -128,9 +129,9 @@ fn row(line: &Line, certainty: Certainty) -> Tag {
     tag!(li, class: (is_known && !line.is_met).then_some(tone))
         .child(tag!(span, class: ["sign ", tone].concat(), "aria-hidden": "true").text(sign))
         .child(tag!(span).text(if certainty == Certainty::Unproved {
-            format!("{} ({UNPROVED})", line.text)
+            format!("{} ({UNPROVED})", line.label)
         } else {
-            line.text.clone()
+            line.label.clone()
         }))
         .child(tag!(b).text(if is_known { line.value.clone() } else { "–".to_owned() }))
         .child(tag!(span, class: "unseen").text(state))
@@ -156,7 +157,7 @@ fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
         let search = if verdict.scope.is_empty() {
             ""
         } else {
-            ". A search has also tried to lose, repeat or outdate data"
+            ". The model checker has also looked for lost, duplicated or stale data"
         };
         let text = format!("Each figure is the worst of {} runs{search}.", SEEDS.len());
         if verdict.caveats.is_empty() && verdict.scope.is_empty() {

@@ -154,7 +154,7 @@ impl Choices {
         match &step.verb {
             Verb::Read { data, from, or_else: None } => {
                 if !step.options.is_direct {
-                    offer!(self, format!("Read {data} from the cache first{within}"),
+                    offer!(self, format!("Read {data} from the cache first{within} (cache-aside)"),
                         [cache] move |edit| edit.put_cache(spot, cache.clone()));
                 }
                 if design.part(from).is_some_and(|it| it.kind == Kind::Blobs) {
@@ -186,7 +186,7 @@ impl Choices {
         );
         match step.verb {
             Verb::Read { .. } | Verb::Connect { .. } | Verb::Limit { .. } => {
-                self.refuse(label, "The answer needs this step, so it cannot wait.")
+                self.refuse(label, "The response needs this step, so it cannot wait.")
             }
             Verb::Send { .. } => self.refuse(label, "This is a job already."),
             _ => offer!(self, label, [queue] move |edit| edit.defer(spot, queue.clone())),

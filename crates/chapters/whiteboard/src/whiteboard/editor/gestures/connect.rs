@@ -177,7 +177,7 @@ impl Choices {
             let or_else = design.home(data).map(|it| it.name.clone());
             let label = format!(
                 "Read {data} from the cache{}",
-                if or_else.is_some() { " first" } else { "" }
+                if or_else.is_some() { " first (cache-aside)" } else { "" }
             );
             self.step(
                 label,
@@ -198,7 +198,7 @@ impl Choices {
         let mut write = Promise::Write.step(data, at.clone());
         self.step(format!("Write {data} to the cache"), endpoint, write.clone(), each);
         self.step(
-            format!("Drop {data} from the cache"),
+            format!("Invalidate {data} in the cache"),
             endpoint,
             Step::plain(Verb::Drop { data: data.clone(), from: at }),
             each,

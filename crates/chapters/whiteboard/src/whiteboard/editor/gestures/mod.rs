@@ -158,12 +158,13 @@ impl Choices {
             offer!(self, "Add a shard: it takes some of the keys",
                 [] move |edit| raise(edit, Setting::Shards));
         } else if !kind.is_managed() {
-            offer!(self, "Add a machine", [] move |edit| raise(edit, Setting::Machines));
+            let label = if kind == Kind::Service { "Add an instance" } else { "Add a machine" };
+            offer!(self, label, [] move |edit| raise(edit, Setting::Machines));
         }
         if kind == Kind::Service
             && let Some(endpoint) = self.choose_endpoint(index, wanted)
         {
-            self.question = "Add a machine, or call a new service".into();
+            self.question = "Add an instance, or call a new service".into();
             offer!(self, "Call a new service", [] move |edit| {
                 let service = edit.new_part(Kind::Service);
                 connect::call_new(edit, endpoint, &service);

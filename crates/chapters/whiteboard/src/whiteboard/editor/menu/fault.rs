@@ -3,6 +3,7 @@
 use super::Form;
 use crate::whiteboard::editor::amount::{Measure, SECOND, Scale};
 use design::{Effect, Fault, Kind, Victim};
+use design_sim::simulation::kind_label;
 use kernel::Span;
 
 /// The factor of a new slowdown, and the scale of all.
@@ -24,7 +25,7 @@ pub(super) fn faults(form: &mut Form) {
     let offers = vec![
         offer("Kill a machine", part.clone(), Effect::Kill),
         offer("Slow one down", part.clone(), Effect::Slow(FACTOR)),
-        offer("Pause a part", part, Effect::Pause),
+        offer("Pause a component", part, Effect::Pause),
         offer(
             "Surge a flow",
             design.flows.first().map(|it| Victim::Flow(it.name.clone())),
@@ -76,7 +77,7 @@ fn fault(form: &mut Form, index: usize) {
         Victim::Part(name) | Victim::Region(name) | Victim::Flow(name) | Victim::Action(name) => {
             name.clone()
         }
-        Victim::Each(kind) => format!("each {}", kind.name()),
+        Victim::Each(kind) => format!("each {}", kind_label(*kind)),
     };
     let kinds = Kind::ALL.iter().filter(|kind| design.parts.iter().any(|it| it.kind == **kind));
     let parts = design.parts.iter().map(|part| Victim::Part(part.name.clone()));

@@ -27,7 +27,7 @@ pub(super) fn flow(form: &mut Form, index: usize) {
         edit.design.flows[index].region = Some(name.to_owned());
     });
     let p99 = (flow.p99.map(Span::as_micros), 100 * MILLI, TIME);
-    form.option(("Goal for p99", "99 % must be faster."), p99, move |edit, it| {
+    form.option(("Latency SLO (p99)", "99 % must be faster."), p99, move |edit, it| {
         edit.design.flows[index].p99 = it.map(Span::micros);
     });
     tries(form, index);
@@ -73,7 +73,7 @@ fn promises(form: &mut Form, index: usize) {
         }
     }
     let work = (Some(flow.work.as_micros()).filter(|it| *it > 0), 4 * MILLI, TIME);
-    form.option(("Must work", "Before the answer."), work, move |edit, it| {
+    form.option(("Must work", "Before the response."), work, move |edit, it| {
         edit.design.flows[index].work = Span::micros(it.unwrap_or(0));
     });
     for need in design.possible_needs(flow) {
@@ -85,7 +85,7 @@ fn promises(form: &mut Form, index: usize) {
     }
     let mut read = flow.reads.iter().filter_map(|name| design.data_set(name));
     if read.any(|data| matches!(data.keys, Keys::Shards(_))) {
-        let words = ("Coverage", "The shards that an answer needs.");
+        let words = ("Coverage", "The shards that a response needs.");
         form.number(words, (flow.coverage.0.into(), SHARE), move |edit, it| {
             edit.design.flows[index].coverage = Share(it as u32);
         });
@@ -99,7 +99,7 @@ fn tries(form: &mut Form, index: usize) {
         task.is_some_and(|it| !it.commands(Subject::Flow(flow.name.clone())).any(is_set))
     };
     form.is_fixed = is_fixed(|it| matches!(it, Command::Timeout(_)));
-    form.number(("Time-out", "Of a client."), (flow.timeout.as_micros(), TIME), move |edit, it| {
+    form.number(("Timeout", "Of a client."), (flow.timeout.as_micros(), TIME), move |edit, it| {
         edit.design.flows[index].timeout = Span::micros(it);
     });
     form.is_fixed = is_fixed(|it| matches!(it, Command::Retries(_)));
@@ -109,7 +109,7 @@ fn tries(form: &mut Form, index: usize) {
     });
     if flow.retries > 0 || flow.receives.is_some() || flow.backoff.is_some() {
         form.option(
-            ("Own back-off", "The first pause. It doubles with each retry."),
+            ("Backoff", "The first pause. It doubles with each retry."),
             (flow.backoff.map(Span::as_micros), SECOND, PAUSE),
             move |edit, it| {
                 let flow = &mut edit.design.flows[index];
@@ -117,7 +117,7 @@ fn tries(form: &mut Form, index: usize) {
             },
         );
         form.option(
-            ("Longest back-off", ""),
+            ("Maximum backoff", ""),
             (flow.backoff_cap.map(Span::as_micros), 60 * SECOND, PAUSE),
             move |edit, it| {
                 edit.design.flows[index].backoff_cap = it.map(Span::micros);

@@ -47,7 +47,7 @@ fn promise(form: &Form, shown: usize) -> Option<Next> {
     let flow = &design.flows[index];
     let mut offers = match promise {
         Promise::Receive => vec![
-            form.offer("Connect to a gateway", &|edit| edit.keep(entry, promise, data)),
+            form.offer("Connect to a WebSocket gateway", &|edit| edit.keep(entry, promise, data)),
             form.offer("Let the client poll", &|edit| edit.poll(entry, data)),
         ],
         _ => vec![form.offer("Add that step", &|edit| {

@@ -7,36 +7,38 @@ use design::{Kind, Location, POLICIES, Probe, Setting, Unit};
 
 fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
     match setting {
+        Setting::Machines if kind == Kind::Service => ("Instances", ""),
         Setting::Machines => ("Machines", ""),
-        Setting::Shards => ("Shards", "Each has a part of the keys."),
+        Setting::Shards => ("Shards", "Each has some of the keys."),
         Setting::Replicas => ("Replicas", "Copies of each shard."),
+        Setting::Cores if kind == Kind::Service => ("Cores", "Of each instance."),
         Setting::Cores => ("Cores", "Of each machine."),
         Setting::Threads => ("Threads", "A waiting request holds one."),
-        Setting::Backlog => ("Backlog", "So many may wait for a thread."),
-        Setting::Balance => ("Balancing", ""),
+        Setting::Backlog => ("Queue limit", "So many may wait for a thread."),
+        Setting::Balance => ("Load balancing", ""),
         Setting::Sync => ("Synchronous", "A write waits for the replicas."),
         Setting::Entries => ("Entries", "The keys that fit in."),
-        Setting::Ttl => ("Expiry", "An entry lives for so long."),
+        Setting::Ttl => ("TTL", "An entry lives for so long."),
         Setting::Partitions => ("Partitions", "Each delivers in order."),
         Setting::Batch => ("Batch", "Jobs in one delivery."),
-        Setting::Work if kind == Kind::Outside => ("Answer time", ""),
+        Setting::Work if kind == Kind::Outside => ("Latency", ""),
         Setting::Work if kind == Kind::Blobs => ("Read time", "Without the bytes."),
         Setting::Work if kind == Kind::Gateway => ("Work", "For one connect or push."),
         Setting::Work => ("Work", "For one read or write."),
-        Setting::Lag => ("Lag", "Of a replica."),
+        Setting::Lag => ("Replication lag", "A replica is so far behind."),
         Setting::Failover => ("Failover", "Until a replica takes over."),
-        Setting::Stalls => ("Stalls", "The share of slow requests."),
+        Setting::Stalls => ("Tail latency", "The share of requests that stall."),
         Setting::Stall => ("Stall time", ""),
-        Setting::Drops => ("Lost answers", "It acts, but does not answer."),
+        Setting::Drops => ("Lost responses", "It acts, but does not respond."),
         Setting::Bandwidth if kind == Kind::Blobs => ("Bandwidth", "All transfers share it."),
         Setting::Bandwidth => ("Bandwidth", "Of each machine."),
         Setting::Homes => ("Home regions", "Each user has a primary nearby."),
-        Setting::Keyed => ("By key", "The jobs of one key share a partition."),
-        Setting::Limit => ("Limit", "The calls a second for each key."),
+        Setting::Keyed => ("Partition key", "The jobs of one key share a partition."),
+        Setting::Limit => ("Rate limit", "The calls a second for each key."),
         Setting::Connections => ("Connections", "Of each machine."),
         Setting::Jitter => ("Jitter", "Spreads the reconnects."),
         Setting::StartUp => ("Start-up", "Of a new or restarted machine."),
-        Setting::Autoscale => ("Autoscale", "Up to so many machines."),
+        Setting::Autoscale => ("Autoscale", "Up to so many instances."),
         Setting::Put => ("Write time", "Without the bytes."),
     }
 }
@@ -99,7 +101,11 @@ fn probe(form: &mut Form, index: usize) {
         .chain(probes)
         .map(|it| form.offer(&name(&it), &|edit| edit.design.parts[index].probe.clone_from(&it)))
         .collect();
-    form.choice(("Health check", "Three failures take a machine out."), &name(&part.probe), offers);
+    form.choice(
+        ("Health check", "Three failures take an instance out."),
+        &name(&part.probe),
+        offers,
+    );
     if part.probe.is_some() {
         form.switch(("Restart if unhealthy", ""), restarts, &|edit, is_on| {
             edit.design.parts[index].probe.iter_mut().for_each(|it| it.restarts = is_on);

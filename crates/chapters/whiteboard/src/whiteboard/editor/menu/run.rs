@@ -56,9 +56,13 @@ pub fn regions(board: &Board) -> Vec<Field> {
 fn goals(form: &mut Form, goals: Goals) {
     type Bound = fn(&mut Goals) -> &mut Option<u32>;
     let answered = (goals.answered.map(|it| it.0.into()), 990_000, SHARE);
-    form.option(("Answered", "The least share of all requests."), answered, |edit, it| {
-        edit.design.run.goals.answered = it.map(|it| Share(it as u32));
-    });
+    form.option(
+        ("Availability", "The share of requests that must succeed."),
+        answered,
+        |edit, it| {
+            edit.design.run.goals.answered = it.map(|it| Share(it as u32));
+        },
+    );
     let count = Scale(Measure::Many, 0, 1_000_000);
     let dollars = Scale(Measure::Dollars, 0, 1_000_000);
     let design = &form.board.design;
@@ -92,14 +96,14 @@ fn goals(form: &mut Form, goals: Goals) {
     }
     let recovers = (goals.recovers.map(Span::as_micros), 30 * SECOND, PAUSE);
     form.option(
-        ("Recovery", "The time it may take after the last fault."),
+        ("Time to recover", "The time it may take after the last fault."),
         recovers,
         |edit, it| {
             edit.design.run.goals.recovers = it.map(Span::micros);
         },
     );
     let lag = (goals.lag.map(Span::as_micros), 5 * SECOND, TIME);
-    form.option(("Wait of a job", "The longest time that a job may wait."), lag, |edit, it| {
+    form.option(("Consumer lag", "The longest time that a job may wait."), lag, |edit, it| {
         edit.design.run.goals.lag = it.map(Span::micros);
     });
 }

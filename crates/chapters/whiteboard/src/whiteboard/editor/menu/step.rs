@@ -109,7 +109,7 @@ fn limit(form: &mut Form, spot: Spot, rate: u32, is_per_key: bool, excess: Exces
         .map(|it| it.and_then(|it| form.offer(name(it), &|edit| set(edit, rate, is_per_key, it))));
     form.choice(("The rest", ""), name(excess), offers.into());
     if let Excess::Requeue(delay) = excess {
-        form.number(("Next try after", ""), (delay.as_micros(), TIME), move |edit, it| {
+        form.number(("Retry after", ""), (delay.as_micros(), TIME), move |edit, it| {
             set(edit, rate, is_per_key, Excess::Requeue(Span::micros(it)));
         });
     }
@@ -206,7 +206,7 @@ fn data(form: &mut Form, spot: Spot) {
             })
         });
         let offers = offers.collect();
-        form.choice(("Ask first", ""), if or_else.is_some() { from } else { "no cache" }, offers);
+        form.choice(("Cache-aside", ""), if or_else.is_some() { from } else { "no cache" }, offers);
     }
 }
 

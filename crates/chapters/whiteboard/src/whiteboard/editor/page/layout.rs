@@ -169,7 +169,7 @@ impl Drawing<'_> {
 
     fn folds(&self) -> Tag {
         let all =
-            [(Fold::Things, "Parts"), (Fold::Run, "Faults and goals"), (Fold::Text, "As text")];
+            [(Fold::Things, "Components"), (Fold::Run, "Faults and SLOs"), (Fold::Text, "As text")];
         let buttons = all.map(|(fold, label)| {
             let is_open = truth(self.editor.fold == Some(fold));
             tag!(button, id: fold_id(fold), class: "editor-fold", "aria-expanded": is_open)
@@ -193,7 +193,7 @@ impl Drawing<'_> {
         let flows = design.flows.iter().enumerate().map(|(at, it)| link(&it.name, Thing::Flow(at)));
         let data = design.data.iter().enumerate().map(|(at, it)| link(&it.name, Thing::Data(at)));
         let rows: [(_, Vec<Tag>); 3] = [
-            ("Parts", design.parts.iter().map(|part| self.part(&part.name)).collect()),
+            ("Components", design.parts.iter().map(|part| self.part(&part.name)).collect()),
             ("Clients", flows.collect()),
             ("Data", data.collect()),
         ];

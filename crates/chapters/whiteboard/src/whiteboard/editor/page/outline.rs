@@ -58,7 +58,9 @@ impl Drawing<'_> {
         let service =
             self.board.design.parts.iter().take_while(|it| it.name != address.service).count();
         let connect = self.editor.hub.board.listener().map(|board| {
-            tag!(button).text("Read, write or call a part").on_click(move |_| board.emit(service))
+            tag!(button)
+                .text("Read, write or call a component")
+                .on_click(move |_| board.emit(service))
         });
         let menu = || {
             tag!(div, class: "editor-menu")
@@ -136,7 +138,7 @@ impl Drawing<'_> {
                 self.link("", &to.name, Msg::Show(index)).into()
             }
         };
-        let notes = Some(notes(&step.options)).filter(|notes| !notes.is_empty());
+        let notes = Some(notes(step)).filter(|notes| !notes.is_empty());
         let said = tag!(p)
             .children(words(&step.verb).into_iter().map(word))
             .maybe(notes.map(|notes| tag!(small).text(notes)));

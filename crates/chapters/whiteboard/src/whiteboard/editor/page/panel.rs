@@ -7,6 +7,7 @@ use crate::whiteboard::picture::draw::colour;
 use design::edit::Thing;
 use design::{Kind, Part};
 use design_sim::gauges::cost::{price, total};
+use design_sim::simulation::kind_label;
 use lab_kit::measure::numbers::count;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -22,7 +23,7 @@ impl Drawing<'_> {
         let (name, kind, part) = match thing {
             Thing::Part(at) => {
                 let part = &design.parts[at];
-                (&part.name, part.kind.name(), Some(part))
+                (&part.name, kind_label(part.kind), Some(part))
             }
             Thing::Flow(at) => (&design.flows[at].name, "clients", None),
             Thing::Data(at) => (&design.data[at].name, "data", None),

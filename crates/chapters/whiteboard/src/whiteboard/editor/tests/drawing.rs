@@ -102,7 +102,7 @@ fn a_link_shortener_is_drawn_without_a_lack_and_meets_its_three_goals() {
         user.outline(),
         [
             "work about 4 ms",
-            "read item from cache, else db",
+            "read item from cache, else db (cache-aside)",
             "send the job process via jobs to worker"
         ]
     );

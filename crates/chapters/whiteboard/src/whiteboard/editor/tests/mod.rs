@@ -193,7 +193,8 @@ fn a_new_name_is_used_everywhere_and_a_taken_one_is_refused() {
 #[test]
 fn a_parallel_step_first_leaves_its_stage_and_then_passes_the_next() {
     let mut user = User::example();
-    let (read, send) = ("read link from hot, else db", "send the job count via jobs to tally");
+    let (read, send) =
+        ("read link from hot, else db (cache-aside)", "send the job count via jobs to tally");
     let up = |user: &mut User| {
         let spot = user.spot("send");
         user.change(&|edit| edit.shift(spot, false)).outline()
@@ -215,7 +216,9 @@ fn a_step_has_only_the_options_that_apply() {
     assert_eq!(labels(user.step("work")), ["Time"]);
     let read = labels(user.step("read"));
     let write = labels(user.step("write"));
-    for (label, in_read) in [("Only if free", false), ("Once", false), ("At the primary", true)] {
+    for (label, in_read) in
+        [("Conditional write", false), ("Idempotency key", false), ("At the primary", true)]
+    {
         let has = |labels: &[String]| labels.iter().any(|it| it == label);
         assert_eq!((has(&read), has(&write)), (in_read, !in_read), "{label}");
     }
@@ -235,12 +238,16 @@ fn a_task_shows_what_it_fixes() {
 
 #[test]
 fn the_menus_reach_the_solutions_of_short_links_and_search() {
-    User::brief("short-links").step("add").turn_on("Once").press("Split").has("to db once split 8");
+    User::brief("short-links")
+        .step("add")
+        .turn_on("Idempotency key")
+        .press("Sharded counter")
+        .has("to db once split 8");
     let mut user = User::brief("short-links");
-    user.step("add").turn_on("Once").add(Kind::Queue, "Make “add");
+    user.step("add").turn_on("Idempotency key").add(Kind::Queue, "Make “add");
     user.step("send").press("In parallel").part("jobs").enter("Batch", "100").unwrap();
     user.has("else db\", \"send worker.count via jobs\"]").has("batch = 100");
-    assert_eq!(user.show("count").outline(), ["add 1 to clicks in db (once)"]);
+    assert_eq!(user.show("count").outline(), ["add 1 to clicks in db (idempotency key)"]);
 
     User::brief("search")
         .step("read")
@@ -248,20 +255,24 @@ fn the_menus_reach_the_solutions_of_short_links_and_search() {
         .enter("Hedge", "15")
         .unwrap()
         .has("hedge 15ms");
-    User::brief("search").step("read").press("Time-out").press("Optional").has("200ms optional");
+    User::brief("search").step("read").press("Timeout").press("Optional").has("200ms optional");
 }
 
 #[test]
 fn the_menus_reach_the_solutions_of_tickets_and_payments() {
     let mut user = User::brief("tickets");
-    user.delete("read").step("write").press("Only if free").turn_on("Once").has("once if-free");
+    user.delete("read")
+        .step("write")
+        .press("Conditional write")
+        .turn_on("Idempotency key")
+        .has("once if-free");
     user.open(Menu::Add).choose("Here", "Limit the rate").has("[\"limit 1000/s\"");
     let mut user = User::brief("tickets");
     user.add(Kind::Queue, "Make “write");
     user.step("read").press("Move it into the job save");
     assert_eq!(user.outline(), ["read seat from seats", "write seat to seats"]);
 
-    User::brief("payments").step("write").turn_on("Once").has("to bank once");
+    User::brief("payments").step("write").turn_on("Idempotency key").has("to bank once");
     let mut user = User::brief("payments");
     user.step("write").press("Retries").add(Kind::Queue, "Make “write");
     user.show("save").connect("bank", "Read");

@@ -35,8 +35,8 @@ fn the_menus_reach_the_solutions_of_the_chat() {
     for mut user in User::at_both_starts("chat") {
         user.part("edge").press("Remove edge").show("join").open(Menu::Add);
         user.choose("Here", "Let the client poll").step("the client").enter("Every", "3").unwrap();
-        user.show("check").add(Kind::Cache, "cache first").part("cache").press("Expiry");
-        user.show("send").connect("cache", "Drop");
+        user.show("check").add(Kind::Cache, "cache first").part("cache").press("TTL");
+        user.show("send").connect("cache", "Invalidate");
         assert_eq!(user.has("poll api.check every 3s").has("ttl").next(), None);
     }
 }
@@ -80,8 +80,8 @@ fn the_menus_reach_the_solutions_of_the_crawler() {
     built.show("fetch").open(Menu::Add).choose("Here", "Limit the rate").has("per-key wait");
     assert_eq!(built.outline()[1..3], ["read page from web", "write copy to db"]);
     for mut user in [given, built] {
-        user.first(Kind::Queue).turn_on("By key").enter("Partitions", "200").unwrap();
-        user.show("fetch").step("admit").choose("The rest", "go back to the queue");
+        user.first(Kind::Queue).turn_on("Partition key").enter("Partitions", "200").unwrap();
+        user.show("fetch").step("rate-limit").choose("The rest", "go back to the queue");
         user.has("per-key requeue 1s").has("each link");
     }
 }
@@ -175,16 +175,16 @@ fn the_menus_reach_what_an_outage_needs() {
     let mut user = User::new(Design::read(EXAMPLE).unwrap(), None);
     user.show("open")
         .step("read")
-        .press("Single flight")
+        .press("Request coalescing")
         .press("Retries")
-        .press("Own back-off")
-        .press("Longest back-off");
+        .press("Backoff")
+        .press("Maximum backoff");
     user.press("Retry budget")
         .press("Circuit breaker")
         .has("single-flight retries 2 backoff 100ms to 60s budget breaker");
     user.open(Menu::Panel(Thing::Flow(0)))
         .press("Retries")
-        .press("Own back-off")
+        .press("Backoff")
         .has("backoff = \"1s\"");
     user.part("api")
         .press("Add an endpoint")
@@ -194,13 +194,13 @@ fn the_menus_reach_what_an_outage_needs() {
     user.press("Autoscale").has("autoscale = 6, probe = \"api.answer restart\"");
     user.show("open")
         .press("Fault 1 strikes all machines")
-        .press("Recovery")
+        .press("Time to recover")
         .has("kill all db")
         .has("recovers");
     user.press("Add an action")
         .choose("Action 1 is for", "the flow open")
-        .choose("Action 1 does", "admit a share");
-    for fault in ["Pause a part", "Surge a flow", "Do an action"] {
+        .choose("Action 1 does", "shed load");
+    for fault in ["Pause a component", "Surge a flow", "Do an action"] {
         user.choose("Add a fault", fault);
     }
     user.enter("Action 1 is called", "shed")

@@ -26,13 +26,13 @@ pub fn reading(shift: &Shift) -> Reading {
     let gauges = &shift.state.gauges.0;
     let all = gauges.timeline.latest.all_flows();
     let (text, tone) = match (all.answered(), all.ended()) {
-        (0, 0) if !gauges.recovery.is_unwell => ("No request fails".to_owned(), Tone::Plain),
-        (0, _) => ("No request gets an answer".to_owned(), Tone::Lost),
-        (answered, ended) if answered == ended => ("No request fails".to_owned(), Tone::Plain),
+        (0, 0) if !gauges.recovery.is_unwell => ("Error rate 0\u{a0}%".to_owned(), Tone::Plain),
+        (0, _) => ("Error rate 100\u{a0}%: no request succeeds".to_owned(), Tone::Lost),
+        (answered, ended) if answered == ended => ("Error rate 0\u{a0}%".to_owned(), Tone::Plain),
         (answered, ended) => (
             format!(
-                "{}\u{a0}% of requests get an answer",
-                ((100 * answered + ended / 2) / ended).clamp(1, 99)
+                "Error rate {}\u{a0}%",
+                100 - ((100 * answered + ended / 2) / ended).clamp(1, 99)
             ),
             Tone::Lost,
         ),

@@ -22,7 +22,7 @@ const FRAME_MAX: f64 = 250.0;
 /// The milliseconds between two writes of the address. Browsers refuse many.
 const ADDRESS_PAUSE: f64 = 500.0;
 const ACTS: [(Act, &str); 3] =
-    [(Act::Stop, "1 Stop it"), (Act::Review, "2 What happened"), (Act::Prevent, "3 Prevent it")];
+    [(Act::Stop, "1 Mitigate"), (Act::Review, "2 Postmortem"), (Act::Prevent, "3 Prevent it")];
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -110,9 +110,9 @@ impl Component for Desk {
                 let link = (host.link)(&session.link_now());
                 ctx.link().send_future(async move {
                     let words = if clipboard::copy(&link).await {
-                        "The link to this shift is copied."
+                        "The link to this incident is copied."
                     } else {
-                        "Copy the address of this page: it holds the shift."
+                        "Copy the address of this page: it holds the incident."
                     };
                     Msg::Press(Press::Notice(words.to_owned()))
                 });

@@ -15,8 +15,7 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 pub const QUESTION: &str = "Can you stop a real outage?";
-pub const LEAD: &str = "Each case is a simulation after a public account. Stop the outage, see what would have \
-    happened otherwise, and then mend the design. A shift takes about three minutes.";
+pub const LEAD: &str = "Each case simulates a public postmortem, a company’s report on its outage. Mitigate the incident, see what each action changed, and then fix the design. An incident takes about three minutes.";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -47,7 +46,7 @@ pub fn cards(main: Tag, address: fn(&str) -> String, is_won: fn(&str) -> bool) -
             .child(tag!(div, "aria-hidden": "true").child(picture))
             .child(tag!(b).text(case.model.design.title.clone()))
             .child(tag!(span).text(["After ", &case.after].concat()))
-            .maybe(is_won(shipped.key).then(|| tag!(small, class: "tone-ok").text("✓ Stopped")))
+            .maybe(is_won(shipped.key).then(|| tag!(small, class: "tone-ok").text("✓ Mitigated")))
     };
     main.child(tag!(h1).text(QUESTION))
         .child(tag!(p).text(LEAD))

@@ -33,7 +33,8 @@ pub fn disclaimer(case: &Case) -> Option<Tag> {
 
 /// The real outage, its source, and what the model leaves out.
 pub fn account(case: &Case) -> Tag {
-    let source = tag!(a, href: case.source.clone(), rel: "noreferrer").text("Read the account");
+    let source =
+        tag!(a, href: case.source.clone(), rel: "noreferrer").text("Read the real postmortem");
     tag!(section, hidden: case.account.is_empty() && case.source.is_empty())
         .child(tag!(h2).text("The real outage"))
         .maybe(paragraph(None, &case.account))
@@ -43,7 +44,7 @@ pub fn account(case: &Case) -> Tag {
 
 fn outcome(ending: &Ending) -> String {
     let recovery = ending.well_at.map_or("Requests still fail at the end".to_owned(), |at| {
-        format!("Answering again from {}", clock(at))
+        format!("Recovered at {}", clock(at))
     });
     let harms = [
         (ending.failed, "Failed requests"),
@@ -75,9 +76,11 @@ impl Side<'_> {
             (Act::Stop, Some(_)) if session.playback.shift.is_overrun() => {
                 ("tone-lost", "The run stopped early", format!("It is too large: {OVERRUN}."))
             }
-            (Act::Stop, Some(it)) if it.is_won => ("tone-ok", "✓ The shift is won", outcome(it)),
-            (Act::Stop, Some(it)) => ("tone-lost", "✕ The shift is lost", outcome(it)),
-            (Act::Review, _) => ("", "What happened", String::new()),
+            (Act::Stop, Some(it)) if it.is_won => {
+                ("tone-ok", "✓ The incident is mitigated", outcome(it))
+            }
+            (Act::Stop, Some(it)) => ("tone-lost", "✕ The incident missed its SLOs", outcome(it)),
+            (Act::Review, _) => ("", "Postmortem", String::new()),
             _ => {
                 let design = &session.shown().shift.model.design;
                 (
@@ -93,7 +96,7 @@ impl Side<'_> {
         let onwards =
             (session.address.act == Act::Stop && session.playback.ending.is_some()).then(|| {
                 tag!(div, class: "row")
-                    .child(self.button("go", "See what happened", Press::Act(Act::Review)))
+                    .child(self.button("go", "See the postmortem", Press::Act(Act::Review)))
                     .child(self.button("", "Try again", Press::Again))
             });
         // On a phone, board, charts and actions fill the second screen.
@@ -151,9 +154,9 @@ impl Side<'_> {
                     format!("At most {} requests take effect twice", count(line.bound as u64)),
                     line.value.clone(),
                 ),
-                None => (line.text.clone(), line.value.clone()),
+                None => (line.label.clone(), line.value.clone()),
                 Some(deadline) => (
-                    format!("99 % answered by {}", clock(deadline)),
+                    format!("Availability ≥ 99 % by {}", clock(deadline)),
                     match (ending.well_at, deadline.checked_sub(shown.second())) {
                         (Some(at @ 1..), _) => format!("since {}", clock(at)),
                         (_, Some(left)) => format!("{} left", clock(left)),
@@ -174,7 +177,7 @@ impl Side<'_> {
                 .child(tag!(b).text(value))
                 .child(tag!(span, class: "unseen").text(state))
         };
-        tag!(ul, class: "oc-goals", "aria-label": "Goals")
+        tag!(ul, class: "oc-goals", "aria-label": "SLOs")
             .children(ending.lines.iter().rev().map(row))
     }
 
@@ -249,17 +252,18 @@ impl Side<'_> {
                     .then(|| self.button("go", "Prevent it", Press::Act(Act::Prevent))),
             )
             .maybe((!case.solution.is_empty()).then(|| {
-                self.button("", "Watch a shift that wins", Press::Watch(case.solution.clone()))
+                self.button("", "Watch a mitigation", Press::Watch(case.solution.clone()))
             }));
-        let own = (!self.session.address.moves.is_empty())
-            .then(|| run(0, "", "Your shift").child(tag!(ul, class: "oc-effects").children(moves)));
+        let own = (!self.session.address.moves.is_empty()).then(|| {
+            run(0, "", "Your response").child(tag!(ul, class: "oc-effects").children(moves))
+        });
         body.maybe(own)
             .child(run(1, "tone-lost", "With no action"))
             .maybe(operators)
             .child(account(case))
             .child(
                 tag!(details)
-                    .child(tag!(summary).text("What the model gives away"))
+                    .child(tag!(summary).text("What the model leaves out"))
                     .children(caveats(&case.model.design).into_iter().map(|it| tag!(p).text(it))),
             )
             .child(
@@ -295,7 +299,7 @@ impl Side<'_> {
         };
         let next = shipped.and_then(|own| CASES.iter().skip_while(|it| it.key != own.key).nth(1));
         body.child(tag!(section).child(tag!(h2).text("The design as it is")).child(self.goals()))
-            .child(open("go", "Mend it on the whiteboard".to_owned(), None))
+            .child(open("go", "Fix it on the whiteboard".to_owned(), None))
             .maybe(shipped.map(|it| {
                 tag!(details)
                     .child(tag!(summary).text("Two solutions"))

@@ -9,6 +9,7 @@ use crate::whiteboard::picture::draw::size::Measured;
 use crate::whiteboard::picture::draw::{strips, waterfall};
 use design::{Design, Kind, Setting};
 use design_sim::case::{Stop, clock};
+use design_sim::simulation::machine_label;
 use kernel::Tone;
 use lab_kit::measure::numbers::{amount, counted, seconds, things};
 use web_sys::HtmlInputElement;
@@ -40,10 +41,12 @@ impl Stage<'_> {
             .is_seen()
             .then(|| board::draw(&reading, Canvas::of(area.width as u32), feedback, choice));
         let below = match session.chosen {
-            None if !feedback.is_empty() => tag!(ol, class: "oc-steps", "aria-label": "The loop")
-                .children(feedback.iter().map(|it| tag!(li).text(it.1.clone()))),
+            None if !feedback.is_empty() => {
+                tag!(ol, class: "oc-steps", "aria-label": "The feedback loop")
+                    .children(feedback.iter().map(|it| tag!(li).text(it.1.clone())))
+            }
             None => tag!(p, class: "oc-inspect empty")
-                .text("Press a part to see its settings and its charts."),
+                .text("Press a component to see its settings and its charts."),
             Some(stop) => tag!(p, class: "oc-inspect").text(describe(&reading.model.design, stop)),
         };
         let tone = if reading.headline.tone == Tone::Lost { " tone-lost" } else { "" };
@@ -62,7 +65,7 @@ impl Stage<'_> {
                 )
             }
         });
-        let tabs = [("Over time", false), ("One request", true)].map(|(name, it)| {
+        let tabs = [("Over time", false), ("Trace", true)].map(|(name, it)| {
             self.switch(name.to_owned(), session.shows_request == it, Press::Request(it))
         });
         let lower = tag!(section, class: "wb-time wb-picture", "aria-label": "Charts")
@@ -148,15 +151,18 @@ fn describe(design: &Design, stop: Stop) -> String {
                 things(flow.retries, "retry", "retries")
             };
             return format!(
-                "{}, as designed: {} a second. Each has a time-out of {}, and {retries}.",
+                "{}, as designed: {} a second. Each has a timeout of {}, and {retries}.",
                 flow.name,
                 amount(flow.rate),
                 seconds(flow.timeout)
             );
         }
     };
-    let size =
-        format!("{} of {}", counted(part.machines(), "machine"), counted(part.cores(), "core"));
+    let size = format!(
+        "{} of {}",
+        counted(part.machines(), machine_label(part.kind)),
+        counted(part.cores(), "core")
+    );
     let work = format!("a call takes about {}", seconds(part.span(Setting::Work)));
     let mut said = vec![match part.kind {
         Kind::Service => format!("{size} and {}", counted(part.get(Setting::Threads), "thread")),
@@ -174,10 +180,10 @@ fn describe(design: &Design, stop: Stop) -> String {
     said.extend(
         part.probe.iter().map(|it| format!("Its health check asks for “{}”", it.endpoint.name)),
     );
-    said.extend((part.get(Setting::Autoscale) > 0).then(|| {
-        "An autoscaler removes machines once its cores were under half busy for 5 minutes"
-            .to_owned()
-    }));
+    said.extend(
+        (part.get(Setting::Autoscale) > 0)
+            .then(|| "An autoscaler removes instances after 5 minutes below 50 % CPU".to_owned()),
+    );
     let own = design.endpoints.iter().filter(|it| it.address.service == part.name);
     said.extend(own.map(|it| {
         format!(

@@ -6,7 +6,7 @@ use crate::whiteboard::picture::bytes::is_cdn;
 use design::{Kind, Share};
 use design_sim::gauges::bottleneck::Cause;
 use design_sim::plan::{Action, FlowId, Plan};
-use design_sim::simulation::client;
+use design_sim::simulation::{client, kind_label, machine_label};
 use design_sim::system::call::Outcome;
 use design_sim::system::controls::Duty;
 use design_sim::system::trace::Trace;
@@ -24,6 +24,11 @@ pub fn both(first: &str, second: &str) -> String {
 /// The wordings of a figure with each of some endings.
 pub fn worded(figure: &str, endings: &[&str]) -> Vec<String> {
     endings.iter().map(|ending| [figure, ending].concat()).collect()
+}
+
+/// The same, after a first wording that has the figure behind its title.
+fn titled(title: &str, figure: &str, endings: &[&str]) -> Vec<String> {
+    [format!("{title} {figure}")].into_iter().chain(worded(figure, endings)).collect()
 }
 
 fn whole_percentage(share: f64) -> String {
@@ -46,13 +51,13 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
     let crowd = reading.snapshot.crowds[usize::from(flow)];
     if crowd.refused > 0 {
         return (
-            worded(&percentage(1.0 - Share(crowd.refused).fraction()), &[" let in", " in"]),
+            titled("load shedding", &percentage(Share(crowd.refused).fraction()), &[" shed"]),
             Colour::Lock,
         );
     }
     if source.sessions.is_some_and(|it| it.connect.is_some()) && crowd.disconnected() > 0 {
         return (
-            worded(&count(crowd.disconnected()), &[" disconnected", " cut off", " off"]),
+            worded(&count(crowd.disconnected()), &[" disconnected", " offline", " off"]),
             Colour::Lost,
         );
     }
@@ -60,12 +65,12 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
     let tally = &reading.gauges.reading.flows[usize::from(flow)];
     match tally.share().filter(|it| *it < 1.0) {
         Some(share) if tally.errors() == 0 && tally.ended() > tally.answered() => (
-            worded(&percentage(1.0 - share), &[" over the limit", " limited", " fail"]),
+            worded(&percentage(1.0 - share), &[" rate-limited", " limited", " fail"]),
             Colour::Wait,
         ),
         Some(share) => {
-            let failed = percentage(1.0 - share) + " fail";
-            (worded(&failed, &[" now", ""]), Colour::Lost)
+            let failed = percentage(1.0 - share);
+            (titled("error rate", &failed, &[" errors", " fail"]), Colour::Lost)
         }
         None if reading.model.design.flows[usize::from(flow)].is_guess => {
             (vec![both("guess", &rate), rate], Colour::Soft)
@@ -145,7 +150,7 @@ fn size(plan: &Plan, group: &Group) -> String {
     let data = plan.ops.iter().filter(|op| op.part == group.part).filter_map(|op| op.action.data());
     let pieces = data.map(|data| u64::from(plan.table(data).shards)).fold(0, u64::max);
     match (site.kind, site.slices.len() as u64, site.copies) {
-        (Kind::Outside | Kind::Blobs, ..) => site.kind.name().to_owned(),
+        (Kind::Outside | Kind::Blobs, ..) => kind_label(site.kind).to_owned(),
         _ if is_cdn(plan, group.part) => "CDN".to_owned(),
         (Kind::Store, ..) if !group.is_whole(plan) => {
             if group.sum(|it| it.is_leader.into()) > 0 { "primary" } else { "replica" }.to_owned()
@@ -157,7 +162,7 @@ fn size(plan: &Plan, group: &Group) -> String {
         (Kind::Store, 1, copies @ 2..) => counted(copies - 1, "replica"),
         (Kind::Store, shards @ 2.., 1) => counted(shards, "shard"),
         (Kind::Store, shards @ 2.., copies) => format!("{shards} shards × {copies}"),
-        _ => counted(group.machines.len() as u64, "machine"),
+        _ => counted(group.machines.len() as u64, machine_label(site.kind)),
     }
 }
 
@@ -167,7 +172,7 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
     let (site, machines) = (plan.site(part), group.machines.len());
     if site.kind == Kind::Queue {
         let waiting = group.sum(|it| it.waiting);
-        return vec![counted(waiting, "job") + " waiting", counted(waiting, "job"), count(waiting)];
+        return titled("queue depth", &count(waiting), &[" queued", ""]);
     }
     let is_guess = reading.model.design.parts[usize::from(part)].is_guess;
     let size = if is_guess { "guess".to_owned() } else { size(plan, group) };
@@ -189,8 +194,8 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
     match (site.kind, hits, link) {
         (Kind::Outside, ..) => {
             let calls = gauges.total.of_ops(|op| plan.op(op).part == part);
-            let failed = percentage(share(calls.failed, calls.ended)) + " fail";
-            vec![both(&size, &failed), failed]
+            let failed = percentage(share(calls.failed, calls.ended));
+            titled("error rate", &failed, &[" errors", " fail"])
         }
         (Kind::Service, _, Some((_, link))) if cause != Some(Cause::Cores) => {
             let held =
@@ -201,10 +206,12 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
                 .collect()
         }
         (Kind::Service, ..) if cause == Some(Cause::Threads) && reading.is_overloaded(group) => {
-            vec!["all threads wait".to_owned(), "bottleneck".to_owned(), "full".to_owned()]
+            worded("", &["thread pool exhausted", "pool exhausted", "bottleneck", "full"])
         }
         // Idle cores would make it look well.
-        (Kind::Service, ..) if is_blocked => vec!["all threads wait".to_owned(), "full".to_owned()],
+        (Kind::Service, ..) if is_blocked => {
+            worded("", &["thread pool exhausted", "pool exhausted", "pool full", "full"])
+        }
         // Its cores may well be idle.
         _ if matches!(cause, Some(Cause::Lock { .. })) && reading.is_overloaded(group) => {
             worded("hot key", &[": writes wait", ""])
@@ -219,10 +226,10 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
         (_, Some(hits), _) if is_guess || is_cdn(plan, part) => {
             vec![both(&size, &hits) + " hits", size]
         }
-        (_, Some(hits), _) => worded(&hits, &[" hits", ""]),
+        (_, Some(hits), _) => titled("hit ratio", &hits, &[" hits", ""]),
         (Kind::Store, ..) if !group.is_whole(plan) => vec![both(&size, &busy), size, busy],
         (.., Some((true, link))) => vec![both(&size, &link), link],
-        (Kind::Blobs, ..) => vec![size],
+        (Kind::Blobs, ..) => vec![size, "storage".to_owned()],
         _ => {
             let is_busiest = cause.is_some()
                 && !is_idle
@@ -235,7 +242,7 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
             let first = limit(plan, group)
                 .or(is_busiest.then(|| both("busiest", &busy)))
                 .or((!is_size_seen).then(|| both(&size, &busy)));
-            first.into_iter().chain(worded(&busy, &[" busy", ""])).collect()
+            first.into_iter().chain(worded(&busy, &[" CPU", ""])).collect()
         }
     }
 }

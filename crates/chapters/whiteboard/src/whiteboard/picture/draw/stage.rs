@@ -99,7 +99,7 @@ fn Stage(props: &StageProps) -> Html {
                 let shown =
                     format!("Only {} and its neighbours are shown", reading.model.part_name(part));
                 Next {
-                    name: "More parts",
+                    name: "More components",
                     shown,
                     press: Callback::from(move |()| chosen_part.set(next)),
                 }

@@ -72,7 +72,7 @@ impl Row {
         if let Quantity::Machines(part) = quantity
             && model.plan.site(part).autoscale > 0
         {
-            row.lines.push(Line::of(timeline, Quantity::Wanted(part), Tone::Wait, "goal "));
+            row.lines.push(Line::of(timeline, Quantity::Wanted(part), Tone::Wait, "target "));
         }
         row
     }
@@ -80,7 +80,7 @@ impl Row {
     pub fn answers(timeline: &Rc<Timeline>) -> Row {
         let lines = [(Quantity::Answers, Tone::Plain), (Quantity::Tries, Tone::Wait)];
         Row::new(
-            "answers · tries".to_owned(),
+            "throughput · attempts".to_owned(),
             lines.map(|it| Line::of(timeline, it.0, it.1, "")).into(),
         )
     }
@@ -186,7 +186,7 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
     };
     let (top, left) = (peak.map_or(least, |it| it.0.max(least)), canvas.pick(16.0, 6.0));
     let (drawn, y) = plot.strip(x);
-    let scale = [if row.goal == Some(top) { "goal " } else { "" }, &quantity.write(top)].concat();
+    let scale = [if row.goal == Some(top) { "SLO " } else { "" }, &quantity.write(top)].concat();
     tag!(g, class: ["wb-strip ", row.colour.class()].concat(), transform: format!("translate(0 {})", length(area.y)))
         .child(
             tag!(path, class: "hairline", d: path(&[('M', &[x.start, y.start]), ('H', &[x.end])])),
@@ -195,6 +195,20 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
         .child(figures(row, all.now, Rect::new(left, 0.0, x.start - left - 4.0, area.height), canvas))
         .children(line_names(row, all.end, x, y))
         .maybe((top > 0.0).then(|| label(Place::new(x.end - 3.0, 8.0), scale).note().end().halo()))
+}
+
+/// A title, with shorter terms if it is too wide.
+fn fitting_title(title: &str, width: f64) -> String {
+    const SHORTER: [(&str, &str); 4] = [
+        ("throughput ·", "OK ·"),
+        ("queue depth", "queue"),
+        ("p99 latency", "p99"),
+        ("deadline exceeded", "timeouts"),
+    ];
+    if label(Place::new(0.0, 0.0), title).note().width() <= width {
+        return title.to_owned();
+    }
+    SHORTER.into_iter().fold(title.to_owned(), |title, (long, short)| title.replace(long, short))
 }
 
 /// The title of a row above its values at an instant, as large as the room allows.
@@ -223,7 +237,12 @@ fn figures(row: &Row, now: u64, area: Rect, canvas: Canvas) -> Tag {
         value
     });
     tag!(g)
-        .child(label(title, row.title.clone()).note().start().within(area.width, 1))
+        .child(
+            label(title, fitting_title(&row.title, area.width))
+                .note()
+                .start()
+                .within(area.width, 1),
+        )
         .children(values)
 }
 

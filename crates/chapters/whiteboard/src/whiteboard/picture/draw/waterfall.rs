@@ -83,16 +83,16 @@ pub fn subject(reading: &Reading, flow: FlowId) -> (String, Vec<Rc<Trace>>) {
     });
     let Some((is_slow, trace)) = usual else {
         let words = if reading.is_over {
-            "No request got an answer."
+            "No request succeeded."
         } else {
-            "A request appears here once it has an answer."
+            "A trace shows the calls of one request, once it has ended."
         };
         return (words.to_owned(), Vec::new());
     };
     let (name, took) = (model.flow_name(flow), time(trace.answer.map_or(0, |it| it.1) as f64));
     let words = match is_slow {
         true => format!("One of the slowest 1 % of “{name}”. It takes {took}."),
-        false => format!("A usual request of “{name}”. It takes {took}."),
+        false => format!("A typical request of “{name}”. It takes {took}."),
     };
     (words, vec![trace.clone()])
 }

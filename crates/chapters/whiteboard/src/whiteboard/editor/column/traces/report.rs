@@ -28,7 +28,8 @@ pub fn corrections(corrections: &[Correction], on_undo: &Callback<usize>) -> Tag
 
 fn statement(correction: &Correction) -> String {
     match correction {
-        Correction::Kind(_, kind) if kind == "outside" => "is an outside provider".to_owned(),
+        Correction::Kind(_, kind) if kind == "outside" => "is a third-party API".to_owned(),
+        Correction::Kind(_, kind) if kind == "store" => "is a database".to_owned(),
         Correction::Kind(_, kind) => ["is a ", kind].concat(),
         Correction::Merge(_, other) => ["is the same as ", other].concat(),
         Correction::LeaveOut(_) => "is left out".to_owned(),
@@ -56,7 +57,7 @@ pub fn findings(imported: &Imported, on_correct: &Callback<Correction>) -> Tag {
         .children(
             imported.flows.iter().enumerate().map(|(at, it)| flow(it, at == shown, can_leave)),
         )
-        .child(tag!(h3).text("Parts"))
+        .child(tag!(h3).text("Components"))
         .child(tag!(div, class: "import-parts").children(parts));
     tag!(div, class: "import-columns").child(system).child(tag!(div).children(notes))
 }

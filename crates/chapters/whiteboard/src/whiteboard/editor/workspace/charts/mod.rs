@@ -185,10 +185,8 @@ impl Component for Charts {
         let tabs = tag!(div, class: "wb-tabs")
             .child(button("Over time", Tab::Time, request.is_none()))
             .child(match is_offered {
-                true => {
-                    button("A request of this moment", Tab::RequestAtPlayhead, request.is_some())
-                }
-                false => button("One request", Tab::Request, request.is_some()),
+                true => button("Trace of this moment", Tab::RequestAtPlayhead, request.is_some()),
+                false => button("Trace", Tab::Request, request.is_some()),
             });
         tag!(section, class: "wb-time wb-picture", "aria-label": "Charts",
             "data-request": request.is_some(), "data-offer": is_offered)

@@ -8,6 +8,7 @@ use crate::whiteboard::picture::graph::{Thing, Traffic};
 use crate::whiteboard::picture::layout::{Node, Point};
 use crate::whiteboard::picture::places::UNIT;
 use design::{Design, Kind, Location, PLACE_MAX, Places};
+use design_sim::simulation::kind_label;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Rect};
 
@@ -63,7 +64,7 @@ impl Map {
             let (target, shape) = (target(node), rect(node.shape));
             let kind =
                 if let Target::Part(at) = target { Some(design.parts[at].kind) } else { None };
-            let mut name = [named(node), ", ", kind.map_or("clients", Kind::name)].concat();
+            let mut name = [named(node), ", ", kind.map_or("clients", kind_label)].concat();
             name.extend(node.region.into_iter().flat_map(|it| [" in ", model.region_name(it)]));
             let whole = rect(node.shape.with(node.label));
             // Beside a shape its arrows can be pressed.

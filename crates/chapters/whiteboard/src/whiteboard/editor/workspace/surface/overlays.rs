@@ -78,8 +78,8 @@ impl Surface {
             let words = match (over, holding.grip, holding.hint(&Target::Ground)) {
                 (Some((_, target)), ..) => return holding.hint(target).cloned(),
                 (.., Some(Err(why))) if !has_target => return Some(Err(why.clone())),
-                (_, Grip::Plus(_), _) if has_target => "Press the part that it should use",
-                (_, Grip::Plus(_), _) => "Add a part from the palette first",
+                (_, Grip::Plus(_), _) if has_target => "Press the component that it should use",
+                (_, Grip::Plus(_), _) => "Add a component from the palette first",
                 _ if has_target => "Press a place that lights up, or the empty ground",
                 _ => "Press the empty ground",
             };

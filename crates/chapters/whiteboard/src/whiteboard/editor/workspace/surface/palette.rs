@@ -18,9 +18,9 @@ pub const TOOLS: [(Held, &str, Option<&str>); 8] = [
     (Held::New(Kind::Store), "Database", None),
     (Held::New(Kind::Cache), "Cache", None),
     (Held::New(Kind::Queue), "Queue", None),
-    (Held::New(Kind::Gateway), "Gateway", Some("pushes to online users")),
-    (Held::New(Kind::Blobs), "Blob storage", Some("holds large files")),
-    (Held::New(Kind::Outside), "Provider", Some("a bank, or the web")),
+    (Held::New(Kind::Gateway), "WebSocket gateway", Some("pushes to online users")),
+    (Held::New(Kind::Blobs), "Object storage", Some("holds large files")),
+    (Held::New(Kind::Outside), "Third-party API", Some("a bank, or the web")),
 ];
 
 /// A plug, in the square of the shared icons.

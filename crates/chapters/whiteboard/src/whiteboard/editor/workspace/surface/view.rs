@@ -41,8 +41,8 @@ impl Surface {
             .child(input::keyed(ground, Grip::Ground, send))
             .child(group("", view.origin, view.scale).children(hotspots));
         let words = canvas.pick(
-            "Drag “Clients” here to begin. They come with a service and three goals.",
-            "Press “Clients” to begin. They come with a service and three goals.",
+            "Drag “Clients” here to begin. They come with a service and three SLOs.",
+            "Press “Clients” to begin. They come with a service and three SLOs.",
         );
         let invitation =
             label(room.centre(), words).colour(Colour::Soft).within(room.width - 40.0, 3);
@@ -130,7 +130,7 @@ impl Surface {
                 .child(tag!(circle, class: "f-outline", cx: at.x, cy: at.y, r: 8.0))
                 .child(tag!(path, class: "wb-lines", d: lines))
                 .child(input::keyed(
-                    button.child(tag!(title).text("Drag to a part, to use it")),
+                    button.child(tag!(title).text("Drag to a component, to use it")),
                     Grip::Plus(nth),
                     send,
                 ))
