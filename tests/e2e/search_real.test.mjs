@@ -48,7 +48,7 @@ test("the sample is ranked, each score is taken apart, and a wrong query says wh
   await says("a minus sign excludes nothing here");
   await ask("warming");
   await says("No hit");
-  await panel.getByLabel("Words").selectOption("English stems");
+  await panel.getByLabel("Analyzer").selectOption("English stems");
   await first("review-ben.txt");
   assert.deepEqual(await panel.locator("mark").allInnerTexts(), ["warmed"]);
   assert.deepEqual(complaints, []);

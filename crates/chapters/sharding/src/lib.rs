@@ -9,9 +9,9 @@ lab_kit::chapter! {
     title: "Sharding and ids",
     afterwards: "how keys are spread over servers, and how ids stay unique without one counter",
     labs: [
-        hash_ring::HashRing => "sharding partitioning virtual nodes ketama dynamo rendezvous jump maglev modulo replicas zones",
-        snowflake::Snowflake => "unique id generator bits tick clock skew ntp twitter",
-        id_schemes::IdSchemes => "uuid uuidv4 uuidv7 guid ulid auto-increment snowflake collision",
-        blog::Blog => "sharding database news feed fan-out on read on write paging pagination cursor",
+        hash_ring::HashRing => "sharding partitioning virtual nodes ketama dynamo rendezvous jump maglev modulo replicas zones hash ring rebalancing",
+        snowflake::Snowflake => "unique id generator bits tick clock skew ntp twitter timestamp worker id sequence number",
+        id_schemes::IdSchemes => "uuid uuidv4 uuidv7 guid ulid auto-increment snowflake collision primary key",
+        blog::Blog => "sharding database news feed fan-out on read on write paging offset pagination cursor pagination shard key scatter-gather resharding",
     ],
 }

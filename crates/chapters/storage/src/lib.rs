@@ -9,9 +9,9 @@ lab_kit::chapter! {
     title: "Storage and indexes",
     afterwards: "how an index finds one row, one word or one difference among millions",
     labs: [
-        index_pages::IndexPages => "b-tree b+ tree database primary key secondary index uuid buffer pool write amplification",
-        bloom_filter::BloomFilter => "false positive negative counting blocked cache line atomic or set membership",
-        search::FullTextSearch => "inverted index posting list bm25 idf tf-idf ranking relevance stemming analyzer phrase segment elasticsearch lucene fts5",
-        merkle::Merkle => "hash tree anti-entropy repair csv",
+        index_pages::IndexPages => "b-tree b+ tree database primary key secondary index uuid buffer pool write amplification page split sequential keys",
+        bloom_filter::BloomFilter => "false positive rate false negative bit array hash functions counting blocked cache line atomic or set membership",
+        search::FullTextSearch => "inverted index posting list bm25 idf tf-idf ranking relevance stemming analyzer phrase segment elasticsearch lucene fts5 term frequency",
+        merkle::Merkle => "hash tree anti-entropy repair csv root hash leaf overstreaming",
     ],
 }

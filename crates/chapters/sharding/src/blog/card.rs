@@ -35,7 +35,7 @@ impl Lab for Blog {
         ("moving", &["copy, then switch", "switch, then copy"]),
     ];
     const ZEROS: &[(&str, &str)] =
-        &[("joins-after", "no shard joins by itself"), ("patience", "no time-out for shards")];
+        &[("joins-after", "no shard joins by itself"), ("patience", "no timeout for shards")];
     const SMALL: Option<lab_kit::check::Small> = Some(lab_kit::check::Small {
         parts: "two shards, and two users who read their own posts, one on each page",
         preset: Some("by-hand"),
@@ -48,7 +48,7 @@ impl Lab for Blog {
         ("The whole blog", &["at-work", "shard-down", "by-hand"]),
         ("Pages", &["busy-offset", "busy-cursor", "offset-repeats", "offset-skips", "cursor"]),
         ("Ids", &["counting", "collision", "stride"]),
-        ("Moving a user", &["hasty", "skew", "floor"]),
+        ("Resharding", &["hasty", "skew", "floor"]),
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "keep-the-order",

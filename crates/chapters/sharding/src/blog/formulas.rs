@@ -42,7 +42,7 @@ pub(super) const FORMULAS: &[Formula] = &[
     Formula {
         metric: "latency",
         name: "Mean round trip: 2d + j",
-        gives: "the mean time to a page of one shard",
+        gives: "the mean latency of a page from one shard",
         assumptions: &[
             "A message takes between d and d + j, and every time in between is equally likely.",
         ],
@@ -86,7 +86,9 @@ fn round_trip(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let (delay, jitter) = (knob(knobs, "delay"), knob(knobs, "jitter"));
     let patience = knob(knobs, "patience");
     if patience > 0 && patience < 2 * (delay + jitter) {
-        return Err("The application answers before a slow shard does. Raise “patience”.".into());
+        return Err(
+            "The application answers before a slow shard does. Raise “shard timeout”.".into()
+        );
     }
     Ok((2 * delay + jitter) as f64 / 1_000.0)
 }

@@ -27,7 +27,7 @@ const SMALL: [(&str, i64); 11] = [
 pub(super) const GRIDS: &[Grid] = &[
     Grid {
         key: "unique-ids",
-        title: "Whether two posts can share an id: by keys and number of shards, without and with \
+        title: "Whether two posts can share an id: by id scheme and number of shards, without and with \
                 a shard that joins",
         law: IDS_ARE_UNIQUE,
         base: &SMALL,

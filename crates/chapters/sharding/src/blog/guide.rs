@@ -36,8 +36,7 @@ const STORY: &[Stop] = &[
             Said("acknowledged"),
         ],
         Look::Stage,
-        "Sharding splits the users over databases, called shards. Ada writes a post on shard 2. \
-         The shard makes an id from the time and its own number.",
+        "Posts are split over databases, called shards. The shard key, here the author, picks one. Ada’s post goes to shard 2, which makes an id from the time and its own number.",
     ),
     Stop::new(
         &[Do("post 1"), Said("acknowledged"), Do("post 0"), Said("acknowledged")],
@@ -48,8 +47,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("home 0"), Clock(SLOW_MOTION), Said("gets page 1")],
         Look::Stage,
-        "Ada reads her timeline. The application asks both shards and sorts their posts by id: \
-         800, 272, 32. That is newest first.",
+        "Ada reads her timeline. The application asks both shards and merges their posts by id, newest first: 800, 272, 32. This is called scatter-gather.",
     ),
     Stop::new(
         &[
@@ -80,7 +78,7 @@ const STORY: &[Stop] = &[
             Said("gets page 2"),
         ],
         Look::Law(NO_REPEAT),
-        "Back to ids by time. Page 2 is fetched by offset: “skip two rows”. A new post has pushed \
+        "Back to ids by time. Offset pagination fetches page 2 with “skip two rows”. A new post has pushed \
          all rows down, so Ada reads post 800 twice.",
     ),
     Stop::new(
@@ -96,8 +94,7 @@ const STORY: &[Stop] = &[
             Said("gets page 2"),
         ],
         Look::Stage,
-        "Fetch page 2 by cursor instead: “posts with ids below 800”. A new post cannot change \
-         that answer, so no row comes twice.",
+        "Cursor pagination asks for “posts with ids below 800” instead. A new post cannot change that result, so no row comes twice.",
     ),
     Stop::new(
         &[
@@ -109,7 +106,7 @@ const STORY: &[Stop] = &[
             Said("has moved"),
         ],
         Look::Stage,
-        "The blog grows, and shard 3 joins. Bob’s posts are copied to it, and only then are readers sent there. \
+        "Shard 3 joins, and users move to it: this is resharding. Bob’s posts are copied first, and only then are readers sent there. \
          The posts keep their ids.",
     ),
 ];
@@ -146,7 +143,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("collision&cues=&first-posts=1"), Tab("check")],
         Look::Stage,
-        "Here each shard counts by itself. Search for the shortest counterexample: a page that lacks a post.",
+        "Here each shard counts by itself. The model checker finds the shortest counterexample: a page that lacks a post.",
     ),
 ];
 
@@ -164,7 +161,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "keep-the-order",
-        ask: "Bob moves to a shard whose clock is behind, and writes there. Change one knob so \
+        ask: "Bob moves to a shard whose clock is behind, and writes there. Change one parameter so \
               that his new post gets a greater id than his old ones.",
         task: Task {
             from: "skew",
@@ -196,7 +193,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Make a user move, and read a timeline before the copy arrives.",
-        why: "The new shard answers “no posts”, which looks like a complete answer. So copy \
+        why: "The new shard answers “no posts”, which looks like a complete response. So copy \
               first, and switch afterwards.",
     },
     Challenge {
@@ -226,7 +223,7 @@ const SHIELDS: &[Shield] = &[
     },
     Shield {
         under: "",
-        say: "A crashed shard keeps its posts on disk. The application notices the missing answer \
+        say: "A crashed shard keeps its posts on disk. The application notices the missing response \
               and marks the page as incomplete.",
         offer: "See a page with a hidden hole",
         without: HOLE,

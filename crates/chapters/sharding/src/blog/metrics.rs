@@ -11,13 +11,13 @@ pub(super) const METRICS: &[Metric<Blog>] = &[
     metric("pages", "pages read", "per second", Fold::Rate(|fact| count(fact, |_| 1))),
     metric(
         "latency",
-        "time to a complete page",
+        "latency of a complete page",
         "s",
         Fold::Spans(|fact| page(fact).filter(|page| page.silent.is_empty()).map(|page| page.took)),
     ),
     metric(
         "shards_asked",
-        "shards asked for a page",
+        "fan-out: shards asked for a page",
         "",
         Fold::Sample(|fact| page(fact).map(|page| page.shards.into())),
     ),
@@ -41,13 +41,13 @@ pub(super) const METRICS: &[Metric<Blog>] = &[
     ),
     metric(
         "repeated",
-        "rows that paging repeats",
+        "rows that pagination repeats",
         "",
         Fold::Count(|fact| count(fact, |page| page.repeated.len())),
     ),
     metric(
         "skipped",
-        "posts that paging skips",
+        "posts that pagination skips",
         "",
         Fold::Count(|fact| count(fact, |page| page.skipped.len())),
     ),

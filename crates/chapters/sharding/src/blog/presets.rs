@@ -4,11 +4,11 @@ lab_kit::presets! { super::knobs::KNOBS;
     "at-work", "At work", "joins-after=5&writes=10&reads=8&seed=1",
         "Seven users write on three shards. Each shard makes its own ids, and timelines are merged \
          by these ids alone. After five seconds a fourth shard joins.";
-    "busy-offset", "Pages by offset",
+    "busy-offset", "Offset pagination",
         "paging=offset&writes=25&deletes=20&reads=8&pages=3&rows=4&follows=6&seed=1",
         "Many users write while others turn pages. The next page skips as many rows as were read. \
          Each new post pushes a row onto the next page, where it is read again.";
-    "busy-cursor", "Pages by cursor",
+    "busy-cursor", "Cursor pagination",
         "paging=cursor&writes=25&deletes=20&reads=8&pages=3&rows=4&follows=6&seed=1",
         "The same users write and read at the same moments. Here the next page begins after the id \
          of the last row, and every row comes once.";
@@ -31,13 +31,12 @@ lab_kit::presets! { super::knobs::KNOBS;
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&paging=offset&seed=1&cues=A_A_.6fhcF2_F2_F_.6fhcF1_F_A1_.6fhcF1_\
          .6fhcF1_F1_.6fhcF1",
-        "Somebody writes a post between two pages. The next page skips as many rows as were read, \
-         so it begins with the last row of the first page.";
+        "A user writes a post between two pages. The next page skips as many rows as were read. So it begins with the last row of the first page.";
     "offset-skips", "Never read",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&paging=offset&seed=1&cues=A1_A_.6fhcF1_F2_F_.6fhcF1_F_A1_.6fhcF1_\
          .6fhcF1_F1_.6fhcF1",
-        "Between two pages somebody deletes a post that was already read. All later rows move up \
+        "Between two pages a user deletes a post that was already read. All later rows move up \
          by one, and the next page skips one of them.";
     "cursor", "Read once",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\

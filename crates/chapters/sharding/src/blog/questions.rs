@@ -19,7 +19,7 @@ const CHECK: &[CheckQuestion] = &[
         "Each id contains the number of its shard",
         "keys=auto-increment",
     )
-    .between("Ids name their shard", "Each shard counts from 1")]),
+    .between("With the shard in the id", "If each shard counts from 1")]),
     CheckQuestion::new(
         "offset",
         "Can a reader see a post twice when pages are fetched by offset?",
@@ -31,7 +31,7 @@ const CHECK: &[CheckQuestion] = &[
         "The next page begins after the id of the last row",
         "paging=cursor",
     )
-    .between("By cursor", "By offset")]),
+    .between("With a cursor", "With an offset")]),
     CheckQuestion::new(
         "move",
         "Can a page silently lack posts while a user moves to another shard?",
@@ -43,7 +43,7 @@ const CHECK: &[CheckQuestion] = &[
         "Posts are copied before readers are switched",
         "moving=switch-first",
     )
-    .between("Copy first", "Switch first")]),
+    .between("If posts are copied first", "If readers switch first")]),
     CheckQuestion::new(
         "skew",
         "Can a moved user’s new post sort below their older posts?",
@@ -55,7 +55,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .with_budgets("posts=2&changes=1")
     .with_cures(&[Cure::new("The user’s last id moves along to the new shard", "floor=off")
-        .between("The last id moves along", "The last id stays behind")])
+        .between("If the last id moves along", "If the last id stays behind")])
     .with_caveat("Posts of different users are only in order as far as the clocks agree."),
 ];
 
@@ -88,7 +88,7 @@ const MANY: &[ManyQuestion] = &[
         "users=12&follows=11&writes=0&reads=20&pages=1&first-posts=1&delay=10&jitter=100&patience=0",
     )
     .across("shards", "shards=1,2,3,4,5")
-    .showing(Quantity::new("Time until a page is complete", "s"), &[Curve::new("mean", "", Metric("latency"))])
+    .showing(Quantity::new("Latency of a complete page", "s"), &[Curve::new("mean", "", Metric("latency"))])
     .with_seeds(50)
     .with_length(Length::steps(300))
     .with_failures(Failures::Impossible)
@@ -101,7 +101,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .of("twelve users on 4 shards", "users=12&shards=4&writes=0&reads=20&pages=1&first-posts=1")
     .across("users that the reader follows", "follows=0,1,2,3,5,7,9,11")
-    .showing(Quantity::new("Shards asked for a page", ""), &[Curve::new("mean", "", Metric("shards_asked"))])
+    .showing(Quantity::new("Fan-out: shards asked for a page", ""), &[Curve::new("mean", "", Metric("shards_asked"))])
     .with_seeds(50)
     .with_length(Length::steps(300))
     .with_caveat("The formula is a mean over all placements of the users. These runs share one placement."),

@@ -44,7 +44,7 @@ pub(super) fn figures(_: &Blog, state: &State) -> Vec<Figure> {
         count("repeated", "rows repeated", tally.repeated),
         count("skipped", "posts skipped", tally.skipped),
         count("moved", "users moved", tally.moved),
-        count("collided", "ids given twice", tally.collided),
+        count("collided", "id collisions", tally.collided),
     ]
 }
 

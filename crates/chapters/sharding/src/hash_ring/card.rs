@@ -41,7 +41,7 @@ kernel::knobs! {
         major keys: u32 = 10_000, Range::Log(100, KEYS_MAX as i64), "keys";
         /// How many points each shard has on the ring. A shard of weight 2 has twice as many.
         major virtual_nodes: u32 = 160, Range::Log(1, 1_000), "virtual nodes", "a shard";
-        /// How many shards hold a copy of each key. With 1, look-ups fail when the key's owner is
+        /// How many shards hold a copy of each key. With 1, lookups fail when the key's owner is
         /// dead.
         major replicas: u32 = 1, Range::Linear(1, 5), "replication factor";
         /// How many zones, such as buildings, the shards are spread over. A key's replicas are in
@@ -50,8 +50,8 @@ kernel::knobs! {
         /// Each shard's share of the keys. All are equal, or 1, 2 and 3 in turn, or the first takes
         /// four times as much.
         minor weights: u32 = 0, Range::Choice(&["equal", "one-two-three", "one-heavy"]), "weights";
-        /// How many look-ups clients send on average, besides yours.
-        minor lookups: u32 = 6, Range::Linear(0, 40), "look-ups", "a second";
+        /// How many lookups clients send on average, besides yours.
+        minor lookups: u32 = 6, Range::Linear(0, 40), "lookups", "a second";
         /// How many positions multi-probe hashing tries for a key. The shard nearest to any of
         /// them, clockwise, owns the key.
         minor probes: u32 = 21, Range::Log(1, 100), "probes", "a key";
@@ -77,10 +77,10 @@ impl Lab for HashRing {
         title: lesson::TITLE,
         question: "When a shard joins or leaves, which keys have to move?",
         chapter: crate::TITLE,
-        sabotage: "Kills the shard with the most keys; with a replication factor of 1, look-ups of \
+        sabotage: "Kills the shard with the most keys; with a replication factor of 1, lookups of \
                    these keys then fail",
         check: Some(
-            "Can a key move without need, or a look-up go unanswered, whichever shards join, leave \
+            "Can a key move without need, or a lookup go unanswered, whichever shards join, leave \
              or crash?",
         ),
     };
@@ -263,6 +263,7 @@ impl Setup {
             is_seeded: false,
             first,
             spreads: Rc::new(OnceCell::new()),
+            examples: Rc::default(),
         })
     }
 }

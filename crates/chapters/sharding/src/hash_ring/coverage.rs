@@ -4,7 +4,7 @@ use lab_kit::check::{Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["shards", "keys", "replicas"],
-    workload: &[("changes of the members", "change of the members"), ("look-ups", "look-up")],
+    workload: &[("changes of the members", "membership change"), ("look-ups", "lookup")],
     faults: &[("crashes of shards or zones", "crash of a shard or zone")],
     mistakes: &[Mistake::new(
         "strategy=modulo",

@@ -30,8 +30,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("add:1")],
         Look::Stage,
-        "Shard s4 joins, so each hash is divided by 4. Most remainders change. Three keys in four \
-         must move to another shard.",
+        "Shard s4 joins, so each hash is divided by 4. Most remainders change. Moving keys to their new shards is rebalancing. Here three keys in four must move.",
     ),
     Stop::new(
         &[
@@ -41,7 +40,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         RING,
-        "Consistent hashing puts shards and keys on a ring, each at its hash. A key belongs to \
+        "Consistent hashing puts shards and keys on a hash ring, each at its hash. A key belongs to \
          the next shard clockwise. For “amy”, that is s2.",
     ),
     Stop::new(
@@ -74,7 +73,7 @@ const STORY: &[Stop] = &[
         ],
         RING,
         "Back to one point each. Keep a second copy of each key, a replica, on the shard after \
-         its owner. When s4 crashes, s2 answers with its copy of “amy”.",
+         its owner. When s4 crashes, s2 serves its replica of “amy”.",
     ),
 ];
 
@@ -114,7 +113,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("strategy=maglev&lookups=0"), Do("add:1"), Judged(WHEN_JOINING)],
         Look::Law(WHEN_JOINING),
-        "A shard joins under Maglev hashing. A few keys move without need. Read the broken law: it names one.",
+        "A shard joins under Maglev hashing. A few keys move without need. Read the violated invariant: it names one.",
     ),
     Stop::new(
         &[From("luck"), Tab("many=runs:100,turn:virtual-nodes:1:100:3,show:spread")],
@@ -136,7 +135,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         ("Grow cheaply", &[]),
         ("Even the load", &["The fullest shard holds at most 1.15 times its share"]),
-        ("Kill both copies", &[]),
+        ("Kill both replicas", &[]),
     ],
 );
 
@@ -164,7 +163,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "even-load",
-        ask: "The fullest of eight shards holds 2.6 times its share. Change one knob so that no \
+        ask: "The fullest of eight shards holds 2.6 times its share. Change one parameter so that no \
               shard holds more than 1.15 times its share.",
         task: Task {
             from: "virtual-nodes=1&seed=7",
@@ -185,7 +184,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "both-copies",
-        ask: "Every key has two copies on these eight shards. Kill two shards so that a look-up \
+        ask: "Every key has two replicas on these eight shards. Kill two shards so that a lookup \
               fails.",
         task: Task {
             from: "virtual-nodes=1&replicas=2&keys=1000&seed=7",
@@ -195,9 +194,9 @@ const CHALLENGES: &[Challenge] = &[
             steps: 1_000,
         },
         guess: None,
-        hint: "The second copy is on the next shard clockwise. Begin with a shard that holds many \
+        hint: "The second replica is on the next shard clockwise. Begin with a shard that holds many \
                keys.",
-        why: "Neighbours on the ring hold copies of the same keys. So real systems put the copies \
+        why: "Neighbours on the ring hold replicas of the same keys. So real systems put the replicas \
               in zones that seldom fail together.",
     },
 ];
@@ -210,7 +209,7 @@ const SHIELDS: &[Shield] = &[
         without: Stop::new(
             &[From("shards=4&virtual-nodes=100&lookups=0"), Do("kill:3"), Do("lookup:alice")],
             Look::Law(ANSWERED),
-            "The only copy of “alice” is on the dead shard, so the look-up fails.",
+            "The only copy of “alice” is on the dead shard, so the lookup fails.",
         ),
     },
     Shield {
@@ -220,7 +219,7 @@ const SHIELDS: &[Shield] = &[
         without: Stop::new(
             &[From("one-zone-dies&replicas=1&cues="), Sabotage, Said("no shard answered")],
             Look::Law(ANSWERED),
-            "Each key has one copy. A shard dies, and look-ups of its keys fail.",
+            "Each key has one copy. A shard dies, and lookups of its keys fail.",
         ),
     },
 ];

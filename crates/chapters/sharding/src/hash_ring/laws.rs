@@ -193,7 +193,7 @@ fn every_look_up_is_answered(model: &HashRing, _: &State, facts: &[Fact]) -> Hol
     let held =
         words::things(list.len() as u64, "shard that holds it is", "shards that hold it are");
     Err(format!(
-        "the look-up of {} failed: the {held} dead ({})",
+        "the lookup of {} failed: the {held} dead ({})",
         model.key_name(key),
         words::list(&names)
     )

@@ -27,7 +27,7 @@ pub(super) const METRICS: &[Metric<HashRing>] = &[
     },
     Metric {
         key: "moved_for_need",
-        label: "keys moved at a change",
+        label: "keys moved by a rebalancing",
         unit: "‰ of the expected number",
         fold: Fold::Sample(|fact| match fact {
             Fact::Changed(movement) => movement.moved_for_need_permille(),
@@ -36,25 +36,25 @@ pub(super) const METRICS: &[Metric<HashRing>] = &[
     },
     Metric {
         key: "answered",
-        label: "look-ups answered",
+        label: "lookups answered",
         unit: "",
         fold: Fold::Count(|fact| u64::from(matches!(fact, Fact::Answered { .. }))),
     },
     Metric {
         key: "answered_by_replica",
-        label: "look-ups answered by a replica",
+        label: "lookups answered by a replica",
         unit: "",
         fold: Fold::Count(|fact| u64::from(matches!(fact, Fact::Answered { rank: 1.., .. }))),
     },
     Metric {
         key: "unanswered",
-        label: "look-ups that no shard answered",
+        label: "lookups that no shard answered",
         unit: "",
         fold: Fold::Count(|fact| u64::from(matches!(fact, Fact::Unanswered { .. }))),
     },
     Metric {
         key: "unanswered_percent",
-        label: "look-ups that fail",
+        label: "error rate of lookups",
         unit: "%",
         fold: Fold::Sample(|fact| match fact {
             Fact::Answered { .. } => Some(0),
@@ -64,7 +64,7 @@ pub(super) const METRICS: &[Metric<HashRing>] = &[
     },
     Metric {
         key: "passed_on",
-        label: "look-ups that were passed on",
+        label: "lookups that were passed on",
         unit: "",
         fold: Fold::Count(|fact| u64::from(matches!(fact, Fact::PassedOn { .. }))),
     },

@@ -59,6 +59,7 @@ pub struct HashRing {
     pub(super) first: Cluster,
     pub(super) places: Rc<Places>,
     pub(super) spreads: Rc<OnceCell<Result<Vec<SpreadRow>, Cannot>>>,
+    pub(super) examples: Rc<OnceCell<Vec<Key>>>,
 }
 
 /// The weights of the shards as they join.
@@ -316,6 +317,7 @@ impl Model for HashRing {
         self.is_seeded.then(|| HashRing {
             places: Rc::new(self.places.salted(hash::nth(seed, 0))),
             spreads: Rc::default(),
+            examples: Rc::default(),
             ..self.clone()
         })
     }

@@ -33,7 +33,7 @@ lab_kit::presets! { super::card::KNOBS;
          load” shows how uneven a thousand such rings are.";
     "one-zone-dies", "One zone dies",
         "shards=9&virtual-nodes=16&replicas=3&zones=3&lookups=12&seed=7",
-        "Every key has a replica in each of three zones. One zone dies, and every look-up is still \
+        "Every key has a replica in each of three zones. One zone dies, and every lookup is still \
          answered.",
         &[(17, 1_200_000, "kill-zone:2")];
     "a-fourth-on-the-ring", "A fourth shard joins the ring",

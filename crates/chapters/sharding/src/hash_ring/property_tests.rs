@@ -43,7 +43,7 @@ fn run(strategy: i64, replicas: i64, zones: i64, seed: u64) -> Run {
     ];
     for (key, value) in turned {
         let index = entry().knobs.iter().position(|knob| knob.key == key);
-        recipe.knobs[index.expect("the knob is in the list")] = value;
+        recipe.knobs[index.expect("the parameter is in the list")] = value;
     }
     Run::new(entry().machine(&recipe, None).expect("these knobs go together"), recipe)
 }

@@ -14,17 +14,17 @@ const CHECK: &[CheckQuestion] = &[
         "When a shard joins the ring, can a key move between two old shards?",
         "When shards join, keys move only to them",
     )
-    .of("4 shards, 100 keys and up to three changes of the shards", SMALL)
+    .of("4 shards, 100 keys and up to three membership changes", SMALL)
     .with_budgets("changes=3")
     .with_cures(&[Cure::new("Keys are placed on a ring, not by modulo", "strategy=modulo")
-        .between("On a ring", "By modulo")]),
+        .between("On a ring", "With modulo hashing")]),
     CheckQuestion::new(
         "crash",
-        "Can a crash make a look-up fail if each key is on one shard?",
+        "Can a crash make a lookup fail if each key is on one shard?",
         "Every look-up is answered",
     )
     .of(
-        "4 shards in two zones, 100 keys and one look-up",
+        "4 shards in two zones, 100 keys and one lookup",
         "shards=4&zones=2&keys=100&virtual-nodes=4&lookups=1",
     )
     .with_budgets("crashes=1&look-ups=1")
@@ -35,20 +35,20 @@ const CHECK: &[CheckQuestion] = &[
         "When a shard leaves the ring, can the keys of other shards move?",
         "When shards leave, only their keys move",
     )
-    .of("4 shards, 100 keys and up to three changes of the shards", SMALL)
+    .of("4 shards, 100 keys and up to three membership changes", SMALL)
     .with_budgets("changes=3")
     .with_cures(&[Cure::new("Keys are placed on a ring, not by modulo", "strategy=modulo")
-        .between("On a ring", "By modulo")]),
+        .between("On a ring", "With modulo hashing")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "points",
-        "How many points does a shard need for an even ring?",
+        "How many virtual nodes does a shard need for an even ring?",
         "About {where a below 1.13}. The fullest of 8 shards then holds {there} of a fair share.",
     )
     .of("random rings of 8 shards with 10,000 keys", "points=seed&keys=10000&lookups=0")
-    .across("points of each shard on the ring (virtual nodes)", "virtual-nodes=1,2,5,10,20,50,100,200,500")
+    .across("virtual nodes of each shard", "virtual-nodes=1,2,5,10,20,50,100,200,500")
     .showing(
         Quantity::new("Keys of the fullest shard, compared with a fair share", "%"),
         &[Curve::new("fullest shard", "", Metric("peak_to_mean"))],
@@ -60,7 +60,7 @@ const MANY: &[ManyQuestion] = &[
         "How many keys move when a shard joins?",
         "When a tenth shard joins, {a at 9} move on a ring, and {b at 9} with modulo hashing.",
     )
-    .of("2,000 keys, and 20 points for each shard", "points=seed&keys=2000&virtual-nodes=20&lookups=0&cues=Sadd%3A1")
+    .of("2,000 keys, and 20 virtual nodes for each shard", "points=seed&keys=2000&virtual-nodes=20&lookups=0&cues=Sadd%3A1")
     .across("shards before one joins", "shards=1,2,3,4,6,9,14,19")
     .showing(
         Quantity::new("Keys that move to another shard", "%").times(1.0 / 2_000.0),
@@ -73,17 +73,17 @@ const MANY: &[ManyQuestion] = &[
     .with_caveat("Keys move in an instant here. A real cluster has to copy each of them."),
     ManyQuestion::new(
         "replicas",
-        "How many look-ups fail when a whole zone goes down?",
-        "With 2 copies, {a at 2} of look-ups fail if replicas ignore zones, and {b at 2} if they are in \
+        "How many lookups fail when a whole zone goes down?",
+        "With 2 replicas, {a at 2} of lookups fail if replicas ignore zones, and {b at 2} if they are in \
          different zones.",
     )
     .of(
         "9 shards, of which the 3 in one zone crash",
         "shards=9&points=seed&keys=100&virtual-nodes=16&cues=Skill%3A1_Skill%3A4_Skill%3A7",
     )
-    .across("copies of each key", "replicas=1,2,3,4")
+    .across("replication factor", "replicas=1,2,3,4")
     .showing(
-        Quantity::new("Look-ups that fail", "%").times(0.01),
+        Quantity::new("Error rate of lookups", "%").times(0.01),
         &[
             Curve::new("replicas ignore zones", "", Metric("unanswered_percent")),
             Curve::new("replicas in different zones", "zones=3", Metric("unanswered_percent")),

@@ -26,19 +26,19 @@ pub(super) fn say(model: &HashRing, fact: &Fact) -> Said {
             Said::mark(Tone::Plain, format!("“{key}” was looked up: it is on {}", names(list)))
         }
         Fact::Answered { key, by, rank: 0, .. } => {
-            Said::plain(format!("{} answered the look-up of {}", name(by), model.key_name(key)))
+            Said::plain(format!("{} answered the lookup of {}", name(by), model.key_name(key)))
         }
         Fact::Answered { key, by, rank, .. } => {
             let (by, key) = (name(by), model.key_name(key));
             let text = format!(
-                "{by} answered the look-up of {key} instead of the owner, as replica {rank}"
+                "{by} answered the lookup of {key} instead of the owner, as replica {rank}"
             );
             Said { text, tone: Tone::Wait, mark: false }
         }
         Fact::PassedOn { key, from, to } => {
             let (key, from, to) = (model.key_name(key), name(from), name(to));
             let text =
-                format!("{from} was dead or no longer held {key}: the look-up went on to {to}");
+                format!("{from} was dead or no longer held {key}: the lookup went on to {to}");
             Said { text, tone: Tone::Wait, mark: false }
         }
         Fact::Unanswered { key, list } => {
@@ -46,7 +46,7 @@ pub(super) fn say(model: &HashRing, fact: &Fact) -> Said {
             Said::mark(
                 Tone::Lost,
                 format!(
-                    "no shard answered the look-up of {key}: all that hold it are dead ({list})"
+                    "no shard answered the lookup of {key}: all that hold it are dead ({list})"
                 ),
             )
         }
@@ -56,9 +56,9 @@ pub(super) fn say(model: &HashRing, fact: &Fact) -> Said {
 /// A look-up in flight, or the next one to be sent.
 pub(super) fn name_event(model: &HashRing, event: &Event) -> String {
     match event {
-        Event::Ask => "the next look-up".to_owned(),
+        Event::Ask => "the next lookup".to_owned(),
         Event::Look { key, to } => {
-            format!("look-up of {} at {}", model.key_name(key), model.shard_name(*to))
+            format!("lookup of {} at {}", model.key_name(key), model.shard_name(*to))
         }
     }
 }
@@ -101,7 +101,7 @@ pub(super) fn figures(model: &HashRing, state: &State) -> Vec<Figure> {
         figure("spread", "spread of the load", "%", Some(percent(spread.relative_deviation))),
         figure(
             "moved",
-            "keys moved by the last change",
+            "keys moved by the last rebalancing",
             "keys",
             latest.map(|m| f64::from(m.moved)),
         ),

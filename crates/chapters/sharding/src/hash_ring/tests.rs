@@ -207,12 +207,12 @@ fn a_replica_stands_in_for_a_dead_owner() {
         model.preference(state, &key)
     });
     let name = |rank: usize| format!("s{}", list[rank]);
-    assert_eq!(last_line(&run), format!("{} answered the look-up of alice", name(0)));
+    assert_eq!(last_line(&run), format!("{} answered the lookup of alice", name(0)));
     act(&mut run, &format!("kill:{}", list[0]));
     act(&mut run, "lookup:alice");
     run.advance(Time::END, 10);
     let stead =
-        format!("{} answered the look-up of alice instead of the owner, as replica 1", name(1));
+        format!("{} answered the lookup of alice instead of the owner, as replica 1", name(1));
     assert_eq!(last_line(&run), stead);
     assert_eq!(verdict(&run, ANSWERED), Verdict::Holds);
     for rank in [1, 2] {
@@ -221,12 +221,12 @@ fn a_replica_stands_in_for_a_dead_owner() {
     act(&mut run, "lookup:alice");
     assert!(
         why_broken(&run, ANSWERED)
-            .starts_with("the look-up of alice failed: the 3 shards that hold it")
+            .starts_with("the lookup of alice failed: the 3 shards that hold it")
     );
     act(&mut run, &format!("revive:{}", list[2]));
     act(&mut run, "lookup:alice");
     run.advance(Time::END, 10);
-    assert!(last_line(&run).starts_with(&format!("{} answered the look-up of alice", name(2))));
+    assert!(last_line(&run).starts_with(&format!("{} answered the lookup of alice", name(2))));
 }
 
 #[test]
@@ -240,11 +240,8 @@ fn a_look_up_on_its_way_to_a_shard_that_dies_or_leaves_goes_on() {
         act(&mut run, &format!("{hand}:{owner}"));
         run.advance(Time::END, 10);
         let told = run.log(10).into_iter().map(|line| line.text).collect::<Vec<_>>();
-        assert!(
-            told.iter().any(|text| text.contains("the look-up went on to")),
-            "{hand}: {told:?}"
-        );
-        assert!(told.last().unwrap().contains("answered the look-up of alice"), "{hand}: {told:?}");
+        assert!(told.iter().any(|text| text.contains("the lookup went on to")), "{hand}: {told:?}");
+        assert!(told.last().unwrap().contains("answered the lookup of alice"), "{hand}: {told:?}");
     }
 }
 

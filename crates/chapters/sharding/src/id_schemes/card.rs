@@ -39,7 +39,7 @@ impl Lab for IdSchemes {
     });
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
-        ("Waits and outages", &["fair-weather", "overload", "centre-crashes", "cut-off", "gaps"]),
+        ("Latency and outages", &["fair-weather", "overload", "centre-crashes", "cut-off", "gaps"]),
         ("Clocks and chance", &["clock-back", "eight-random-bits", "two-random-bits"]),
         (
             "Duplicates",

@@ -14,7 +14,7 @@ const GROSS: Source = Source {
 };
 
 const SETTLED: &str = "The beginning of the run is left out as warm-up.";
-const PATIENT: &str = "No request waits as long as the time-out.";
+const PATIENT: &str = "No request waits as long as the timeout.";
 
 /// As [`Formula::value`].
 type Value = fn(&[i64]) -> Result<f64, Cow<'static, str>>;
@@ -33,14 +33,14 @@ pub(super) const FORMULAS: &[Formula] = &[
     form(
         "counter_wait",
         "M/D/1 response time + round trip",
-        "the mean wait for an id",
+        "the mean latency of a request for an id",
         &["Requests come at random (a Poisson process).", SETTLED, PATIENT],
         |knobs| queue(knobs, |_| 1.0),
     ),
     form(
         "stride_wait",
         "M/D/1 response time per shard + round trip",
-        "the mean wait for an id",
+        "the mean latency of a request for an id",
         &[
             "Requests come at random (a Poisson process), and each shard is equally likely to get \
              one.",
@@ -52,7 +52,7 @@ pub(super) const FORMULAS: &[Formula] = &[
     form(
         "leases_wait",
         "One round trip per range",
-        "the mean wait for an id",
+        "the mean latency of a request for an id",
         &[
             "There is one writer. It asks for a range when the last one is used up.",
             "Fewer requests come within a round trip than a range has numbers.",
@@ -121,7 +121,7 @@ fn queue(knobs: &[i64], servers: fn(&IdSchemes) -> f64) -> Result<f64, Cow<'stat
 fn leases(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
     let model = load(knobs)?;
     if model.writers > 1 || model.prefetches {
-        return Err("It holds for one writer that does not fetch ahead.".into());
+        return Err("It holds for one writer that does not prefetch.".into());
     }
     let trip = 2.0 * model.network.as_secs_f64() + model.service.as_secs_f64();
     let meanwhile = rate(&model) * trip;

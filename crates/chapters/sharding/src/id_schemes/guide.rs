@@ -42,8 +42,7 @@ const STORY: &[Stop] = &[
             Do("request 2"),
         ],
         Look::Topic("made"),
-        "Five requests each need an id for a new row. A UUIDv4 is random. A UUIDv7 and a Snowflake \
-         id begin with the time. A server, the writer, makes them alone.",
+        "Five new rows each need an id, their primary key. A UUIDv4 is random. A UUIDv7 and a Snowflake id begin with the time. A server, the writer, makes them alone.",
     ),
     Stop::new(
         &[Rest, Skip],
@@ -69,8 +68,7 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Topic("servers"),
-        "Short numbers need a server. A central counter makes every request wait. With leased \
-         ranges, writer 1 fetches five numbers at once, and waits only once.",
+        "A central counter, like a database’s auto-increment, adds a round trip to every request. With leased ranges, writer 1 fetches five numbers at once, and waits only once.",
     ),
     Stop::new(
         &[
@@ -82,7 +80,7 @@ const STORY: &[Stop] = &[
         ],
         Look::Topic("servers"),
         "Shards are databases that count with a stride: one odd, one even. A third \
-         shard joins in a hurry, and gives the number 3 again.",
+         shard joins in a hurry, and gives the number 3 again: a collision.",
     ),
     Stop::new(
         &[
@@ -98,8 +96,7 @@ const STORY: &[Stop] = &[
             Said("Central counter*no id"),
         ],
         Look::Named("Central counter"),
-        "The central server crashes, so the counter gives request 3 no id. The range of writer 1 \
-         still has numbers. The other four schemes do not need that server.",
+        "The counter is a single point of failure: its server crashes, and request 3 gets no id. Writer 1 still has leased numbers. The other four schemes do not need that server.",
     ),
 ];
 
@@ -112,7 +109,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("overload"), Reaches("counter", 150.0), Skip, Said("Central counter*no id")],
         Look::Named("Central counter"),
-        "The counter gets 20 requests a second, and can serve 16. Watch the waits grow until requests fail.",
+        "The counter gets 20 requests a second, and can serve 16. Watch the latency grow until requests fail.",
     ),
     Stop::new(
         &[From("eight-random-bits"), Said("request 33 came"), Skip, Judged(RANDOM)],
@@ -131,7 +128,7 @@ pub(super) const TRIES: &[Stop] = &[
             Tab("many=runs:100,turn:request-every:200:1000:5,show:counter_wait"),
         ],
         Look::Stage,
-        "Measure the wait for an id under more and less load. Look at which scheme suffers first.",
+        "Measure the latency of an id under more and less load. Look at which scheme suffers first.",
     ),
 ];
 
@@ -146,7 +143,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         ("Overlapping ranges", &[]),
         ("Outlast the crash", &["No request for a leased id fails"]),
-        ("Hide the round trip", &["A request waits at most 25 ms on average"]),
+        ("Hide the round trip", &["The mean latency is at most 25 ms"]),
     ],
 );
 
@@ -169,7 +166,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "outlast-the-crash",
-        ask: "The central server will be down for 20 seconds. Change one knob so that leased \
+        ask: "The central server will be down for 20 seconds. Change one parameter so that leased \
               ranges fail no request.",
         task: Task {
             from: "centre-crashes&repair=20000",
@@ -179,7 +176,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 500,
         },
         guess: Some(Guess {
-            ask: "Writers lease five numbers at a time and fetch ahead. Does that carry them \
+            ask: "Writers lease five numbers at a time and prefetch. Does that carry them \
                   through 20 seconds without the central server?",
             scene: "centre-crashes&repair=20000&prefetch=on",
             yes: Goal::AtMost("leases_failed", 0.0),
@@ -190,7 +187,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "hide-the-trip",
-        ask: "With ranges of five numbers, a request waits 68 ms on average. Bring that below 25 \
+        ask: "With ranges of five numbers, the mean latency is 68 ms. Bring that below 25 \
               ms, without larger ranges.",
         task: Task {
             from: "fair-weather",

@@ -14,7 +14,7 @@ kernel::knobs! {
         /// The mean time between two requests at a writer. With 0, only you send requests.
         major request_every: u64 = 900, Range::Linear(0, 5_000), "a request every", "ms";
         /// How long a message takes between a writer and a server.
-        major network: Span = 120, Range::Linear(0, 1_000), "network delay", "ms";
+        major network: Span = 120, Range::Linear(0, 1_000), "network latency", "ms";
         /// How many numbers the coordinator leases to a writer at once.
         major range: u32 = 5, Range::Log(1, 1_000), "ids a range";
         /// How many secondary indexes the table has. Each of them holds the id of every row once
@@ -23,7 +23,7 @@ kernel::knobs! {
         /// How long a server is busy with one request.
         minor service: Span = 60, Range::Linear(0, 1_000), "service time", "ms";
         /// Whether a writer asks for its next range as soon as half of the present one is used up.
-        minor prefetch: bool = 0, Range::Switch, "fetch ahead";
+        minor prefetch: bool = 0, Range::Switch, "prefetch";
         /// How many databases count with a stride at the start.
         minor shards: u8 = 2, Range::Linear(1, 4), "shards";
         /// Where the counter and the coordinator keep their numbers: on disk, or in memory, where a
@@ -38,7 +38,7 @@ kernel::knobs! {
         /// How far a clock goes back when you or a random fault set it back.
         minor set_back: u32 = 1_000, Range::Linear(1, 5_000), "a clock is set back by", "ms";
         /// After how long a request without an id counts as failed.
-        minor time_out: Span = 2_500, Range::Linear(100, 5_000), "time-out", "ms";
+        minor time_out: Span = 2_500, Range::Linear(100, 5_000), "timeout", "ms";
         /// After how long a fault is repaired by itself. With 0 it never is.
         minor repair: Span = 4_000, Range::Linear(0, 20_000), "repair", "ms";
     }

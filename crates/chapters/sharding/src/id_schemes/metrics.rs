@@ -18,20 +18,20 @@ macro_rules! of {
 }
 
 pub(super) const METRICS: &[Metric<IdSchemes>] = &[
-    of!(Counter, "counter_rate", "ids, counter", "per second", Rate, ids),
-    of!(Leases, "leases_rate", "ids, ranges", "per second", Rate, ids),
-    of!(Stride, "stride_rate", "ids, stride", "per second", Rate, ids),
-    of!(Random, "v4_rate", "ids, UUIDv4", "per second", Rate, ids),
-    of!(Dated, "v7_rate", "ids, UUIDv7", "per second", Rate, ids),
-    of!(Snowflake, "snowflake_rate", "ids, Snowflake", "per second", Rate, ids),
-    of!(Counter, "counter_wait", "wait of answered requests, counter", "s", Spans, wait),
-    of!(Leases, "leases_wait", "wait of answered requests, ranges", "s", Spans, wait),
-    of!(Stride, "stride_wait", "wait of answered requests, stride", "s", Spans, wait),
-    of!(Snowflake, "snowflake_wait", "wait of answered requests, Snowflake", "s", Spans, wait),
+    of!(Counter, "counter_rate", "throughput, counter", "per second", Rate, ids),
+    of!(Leases, "leases_rate", "throughput, ranges", "per second", Rate, ids),
+    of!(Stride, "stride_rate", "throughput, stride", "per second", Rate, ids),
+    of!(Random, "v4_rate", "throughput, UUIDv4", "per second", Rate, ids),
+    of!(Dated, "v7_rate", "throughput, UUIDv7", "per second", Rate, ids),
+    of!(Snowflake, "snowflake_rate", "throughput, Snowflake", "per second", Rate, ids),
+    of!(Counter, "counter_wait", "latency of answered requests, counter", "s", Spans, wait),
+    of!(Leases, "leases_wait", "latency of answered requests, ranges", "s", Spans, wait),
+    of!(Stride, "stride_wait", "latency of answered requests, stride", "s", Spans, wait),
+    of!(Snowflake, "snowflake_wait", "latency of answered requests, Snowflake", "s", Spans, wait),
     of!(
         Counter,
         "counter_longest",
-        "longest wait of answered requests, counter",
+        "maximum latency of answered requests, counter",
         "ms",
         Greatest,
         wait_ms
@@ -39,7 +39,7 @@ pub(super) const METRICS: &[Metric<IdSchemes>] = &[
     of!(
         Leases,
         "leases_longest",
-        "longest wait of answered requests, ranges",
+        "maximum latency of answered requests, ranges",
         "ms",
         Greatest,
         wait_ms
@@ -47,7 +47,7 @@ pub(super) const METRICS: &[Metric<IdSchemes>] = &[
     of!(
         Stride,
         "stride_longest",
-        "longest wait of answered requests, stride",
+        "maximum latency of answered requests, stride",
         "ms",
         Greatest,
         wait_ms
@@ -55,15 +55,15 @@ pub(super) const METRICS: &[Metric<IdSchemes>] = &[
     of!(
         Snowflake,
         "snowflake_longest",
-        "longest wait of answered requests, Snowflake",
+        "maximum latency of answered requests, Snowflake",
         "ms",
         Greatest,
         wait_ms
     ),
-    of!(Counter, "counter_failed", "requests without an id, counter", "", Count, failures),
-    of!(Leases, "leases_failed", "requests without an id, ranges", "", Count, failures),
-    of!(Stride, "stride_failed", "requests without an id, stride", "", Count, failures),
-    of!(Snowflake, "snowflake_failed", "requests without an id, Snowflake", "", Count, failures),
+    of!(Counter, "counter_failed", "failed requests, counter", "", Count, failures),
+    of!(Leases, "leases_failed", "failed requests, ranges", "", Count, failures),
+    of!(Stride, "stride_failed", "failed requests, stride", "", Count, failures),
+    of!(Snowflake, "snowflake_failed", "failed requests, Snowflake", "", Count, failures),
     of!(Counter, "counter_smaller", "smaller than the one before, counter", "%", Sample, smaller),
     of!(Leases, "leases_smaller", "smaller than the one before, ranges", "%", Sample, smaller),
     of!(Stride, "stride_smaller", "smaller than the one before, stride", "%", Sample, smaller),
@@ -80,12 +80,12 @@ pub(super) const METRICS: &[Metric<IdSchemes>] = &[
     of!(Counter, "counter_wasted", "numbers lost, counter", "", Count, wasted),
     of!(Leases, "leases_wasted", "numbers lost, ranges", "", Count, wasted),
     of!(Stride, "stride_wasted", "numbers lost, stride", "", Count, wasted),
-    of!(Counter, "counter_again", "ids given twice, counter", "", Count, again),
-    of!(Leases, "leases_again", "ids given twice, ranges", "", Count, again),
-    of!(Stride, "stride_again", "ids given twice, stride", "", Count, again),
-    of!(Random, "v4_again", "ids given twice, UUIDv4", "", Count, again),
-    of!(Dated, "v7_again", "ids given twice, UUIDv7", "", Count, again),
-    of!(Snowflake, "snowflake_again", "ids given twice, Snowflake", "", Count, again),
+    of!(Counter, "counter_again", "collisions, counter", "", Count, again),
+    of!(Leases, "leases_again", "collisions, ranges", "", Count, again),
+    of!(Stride, "stride_again", "collisions, stride", "", Count, again),
+    of!(Random, "v4_again", "collisions, UUIDv4", "", Count, again),
+    of!(Dated, "v7_again", "collisions, UUIDv7", "", Count, again),
+    of!(Snowflake, "snowflake_again", "collisions, Snowflake", "", Count, again),
 ];
 
 /// The keys of each quantity's metrics, for the curves that are drawn together.
@@ -156,9 +156,9 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         count(Scheme::Random, "v4", "ids, UUIDv4"),
         count(Scheme::Dated, "v7", "ids, UUIDv7"),
         count(Scheme::Snowflake, "snowflake", "ids, Snowflake"),
-        wait(Scheme::Counter, "counter_mean", "mean wait of answered requests, counter"),
-        wait(Scheme::Leases, "leases_mean", "mean wait of answered requests, ranges"),
-        wait(Scheme::Stride, "stride_mean", "mean wait of answered requests, stride"),
-        wait(Scheme::Snowflake, "snowflake_mean", "mean wait of answered requests, Snowflake"),
+        wait(Scheme::Counter, "counter_mean", "mean latency of answered requests, counter"),
+        wait(Scheme::Leases, "leases_mean", "mean latency of answered requests, ranges"),
+        wait(Scheme::Stride, "stride_mean", "mean latency of answered requests, stride"),
+        wait(Scheme::Snowflake, "snowflake_mean", "mean latency of answered requests, Snowflake"),
     ]
 }

@@ -18,7 +18,7 @@ const CHECK: &[CheckQuestion] = &[
     .of(TWO_REQUESTS, "")
     .with_budgets("requests=2&crashes=1")
     .with_cures(&[Cure::new("The counter keeps its number on disk", "keeps=in-memory")
-        .between("Counter on disk", "Counter in memory")])
+        .between("With the counter on disk", "With the counter in memory")])
     .with_caveat("While the counter is down, it gives no ids at all."),
     CheckQuestion::new(
         "snowflake",
@@ -29,10 +29,10 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("requests=2&crashes=1&clocks=1")
     .with_cures(&[
         Cure::new("No clock is set back", "")
-            .between("No clock is set back", "A clock is set back")
+            .between("With steady clocks", "If a clock is set back")
             .with_budgets("clocks=0"),
         Cure::new("No writer crashes", "")
-            .between("No writer crashes", "A writer crashes")
+            .between("Without a crash", "After a writer’s crash")
             .with_budgets("crashes=0"),
     ])
     .with_caveat("A writer waits for its next tick after a restart, but keeps no id on disk."),
@@ -58,7 +58,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("time between two requests at each writer", "request-every=100,120,150,200,300,500")
     .showing(
-        Quantity::new("Mean wait for an id", "s"),
+        Quantity::new("Mean latency", "s"),
         &[
             Curve::new("central counter", "", Metric("counter_wait")),
             Curve::new("two shards with a stride", "", Metric("stride_wait")),
@@ -77,12 +77,12 @@ const MANY: &[ManyQuestion] = &[
          central counter.",
     )
     .of(
-        "three writers that fetch ahead, 3 requests a second, and an outage of 15 seconds",
+        "three writers that prefetch, 3 requests a second, and an outage of 15 seconds",
         "request-every=1000&prefetch=on&repair=15000&cues=1oScrash%20centre",
     )
     .across("numbers in a range", "range=1,2,5,10,20,50")
     .showing(
-        Quantity::new("Requests that get no id", ""),
+        Quantity::new("Failed requests", ""),
         &[
             Curve::new("central counter", "", Metric("counter_failed")),
             Curve::new("leased ranges", "", Metric("leases_failed")),

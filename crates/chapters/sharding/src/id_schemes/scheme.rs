@@ -126,9 +126,9 @@ impl Scheme {
             Scheme::Snowflake => Properties {
                 bytes,
                 order: "by time in milliseconds, as far as the clocks agree",
-                coordination: "once: a number for each worker",
+                coordination: "once: an id for each worker",
                 fails_with: "nothing; a clock that goes back stops its worker",
-                unique: "for certain, as long as clocks and workers’ numbers are right",
+                unique: "for certain, as long as clocks and worker ids are right",
                 reveals: "when, by which worker, and how many ids it makes",
             },
         }

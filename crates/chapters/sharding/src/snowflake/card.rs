@@ -18,10 +18,10 @@ impl Lab for Snowflake {
         question: "Can many machines make unique ids in the order of time without asking each \
                    other?",
         chapter: crate::TITLE,
-        sabotage: "Gives worker B the number of worker A",
+        sabotage: "Gives worker B the worker id of worker A",
         check: Some(
             "Whatever the clocks do: can an id be made twice, be smaller than its worker’s last \
-             one, or be out of order by more than the clocks differ?",
+             one, or be out of order by more than the clock skew?",
         ),
     };
     const KNOBS: &'static [Knob] = knobs::KNOBS;
@@ -72,7 +72,7 @@ impl Lab for Snowflake {
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("give B the number of A", "Do the ids stay unique?");
+        ("give B the worker id of A", "Do the ids stay unique?");
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const GRIDS: &'static [Grid] = grids::GRIDS;

@@ -33,7 +33,7 @@ const SERVED: &[&str] = &[
 const ORDERED: &[&str] = &[
     "Requests come at random (a Poisson process), and each goes to a random worker.",
     "Clocks may differ but run at the right speed, and no tick runs out of ids.",
-    "In the id, the worker’s number comes after the time and before the sequence.",
+    "The worker id comes after the timestamp and before the sequence.",
 ];
 
 /// As [`Formula::value`].
@@ -69,7 +69,7 @@ const fn bulk(metric: &'static str, gives: &'static str, value: Value) -> Formul
 
 /// The model of these knobs, or the sentence that refuses them.
 fn model(knobs: &[i64]) -> Result<Snowflake, String> {
-    build(knobs).map_err(|why| format!("These knobs do not fit together: {why}."))
+    build(knobs).map_err(|why| format!("These parameters do not fit together: {why}."))
 }
 
 /// Ticks of all workers in a second.
@@ -92,7 +92,7 @@ fn served(knobs: &[i64], of: fn(&Snowflake, Ticks) -> f64) -> Result<f64, Cow<'s
         );
     }
     if model.is_spent_soon() {
-        return Err("The timestamp runs out: give the time more bits.".into());
+        return Err("The timestamp runs out: give the timestamp more bits.".into());
     }
     let (per_tick, room) = (model.layout.per_tick() as usize, usize::from(model.room));
     Ok(of(&model, settle(arrivals(&model), per_tick, room)))
@@ -104,11 +104,11 @@ fn out_of_order(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
         return Err("It holds for clocks of the same speed: set “drift of clock B” to 0.".into());
     }
     if model.is_alike {
-        return Err("It holds if each worker has its own number.".into());
+        return Err("It holds if each worker id is unique.".into());
     }
     let roles: Vec<_> = model.layout.fields().map(|(field, _)| field.role).collect();
     if roles.last() != Some(&Role::Sequence) {
-        return Err("In this layout the sequence comes before the worker’s number.".into());
+        return Err("In this layout the sequence comes before the worker id.".into());
     }
     let arrivals = arrivals(&model);
     let per_tick = model.layout.per_tick() as usize;

@@ -12,7 +12,7 @@ pub(super) const COVERAGE: Coverage = Coverage {
             "refuse",
             "A worker resets its sequence when its clock goes back.",
         ),
-        Mistake::new("numbers=alike", "own", "Two workers have the same number."),
+        Mistake::new("numbers=alike", "own", "Two workers have the same worker id."),
         Mistake::new(
             "restart=waits-a-tick",
             "remembers",

@@ -70,7 +70,7 @@ const FIELD: [(&str, i64); 8] = [
 pub(super) const GRIDS: &[Grid] = &[
     Grid {
         key: "policies",
-        title: "Policies and worker numbers, with one movement of a clock",
+        title: "Policies and worker ids, with one movement of a clock",
         law: UNIQUE,
         base: &FIELD,
         limits: limits(1, 0),
@@ -78,7 +78,7 @@ pub(super) const GRIDS: &[Grid] = &[
         rows: Axis { knob: "policy", values: &[0, 1, 2, RESET] },
         columns: Axis { knob: "numbers", values: &[0, 1] },
         claim: Claim {
-            text: "no id is made twice if each worker has its own number and keeps its sequence \
+            text: "no id is made twice if each worker has its own worker id and keeps its sequence \
                    while its clock is behind, and only then",
             source: TWITTER,
             holds: |knobs| knobs[NUMBERS] == 0 && knobs[POLICY] != RESET,

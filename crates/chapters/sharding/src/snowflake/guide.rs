@@ -14,7 +14,7 @@ const SLOW_MOTION: f64 = 0.125;
 
 const GESTURE: Gesture = Gesture::own(
     "set-back",
-    "The clock of worker B has run three ticks ahead, and B has made the id 132.",
+    "Worker B has a clock skew of three ticks, and has made the id 132.",
     "Drag its clock back, until it is on time.",
 );
 
@@ -22,32 +22,28 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Do("ask:1"), Do("ask:1"), Skip, Do("ask:1")],
         Look::Topic("bits"),
-        "A server, the worker, builds a Snowflake id alone: 41 bits of time, its number, and a sequence of 12 bits. The \
-         number has 5 bits here, for 32 workers. Twitter’s has 10.",
+        "A server, the worker, builds a Snowflake id alone: a timestamp, its worker id, and a counter, the sequence number. The worker id has 5 bits here, and 10 at Twitter.",
     ),
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Skip, Do("ask:0"), Do("ask:1"), Said("made")],
         Look::Topic("ids"),
-        "Within one millisecond, the sequence or the number keeps two ids apart. The time comes \
-         first, so a later id is greater.",
+        "Within one millisecond, the sequence number or the worker id keeps two ids apart. The timestamp comes first, so a later id is greater.",
     ),
     Stop::new(
         &[From("two-clocks"), Said("clients request"), Skip, Said("worker B made")],
         Look::Topic("numbers"),
         "From here on, ids are short, and clocks count slow ticks. Workers A and B each make an id \
-         in tick 4. Their numbers keep the two ids apart.",
+         in tick 4. Their worker ids keep the two ids apart.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Said("behind an earlier id")],
         Look::Topic("order"),
-        "The clock of worker B goes wrong: it is three ticks ahead. B makes the id 132. Later, A \
-         makes the smaller id 80. The order is only as good as the clocks.",
+        "B’s clock is three ticks ahead of A’s. This difference is clock skew. B makes the id 132. Later, A makes the smaller id 80: the ids are out of order.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Touch(&GESTURE), Said("stepped by NTP"), Main, Said("refused")],
         Look::Topic("last-id"),
-        "The clock of B is corrected, so it goes back. B could now repeat an id. But it remembers \
-         its last id, 132, and refuses the next request.",
+        "NTP, which synchronises clocks, removes the skew: B’s clock goes back. B could now repeat an id. But it remembers its last id, 132, and refuses the next request.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Said("worker B made")],
@@ -58,7 +54,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("workers=2&seed=3"), Do("number:1:0"), Do("ask:0"), Do("ask:1")],
         Look::Topic("numbers"),
-        "Workers must agree on one thing: their numbers. By mistake, B gets the number of A. In the \
+        "Workers must agree on one thing: their worker ids. By mistake, B gets the worker id of A. In the \
          same tick, both make the id 64: a duplicate.",
     ),
 ];
@@ -91,18 +87,17 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("runs-out"), Said("tick 30"), Skip, Said("has run out")],
         Look::Stage,
-        "The time has only five bits. Watch the workers: after seven seconds none can make another id.",
+        "The timestamp has only five bits. Watch the workers: after seven seconds none can make another id.",
     ),
     Stop::new(
         &[From("field"), Tab("check")],
         Look::Stage,
-        "Search every way to move the clocks of two workers. No id is made twice.",
+        "The model checker tries every movement of two workers’ clocks. No id is made twice.",
     ),
     Stop::new(
         &[From("k-sorted"), Tab("many=runs:100,turn:skew:0:300:4,show:k")],
         Look::Stage,
-        "Measure how far ids are out of order. The distance grows with the difference between the \
-         clocks.",
+        "Measure how far ids are out of order. The distance grows with the clock skew.",
     ),
 ];
 
@@ -111,7 +106,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Waiting for the clock",
         "Resetting the sequence",
         "One tick is not enough",
-        "Time runs out",
+        "The timestamp runs out",
         "Every move of two clocks",
         "How far ids are out of order",
     ],
@@ -128,7 +123,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "refuse-nobody",
-        ask: "The clock of worker B will be set back. Change one knob so that no request is \
+        ask: "The clock of worker B will be set back. Change one parameter so that no request is \
               refused and no id is made twice. The workers must still make 80 ids.",
         task: Task {
             from: "stepped-back",
@@ -144,12 +139,12 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Refusing is not the only safe answer to a clock that is behind.",
-        why: "A worker may wait for its clock, or continue from its last id. Waiting costs time. \
+        why: "A worker may wait for its clock, or continue from its last id. Waiting adds latency. \
               Borrowing puts a future time into the ids.",
     },
     Challenge {
         key: "eighty-a-second",
-        ask: "Clients request 80 ids a second, and the queues overflow. Change one knob so that \
+        ask: "Clients request 80 ids a second, and the queues overflow. Change one parameter so that \
               no request is rejected.",
         task: Task {
             from: "load=80&seed=3",
@@ -170,7 +165,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "the-same-id",
-        ask: "The workers have different numbers and refuse while their clocks are behind. Make \
+        ask: "The workers have different worker ids and refuse while their clocks are behind. Make \
               one of them repeat an id anyway.",
         task: Task {
             from: "workers=2&tick=1000&sequence-bits=4&seed=3",
@@ -188,13 +183,13 @@ const CHALLENGES: &[Challenge] = &[
 
 const SHIELDS: &[Shield] = &[Shield {
     under: "",
-    say: "Only luck protects the ids. Two workers have the same number, but they have not yet \
+    say: "Only luck protects the ids. Two workers have the same worker id, but they have not yet \
           made ids for the same tick.",
     offer: "Let both use the same tick",
     without: Stop::new(
         &[From("seed=3"), Sabotage, Judged(UNIQUE)],
         Look::Law(UNIQUE),
-        "Two workers have the same number and begin the same tick. Both make the same id.",
+        "Two workers have the same worker id and begin the same tick. Both make the same id.",
     ),
 }];
 
@@ -227,7 +222,7 @@ pub(super) const PLAY: Play = Play {
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The workers made unique ids without a single message, nearly in the order of time. \
-             That holds while their numbers differ and each remembers its last id.",
+             That holds while their worker ids differ and each remembers its last id.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

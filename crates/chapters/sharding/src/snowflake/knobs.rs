@@ -28,9 +28,9 @@ kernel::knobs! {
         /// How many ids clients request from all workers together, on average.
         major load: u32 = 9, Range::Log(1, LOAD_MAX as i64), "load", "ids a second";
         /// How far each worker’s clock is ahead of the clock of the worker before it, at the start.
-        major skew: i64 = 0, Range::Linear(-1_000, 1_000), "clocks differ", "ms";
-        /// Whether each worker has its own number, or the first two have the same one by mistake.
-        minor numbers: bool = 0, Range::Choice(&["own", "alike"]), "worker numbers";
+        major skew: i64 = 0, Range::Linear(-1_000, 1_000), "clock skew", "ms";
+        /// Whether each worker has its own worker id, or the first two have the same one by mistake.
+        minor numbers: bool = 0, Range::Choice(&["own", "alike"]), "worker ids";
         /// By how many thousandths the clock of worker B runs too fast. A negative number makes it
         /// slow. Real clocks are wrong by some hundredths of a thousandth.
         minor drift: i64 = 0,
@@ -44,10 +44,10 @@ kernel::knobs! {
         /// it waits one tick first, or it reads the id from disk.
         minor restart: u32 = 0, Range::Choice(&["forgets", "waits-a-tick", "remembers"]),
             "after a crash";
-        /// How many bits the time has in the layout “your own”.
-        minor time_bits: u32 = 41, Range::Linear(4, 48), "time", "bits";
-        /// How many bits the worker’s number has in the layout “your own”.
-        minor worker_bits: u32 = 2, Range::Linear(0, 16), "worker", "bits";
+        /// How many bits the timestamp has in the layout “your own”.
+        minor time_bits: u32 = 41, Range::Linear(4, 48), "timestamp", "bits";
+        /// How many bits the worker id has in the layout “your own”.
+        minor worker_bits: u32 = 2, Range::Linear(0, 16), "worker id", "bits";
         /// How many bits the sequence has in the layout “your own”.
         minor sequence_bits: u32 = 2, Range::Linear(0, 16), "sequence", "bits";
         /// How long a tick lasts in the layout “your own”.
@@ -55,9 +55,9 @@ kernel::knobs! {
         /// How long before the run the layout “your own” begins to count the time. With 0 it begins just
         /// before the run.
         minor epoch: u64 = 0, Range::Linear(0, 50), "epoch", "years back";
-        /// Whether a search may move clocks only as often as its budget allows, or any number of
+        /// Whether the model checker may move clocks only as often as its budget allows, or any number of
         /// times.
-        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "a search moves clocks";
+        minor moves: bool = 0, Range::Choice(&["counted", "freely"]), "model checker moves clocks";
         /// No clock is ever further from true time than this, rounded up to whole ticks.
         minor clock_bound: u64 = 1_000, Range::Log(1, 2_000), "clocks are off at most", "ms";
     }
@@ -82,8 +82,8 @@ pub(super) fn build(knobs: &[i64]) -> Result<Snowflake, String> {
     if layout.workers() < u64::from(workers) {
         let most = layout.workers();
         return Err(format!(
-            "{workers} workers need {workers} numbers, and this layout has {most}: take fewer \
-             workers, or give the worker’s number more bits"
+            "{workers} workers need {workers} worker ids, and this layout has {most}: take fewer \
+             workers, or give the worker id more bits"
         ));
     }
     let policies =

@@ -12,7 +12,7 @@ pub(super) const FAMILIES: &[&[&str]] =
 pub(super) const METRICS: &[Metric<Snowflake>] = &[
     Metric {
         key: "ids",
-        label: "ids made",
+        label: "throughput, ids",
         unit: "per second",
         fold: Fold::Rate(|fact| u64::from(matches!(fact, Fact::Made(_)))),
     },
@@ -38,7 +38,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "waited",
-        label: "mean wait, answered requests",
+        label: "mean latency, answered requests",
         unit: "s",
         fold: Fold::Spans(|fact| match fact {
             Fact::Made(made) => Some(made.waited),
@@ -65,7 +65,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "waiting",
-        label: "mean number of waiting requests",
+        label: "mean queue depth, all workers",
         unit: "",
         fold: Fold::Level(|fact| match fact {
             Fact::Made(made) => Some(i64::from(made.waiting)),
@@ -120,7 +120,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "spread",
-        label: "mean time apart, clocks",
+        label: "mean clock skew",
         unit: "ms",
         fold: Fold::Sample(|fact| match fact {
             Fact::Made(made) => Some(made.spread_us as i64 / 1_000),
@@ -129,7 +129,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "twins",
-        label: "ids made twice",
+        label: "duplicate ids",
         unit: "",
         fold: Fold::Count(|fact| match fact {
             Fact::Made(made) => u64::from(made.twin.is_some()),

@@ -39,8 +39,8 @@ lab_kit::presets! { super::knobs::KNOBS;
          restart=remembers&policy=reset&seed=1&cues=FWX_FWX_A_FWlflsX_.lflsFWX",
         "A worker resets its sequence when its clock goes back. When the clock reaches the old \
          tick again, the worker repeats an id. This is the shortest counterexample.";
-    "same-number", "Two workers, one number", "seed=3",
-        "Worker B gets the number of worker A. Both make the same ids whenever they begin the same \
+    "same-number", "Two workers, one worker id", "seed=3",
+        "Worker B gets the worker id of worker A. Both make the same ids whenever they begin the same \
          tick.",
         &[(21, 1_500_000, "number:1:0")];
     "forgotten", "A worker forgets its last id",
@@ -68,7 +68,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          then on, most ids of the other workers are out of order.",
         &[(51, 4_000, "jump:0:-5"), (156, 15_000, "jump:1:10")];
     "prototype", "41 + 5 + 12 bits, from 1970", "layout=prototype&load=2000&clock-bound=100&seed=3",
-        "An id has 41 bits of milliseconds since 1970, 5 bits of worker and 12 bits of sequence. \
+        "An id has 41 bits of milliseconds since 1970, 5 bits of worker id and 12 bits of sequence. \
          The ids run out in September 2039, and six bits are never used.",
         &[(51, 20_000, "set:1:-15")];
     "sonyflake", "Sonyflake at its limit",

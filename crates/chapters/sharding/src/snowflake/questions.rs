@@ -20,11 +20,11 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("movements=1&crashes=1")
     .with_cures(&[
         Cure::new("A worker refuses while its clock is behind its last id", "policy=reset")
-            .between("Refuse while behind", "Reset the sequence"),
+            .between("If the worker refuses", "If it resets the sequence"),
         Cure::new("A worker keeps its last id on disk", "restart=forgets")
-            .between("Last id on disk", "Last id in memory"),
-        Cure::new("Each worker has its own number", "numbers=alike")
-            .between("Different numbers", "The same number"),
+            .between("With the last id on disk", "With the last id in memory"),
+        Cure::new("Each worker id is unique", "numbers=alike")
+            .between("With unique worker ids", "With a shared worker id"),
     ]),
     CheckQuestion::new(
         "order",
@@ -34,11 +34,9 @@ const CHECK: &[CheckQuestion] = &[
     .of(SMALL, "restart=remembers")
     .with_budgets("movements=1")
     .with_cures(&[Cure::new("All clocks agree", "")
-        .between("All clocks agree", "A clock is changed")
+        .between("While all clocks agree", "With clock skew")
         .with_budgets("movements=0")])
-    .with_caveat(
-        "Even with perfect clocks, the ids of one tick sort by the worker’s number, not by time.",
-    ),
+    .with_caveat("Even with perfect clocks, the ids of one tick sort by worker id, not by time."),
     CheckQuestion::new(
         "restart",
         "Can a worker repeat an id if it only waits one tick after a crash?",
@@ -48,9 +46,9 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("movements=1&crashes=1")
     .with_cures(&[
         Cure::new("A worker keeps its last id on disk", "restart=remembers")
-            .between("Last id on disk", "Wait one tick"),
+            .between("With the last id on disk", "After waiting only one tick"),
         Cure::new("No clock is changed", "")
-            .between("No clock is changed", "A clock is changed")
+            .between("With steady clocks", "After a clock jump")
             .with_budgets("movements=0"),
     ]),
 ];
@@ -58,14 +56,14 @@ const CHECK: &[CheckQuestion] = &[
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "order",
-        "How many ids are out of order when two clocks differ?",
+        "How many ids are out of order under clock skew?",
         "{a at 10} when the clocks are 10 ms apart, and {a at 0} when they agree.",
     )
     .of(
         "two workers with Twitter’s layout, and 100 ids a second",
         "layout=twitter&workers=2&load=100&clock-bound=100",
     )
-    .across("difference between the two clocks", "skew=0,5,10,20,30,40,60,80")
+    .across("clock skew", "skew=0,5,10,20,30,40,60,80")
     .showing(
         Quantity::new("Ids that are smaller than an earlier id", "%").times(0.01),
         &[Curve::new("out of order", "", Metric("out_of_order"))],
@@ -82,7 +80,7 @@ const MANY: &[ManyQuestion] = &[
     .of("one worker whose clock ticks ten times a second", "workers=1&tick=100")
     .across("ids that clients request a second", "load=10,20,40,60,80,120,160")
     .showing(
-        Quantity::new("Ids made a second", ""),
+        Quantity::new("Throughput, in ids a second", ""),
         &[
             Curve::new("2 bits of sequence", "sequence-bits=2", Metric("ids")),
             Curve::new("3 bits of sequence", "sequence-bits=3", Metric("ids")),
@@ -95,7 +93,7 @@ const MANY: &[ManyQuestion] = &[
     ),
     ManyQuestion::new(
         "same-number",
-        "How soon do two workers with the same number make the same id?",
+        "How soon do two workers with the same worker id make the same id?",
         "Within 10 seconds in {a at 20} of the runs, at 20 ids a second.",
     )
     .of(
@@ -106,8 +104,8 @@ const MANY: &[ManyQuestion] = &[
     .showing(
         Quantity::new("Runs with a duplicate id", "%"),
         &[
-            Curve::new("the same number", "numbers=alike", Broken(UNIQUE)),
-            Curve::new("different numbers", "", Broken(UNIQUE)),
+            Curve::new("the same worker id", "numbers=alike", Broken(UNIQUE)),
+            Curve::new("unique worker ids", "", Broken(UNIQUE)),
         ],
     )
     .with_length(Length::after(Span::ZERO, Span::secs(10), 2_000)),

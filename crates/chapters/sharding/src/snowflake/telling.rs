@@ -93,11 +93,11 @@ pub(super) fn say(fact: &Fact) -> Said {
         }
         Fact::Numbered { worker: at, number, other: Some(other) } => {
             let text =
-                format!("{} has number {number}, the same as {}", worker(*at), worker(*other));
+                format!("{} has worker id {number}, the same as {}", worker(*at), worker(*other));
             Said::mark(Tone::Lost, text)
         }
         Fact::Numbered { worker: at, number, other: None } => {
-            Said::mark(Tone::Ok, format!("{} has number {number}", worker(*at)))
+            Said::mark(Tone::Ok, format!("{} has worker id {number}", worker(*at)))
         }
         Fact::Loaded(per_second) => {
             let load = thousands(&per_second.to_string());
@@ -171,7 +171,7 @@ pub(super) fn name_action(action: &Action) -> String {
         Action::Slew(at) => format!("Let NTP slew the clock of {}", worker(*at)),
         Action::Crash(at) => format!("Crash {}", worker(*at)),
         Action::Restart(at) => format!("Restart {}", worker(*at)),
-        Action::Number(at, number) => format!("Give {} number {number}", worker(*at)),
+        Action::Number(at, number) => format!("Give {} worker id {number}", worker(*at)),
         Action::Ask(at) => format!("Request an id from {}", worker(*at)),
         Action::Load(per_second) => format!("Request {per_second} ids a second"),
     }
@@ -211,8 +211,8 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         count("made", "ids made", past.made),
         count("refused", "requests refused", past.refused),
         count("lost", "requests lost", past.lost),
-        count("waiting", "waiting requests", u64::from(waiting(state))),
-        count("twins", "ids made twice", past.doubled),
+        count("waiting", "queue depth", u64::from(waiting(state))),
+        count("twins", "duplicate ids", past.doubled),
         count("out_of_order", "ids smaller than an earlier one", past.disordered),
         count("k", "k, how far ids are out of order", u64::from(past.distance_max)),
         Figure { key: "late", label: "most time out of order", value: late, unit: "ms" },
@@ -225,7 +225,7 @@ pub(super) fn outline(model: &Snowflake, state: &State) -> Vec<Row> {
     for (at, one) in (0..).zip(&state.workers) {
         let group = worker(at);
         let mut row = |key: &str, value: String| rows.push(Row::new(&group, key, value));
-        row("number", one.number.to_string());
+        row("worker id", one.number.to_string());
         row("is", if one.is_up { "up" } else { "down" }.to_owned());
         let pace = match one.clock.pace() {
             Pace::Steady => "runs at the right speed".to_owned(),

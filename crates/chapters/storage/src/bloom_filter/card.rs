@@ -30,7 +30,7 @@ lab_kit::presets! { Settings::KNOBS;
     "million", "A million names", "names=1000000&bits=10&hashes=7&seed=1",
         "Ten bits for each name and seven hashes give 0.82 % false positives, in 1.25 MB.";
     "blocked", "One cache line", "kind=blocked&names=100000&bits=10&hashes=6&seed=1",
-        "All bits of a name are in one block of 512, so a look-up reads one cache line.";
+        "All bits of a name are in one block of 512, so a lookup reads one cache line.";
     "clear-bits", "Bits are cleared", "mistake=clear-bits&filled=on&seed=fbb2e1",
         "The server clears the bits of ann, and bob needs one of them.", ANN_LEAVES;
     "wrap", "A counter wraps", "kind=counting&counter-bits=2&mistake=wrap&seed=5d",
@@ -206,7 +206,7 @@ impl Lab for BloomFilter {
     fn summary(&self, state: &State) -> String {
         let latest = match state.recent.0.step.clone() {
             Some((name, Step::Asked)) => {
-                format!(" Latest question: {}.", self.reply(state, name).words())
+                format!(" Latest lookup: {}.", self.reply(state, name).words())
             }
             _ => String::new(),
         };

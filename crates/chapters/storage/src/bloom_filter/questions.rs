@@ -18,9 +18,9 @@ const CHECK: &[CheckQuestion] = &[
     .of(FIVE, "eight-names")
     .with_cures(&[
         Cure::new("No bit is ever cleared", "mistake=clear-bits")
-            .between("Bits stay set", "Bits are cleared"),
+            .between("While bits stay set", "If bits are cleared"),
         Cure::new("Writers set their bits with an atomic OR", "mistake=no-atomic-or")
-            .between("Atomic OR", "Read, then write"),
+            .between("With an atomic OR", "Without an atomic OR"),
     ])
     .with_caveat(
         "The opposite error does happen: the filter can say “perhaps taken” to a free name.",
@@ -42,8 +42,8 @@ const CHECK: &[CheckQuestion] = &[
         "The server asks the database after a “perhaps”",
         "mistake=trust-filter",
     )
-    .between("Ask the database", "Trust the filter")])
-    .with_caveat("The filter still has false positives. Each one costs a look-up in the database."),
+    .between("With a database lookup", "With the filter alone")])
+    .with_caveat("The filter still has false positives. Each one costs a lookup in the database."),
     CheckQuestion::new(
         "counting",
         "When a counting filter removes names, can it call a taken name free?",
@@ -54,19 +54,18 @@ const CHECK: &[CheckQuestion] = &[
         "eight-names&kind=counting",
     )
     .with_cures(&[Cure::new("A full counter stays full", "mistake=wrap")
-        .between("A full counter stays", "A full counter wraps")]),
+        .between("If a full counter stays full", "If a full counter wraps")]),
 ];
 
 const RATE: Measure = Metric("false-positives");
-const FALSE_POSITIVES: Quantity =
-    Quantity::new("False positives among free names", "%").times(0.01);
+const FALSE_POSITIVES: Quantity = Quantity::new("False positive rate", "%").times(0.01);
 /// Each step tries 100 free names.
 const TRIES: Length = Length::steps(10);
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "bits",
-        "How many bits per name keep false positives below 1 %?",
+        "How many bits per name keep the false positive rate below 1 %?",
         "{where b below 0.01} bits are enough with 7 hashes: they give {there}. \
          With one hash they give {a there}.",
     )

@@ -18,10 +18,10 @@ pub fn figures(model: &BloomFilter, tally: &Tally) -> Vec<Figure> {
     let counted =
         (tally.free > 0).then(|| 100.0 * tally.false_positives as f64 / tally.free as f64);
     vec![
-        Figure { key: COUNTED, label: "False positives, counted", value: counted, unit: "%" },
+        Figure { key: COUNTED, label: "False positive rate, measured", value: counted, unit: "%" },
         Figure {
             key: EXPECTED,
-            label: "False positives, expected",
+            label: "False positive rate, expected",
             value: Some(100.0 * model.expected),
             unit: "%",
         },
@@ -32,7 +32,7 @@ pub fn figures(model: &BloomFilter, tally: &Tally) -> Vec<Figure> {
             unit: "bytes",
         },
         Figure { key: FREE, label: "Free names tried", value: Some(tally.free as f64), unit: "" },
-        Figure { key: REPLIES, label: "Replies", value: Some(tally.replies as f64), unit: "" },
+        Figure { key: REPLIES, label: "Responses", value: Some(tally.replies as f64), unit: "" },
     ]
 }
 

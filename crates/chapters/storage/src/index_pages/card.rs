@@ -24,8 +24,8 @@ impl Lab for IndexPages {
         title: lesson::TITLE,
         question: "Why does a random key make an index slow, and when does it not?",
         chapter: crate::TITLE,
-        sabotage: "Shrinks each pool to six pages, so that random keys wait for the disk; then \
-                   floods the pools with random look-ups",
+        sabotage: "Shrinks each buffer pool to six pages, so that random keys wait for the disk; then \
+                   floods the pools with random lookups",
         check: Some(
             "Is the tree in order after each row, and is every row found, in whatever order a few \
              rows arrive?",
@@ -49,7 +49,7 @@ impl Lab for IndexPages {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "no-disk",
-        "Counted keys use only the path from the root to the last leaf. These few pages stay in \
+        "Sequential keys use only the path from the root to the last leaf. These few pages stay in \
          memory, even in a pool of eight.",
     )];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
@@ -60,7 +60,7 @@ impl Lab for IndexPages {
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("shrink the memory to six pages", "Which keys must wait for the disk?");
+        ("shrink the pool to six pages", "Which keys must wait for the disk?");
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = FAMILIES;

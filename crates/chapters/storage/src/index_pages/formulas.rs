@@ -139,7 +139,7 @@ fn uniform_reads(knobs: &[i64]) -> Result<f64, Cow<'static, str>> {
         let leaves = (rows / a_leaf).max(1.0);
         let inner = leaves / (fan_out - 1.0);
         if inner * 2.0 > room {
-            return Err("The pool has too little room for the inner pages. Raise “pool”.".into());
+            return Err("The inner pages do not fit in memory. Raise “buffer pool”.".into());
         }
         sum += (1.0 - (room - inner) / leaves).max(0.0);
     }

@@ -30,7 +30,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("auto-increment*added at the end")],
         Look::Topic("counted"),
-        "Keys that count up always go to the last leaf. When that leaf is full, a new one begins. \
+        "Sequential keys, which count up, always go to the last leaf. When that leaf is full, a new one begins. \
          The leaves before it stay full.",
     ),
     Stop::new(
@@ -42,19 +42,17 @@ const STORY: &[Stop] = &[
             Said("UUIDv4*1 page split"),
         ],
         Look::Topic("random"),
-        "A random key, a UUIDv4, may belong in any leaf. When that leaf is full, it is split into \
-         two leaves with free room.",
+        "A random key, a UUIDv4, may belong in any leaf. A full leaf is divided into two leaves with free space: a page split.",
     ),
     Stop::new(
         &[From(SMALL_POOL), Said("UUIDv4: row 37,"), Skip, Said("UUIDv4*row*, 1 page read")],
         Look::Topic("pool"),
-        "Memory, the pool, holds only 8 pages of each tree here. The last leaf is always in \
-         memory. The leaf of a random key must often be copied from disk first.",
+        "The buffer pool keeps only 8 pages of each tree in memory here. The last leaf is always among them. The leaf of a random key must often be read from disk first.",
     ),
     Stop::new(
         &[From("four-keys"), Reaches("auto_pages", 187.0), Skip, Rest],
         Look::Stage,
-        "The bars are leaves. After 2,000 rows, random keys have cost about 1,500 reads from disk. Counted keys, and \
+        "The bars are leaves. After 2,000 rows, random keys have cost about 1,500 reads from disk. Sequential keys, and \
          ids that begin with the time, have cost none.",
     ),
     Stop::new(
@@ -75,7 +73,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("four-keys"), Rest, Skip, Do("look-up:any")],
         Look::Stage,
-        "The look-ups go to 100 random rows instead of recent ones. Watch every kind of key read from disk.",
+        "The lookups go to 100 random rows instead of recent ones. Watch every kind of key read from disk.",
     ),
     Stop::new(
         &[From("four-keys"), Rest, Skip, Do("rebuild")],
@@ -101,24 +99,24 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("every-order&cues="), Tab("check")],
         Look::Stage,
-        "Search all 40,320 orders in which eight rows can arrive. The tree finds every row in \
+        "The model checker tries all 40,320 orders in which eight rows can arrive. The tree finds every row in \
          each of them.",
     ),
 ];
 
 pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::new(
     &[
-        "Random look-ups",
+        "Random lookups",
         "A rebuild",
         "Splits in the middle",
-        "A second index",
+        "A secondary index",
         "How much memory is enough",
         "Every order of eight rows",
     ],
     &[
         ("No disk", &[]),
         ("Pack the pages", &["The pages of random keys are at least 95 % full"]),
-        ("Late rows", &["The pages of counted keys are at least 80 % full"]),
+        ("Late rows", &["The pages of sequential keys are at least 80 % full"]),
     ],
 );
 
@@ -126,7 +124,7 @@ const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "no-disk",
         ask: "Insert 1,000 rows without reading any page from disk, even under random keys. \
-              Change one knob.",
+              Change one parameter.",
         task: Task {
             from: THOUSAND,
             goals: &[Goal::Keep(READ)],
@@ -135,7 +133,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: Some(Guess {
-            ask: "Each pool holds only eight pages. Do 1,000 rows with counted keys read more \
+            ask: "Each pool holds only eight pages. Do 1,000 rows with sequential keys read more \
                   than ten pages from disk?",
             scene: "four-keys&rows=1000&batch=20&pool=8",
             yes: Goal::AtLeast("auto_reads", 0.011),
@@ -162,8 +160,8 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "late-rows",
-        ask: "Rows arrive a little out of order, and counted keys leave their pages half empty. \
-              Change one knob to fill them to 80 %.",
+        ask: "Rows arrive a little out of order, and sequential keys leave their pages half empty. \
+              Change one parameter to fill them to 80 %.",
         task: Task {
             from: "a-little-late&rows=1000",
             goals: &[Goal::AtLeast("auto_fill", 80.0)],
@@ -218,8 +216,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Random keys became slow when their index outgrew memory. A test with a small table \
-             would never have shown that.",
+    ending: "Random keys became slow when their index outgrew the buffer pool. Nearly every small row then cost the write of a whole page: write amplification.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

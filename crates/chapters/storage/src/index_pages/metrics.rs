@@ -42,7 +42,7 @@ const QUANTITIES: [[Metric<IndexPages>; 4]; 6] = [
     of_each!("fill", "how full the leaves are", "‰", Sample, at_end, |sum| {
         i64::from(sum.fill_ppm.div_ceil(1_000))
     }),
-    of_each!("splits", "pages split", "", Count, count, |work| work.inner_splits.into()),
+    of_each!("splits", "page splits", "", Count, count, |work| work.inner_splits.into()),
     of_each!("pages", "pages", "", Sample, at_end, |sum| sum.pages.into()),
     of_each!("written", "bytes written per row", "B", Sample, at_end, |sum| {
         (sum.bytes_written / u64::from(sum.rows.max(1))) as i64

@@ -15,7 +15,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(SEVEN, "every-order&rows=7&pool=16")
     .with_cures(&[Cure::new("The buffer pool has room for every page", "pool=4")
-        .between("All pages fit", "Only 4 pages fit")])
+        .between("While all pages fit", "If only 4 pages fit")])
     .with_caveat(
         "Changed pages must still be written. \
          After a restart the pool is empty, and pages are read.",
@@ -27,7 +27,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of(SEVEN, "every-order&rows=7")
     .with_cures(&[Cure::new("The buffer pool has room for every page", "pool=16")
-        .between("All pages fit", "Not all pages fit")]),
+        .between("While all pages fit", "With a smaller buffer pool")]),
 ];
 
 const MANY: &[ManyQuestion] = &[
@@ -38,7 +38,7 @@ const MANY: &[ManyQuestion] = &[
          With ids by time they read {b at 40}.",
     )
     .of("1,000 rows, which fill about 165 pages under random keys", "rows=1000&batch=50")
-    .across("pages that fit in memory", "pool=20,40,60,90,120,180")
+    .across("pages in the buffer pool", "pool=20,40,60,90,120,180")
     .showing(
         Quantity::new("Pages read from disk for 100 inserts", "").times(0.1),
         &[

@@ -52,7 +52,7 @@ kernel::knobs! {
         /// How many pages of each table fit in memory. When the pool is full, the page used least
         /// recently leaves it.
         major pool: u32 = 40, Range::Log(POOL_PAGES_MIN as i64, POOL_PAGES_MAX as i64),
-            "pool", "pages";
+            "buffer pool", "pages";
         /// How a full page is split. The last page of a level can be split at its right edge, as in PostgreSQL. Or a
         /// page shares its rows until its neighbours are full too, as in SQLite.
         major split: u32 = 1, Range::Choice(&["middle", "edge", "shared"]), "split";

@@ -119,7 +119,7 @@ impl Lab for Merkle {
     const CARD: Card = Card {
         slug: "merkle",
         title: lesson::TITLE,
-        question: "How do two copies find what differs without sending everything?",
+        question: "How do two replicas find what differs without sending everything?",
         chapter: crate::TITLE,
         sabotage: "Flips a bit on the disk of replica B",
         check: Some("Does a repair find every key that changes, whenever it changes?"),

@@ -21,7 +21,7 @@ kernel::knobs! {
         /// How often the range of keys is halved into leaves. Halving ends at one key a leaf.
         major depth: u32 = 20, Linear(2, 20), "Depth";
         /// How many children a node has. More children need fewer round trips and more hashes.
-        major children: u32 = 0, Choice(&["2", "4", "8", "16"]), "Children";
+        major children: u32 = 0, Choice(&["2", "4", "8", "16"]), "Branching factor";
         /// If hashes leave out the keys, equal changes cancel under XOR. A cached tree follows
         /// writes, and never reads the disk again.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";

@@ -15,9 +15,9 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("writes=1&flipped bits=1")
     .with_cures(&[
         Cure::new("Each hash covers the key as well as its value", "mistake=xor")
-            .between("Hash key and value", "XOR of the values"),
+            .between("With keys in the hashes", "With an XOR of the values"),
         Cure::new("Each repair builds its tree from the disk", "mistake=cached")
-            .between("A fresh tree", "A cached tree"),
+            .between("With a fresh tree", "With a cached tree"),
     ])
     .with_caveat(
         "A change during a repair is found by the next repair. No attacker forges a hash.",
@@ -29,7 +29,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .of("eight keys and one missed write", "small&depth=2")
     .with_cures(&[Cure::new("Each leaf covers one key, not two", "depth=3")
-        .between("One key per leaf", "Two keys per leaf")]),
+        .between("With one key per leaf", "With two keys per leaf")]),
     CheckQuestion::new(
         "cached",
         "If the tree is cached, can equal hashes hide a damaged key?",
@@ -38,7 +38,7 @@ const CHECK: &[CheckQuestion] = &[
     .of("eight keys and one missed write", "small&mistake=cached")
     .with_budgets("flipped bits=1")
     .with_cures(&[Cure::new("Each repair builds its tree from the disk", "mistake=none")
-        .between("A fresh tree", "A cached tree")]),
+        .between("With a fresh tree", "With a cached tree")]),
 ];
 
 const HASHES: Quantity = Quantity::new("Hashes compared", "");

@@ -20,7 +20,7 @@ lab_kit::presets! { Settings::KNOBS;
     "menu", "Six dishes", "seed=1",
         "Words move into lists, and a query walks two of them. Press a part of the query to change it.";
     "phrase", "A phrase", "operator=phrase", "The lists keep positions, so a query can ask for words side by side.";
-    "noodles", "Noodle or noodles", "seed=1", "The query “noodle” misses “noodles”, unless Words is stemmed.",
+    "noodles", "Noodle or noodles", "seed=1", "The query “noodle” misses “noodles”, unless Analyzer is set to “stemmed”.",
         &[(1, 0, "ask noodle AND soup")];
     "ranking", "Ranking by BM25", "operator=or", "Five texts match. Rare words and short texts score higher.";
     "stuffed", "The stuffed text", "texts=stuffed",

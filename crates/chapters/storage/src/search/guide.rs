@@ -26,8 +26,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("menu"), Said("text 4 is written"), Skip, ALL_WRITTEN],
         Topic("index"),
-        "Reading every text for each search is slow. So each word gets a posting list: the numbers of the texts \
-         that have it. These lists are an inverted index.",
+        "Reading every text, or document, for each query is slow. So each word, or term, gets a posting list: the texts that have it. These lists are an inverted index.",
     ),
     Stop::new(
         &[Said("text 1 is not in the list"), Skip, Said("text 3 is a hit")],
@@ -44,14 +43,12 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("ranking"), Said("text 6 is a hit"), Skip, RANKED],
         Topic("scores"),
-        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so it adds more. \
-         Text 3 beats text 6 because it is shorter.",
+        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so its weight, the idf, is higher. Text 3 beats text 6 because it is shorter.",
     ),
     Stop::new(
         &[From("stuffed"), Said("text 7 is a hit"), Skip, RANKED],
         Topic("scores"),
-        "Text 7 says soup 100 times, and wins a plain count. In BM25, each repeat adds less, and length counts \
-         against a text. Text 7 falls to the last place.",
+        "Text 7 says soup 100 times. That count, the term frequency, would put it first. In BM25, each repeat adds less, and length counts against a text. Text 7 comes last.",
     ),
     Stop::new(
         &[
@@ -115,7 +112,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("changing"), Tab("many=runs:20,turn:refresh:1000:10000:4,show:copies")],
         Stage,
-        "The knob “Refresh every” rises here, so texts wait longer. Follow the curve: merges copy less.",
+        "The parameter “Refresh interval” rises here, so texts wait longer. Follow the curve: merges copy less.",
     ),
 ];
 
@@ -140,7 +137,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "noodles",
-        ask: "A guest searches for noodle AND soup. Change one knob so that the query finds both noodle soups.",
+        ask: "A guest searches for noodle AND soup. Change one parameter so that the query finds both noodle soups.",
         task: Task {
             from: "noodles",
             goals: &[AtLeast("hits", 2.0), Keep(SAME_AS_READING)],

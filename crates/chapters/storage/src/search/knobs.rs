@@ -47,15 +47,15 @@ kernel::knobs! {
         /// What orders the hits: BM25 as in Elasticsearch, a plain count of matches, or the BM25 of another product.
         major ranking: Scoring = 0, Scoring::RANGE, "Ranking";
         /// What the analyzer does to each word. Stemming also cuts off English endings.
-        major words: Words = Words::LowerCase as i64, Words::RANGE, "Words";
+        major words: Words = Words::LowerCase as i64, Words::RANGE, "Analyzer";
         /// How often the buffer of new texts becomes a segment that queries see. At 0, each write does that at once.
-        major refresh: Span = 0, Linear(0, 10_000), "Refresh every", "ms";
+        major refresh: Span = 0, Linear(0, 10_000), "Refresh interval", "ms";
         /// How many segments may stay. With more, the two neighbours with the fewest live texts are merged.
         minor segments: u8 = 1, Linear(1, 4), "Segments at most";
         /// How much the repeats of a word count in BM25, in hundredths. At 0, one match is as good as many.
-        minor k1: u16 = 120, Linear(0, 300), "Repeats, k₁", "/ 100";
+        minor k1: u16 = 120, Linear(0, 300), "Term saturation, k₁", "/ 100";
         /// How much its length counts against a text in BM25, in hundredths.
-        minor b: u8 = 75, Linear(0, 100), "Length, b", "/ 100";
+        minor b: u8 = 75, Linear(0, 100), "Length normalisation, b", "/ 100";
         /// How many of the texts the run writes by itself, at most.
         minor writes: u8 = 30, Linear(1, 80), "Writes at most";
         /// A rule that the search engine leaves out.

@@ -15,7 +15,7 @@ const CHECK: &[CheckQuestion] = &[
     .with_budgets("new texts=1&deletes=1")
     .with_cures(&[
         Cure::new("The query is put in lower case, as the texts are", "mistake=raw-query")
-            .between("Query in lower case", "Query as typed"),
+            .between("With an analyzed query", "With the query as typed"),
         Cure::new("The lists keep the positions of words", "mistake=no-positions")
             .between("With positions", "Without positions"),
     ])
@@ -39,7 +39,7 @@ const CHECK: &[CheckQuestion] = &[
         "A merge drops the texts that have a delete mark",
         "mistake=merge-forgets-marks",
     )
-    .between("The merge obeys marks", "The merge forgets marks")]),
+    .between("If merges obey delete marks", "If merges forget them")]),
     CheckQuestion::new(
         "stuffing",
         "Under BM25, can repeating a word 100 times raise a score tenfold?",
@@ -48,11 +48,11 @@ const CHECK: &[CheckQuestion] = &[
     .of("three ordinary texts", "")
     .with_budgets("new texts=1&stuffed texts=1")
     .with_cures(&[Cure::new("Each repeat of a word adds less than the last", "ranking=count")
-        .between("BM25", "A plain count")])
+        .between("Under BM25", "With a plain count")])
     .with_caveat("BM25 is no spam filter. A stuffed text can still rank first."),
 ];
 
-const REFRESH: &str = "time between two refreshes";
+const REFRESH: &str = "refresh interval";
 
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(

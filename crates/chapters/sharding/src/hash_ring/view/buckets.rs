@@ -134,7 +134,11 @@ impl<'a> Buckets<'a> {
         });
         let copies = key.list[1..].iter().filter(|id| Some(**id) != key.was);
         let copies = copies.map(|id| {
-            Tile::new("copy").size(Size::Small).colour(colour(*id)).fill(Fill::Wash).draw(cell(*id))
+            Tile::new("replica")
+                .size(Size::Small)
+                .colour(colour(*id))
+                .fill(Fill::Wash)
+                .draw(cell(*id))
         });
         let is_strong = key.is_asked || key.was.is_some();
         let own = tile(owner, if is_strong { Fill::Solid } else { Fill::Outline });

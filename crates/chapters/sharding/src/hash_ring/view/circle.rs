@@ -311,13 +311,14 @@ impl<'a> Dial<'a> {
         let copy = |(nth, id): (u32, &NodeId)| {
             let (_, turn) = self.way_to(key.digest, *id)?;
             let (at, paint) = (self.outside(-74.0, -56.0).at(turn), shown.colour(*id));
-            let rect = Rect::around(at, canvas.pick(60.0, 38.0), canvas.pick(38.0, 18.0));
-            let tile = Tile::new(focus.clone()).note(format!("copy {nth}")).colour(paint);
+            let rect = Rect::around(at, canvas.pick(66.0, 38.0), canvas.pick(38.0, 18.0));
+            let role = if nth == 0 { "owner".to_owned() } else { format!("replica {nth}") };
+            let tile = Tile::new(focus.clone()).note(role).colour(paint);
             let stem = arrow(Way::straight(self.ring.at(turn), at)).headless().colour(paint);
             let mark = shown.is_dead(*id).then(|| cross(rect.at(1.0, 0.0), canvas.pick(11.0, 8.0)));
             Some(tag!(g).child(stem).child(tile.draw(rect)).maybe(mark))
         };
-        tag!(g, class: "copies").children((1..).zip(&key.list).filter_map(copy))
+        tag!(g, class: "copies").children((0..).zip(&key.list).filter_map(copy))
     }
 
     /// The keys on the ring, with their names inside.

@@ -20,6 +20,7 @@ use super::shown::{Shown, colour, continuum, turn};
 use crate::hash_ring::HashRing;
 use crate::hash_ring::action::Action;
 use crate::hash_ring::continuum::Point;
+use crate::hash_ring::examples::examples;
 use crate::hash_ring::model::State;
 
 /// The shard snaps to the ring within so many units of it.
@@ -108,6 +109,8 @@ pub fn Joining(JoiningProps { still, act }: &JoiningProps) -> Html {
 pub(super) fn joined_at(Still { shown, news, .. }: &Still, point: Point) -> Option<Shown> {
     let before = news.movement(shown).map_or(&shown.state.cluster, |it| &it.before);
     let change = shown.model.joining(before, 1).ok()?;
+    // The named keys are chosen before the point is moved, so that they do not depend on it.
+    examples(&shown.model);
     let cluster = before.after(&change);
     let (places, movement) = shown.model.places().joined_at(before, change, point)?;
     let model = HashRing { places: Rc::new(places), ..shown.model.clone() };

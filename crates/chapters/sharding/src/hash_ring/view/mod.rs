@@ -48,7 +48,7 @@ impl View for HashRing {
     const STYLE: &'static str = include_str!("../style.css");
     const SIGNS: &'static [Sign] = &[
         Sign::usual("", 16, key_sign, "a key, in the colour of its shard"),
-        Sign::usual("", 16, look_up_sign, "a look-up on its way to a shard"),
+        Sign::usual("", 16, look_up_sign, "a lookup on its way to a shard"),
     ];
     const COLOURS: &'static [(&'static str, Colour)] =
         &[("s1", colour(1)), ("s2", colour(2)), ("s3", colour(3)), ("s4", colour(4))];

@@ -120,7 +120,7 @@ impl Caption {
     fn asked(shown: &Shown, key: &Named) -> Caption {
         let name = label(Place::new(0.0, 0.0), key.name.clone()).within(84.0, 1).lines().concat();
         let Some(by) = key.answers else {
-            let note = ["every copy is on a crashed shard: ", &shown.names(&key.list)].concat();
+            let note = ["every replica is on a crashed shard: ", &shown.names(&key.list)].concat();
             return Caption::new(name, "cannot be read", note, Colour::Lost);
         };
         let head = [&name, " → ", &shown.name(by)].concat();

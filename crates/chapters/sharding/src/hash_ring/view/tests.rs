@@ -61,3 +61,44 @@ fn crowded_names_are_pushed_apart_over_the_top_too() {
     assert!(gaps(&turns).all(|gap| gap > 0.049), "{turns:?}");
     assert_eq!(turns[2], 0.5);
 }
+
+/// By how many drawn keys a shard is off its share, at most.
+fn worst_error(still: &Still) -> f64 {
+    let keys = sample(still);
+    let errors = still.shown.members().shards().iter().map(|shard| {
+        let held = keys.iter().filter(|key| key.owner() == shard.id).count();
+        (held as f64 - 12.0 * still.shown.share(shard.id)).abs()
+    });
+    errors.fold(0.0, f64::max)
+}
+
+fn names(still: &Still) -> Vec<String> {
+    sample(still).into_iter().map(|key| key.name).collect()
+}
+
+#[test]
+fn virtual_nodes_give_each_shard_a_quarter_of_the_drawn_keys() {
+    let keys = sample(&stop(6));
+    assert_eq!([1, 2, 3, 4].map(|id| keys.iter().filter(|key| key.owner() == id).count()), [3; 4]);
+}
+
+#[test]
+fn the_other_stops_draw_the_same_keys() {
+    for nth in [2, 3, 4, 5, 7] {
+        assert_eq!(names(&stop(nth)), names(&stop(1)), "stop {nth}");
+    }
+}
+
+#[test]
+fn the_drawn_keys_follow_the_shares_on_any_seed_and_stay_across_a_join() {
+    for seed in 0..60 {
+        let (shards, points) = ([2, 3, 4, 8, 16][seed % 5], [1, 30, 160][seed % 3]);
+        let scene: &str =
+            format!("shards={shards}&virtual-nodes={points}&points=seed&lookups=0&seed={seed}")
+                .leak();
+        let way: &[Go] = vec![Go::From(scene), Go::Do("add:1")].leak();
+        let [before, after] = [&way[..1], way].map(|way| reach(&[Stop::new(way, Look::Stage, "")]));
+        assert!(worst_error(&before) <= 1.0 && worst_error(&after) <= 2.0, "{scene}");
+        assert_eq!(names(&before), names(&after), "{scene}");
+    }
+}

@@ -45,7 +45,7 @@ impl Part {
         match self.role {
             Role::Unused => ("unused", Colour::Soft),
             Role::Time => ("time", TIME),
-            Role::Worker => ("number", NUMBER),
+            Role::Worker => ("worker", NUMBER),
             Role::Sequence => ("sequence", SEQUENCE),
         }
     }
@@ -116,9 +116,9 @@ pub fn tiles(layout: &Layout, id: u64, (row, bits): (Rect, Rect), canvas: Canvas
         let ((name, colour), to) = (part.look(), part.within(bits));
         let value = whole(part.value(id));
         let (value, name) = match (part.role, layout.tick_ms) {
-            (Role::Time, 1) => (value, "time in ms"),
+            (Role::Time, 1) => (value, "timestamp, ms"),
             (Role::Time, _) => (["tick ", &value].concat(), name),
-            (Role::Worker, _) if canvas.is_wide => (value, "worker number"),
+            (Role::Worker, _) if canvas.is_wide => (value, "worker id"),
             _ => (value, name),
         };
         let (top, middle) = (tile.bottom(), tile.bottom().midpoint(to.y));

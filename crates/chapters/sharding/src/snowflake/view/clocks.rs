@@ -1,10 +1,9 @@
 //! The story's picture of clocks: two clocks travel along a row of ticks, and each id stays in its tick.
 
 use super::anatomy::TIME;
-use super::grip::hand;
 use super::shown::{Id, Shown};
 use lab_kit::measure::numbers::amount;
-use widgets::circle::Place;
+use widgets::circle::{Circle, Place};
 use widgets::diagram::{
     Canvas, Colour, Fill, Icon, Rect, Size, Tile, arrow, cross, glide, icon, label,
 };
@@ -82,6 +81,26 @@ pub fn error(error_us: i64, tick_us: i64) -> String {
         0 => "on time".to_owned(),
         1.. => ticks + " ahead",
         _ => ticks + " behind",
+    }
+}
+
+/// How a worker's clock looks.
+#[derive(Debug, PartialEq)]
+pub(super) struct Face {
+    pub(super) colour: Colour,
+    /// Where the hand points. It goes round in twelve ticks, so that a skew of whole ticks shows.
+    pub(super) turn: f64,
+    pub(super) note: Option<&'static str>,
+}
+
+impl Face {
+    pub(super) fn of(shown: &Shown, place: usize) -> Face {
+        let (error_us, round_us) = (shown.lanes[place].error_us, 12 * shown.tick_us);
+        Face {
+            colour: if error_us == 0 { TIME } else { Colour::Wait },
+            turn: (shown.right_us + error_us).rem_euclid(round_us) as f64 / round_us as f64,
+            note: (error_us != 0).then_some("clock skew"),
+        }
     }
 }
 
@@ -181,15 +200,18 @@ impl<'a> Ruler<'a> {
         let clock_us = shown.right_us + lane.error_us;
         let (base, tip) = (-outwards * radius * 0.8, -outwards * (radius + 16.0));
         let pointer = path(&[('M', &[-9.0, base]), ('L', &[0.0, tip, 9.0, base])]);
-        let words = error(lane.error_us, shown.tick_us);
-        let colour = if lane.error_us == 0 { TIME } else { Colour::Wait };
-        let words = label(Place::new(0.0, outwards * (radius + 16.0)), words).size(self.size);
-        let hand = hand(shown, Place::new(0.0, 0.0), radius * 0.7, clock_us);
+        let Face { colour, turn, note } = Face::of(shown, place);
+        let line = |nth: f64| Place::new(0.0, outwards * (radius + 16.0 + nth * self.size.line()));
+        let words = label(line(0.0), error(lane.error_us, shown.tick_us)).size(self.size);
+        let note = note.map(|note| label(line(1.0), note).size(self.size).colour(colour));
+        let end = Circle { centre: Place::new(0.0, 0.0), radius: radius * 0.7 }.at(turn);
+        let hand = path(&[('M', &[0.0, 0.0]), ('L', &[end.x, end.y])]);
         let dial = glide(Place::new(self.distance(lane.error_us), y))
-            .child(tag!(path, class: Fill::Solid.class(TIME), d: pointer))
-            .child(tag!(circle, class: Fill::Tint.class(TIME), r: radius))
-            .child(tag!(path, class: "flake-hands", d: hand))
-            .child(words.colour(colour).bold());
+            .child(tag!(path, class: Fill::Solid.class(colour), d: pointer))
+            .child(tag!(circle, class: Fill::Tint.class(colour), r: radius))
+            .child(tag!(path, class: ["flake-hands ", colour.class()].concat(), d: hand))
+            .child(words.colour(colour).bold())
+            .maybe(note);
         let set_back = (lane.jump_us < 0).then(|| {
             let (from, to) = (self.x(lane.jumped_from_us), self.x(clock_us));
             let (from, to) = (Place::new(from, y), Place::new(to, y));

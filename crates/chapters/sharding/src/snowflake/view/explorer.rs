@@ -71,7 +71,7 @@ fn row(layout: &Layout, is_chosen: bool, now_ms: u64) -> Tag {
     let all = u128::from(layout.per_second()) * u128::from(layout.workers());
     let tick =
         [&large(layout.per_tick() as f64), " every ", &words::lasting(layout.tick_ms.into())];
-    let worker = [&counted(layout.bits(Role::Worker), "bit"), " of number"];
+    let worker = [&counted(layout.bits(Role::Worker), "bit"), " of worker id"];
     tag!(tr, class: chosen, "aria-current": chosen.map(|_| "true"))
         .key(layout.key)
         .child(title)

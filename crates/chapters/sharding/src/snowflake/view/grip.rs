@@ -143,7 +143,7 @@ fn dial(shown: &Shown, lane: &Lane, (x, y): (f64, f64), reading_us: i64) -> Tag 
 }
 
 /// The hand of a clock, as the data of a path. It goes round once a tick.
-pub fn hand(shown: &Shown, Place { x, y }: Place, length: f64, reading_us: i64) -> String {
+fn hand(shown: &Shown, Place { x, y }: Place, length: f64, reading_us: i64) -> String {
     let turn = reading_us.rem_euclid(shown.tick_us) as f64 / shown.tick_us as f64 * TAU;
     path(&[('M', &[x, y]), ('L', &[x + length * turn.sin(), y - length * turn.cos()])])
 }

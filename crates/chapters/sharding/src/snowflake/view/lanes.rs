@@ -180,7 +180,7 @@ pub fn worker(
         Rect::new(rect.x + 45.0, rect.y + 16.0, 80.0, 21.0),
         Rect::new(rect.x + 3.0, rect.y + 26.0, 28.0, 16.0),
     );
-    let number = Tile::new(format!("{}{}", canvas.pick("number ", "#"), lane.number));
+    let number = Tile::new(format!("{}{}", canvas.pick("worker id ", "#"), lane.number));
     let number = number.colour(if lane.is_alike { Colour::Lost } else { NUMBER }).fill(Fill::Solid);
     let twice = label(plate.at(0.5, 1.0).moved(0.0, 9.0), canvas.pick("used twice", "twice"));
     let status = lane.status.as_ref().map_or("makes ids", |(_, words)| words);

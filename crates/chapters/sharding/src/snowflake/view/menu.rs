@@ -18,7 +18,7 @@ const DRIFT_PERMILLE: i16 = 200;
 
 const CLOCK: &str = "Its clock";
 const WORKER: &str = "The worker";
-const NUMBER: &str = "Its number";
+const NUMBER: &str = "Its worker id";
 
 /// Everything that may be done now with the worker at a place.
 pub fn of_worker(model: &Snowflake, state: &State, at: u8) -> Vec<Choice> {
@@ -39,7 +39,7 @@ pub fn of_worker(model: &Snowflake, state: &State, at: u8) -> Vec<Choice> {
         (Action::Restart(at), "Restart"),
     ];
     let numbers = (0..model.workers).filter(|number| *number != own).map(|number| {
-        (NUMBER, Action::Number(at, number), ["Take number ", &number.to_string()].concat())
+        (NUMBER, Action::Number(at, number), ["Take worker id ", &number.to_string()].concat())
     });
     let of = |group: &'static str| {
         move |(action, label): (Action, &str)| (group, action, label.to_owned())

@@ -39,8 +39,10 @@ impl View for Snowflake {
     const COLOURS: &'static [(&'static str, Colour)] = &[
         ("time", TIME),
         ("tick", TIME),
-        ("number", NUMBER),
-        ("numbers", NUMBER),
+        ("timestamp", TIME),
+        ("worker id", NUMBER),
+        ("worker ids", NUMBER),
+        ("sequence number", SEQUENCE),
         ("sequence", SEQUENCE),
     ];
     const FIELD: Option<Field> = Some(decoder::FIELD);

@@ -43,7 +43,7 @@ pub fn two_workers(shown: &Shown, canvas: Canvas) -> Tag {
             .child(icon(Icon::Server, name.moved(side / 2.0, 0.0), side))
             .child(label(name.moved(side + 10.0, 0.0), lane.name.clone()).start().size(size).bold())
             .child(part(1, "tick ", tick, TIME))
-            .child(part(2, "number ", lane.number.into(), numbers))
+            .child(part(2, "worker id ", lane.number.into(), numbers))
             .child(row(frame, 3).draw("vacant", 6.0))
             .maybe(made)
     };
@@ -58,8 +58,8 @@ pub fn two_workers(shown: &Shown, canvas: Canvas) -> Tag {
     });
     let (words, colour) = match both {
         _ if is_duplicate => ("The same id twice: a duplicate", Colour::Lost),
-        _ if left.is_alike => ("Both workers have the same number", Colour::Lost),
-        Some(_) => ("Different numbers give different ids", Colour::Ok),
+        _ if left.is_alike => ("Both have the same worker id", Colour::Lost),
+        Some(_) => ("The worker ids keep the ids apart", Colour::Ok),
         None => ("", Colour::Ink),
     };
     tag!(g)

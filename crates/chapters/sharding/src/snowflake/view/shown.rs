@@ -202,7 +202,7 @@ fn status(
     let (colour, deed) = match (one.stall, model.policy) {
         _ if !one.is_up => return said(Colour::Lost, "crashed"),
         _ if clock > model.bounds().ticks => {
-            return said(Colour::Lost, "the time has run out of bits");
+            return said(Colour::Lost, "the timestamp has run out");
         }
         (Some(Stall::Exhausted), _) => return said(Colour::Wait, "no ids left in this tick"),
         (Some(Stall::Recovering), _) => return said(Colour::Wait, "restarted: waits one tick"),

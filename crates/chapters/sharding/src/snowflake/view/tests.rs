@@ -1,7 +1,7 @@
 //! What the picture shows of a run, and how it is laid out.
 
 use super::anatomy::Part;
-use super::clocks::{Focus, headline};
+use super::clocks::{Face, Focus, headline};
 use super::layout::Layout;
 use super::shown::Shown;
 use crate::snowflake::Snowflake;
@@ -124,4 +124,13 @@ fn the_pictures_say_what_the_story_says() {
     let set_back = stop(5);
     assert_eq!(set_back.tick(set_back.lanes[1].jumped_from_us), 8);
     assert_eq!(stop(6).lanes[1].refused.len(), 2);
+}
+
+#[test]
+fn a_skewed_clock_has_another_face_until_it_is_corrected() {
+    let [right, skewed] = [0, 1].map(|place| Face::of(&stop(4), place));
+    assert_eq!((right.note, skewed.note), (None, Some("clock skew")));
+    assert_ne!(right.colour, skewed.colour);
+    assert!(((skewed.turn - right.turn).rem_euclid(1.0) - 0.25).abs() < 1e-9);
+    assert_eq!(Face::of(&stop(5), 0), Face::of(&stop(5), 1));
 }

@@ -54,7 +54,7 @@ fn source(part: Part, id: &Id, rect: Rect) -> Tag {
     let (name, shape) = match part.role {
         Role::Worker => {
             let plate = Tile::new(format!("#{}", id.parts.worker)).size(Size::Large);
-            ("its number", plate.colour(colour).draw(rect.inset(0.0, side / 8.0)))
+            ("its worker id", plate.colour(colour).draw(rect.inset(0.0, side / 8.0)))
         }
         Role::Sequence => {
             let first = id.parts.sequence.saturating_sub(2);
@@ -98,7 +98,7 @@ pub fn latest_ids(shown: &Shown, canvas: Canvas) -> Tag {
             .child(
                 label(
                     Place::new(0.0, 8.0),
-                    format!("{}number {}", canvas.pick("The worker with ", ""), id.parts.worker),
+                    format!("{} {}", canvas.pick("Made with worker id", "worker"), id.parts.worker),
                 )
                 .start()
                 .size(size)
@@ -140,7 +140,7 @@ fn difference(part: Part, is_greater: bool, bits: Rect, size: Size) -> Tag {
     let words = match part.role {
         Role::Time if is_greater => "a later time: a greater id",
         Role::Time | Role::Unused => "an earlier time: a smaller id",
-        Role::Worker => "same time, another number",
+        Role::Worker => "same time, another worker id",
         Role::Sequence => "same time, next in sequence",
     };
     let words = label(rect.at(1.0, 1.0).moved(0.0, 20.0), words).end().size(size);

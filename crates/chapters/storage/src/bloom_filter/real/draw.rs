@@ -103,7 +103,7 @@ fn table(outcome: &Outcome) -> Tag {
         .child(row("False positives in a million", &|it| count(it.false_positives)))
         .child(row("By the formula", &|it| of_all(it.expected)))
         .child(row("Expected range", &|it| [of_all(it.range.0), of_all(it.range.1)].join(" to ")))
-        .child(row("Look-up of your name", &|it| fixed(it.nanoseconds[0], 1) + "\u{a0}ns"))
-        .child(row("Look-up of an absent name", &|it| fixed(it.nanoseconds[1], 1) + "\u{a0}ns"));
+        .child(row("Lookup of your name", &|it| fixed(it.nanoseconds[0], 1) + "\u{a0}ns"))
+        .child(row("Lookup of an absent name", &|it| fixed(it.nanoseconds[1], 1) + "\u{a0}ns"));
     tag!(table, class: "plot-table").child(tag!(thead).child(tag!(tr).children(heads))).child(rows)
 }

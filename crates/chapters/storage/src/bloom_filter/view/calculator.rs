@@ -33,7 +33,7 @@ pub fn Calculator() -> Html {
         .child(
             tag!(div, class: "fields")
                 .child(field(0, "Names to hold"))
-                .child(field(1, "False positives in %")),
+                .child(field(1, "False positive rate in %")),
         )
         .child(result)
         .into()
@@ -69,7 +69,7 @@ fn answer(names: &str, rate: &str) -> Result<[String; 2], &'static str> {
         .filter(|rate| *rate <= 500_000_000)
         .and_then(|it| Size::of(names, it as f64 / 1e9));
     let Size { bits, hashes, .. } =
-        size.ok_or("The false positives must be a number from 0.0000001 to 50.")?;
+        size.ok_or("The false positive rate must be a number from 0.0000001 to 50.")?;
     let (each, plain) =
         (significant(bits as f64 / names as f64, 3), bytes(bits.div_ceil(8) as f64));
     let formula = if bits < 1 << 24 { exact_rate } else { usual_rate };

@@ -17,7 +17,7 @@ const LINES: [Line; 8] = [
     ("pages", |table| whole(table.pages().into())),
     ("levels", |table| table.tree.height().to_string()),
     ("leaves full", |table| percent(table.tree.fill_ppm())),
-    ("pages split", |table| whole(table.sum.0.inner_splits.into())),
+    ("page splits", |table| whole(table.sum.0.inner_splits.into())),
     ("pages visited per row", |table| tenths(table, table.sum.0.touched.into())),
     ("pages read per row", |table| tenths(table, table.sum.0.read.into())),
     ("bytes written per row", |table| {

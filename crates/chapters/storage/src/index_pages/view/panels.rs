@@ -34,7 +34,7 @@ pub(super) fn one(shown: &Shown<'_>, canvas: Canvas) -> Tag {
     let kind = if shown.kind == KeyKind::UuidV4 {
         "longer, random keys: first three hex digits"
     } else {
-        "keys that count up"
+        "sequential keys"
     };
     let corner = Place::new(12.0, 22.0);
     tag!(g)

@@ -137,7 +137,7 @@ fn why(store: Store) -> &'static str {
     match store {
         Store::Sqlite => {
             "Why some figures differ: SQLite writes small numbers in fewer bytes, so more rows \
-             with counted keys fit in a page. It keeps rows in inner pages too. So it has several \
+             with sequential keys fit in a page. It keeps rows in inner pages too. So it has several \
              times as many of them, they fill the memory, and more pages have to be read. At a \
              commit it writes to a log, which is not counted here. It writes to the table when the \
              log is long, less often than the model, which writes at every commit."

@@ -24,8 +24,9 @@ pub fn panel(context: &PanelContext) -> Html {
     let about = |name| it.about(name).unwrap_or_default();
     let source = [about("stores"), ", ", about("machine")].concat();
     let rows = count(about("rows").parse::<u64>().unwrap_or_default());
-    let note = ["Each store got ", &rows, " rows, and could keep ", about("cache"), " in memory."]
-        .concat();
+    let note =
+        ["Each database got ", &rows, " rows, and could keep ", about("cache"), " in memory."]
+            .concat();
     let picture = recorded(source, noted(writes(&it, Canvas::of(context.width)).into(), note));
     let first =
         screen(QUESTION, tag!(p).text(answer(&it)), picture, steps(HOW, "faultline index-bench"));
@@ -48,7 +49,7 @@ fn answer(it: &Reality) -> String {
     let (sqlite, redb) = (fixed(sqlite, 0), fixed(redb, 0));
     format!(
         "{word}. With random UUIDv4 keys, SQLite wrote {sqlite} times as many pages as with a counter. \
-         The store redb wrote {redb} times as many."
+         The database redb wrote {redb} times as many."
     )
 }
 
@@ -70,7 +71,7 @@ fn writes(it: &Reality, canvas: Canvas) -> Tag {
             .child(title.size(Size::Large).start().bold())
             .child(bar_chart(Rect { y: area.y + 32.0, height: area.height - 32.0, ..area }, &bars))
     };
-    let summary = "The pages that each store wrote, by kind of key".to_owned();
+    let summary = "The pages that each database wrote, by kind of key".to_owned();
     canvas.svg(summary).children(Store::ALL.into_iter().enumerate().map(store))
 }
 

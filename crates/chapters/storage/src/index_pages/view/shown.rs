@@ -85,7 +85,7 @@ impl<'a> Shown<'a> {
                         shown.rows = format!("{found} newest rows");
                     }
                     let colour = if work.read > found / 4 { Colour::Lost } else { Colour::Ok };
-                    let words = format!("for {found} look-ups");
+                    let words = format!("for {found} lookups");
                     shown.reads = work.read.into();
                     shown.event = Some((colour, words));
                 }

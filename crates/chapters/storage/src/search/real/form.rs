@@ -87,7 +87,7 @@ pub fn query(
         .typed(input.reform(typed));
     let fields = tag!(div, class: "fields")
         .child(tag!(label, class: "query").text("Query").child(field))
-        .child(choice("Words", FORMS.map(|it| it.0), form, input.reform(Input::Form)))
+        .child(choice("Analyzer", FORMS.map(|it| it.0), form, input.reform(Input::Form)))
         .child(choice(
             "Ranking",
             FORMULAS.map(|it| it.0),
