@@ -1,12 +1,12 @@
 // Takes the pictures that stand in the repository, of the page as it is: each lab's card and link preview, the ring and
-// the briefs of the ways in, the animation of the README,
-// a counterexample, the map of caches, and two people in a chat room. `cargo xtask pictures` builds the site,
-// serves it and runs this.
+// the briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds
+// the site, serves it and runs this. Arguments choose among `PICTURES` by the start of their paths, as in `docs/`.
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import { animation } from "./support/animation.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
+import { openLab } from "./support/lab.mjs";
 
 // A preview is fetched by others for every link that is shared, so it is kept small.
 const PREVIEW = { viewport: { width: 1200, height: 630 }, quality: 70, limit: 110_000 };
@@ -16,6 +16,9 @@ const PICTURES = [
   { path: "docs/check.png", ...DOCS, show: counterexample },
   { path: "docs/cdn.png", ...DOCS, show: story("cdn", 2) },
   { path: "docs/chat.png", ...DOCS, show: chat },
+  { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
+  { path: "docs/scripts.png", ...DOCS, show: refutedScript },
+  { path: "docs/on-call.png", ...DOCS, show: incident },
 ];
 
 function story(slug, stop) {
@@ -30,17 +33,44 @@ async function counterexample(page) {
   await page.locator(".stage-heading p.tone-lost").waitFor();
 }
 
+// The picture follows a verdict, and has a run to replay first.
+async function settled(page) {
+  await page.waitForTimeout(1000);
+  await page.locator(".travelling").waitFor({ state: "hidden" });
+  await page.locator("#app main:not([data-working])").waitFor();
+}
+
+async function judgedDesign(page) {
+  await openLab(page, process.env.FAULTLINE_URL, "example=tickets&task=tickets", "whiteboard");
+  await page.locator(".board-main > button.go").click();
+  await page.locator(".board-reasons").waitFor();
+  await settled(page);
+}
+
+async function refutedScript(page) {
+  await openLab(page, process.env.FAULTLINE_URL, "task=unique-ids", "own-protocol");
+  await page.locator(".pce-line").first().waitFor();
+  await page.locator(".script-check > button").click();
+  await page.locator(".script-answer").waitFor();
+  await settled(page);
+}
+
+async function incident(page) {
+  await page.goto(`${process.env.FAULTLINE_URL}#/lab/on-call/square-2017?at=60`);
+  await page.locator("main:not([data-working]) .wb-diagram").first().waitFor();
+}
+
 async function chat(page) {
   await page.goto(`${process.env.FAULTLINE_URL}#/lab/chat?real=lobby`);
   await started(page);
-  await page.getByRole("button", { name: "Add somebody" }).click();
+  await page.getByRole("button", { name: /^Add / }).click();
   const boxes = page.locator(".real textarea");
   await boxes.nth(1).waitFor();
   const said = [
     "Does the order survive when both of us speak at once?",
-    "It does: the room gives every message its place.",
+    "It does: the room gives every message its offset.",
     "And if I lose my connection?",
-    "You go on where you were, and miss nothing.",
+    "You resume from your offset, and miss nothing.",
   ];
   for (const [index, text] of said.entries()) {
     await boxes.nth(index % 2).fill(text);
@@ -102,7 +132,7 @@ async function waysIn(colorScheme) {
   await page.goto(process.env.FAULTLINE_URL);
   await page.locator(".start figcaption").evaluate((caption) => void (caption.hidden = true));
   await take("start", await page.locator(".start svg").boundingBox(), 1.5);
-  await page.getByRole("link", { name: "Prepare for an interview" }).click();
+  await page.goto(`${process.env.FAULTLINE_URL}#/interview`);
   await page.locator(".plan").waitFor();
   for (const address of await page.locator("a:has(.brief)").evaluateAll((links) => links.map((link) => link.href))) {
     await page.goto(`${process.env.FAULTLINE_URL}#/nowhere`);
@@ -143,16 +173,20 @@ function checkSize(path, limit) {
 
 const root = new URL("../../", import.meta.url);
 mkdirSync(new URL("static/previews/", root), { recursive: true });
+const wanted = process.argv.slice(2);
+const isWanted = ({ path }) => wanted.length === 0 || wanted.some((start) => path.startsWith(start));
 const browser = await launch();
 try {
-  writeFileSync(new URL("docs/playground.gif", root), await animation(browser, process.env.FAULTLINE_URL));
-  checkSize("docs/playground.gif", 1_000_000);
-  await outages();
-  for (const colorScheme of ["light", "dark"]) {
-    await waysIn(colorScheme);
-    await cards(colorScheme);
+  if (wanted.length === 0) {
+    writeFileSync(new URL("docs/playground.gif", root), await animation(browser, process.env.FAULTLINE_URL));
+    checkSize("docs/playground.gif", 1_000_000);
+    await outages();
+    for (const colorScheme of ["light", "dark"]) {
+      await waysIn(colorScheme);
+      await cards(colorScheme);
+    }
   }
-  for (const { path, viewport, quality, limit, show } of PICTURES) {
+  for (const { path, viewport, quality, limit, show } of PICTURES.filter(isWanted)) {
     const { page, close } = await open(browser, { viewport, colorScheme: "light", reducedMotion: "reduce" });
     await show(page);
     const file = fileURLToPath(new URL(path, root));
