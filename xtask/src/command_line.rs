@@ -19,7 +19,7 @@ cargo xtask test all          run the checks, and then the other tests: real dat
 cargo xtask test STAGE…       run only these stages; --list names them
 cargo xtask test lab SLUG     run one lab's unit tests, golden traces and the tests of every lab
 cargo xtask test e2e FILE…    run these browser tests on the quick page, or with --release; --lab SLUG visits one lab
-cargo xtask test quick        run what answers within two minutes, while you change something
+cargo xtask test quick        run the fastest checks, while you change something
 cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --seconds 60; --keep renews the corpus
 cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
 cargo xtask dev               serve the page on http://127.0.0.1:8080/ and rebuild it on each change

@@ -41,8 +41,7 @@ struct Target {
 /// inputs that reach all the code that was reached.
 pub fn fuzz(project: &Project, names: &[String], seconds: u32, keep: bool) -> Result<()> {
     let folder = project.target.join("fuzz");
-    let mut targets =
-        part("compile the fuzz targets", "about 6 min", || targets(project, &folder))?;
+    let mut targets = part("compile the fuzz targets", || targets(project, &folder))?;
     targets.retain(|it| names.is_empty() || names.iter().any(|name| it.test.contains(name)));
     ensure!(!targets.is_empty(), "no fuzz target has {} in its name", names.join(" or "));
     println!("== {} targets, {seconds} s each, {} at once.", targets.len(), run::cores());

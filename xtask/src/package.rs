@@ -50,7 +50,7 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
     );
     must_work("the installed program", &test::try_installing(project, tools)?)?;
     site::for_host(project, tools)?;
-    let program = part("put the released site into the program", "a few minutes", || {
+    let program = part("put the released site into the program", || {
         test::from_git(project, tools, Some(&project.site()))
     })?;
     let (folder, unpacked) = (project.target.join("archives"), target(project).join("unpacked"));

@@ -1,5 +1,4 @@
-//! The parts of a command that takes a while: each says what it does and how long that usually takes, and
-//! the times stand at the end.
+//! The parts of a command that takes a while: each says what it does, and the times stand at the end.
 
 use std::env;
 use std::sync::mpsc::{self, RecvTimeoutError, Sender};
@@ -26,7 +25,7 @@ pub fn elapsed() -> Duration {
     START.elapsed() + compiled().unwrap_or_default()
 }
 
-/// Says at intervals how long a command has worked, beside how long it usually takes. It ends with this value.
+/// Says at intervals how long a command has worked. It ends with this value.
 pub struct Progress {
     _end: Sender<()>,
 }
@@ -34,29 +33,22 @@ pub struct Progress {
 impl Progress {
     const INTERVAL: Duration = Duration::from_secs(15);
 
-    pub fn start<'scope>(scope: &'scope Scope<'scope, '_>, usual_seconds: u64) -> Self {
+    pub fn start<'scope>(scope: &'scope Scope<'scope, '_>) -> Self {
         let (_end, ended) = mpsc::channel();
         scope.spawn(move || {
             while ended.recv_timeout(Self::INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                let line = format!("== Still at work after {} s.", elapsed().as_secs());
                 // The return writes over cargo's own bar, which is drawn again below.
-                println!("\r{:<79}", progress_line(elapsed().as_secs(), usual_seconds));
+                println!("\r{line:<79}");
             }
         });
         Self { _end }
     }
 }
 
-fn progress_line(seconds: u64, usual: u64) -> String {
-    if seconds >= usual {
-        return format!("== Still at work after {seconds} s. Two idle cores need about {usual} s.");
-    }
-    let bar = "#".repeat((20 * seconds / usual) as usize);
-    format!("== [{bar:.<20}] {seconds} s of about {usual} s in a fresh clone")
-}
-
-/// Does a part. `usual` is how long it takes on two idle cores, as in `about 2 min`.
-pub fn part<T>(what: &str, usual: &str, work: impl FnOnce() -> T) -> T {
-    println!("== {what}: {usual}");
+/// Names a part, and does it.
+pub fn part<T>(what: &str, work: impl FnOnce() -> T) -> T {
+    println!("== {what}");
     timed(what, work)
 }
 
@@ -75,17 +67,4 @@ pub fn table() -> String {
     let done = DONE.lock().unwrap_or_else(PoisonError::into_inner);
     let parts = compiled.iter().chain(done.iter()).filter(|(_, took)| took.as_millis() >= 100);
     parts.map(|(what, took)| format!("{:>7.1} s  {what}\n", took.as_secs_f64())).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn progress_promises_nothing_once_the_usual_time_has_passed() {
-        assert!(
-            progress_line(45, 180).starts_with("== [#####...............] 45 s of about 180 s")
-        );
-        assert!(progress_line(180, 180).starts_with("== Still at work after 180 s."));
-    }
 }

@@ -15,13 +15,10 @@ use crate::project::{self, Project};
 use crate::setup::Toolbox;
 use crate::{run, site};
 
-/// From the command to the first page, in a fresh clone on two idle cores. `start` says it before this is compiled.
-const FIRST_PAGE_SECONDS: u64 = 240;
-
 /// Builds what has changed, then becomes the companion. The page is there as soon as it is built.
 pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {
     let (site, program) = thread::scope(|scope| {
-        let progress = Progress::start(scope, FIRST_PAGE_SECONDS);
+        let progress = Progress::start(scope);
         let (ready, bundler) = mpsc::channel();
         let companion = scope.spawn(move || {
             // The receiver may have given up.
@@ -39,9 +36,7 @@ pub fn serve(project: &Project, tools: &Toolbox) -> Result<()> {
     print!("{}", parts::table());
     println!("Faultline is at http://{}/ (stop with Ctrl-C).", companion::ADDRESS);
     if site != project.site() {
-        // Putting it together takes one more.
-        let minutes = site::RELEASE_MINUTES + 1;
-        println!("== A faster page is being built in the background: about {minutes} min.");
+        println!("== A faster page is being built in the background.");
         let mut optimise = project::behind_others(env::current_exe()?);
         optimise
             .arg("optimise")
@@ -65,7 +60,7 @@ fn host_meanwhile(site: &Path) -> Option<Host> {
     let host = Host::start(site.to_owned(), companion::PORT).ok()?;
     let seconds = parts::elapsed().as_secs();
     println!("== The page is ready at http://{}/, after {seconds} s.", companion::ADDRESS);
-    println!("== Chat, edge, echo and clock follow: about 100 s the first time.");
+    println!("== Chat, edge, echo and clock follow once the companion is compiled.");
     Some(host)
 }
 

@@ -45,9 +45,6 @@ const INPUTS: [&str; 21] = [
     "xtask/src/site.rs",
 ];
 
-/// How long the released page takes to compile on two idle cores.
-pub const RELEASE_MINUTES: u64 = 5;
-
 /// The package that makes the site, and its program.
 const BUNDLER: &str = "bundler";
 
@@ -161,7 +158,7 @@ pub fn compile_ahead(project: &Project, tools: &Toolbox) -> Result<Option<Ahead>
 /// Builds what a host serves: the released site, with compressed copies.
 pub fn for_host(project: &Project, tools: &Toolbox) -> Result<()> {
     release(project, tools)?;
-    part("compress the files of the site", "about 30 s", || compress_all(project))
+    part("compress the files of the site", || compress_all(project))
 }
 
 /// A current site for a contributor. The compiler keeps its caches for the next edit.
@@ -234,37 +231,28 @@ fn make(
         return Ok(());
     }
     compile.args(build.arguments());
-    let usual = if build == Build::Quick {
-        "about 2 min the first time".to_owned()
-    } else {
-        format!("about {RELEASE_MINUTES} min")
-    };
     let labs = thread::scope(|scope| {
         // Linking the page keeps one core busy, and leaves the others to the labs.
         let labs = build_lab_pages.map(|cargo| scope.spawn(|| lab_pages(project, cargo)));
-        part("compile the page", &usual, || run::run(&mut compile))?;
+        part("compile the page", || run::run(&mut compile))?;
         timed("wait for the pages of the labs", || {
             labs.map(|labs| labs.join().expect("a build does not panic")).transpose()
         })
     })?;
     let bundler = timed("wait for the bundler", bundler)?;
-    part(
-        "put the site together",
-        if build == Build::Quick { "about 15 s" } else { "about a minute" },
-        || {
-            let fresh = site.with_extension("new");
-            if fresh.exists() {
-                fs::remove_dir_all(&fresh)?;
-            }
-            let how = format!("{build:?}").to_lowercase();
-            run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh).args(labs))?;
-            fs::write(fresh.join(RECORD), record)?;
-            if site.exists() {
-                fs::remove_dir_all(site)?;
-            }
-            fs::rename(fresh, site).context("could not move the new site to its place")
-        },
-    )
+    part("put the site together", || {
+        let fresh = site.with_extension("new");
+        if fresh.exists() {
+            fs::remove_dir_all(&fresh)?;
+        }
+        let how = format!("{build:?}").to_lowercase();
+        run::run(tools.command(bundler).arg(how).arg(&project.target).arg(&fresh).args(labs))?;
+        fs::write(fresh.join(RECORD), record)?;
+        if site.exists() {
+            fs::remove_dir_all(site)?;
+        }
+        fs::rename(fresh, site).context("could not move the new site to its place")
+    })
 }
 
 /// How the site is built, and a digest over the names and contents of all inputs, the compiler's version,

@@ -26,8 +26,6 @@ pub struct Tool {
     is_in_conda: bool,
     /// How cargo compiles it.
     how: How,
-    /// How long that takes on two idle cores.
-    usual: &'static str,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,26 +42,26 @@ enum How {
 impl Tool {
     /// The last version whose compiler is no newer than ours.
     pub fn trunk() -> Self {
-        Self::new("trunk", "trunk", "0.21.14", "3 min")
+        Self::new("trunk", "trunk", "0.21.14")
     }
 
     /// Runs the page's tests from the page's own folder, as people know it.
     pub fn wasm_pack() -> Self {
-        Self::new("wasm-pack", "wasm-pack", "0.14.0", "2 min")
+        Self::new("wasm-pack", "wasm-pack", "0.14.0")
     }
 
     /// Judges licences and known vulnerabilities of what is built from other people's packages.
     pub fn cargo_deny() -> Self {
-        Self::new("cargo-deny", "cargo-deny", "0.19.0", "4 min")
+        Self::new("cargo-deny", "cargo-deny", "0.19.0")
     }
 
     /// Finds mistakes in GitHub's workflows.
     pub fn actionlint() -> Self {
-        Self { how: How::Never, ..Self::new("actionlint", "actionlint", "1.7.12", "") }
+        Self { how: How::Never, ..Self::new("actionlint", "actionlint", "1.7.12") }
     }
 
     fn geckodriver() -> Self {
-        Self::new("geckodriver", "geckodriver", "0.37.1", "1 min")
+        Self::new("geckodriver", "geckodriver", "0.37.1")
     }
 
     /// The glue and its generator must agree to the digit, so the lock file gives the version. Trunk and
@@ -75,19 +73,14 @@ impl Tool {
             is_exact: true,
             is_in_conda: false,
             how: How::Optimised,
-            ..Self::new("wasm-bindgen-cli", "wasm-bindgen", "", "2 min")
+            ..Self::new("wasm-bindgen-cli", "wasm-bindgen", "")
         })
     }
 
-    fn new(
-        package: &'static str,
-        program: &'static str,
-        version: &str,
-        usual: &'static str,
-    ) -> Self {
+    fn new(package: &'static str, program: &'static str, version: &str) -> Self {
         let version = version.to_owned();
         let how = How::Quickly;
-        Self { package, program, version, is_exact: false, is_in_conda: true, how, usual }
+        Self { package, program, version, is_exact: false, is_in_conda: true, how }
     }
 
     fn root(&self, project: &Project) -> PathBuf {
@@ -119,7 +112,7 @@ impl Tool {
             Way::Conda(client) => {
                 format!("prebuilt from conda-forge by {}, in seconds", client.name)
             }
-            Way::Compile => format!("compiled from source, in about {} on two cores", self.usual),
+            Way::Compile => "compiled from source, which takes minutes".to_owned(),
         };
         Some(Missing {
             plan: format!("{} {}, {how}.", self.package, self.version),
@@ -142,7 +135,7 @@ impl Tool {
             if self.how == How::Never {
                 return Err(why);
             }
-            println!("      not prebuilt: {why:#}. Compiling it instead: about {}", self.usual);
+            println!("      not prebuilt: {why:#}. Compiling it instead.");
             if root.exists() {
                 fs::remove_dir_all(&root)?;
             }

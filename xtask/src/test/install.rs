@@ -22,7 +22,7 @@ pub fn install(context: &Context<'_>) -> Result<Outcome> {
 
 /// Installs what is committed, and tries it.
 pub fn try_installing(project: &Project, tools: &Toolbox) -> Result<Counts> {
-    let program = part("install the program", "10 min or more", || from_git(project, tools, None))?;
+    let program = part("install the program", || from_git(project, tools, None))?;
     try_program(project, tools, &program)
 }
 

@@ -218,7 +218,7 @@ pub const STAGES: &[Stage] = &[
     },
 ];
 
-/// The stages of `cargo xtask test quick`, which answer within two minutes on a warm machine.
+/// The stages of `cargo xtask test quick`.
 pub const QUICK: [&str; 4] = ["tidy", "fmt", "javascript", "changed"];
 
 /// The checks that run beside the following ones. After an edit the compiler mostly uses one core.

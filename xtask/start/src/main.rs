@@ -1,6 +1,6 @@
 //! `cargo xtask`: has the project's own commands compiled, and becomes them.
 //!
-//! They take half a minute the first time, and cargo would be silent meanwhile. This program uses no
+//! They take a while the first time, and cargo would be silent meanwhile. This program uses no
 //! library, so it is there within a second and says what happens.
 
 use std::env;
@@ -31,17 +31,11 @@ fn work() -> Result<ExitCode, String> {
     cargo.args(["build", "--package", COMMANDS]);
     let is_first = !program.is_file();
     if is_first {
-        match &env::args_os().skip(1).collect::<Vec<_>>()[..] {
-            [command, ..] if command == "serve" => println!(
-                "The page comes at http://127.0.0.1:3000/ in about 4 minutes, on two idle cores."
-            ),
-            [command] if command == "test" => {
-                println!("These tests take about 10 minutes the first time, on two idle cores.");
-            }
-            _ => {}
+        if env::args_os().nth(1).is_some_and(|command| command == "serve") {
+            println!("The page comes at http://127.0.0.1:3000/ once it is compiled.");
         }
-        println!("First the project's own commands are compiled: half a minute, this once.");
-        println!("Then they say what they need and how long it takes.");
+        println!("A first build takes minutes: docs/measurements.md has the times.");
+        println!("First the project's own commands are compiled. Then they say what they need.");
     } else {
         cargo.arg("--quiet");
     }
