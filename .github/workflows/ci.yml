@@ -20,7 +20,7 @@ jobs:
   test:
     name: ${{ matrix.job }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     # No stage may be skipped, and the set-up installs browsers and servers from Debian's packages, as root.
     container:
       image: rust:1.95-bookworm

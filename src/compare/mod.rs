@@ -454,7 +454,7 @@ impl ComparePage {
             return tag!(span, hidden: true);
         }
         tag!(details, class: "compare-change")
-            .child(tag!(summary).text("Change run B: its knobs and presets"))
+            .child(tag!(summary).text("Change run B: its parameters and presets"))
             .child(still(Part::Presets(lab, right.preset), &on))
             .child(still(Part::Knobs(lab, right.knobs.clone(), right.fixed.clone(), None), &on))
             .child(

@@ -1,5 +1,6 @@
 //! What differs between two runs: their knobs, their laws, their figures.
 
+use lab_kit::released_names::{label};
 use crate::panels::figures::number;
 use crate::panels::laws::{face, signed};
 use crate::session::{LawRow, Reading};
@@ -20,8 +21,8 @@ pub fn differences(entry: &Entry, of_text: &str, values: &[i64], others: &[i64])
     let of_text = (!of_text.is_empty()).then(|| of_text.to_owned());
     let words: Vec<String> = of_text.into_iter().chain(settings).collect();
     match (words.is_empty(), entry.document) {
-        (true, Some(key)) => ["the same ", key, " and knobs"].concat(),
-        (true, None) => "the same knobs".to_owned(),
+        (true, Some(key)) => ["the same ", key, " and parameters"].concat(),
+        (true, None) => "the same parameters".to_owned(),
         (false, _) => words.join(" · "),
     }
 }
@@ -33,8 +34,8 @@ pub fn laws(left: &Reading, right: &Reading) -> Tag {
         tag!(td).child(signed(tone, sign)).text(word)
     };
     let rows = both_laws(left, right)
-        .map(|(one, other)| row(one.name, one.name).child(verdict(one)).child(verdict(other)));
-    table("Laws", &["A", "B"], rows.collect())
+        .map(|(one, other)| row(one.name, label(one.name)).child(verdict(one)).child(verdict(other)));
+    table("Properties", &["A", "B"], rows.collect())
 }
 
 /// Every figure on both sides, and what B has more than A.
@@ -44,7 +45,7 @@ pub fn figures(left: &Reading, right: &Reading) -> Tag {
         let cells = cells.map(|cell| tag!(td).text(cell));
         row(one.key, capital(one.label)).children(cells)
     });
-    table("Figures", &["A", "B", "B − A"], rows.collect())
+    table("Metrics", &["A", "B", "B − A"], rows.collect())
 }
 
 /// Knobs, figures and laws of both sides as CSV.
@@ -63,8 +64,13 @@ pub fn csv(knobs: &[Knob], left: &Reading, right: &Reading) -> String {
     for (one, other) in both_figures(left, right) {
         row(["figure", one.key, one.unit, &plain(one), &plain(other)]);
     }
+    // Programs read this file, so its words are the released ones.
+    let verdict = |law| match face(law).2 {
+        "violated" => "broken",
+        word => word,
+    };
     for (one, other) in both_laws(left, right) {
-        row(["law", one.name, "", face(one).2, face(other).2]);
+        row(["law", one.name, "", verdict(one), verdict(other)]);
     }
     csv
 }

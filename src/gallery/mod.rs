@@ -93,8 +93,7 @@ impl Gallery {
     /// give way to what a search finds.
     fn hero(&self, ctx: &Context<Self>, found: Option<&Found>) -> Tag {
         let lead = tag!(p, class: "lead").text(
-            "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. \
-             Follow its story, crash its servers, and search it for errors.",
+            "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. Follow its story, inject faults, and find its bugs by model checking.",
         );
         let search = self.search.field(&ctx.link().callback(GalleryMsg::Search));
         let count = match found {
@@ -154,7 +153,7 @@ fn calls() -> Tag {
 fn on_call() -> Tag {
     tag!(a, class: "outages", href: Route::OnCall(String::new()).write())
         .children(still("brief-square-2017"))
-        .child(tag!(p).child(tag!(b).text("On call: ")).text("stop eight real outages"))
+        .child(tag!(p).child(tag!(b).text("On call: ")).text("mitigate eight real outages"))
 }
 
 /// The hero's lab at the stop that stands for it, where a thing can be dragged.
@@ -200,9 +199,9 @@ fn path() -> Tag {
 fn modes() -> Tag {
     const MODES: [(&str, &str); 8] = [
         ("Story", "A few moments of real runs, each with one sentence."),
-        ("Play", "Step forward and back. Crash a server, and see which promise the system breaks."),
-        ("Check", "Search every order of events. The shortest failure comes back as a run."),
-        ("Many runs", "Repeat a run thousands of times, and compare the result with the formula."),
+        ("Play", "Step through a deterministic simulation. Crash a server, and see which invariant is violated."),
+        ("Check", "Model checking tries every order of events, and plays the shortest counterexample."),
+        ("Many runs", "Measure latency, throughput and error rate over thousands of seeds, beside the formula."),
         ("For real", "Let real threads and sockets do the same, and compare them with the model."),
         ("Practice", "Solve a challenge, or set a task for others."),
         ("Lesson", "Read when to use it, what can go wrong, and the interview card."),

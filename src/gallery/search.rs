@@ -41,8 +41,8 @@ static PAGES: [Page; 6] = [
     Page {
         route: Route::OnCall(String::new()),
         title: "On call",
-        about: "Stop eight real outages, and then prevent them.",
-        keywords: "incident postmortem sre metastable square slack dynamodb circleci twilio canva",
+        about: "Mitigate eight real outages, and then prevent them.",
+        keywords: "outage incident postmortem sre metastable square slack dynamodb circleci twilio canva",
     },
     Page {
         route: Route::Interview,

@@ -1,5 +1,6 @@
 //! What the guide says beside the picture: the caption of the run, a stop of the story, or a task.
 
+use lab_kit::released_names::{label};
 use super::attempt::Stand;
 use super::goals::checklist;
 use super::shown::{Playback, Tasked};
@@ -190,8 +191,8 @@ fn buttons(
 fn ending(broken: usize) -> String {
     match broken {
         0 => " The run has ended.".to_owned(),
-        1 => " The run has ended: 1 law is broken.".to_owned(),
-        _ => format!(" The run has ended: {broken} laws are broken."),
+        1 => " The run has ended: 1 property is violated.".to_owned(),
+        _ => format!(" The run has ended: {broken} properties are violated."),
     }
 }
 
@@ -213,15 +214,15 @@ fn of_run(lab: LabRef, shown: &Shown, is_embed: bool, on: &Callback<Msg>) -> Par
             let shield = &lab.0.guide.shields[nth];
             let offer =
                 tag!(button, class: "plain").clicked(on_click(on, Msg::Guide(Ask::Unshield(nth))));
-            let line = line.child(tag!(b).text(" No law breaks. "));
+            let line = line.child(tag!(b).text(" No property is violated. "));
             prose(line, shield.say, &Explainer::of_lab()).text(" ").child(offer.text(shield.offer))
         }
         _ if caption.is_cut_off => line.child(tag!(b).text(" Paused after two minutes.")),
         (_, Some(broken)) => line.child(bold(ending(broken))),
         (Some(Damage::Breaks(law)), _) => {
-            line.child(bold(format!(" Watch the law “{law}”: it breaks.")))
+            line.child(bold(format!(" Watch “{}”: it is violated.", label(law))))
         }
-        (Some(_), _) => line.text(" At this moment that breaks no law. Try another moment."),
+        (Some(_), _) => line.text(" At this moment that violates no property. Try another moment."),
         (None, None) => line,
     };
     let exits = is_embed.then(|| ask("Start the story", Ask::Stop(0))).into_iter().collect();
@@ -416,9 +417,9 @@ pub fn onwards(lab: LabRef, task: &Tasked, is_embed: bool, on: &Callback<Msg>) -
 /// The line above the goals: what to do next, or the verdict.
 fn standing(task: &Tasked) -> Tag {
     let how = match (task.has_deeds, task.has_events, task.knobs.is_empty()) {
-        (false, false, _) => "Use the knobs, and keep the system working. Then press “Judge”.",
+        (false, false, _) => "Use the parameters, and keep the system working. Then press “Judge”.",
         (_, _, false) => {
-            "Set the knobs first. Step to the right moment and act. Then press “Judge”."
+            "Set the parameters first. Step to the right moment and act. Then press “Judge”."
         }
         (false, true, _) => {
             "Step on, and press a message or timer in the picture. Then press “Judge”."

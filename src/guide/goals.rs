@@ -1,5 +1,6 @@
 //! The goals of a task as a checklist: a tick, the goal, and its value.
 
+use lab_kit::released_names::{reworded};
 use super::attempt::Stand;
 use super::shown::Tasked;
 use crate::panels::laws::signed;
@@ -55,8 +56,8 @@ fn row(
 ) -> Tag {
     tag!(li)
         .child(signed(tone, sign))
-        .child(tag!(span).text(goal.to_owned()))
-        .child(tag!(b).text(value.to_owned()))
+        .child(tag!(span).text(reworded(goal)))
+        .child(tag!(b).text(reworded(value)))
         .child(tag!(span, class: "unseen").text([", ", state].concat()))
         .child(tag!(small, hidden: note.is_empty()).text(note.to_owned()))
 }

@@ -1,5 +1,6 @@
 //! What the guide shows at one instant, as plain data.
 
+use lab_kit::released_names::{label, reworded};
 use super::attempt::{Attempt, Stand};
 use super::{Damage, Guide, Mode};
 use crate::panels::figures::number;
@@ -93,7 +94,7 @@ impl Guide {
         let look =
             stop.filter(|_| reading.playhead.step == self.last && !is_end).map(|stop| stop.look);
         let touch = self.coming_touch(session);
-        let words = |task: lab_kit::guide::Assignment| (task.code, task.ask);
+        let words = |task: lab_kit::guide::Assignment| (task.code, reworded(&task.ask));
         Shown {
             mode: self.mode,
             was_led: self.was_led,
@@ -143,7 +144,7 @@ impl Guide {
                 let is_open =
                     |law: &&LawRow| law.verdict != Verdict::Holds && law.kind == Kind::AtRest;
                 let worst = broken.or_else(|| laws.find(is_open).filter(|_| session.has_ended()));
-                let held = || ("tone-ok", ["✓ No law was broken. ", &reading.summary].concat());
+                let held = || ("tone-ok", ["✓ No property was violated. ", &reading.summary].concat());
                 Some(worst.map_or_else(held, of_law))
             }
             _ if session.speed() != BY_EVENTS && session.is_playing() => broken.map(of_law),
@@ -168,7 +169,7 @@ fn of_law(law: &LawRow) -> (&'static str, String) {
         Verdict::Broken(kernel::Breach { why, .. }) | Verdict::Waiting(why) => sentence(why),
         _ => String::new(),
     };
-    (tone, format!("{sign} “{}”: {word}. {why}", law.name))
+    (tone, format!("{sign} “{}”: {word}. {why}", label(law.name)))
 }
 
 fn tasked(attempt: &Attempt, session: &Session, reading: &mut Reading) -> Tasked {
@@ -177,7 +178,7 @@ fn tasked(attempt: &Attempt, session: &Session, reading: &mut Reading) -> Tasked
         reading.actions =
             reading.actions.iter().filter(|it| task.allows(&it.text)).cloned().collect();
         Tasked {
-            ask: attempt.task.ask.clone(),
+            ask: reworded(&attempt.task.ask),
             preface: attempt.task.preface().map(str::to_owned),
             nth: entry.guide.challenges.iter().position(|it| it.key == attempt.task.code),
             stand: attempt.stand.clone(),

@@ -152,7 +152,7 @@ impl LabPage {
         let compare = tag!(button, title: "Two runs side by side, played together")
             .clicked(ctx.link().callback(|_| PageMsg::Share(Wanted::Compare)))
             .text("Compare");
-        let details = tag!(a, href: "#details").text("Log, charts and figures ↓");
+        let details = tag!(a, href: "#details").text("Log, charts and metrics ↓");
         let (main, fixed) = (lab.main_knob(), || reading.fixed.clone());
         let others = (0..lab.listed_knobs.len()).filter(|nth| Some(*nth) != main).collect();
         let main = main.map(|nth| self.still(Part::Knob(lab, nth, reading.knobs[nth], fixed())));

@@ -217,8 +217,7 @@ impl Numbers {
             Origin::Published => ("Published numbers", "The source prints each of these numbers."),
             Origin::Rule => (
                 "Tables and rules",
-                "The source says when a law holds. We apply that to each combination of a few knobs, and search \
-                 each one.",
+                "The source says when a property holds. We apply that to each combination of a few parameters, and model-check each one.",
             ),
             Origin::Formula => (
                 "Formulas",

@@ -18,7 +18,7 @@ pub fn figures(figures: &[Figure]) -> Html {
             .child(tag!(dd).text(number(figure)))
     });
     tag!(section, class: "panel", "aria-labelledby": "figures-title", hidden: figures.is_empty())
-        .child(tag!(h2, id: "figures-title").text("Figures"))
+        .child(tag!(h2, id: "figures-title").text("Metrics"))
         .child(tag!(dl, class: "figures").children(rows))
         .into()
 }

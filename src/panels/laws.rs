@@ -1,5 +1,6 @@
 //! The laws of a lab, each with a verdict and the reason for a no.
 
+use lab_kit::released_names::{label};
 use crate::session::{LawRow, Msg};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
@@ -13,15 +14,20 @@ pub fn laws(laws: &[LawRow], on: &Callback<Msg>) -> Html {
     let listed = laws.iter().filter(|law| law.is_listed);
     let (hopes, laws): (Vec<_>, Vec<_>) = listed.partition(|law| law.kind == Kind::Sometimes);
     let seen = hopes.iter().filter(|law| matches!(law.verdict, Verdict::Seen(_))).count();
+    let title = match laws.iter().filter(|law| law.kind == Kind::Always).count() {
+        invariants if invariants == laws.len() => "Invariants",
+        0 => "Liveness properties",
+        _ => "Invariants and liveness",
+    };
     let terms = Explainer::of_lab();
     let list = |laws: Vec<&LawRow>| {
         tag!(ul, class: "laws").children(laws.into_iter().map(|law| row(law, on, &terms)))
     };
-    let summary = tag!(summary, title: "A law is only tested where something could break it")
+    let summary = tag!(summary, title: "A property is only tested where something could violate it")
         .text(format!("Situations that occurred: {seen} of {}", hopes.len()));
     let folded = tag!(details, class: "more", hidden: hopes.is_empty()).child(summary);
     tag!(section, class: "panel", "aria-labelledby": "laws-title")
-        .child(Explainer::of_page().text(tag!(h2, id: "laws-title"), "Laws"))
+        .child(Explainer::of_page().text(tag!(h2, id: "laws-title"), title))
         .child(list(laws))
         .child(legend())
         .child(folded.child(list(hopes)))
@@ -31,7 +37,7 @@ pub fn laws(laws: &[LawRow], on: &Callback<Msg>) -> Html {
 fn row(law: &LawRow, on: &Callback<Msg>, terms: &Explainer) -> Tag {
     let (tone, sign, word) = face(law);
     let said = terms
-        .text(tag!(span), law.name)
+        .text(tag!(span), label(law.name))
         .child(match face(law) == UNTESTED {
             true => tag!(span).text(" ").child(tag!(span, class: "untested").text(word)),
             false => tag!(span, class: "unseen").text([": ", word].concat()),
@@ -54,7 +60,7 @@ type Face = (&'static str, &'static str, &'static str);
 const UNTESTED: Face = ("tone-soft", "○", "not tested yet");
 const HOLDS: Face = ("tone-ok", "✓", "holds so far");
 const WAITING: Face = ("tone-wait", "◷", "cannot be judged now");
-const BROKEN: Face = ("tone-lost", "✕", "broken");
+const BROKEN: Face = ("tone-lost", "✕", "violated");
 
 /// Class, sign and word of a law's verdict.
 pub fn face(law: &LawRow) -> Face {

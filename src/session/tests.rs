@@ -157,7 +157,7 @@ fn a_turned_knob_starts_again_and_a_refused_one_leaves_everything() {
             assert!(session.reading().preset.is_some());
             play(&mut session, 1);
         }
-        assert!(taken > 0, "{} takes no knob", session.entry().card.slug);
+        assert!(taken > 0, "{} takes no parameter", session.entry().card.slug);
     });
 }
 

@@ -7,7 +7,7 @@ pub const OPTIONS: [(&str, &str); 5] = [
     ("caption", "Caption"),
     ("presets", "Presets"),
     ("break", "“Break it”"),
-    ("knobs", "Knobs"),
+    ("knobs", "Parameters"),
     ("autoplay", "Autoplay"),
 ];
 

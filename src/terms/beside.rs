@@ -83,7 +83,7 @@ impl Component for Beside {
         let through = if shown.is_by_keyboard { " through" } else { "" };
         let class = ["meaning", above, through].concat();
         let place = ["left:", &length(shown.left), "px;top:", &length(shown.top), "px"].concat();
-        let (pieces, _) = pieces(&shown.text, Told::in_a_lab());
+        let (pieces, _) = pieces(&shown.text, Told::in_lab(super::LAB.get()));
         let terms = pieces.into_iter().filter_map(|piece| piece.term).filter(|_| shown.is_help);
         let terms = terms.map(|term| {
             let name = tag!(b).text(term.name);

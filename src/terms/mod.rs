@@ -37,7 +37,7 @@ impl Explainer {
 
     /// For the page's own texts.
     pub fn of_page() -> Explainer {
-        Explainer { told: Cell::default(), find: pieces }
+        Explainer { told: Cell::new(Told::on_page()), find: pieces }
     }
 
     /// For texts that stand explained elsewhere on the page.

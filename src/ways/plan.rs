@@ -15,9 +15,7 @@ pub fn plan() -> Tag {
     let days = (1..).zip(DAYS).map(|(number, of)| day(number, of));
     tag!(div, class: "plan")
         .child(lead(
-            "Eight days for a system design interview. In each lab, follow the story and solve a challenge. \
-             Then answer its interview card aloud. A day ends with a brief: a system that you design, and a run judges. \
-             On the last day you are on call.",
+            "Eight days for a system design interview. In each lab, follow the story and solve a challenge. Then answer its interview card aloud. A day ends with a design problem: you draw a system, and a simulation judges it. On the last day you are on call.",
         ))
         .child(summary)
         .children(days)
@@ -31,7 +29,7 @@ fn afterwards() -> Tag {
     tag!(p)
         .text("Afterwards, rehearse with designs of your own. The lab ")
         .maybe(lab.map(link))
-        .text(" runs what you draw, and has more briefs and worked examples.")
+        .text(" runs what you draw, and has more design problems and worked examples.")
 }
 
 fn brief(brief: &Brief) -> Tag {
@@ -42,7 +40,7 @@ fn brief(brief: &Brief) -> Tag {
         .child(
             tag!(b).text(
                 [
-                    if brief.lab == labs::on_call::SLUG { "Outage: " } else { "Brief: " },
+                    if brief.lab == labs::on_call::SLUG { "Outage: " } else { "Design: " },
                     brief.title,
                 ]
                 .concat(),
@@ -65,7 +63,7 @@ fn summary(steps: &[Step]) -> Tag {
     tag!(div, class: "row summary")
         .maybe(next)
         .child(tag!(a, class: "button", href: Route::Cards.write()).text("All interview cards"))
-        .child(tag!(label).text(format!("{done} of {all} stories and briefs done")).child(bar))
+        .child(tag!(label).text(format!("{done} of {all} stories and design problems done")).child(bar))
 }
 
 fn day(number: u32, day: &'static Day) -> Tag {

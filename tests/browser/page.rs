@@ -156,7 +156,7 @@ async fn a_person_is_the_scheduler() {
 #[wasm_bindgen_test]
 async fn a_run_that_comes_to_rest_is_read_to_its_end() {
     open("threads", "?program=two-locks&threads=2&quantum=6&seed=3").await;
-    until("the deadlock among the laws", || text(".laws").contains("held by")).await;
+    until("the deadlock among the properties", || text(".laws").contains("held by")).await;
 }
 
 #[wasm_bindgen_test]
@@ -278,7 +278,7 @@ async fn two_runs_stand_side_by_side_and_their_link_leads_back_to_both() {
         advance(2).await;
         click(".onwards button");
         until("two pictures", || find(".compare-side + .compare-side svg").is_some()).await;
-        until("a difference", || text(".compare-side h2 span") != "the same knobs").await;
+        until("a difference", || text(".compare-side h2 span") != "the same parameters").await;
         press("ArrowRight");
         until("a pause", || find("button[aria-label^=Play]").is_some()).await;
         // Copying the link writes the address at once.

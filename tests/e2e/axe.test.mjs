@@ -60,7 +60,7 @@ test("axe finds nothing in the tabs of a lab, in its sheets, and in the report o
   assert.deepEqual(await violations(page), [], "the report");
   await page.getByRole("tab", { name: "Many runs" }).click();
   await page.locator(".many summary", { hasText: "Your own experiment" }).press("Enter");
-  await page.getByLabel("What is turned").selectOption({ label: "Strategy" });
+  await page.getByLabel("The parameter to sweep").selectOption({ label: "Strategy" });
   await page.locator("#many-runs").fill("0");
   await page.getByRole("button", { name: /^Run / }).click();
   await page.locator(".many-progress", { hasText: "Done" }).waitFor();

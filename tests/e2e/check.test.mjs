@@ -18,7 +18,7 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
   await begin(page).click();
   const report = page.locator(".check-report");
   await report.waitFor();
-  assert.match(await report.innerText(), /can be broken/);
+  assert.match(await report.innerText(), /can be violated/);
   const watch = page.getByRole("button", { name: /^Watch how to break/ });
   const law = (await report.locator("tr", { has: watch }).first().locator("th").innerText()).slice(1).trim();
   // The counterexample plays by itself, beside its verdict.
@@ -50,7 +50,7 @@ test("a small ring is proved, and the report says within what", async () => {
   const report = page.locator(".check-report");
   await report.waitFor();
   assert.match(await report.innerText(), /proved for these settings: holds in all [\d,]+ states/);
-  assert.match(await report.innerText(), /The search does not find starvation/);
+  assert.match(await report.innerText(), /The model checker does not find starvation/);
   await close();
 });
 
@@ -60,7 +60,7 @@ test("what was seen has a sample, which is watched as a run", async () => {
   await begin(page).click();
   const report = page.locator(".check-report");
   await report.waitFor();
-  assert.match(await report.innerText(), /No law can be broken/);
+  assert.match(await report.innerText(), /No property can be violated/);
   const watch = page.getByRole("button", { name: /^Watch how to see/ });
   const row = report.locator("tr", { has: watch }).last();
   const law = (await row.locator("th").innerText()).slice(1).trim();
@@ -81,8 +81,8 @@ test("what was seen has a sample, which is watched as a run", async () => {
 test("a search that is too large says so before it stops at its limit", async () => {
   const { page, close } = await newTab();
   await openCheck(page, site, "shards=6&keys=2000&replicas=3&seed=1");
-  await allow(page, 9, "Changes of the members", "Look-ups");
-  await page.getByLabel("Most states").selectOption({ label: "1,000,000" });
+  await allow(page, 9, "Changes of the members", "Lookups");
+  await page.getByLabel("State limit").selectOption({ label: "1,000,000" });
   await begin(page).click();
   const said = page.locator(".check-said").getByText(/oo large for the limit of 1,000,000 states/);
   await said.waitFor();
@@ -99,7 +99,7 @@ test("a large system stops at the limit of memory, and its small system is prove
   const small = page.getByRole("radio", { name: /^A small system/ });
   assert.ok(await small.isChecked());
   await page.getByRole("radio", { name: /^The system in the picture/ }).check();
-  await page.getByLabel("Most memory").selectOption({ label: "128 MiB" });
+  await page.getByLabel("Memory limit").selectOption({ label: "128 MiB" });
   await begin(page).click();
   const report = page.locator(".check-report");
   await report.getByText(/This is no proof: the memory limit of 128.0 MiB was reached/).waitFor();
@@ -107,8 +107,8 @@ test("a large system stops at the limit of memory, and its small system is prove
   assert.ok(used > 120 && used < 136, `${used} MiB`);
   await small.check();
   await begin(page).click();
-  await report.getByText(/No law can be broken/).waitFor();
-  assert.match(await report.innerText(), /A small system was searched: one edge/);
+  await report.getByText(/No property can be violated/).waitFor();
+  assert.match(await report.innerText(), /A small system was model-checked: one edge/);
   await page.getByRole("button", { name: /^Watch how to see/ }).first().click();
   await page.waitForFunction(() => /edges=1/.test(location.hash));
   assert.ok(await small.isChecked());
@@ -130,7 +130,7 @@ test("while a worker searches the page answers, and a cancelled search can be be
   await ended;
   assert.match(await page.locator(".check-outcome").innerText(), /no proof/);
   await begin(page).click();
-  await page.locator(".check-progress [role=status]", { hasText: "Searching" }).waitFor();
+  await page.locator(".check-progress [role=status]", { hasText: "Model checking" }).waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -142,7 +142,7 @@ test("a worker that does not start is said, and the search can be tried again", 
   await begin(page).click();
   const failure = page.locator(".check-outcome [role=alert]");
   await failure.waitFor();
-  assert.match(await failure.innerText(), /The search failed/);
+  assert.match(await failure.innerText(), /Model checking failed/);
   await page.unroute("**/worker.js");
   await begin(page).click();
   await page.locator(".check-report").waitFor();

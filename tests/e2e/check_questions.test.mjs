@@ -19,16 +19,16 @@ test("a proof shows both variants, and the faulty run can be played on", async (
   const { page, complaints, close } = await newTab();
   await openLab(page, site, "story=1");
   await tab(page, "Check");
-  assert.equal(await answer(page), "No. But after one change, it can.");
+  assert.equal(await answer(page), "Not on a ring. With modulo hashing, it can happen.");
   await page.locator(".cures [aria-pressed=true]").waitFor();
-  assert.match(await page.locator(".variants").textContent(), /^On a ring: ✓ No, in none.*By modulo: ✕ Yes, in/);
-  for (const [name, tone] of [["✓ On a ring", "ok"], ["✕ By modulo", "lost"]]) {
+  assert.match(await page.locator(".variants").textContent(), /^On a ring: ✓ No, in none.*With modulo hashing: ✕ Yes: a counterexample of 1 step/);
+  for (const [name, tone] of [["✓ On a ring", "ok"], ["✕ With modulo hashing", "lost"]]) {
     await press(page, name);
     await page.locator(`.stage-heading p.tone-${tone}`).waitFor();
     assert.equal(await page.locator(`:is(.variants, .variant-switch) .tone-${tone}[aria-pressed=true]`).count(), 2);
   }
   await page.waitForURL(`**/${SLUG}?question=${FIRST.key}`);
-  await page.getByText("All laws, and the figures").click();
+  await page.getByText("All properties, and the size").click();
   assert.deepEqual(await violations(page), []);
   await press(page, "Play on from here");
   await page.locator(".side .laws li .tone-lost").first().waitFor();
@@ -93,14 +93,14 @@ test("a knob below a question turns the tab into a search of one's own", async (
   const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, "tab=check");
   await answer(page);
-  await page.getByText("Search with your own settings").click();
+  await page.getByText("Model-check your own settings").click();
   await page.locator("select#knob-strategy").selectOption("jump");
-  await asks(page, "Can the system in the picture break a law?");
+  await asks(page, "Can the system in the picture violate a property?");
   await begin(page).click();
   await page.locator(".check-report").waitFor();
   await page.waitForURL(/tab=check&strategy=jump/);
   await page.locator("select#knob-strategy").selectOption("maglev");
-  await asks(page, "Can the system of the last search break a law?");
+  await asks(page, "Can the system of the last check violate a property?");
   assert.deepEqual(complaints, []);
   await close();
 });

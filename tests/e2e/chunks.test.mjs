@@ -80,7 +80,7 @@ test("under a sub-path, a lab's page loads that lab alone, and its search what i
   const lab = [SLUG, "page-lab", "page-controls", `page-below-${SLUG}`];
   assert.deepEqual([...asked].sort(), all(...lab));
   await page.getByRole("tab", { name: "Check" }).click();
-  assert.match(await answer(page), /^No\. But after one change/);
+  assert.match(await answer(page), /^Not .+, it can happen\./);
   const searched = all(...lab, "page-check", "worker-serve", "worker-search", `worker-search-${SLUG}`);
   assert.deepEqual([...asked].sort(), searched);
   assert.deepEqual(complaints, []);

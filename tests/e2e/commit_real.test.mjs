@@ -138,7 +138,7 @@ test("orders are committed by workers whose logs are files, and the model agrees
   const rows = await judge(page);
   const find = (name) => rows.find(([, law]) => law === name)?.[2];
   assert.equal(find("No order is both committed and aborted"), "held at every step");
-  assert.equal(find("In the end no service is in doubt or holds a lock"), "held at the end");
+  assert.equal(find("No participant stays in doubt or keeps a lock"), "held at the end");
   assert.match(find("An order is committed everywhere"), /^seen: step \d+/);
   // The journal can be had as a file, and the files show what the servers wrote.
   const [download] = await Promise.all([

@@ -23,7 +23,7 @@ test("a run is laid beside another, and the address is the link to both", async 
   assert.match(await sides.nth(0).locator("h2").innerText(), /strategy: ring/);
   // An action adds a shard on both sides, and modulo moves far more keys.
   await page.getByRole("button", { name: "Add a shard" }).click();
-  const moved = page.locator(".compared tr", { hasText: "Keys moved by the last change" });
+  const moved = page.locator(".compared tr", { hasText: "Keys moved by the last rebalancing" });
   await page.waitForFunction(() =>
     [...document.querySelectorAll(".compared tr")].some((row) => /moved.*\d+ keys.*\+\d+ keys/s.test(row.innerText)),
   );

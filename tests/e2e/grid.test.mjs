@@ -25,12 +25,12 @@ test("the computed grid is the published law, and a cell opens its shortest dead
   await grid.locator(".grid-summary [role=status]", { hasText: "48 combinations" }).waitFor();
   assert.equal(
     await grid.locator(".grid-summary [role=status]").innerText(),
-    "48 combinations: 20 hold, 28 broken; all results are as published.",
+    "48 combinations: 20 hold, 28 violated; all results are as published.",
   );
   assert.equal(await grid.locator(".cell.differs").count(), 0);
   await cell(grid, "capacity 1, producers 2, consumers 2").click();
   const told = grid.locator(".grid-told");
-  assert.match(await told.innerText(), /broken in 16 steps; published: broken/);
+  assert.match(await told.innerText(), /violated in 16 steps; published: violated/);
   assert.deepEqual(await violations(page, ".check"), []);
   await told.getByRole("button", { name: /^Watch/ }).click();
   await page.locator(".transport .step", { hasText: /step 16$/ }).waitFor();
@@ -52,7 +52,7 @@ test("with a lock that is handed over eight cells differ, and the page says whic
   assert.match(await summary.innerText(), /Here the lock is handed over to a thread/);
   const differing = await grid.locator(".cell.differs").evaluateAll((cells) => cells.map((cell) => cell.ariaLabel));
   assert.equal(differing.length, 8);
-  assert.ok(differing.every((name) => /holds in all [\d,]+ states; published: broken, which differs$/.test(name)));
+  assert.ok(differing.every((name) => /holds in all [\d,]+ states; published: violated, which differs$/.test(name)));
   await close();
 });
 

@@ -48,7 +48,7 @@ test("the end of a story leads to the proof and to the interview card, and the l
   const { page, close } = await newTab(STILL);
   await openLab(page, site, "story=end", LAB);
   await press(page, "Prove it");
-  await page.locator(".check .answer", { hasText: /^No\. But after one change/ }).waitFor();
+  await page.locator(".check .answer", { hasText: /^Not .+, it can happen\./ }).waitFor();
   await tab(page, "Story");
   await press(page, "Read the interview card");
   const { y } = await page.getByRole("heading", { name: "In an interview" }).boundingBox();
@@ -72,9 +72,9 @@ test("Break it says what protected the system, and offers to remove that", async
   await openLab(page, site, "story=3", LAB);
   await press(page, "Play on from here");
   await press(page, "Break it");
-  await says(page, "No law breaks.");
+  await says(page, "No property is violated.");
   await page.locator(".guide button.plain").click();
-  await says(page, "”: broken.");
+  await says(page, "”: violated.");
   await close();
 });
 
@@ -103,7 +103,7 @@ test("a line of Try this says in full why a law broke", async () => {
   await openLab(page, site, "", LAB);
   await tab(page, "Practice");
   await press(page, /^Try 4:/);
-  const note = page.locator(".guide-note", { hasText: "”: broken." });
+  const note = page.locator(".guide-note", { hasText: "”: violated." });
   const [seen, whole] = await note.evaluate((it) => [it.clientHeight, it.scrollHeight]);
   assert.ok(seen > 36 && seen === whole, `${seen} of ${whole} pixels, where two lines have 36`);
   await close();
@@ -118,7 +118,7 @@ test("a task whose run has ended gets no verdict before Judge", async () => {
   await page.getByLabel("Speed").selectOption("1000×");
   await press(page, "Play");
   await page.getByRole("button", { name: "Play again" }).waitFor();
-  assert.doesNotMatch(await page.locator(".guide-note").textContent(), /No law was broken/);
+  assert.doesNotMatch(await page.locator(".guide-note").textContent(), /No property was violated/);
   await close();
 });
 
@@ -157,7 +157,7 @@ test("a task lists its goals from the start, and Judge ticks them", async () => 
   await press(page, "Judge");
   await says(page, "1 of 4 goals is missed.");
   assert.deepEqual(await signs(), ["✕", "✓", "✓", "✓"]);
-  assert.deepEqual(await goals.locator("b").allTextContents(), ["4", "0", "not broken", "94"]);
+  assert.deepEqual(await goals.locator("b").allTextContents(), ["4", "0", "not violated", "94"]);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -191,8 +191,8 @@ test("a teacher makes a task of a run, and marks what a learner solves in a fram
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), task);
   assert.equal(judge(task).status, 1);
   await page.goto(task.replace("?", "?embed&"));
-  await says(page, /Week 3 & <b>ü<\/b>Hand it in by Friday.Change knobs so that this law holds/);
-  assert.match(await page.locator(".goals b").innerText(), /^broken/);
+  await says(page, /Week 3 & <b>ü<\/b>Hand it in by Friday.Change parameters so that this property holds/);
+  assert.match(await page.locator(".goals b").innerText(), /^violated/);
   await page.getByLabel("Protocol").selectOption({ label: "two-phase commit" });
   await press(page, "Judge");
   await says(page, "Solved.");
@@ -210,22 +210,22 @@ test("a teacher chooses the knobs, and a system that stops working is not repair
   await openLab(page, site, "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201&v=1&fp=9197", "failover");
   await page.getByRole("tab", { name: "Practice" }).click();
   await press(page, "Set a task for others");
-  const knobs = page.getByRole("group", { name: "Knobs that a repair may change" });
+  const knobs = page.getByRole("group", { name: "Parameters that a fix may change" });
   await knobs.getByRole("checkbox").first().waitFor();
   for (const box of await knobs.getByRole("checkbox").all()) {
     await box.uncheck();
   }
   await press(page, "Make the task");
-  await page.locator(".task-made", { hasText: "allow at least one knob" }).waitFor();
+  await page.locator(".task-made", { hasText: "allow at least one parameter" }).waitFor();
   await knobs.getByLabel("Servers").check();
   await knobs.getByLabel("Mistake").check();
   await press(page, "Make the task");
   await page.goto((await page.getByLabel("Link to the task").inputValue()).replace("?", "?embed&"));
-  await says(page, "Change knobs so that this law holds");
+  await says(page, "Change parameters so that this property holds");
   assert.equal(await page.getByRole("slider", { name: /jitter/i }).count(), 0);
   await page.getByRole("slider", { name: /servers/i }).press("Home");
   await press(page, "Judge");
-  await says(page, "A repair must keep the system working.");
+  await says(page, "A fix must keep the system working.");
   await press(page, "Reset");
   await page.getByRole("combobox", { name: "Mistake" }).selectOption("none");
   await press(page, "Judge");

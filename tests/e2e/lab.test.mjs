@@ -24,7 +24,7 @@ test("from the gallery into a lab; broken, a law says where and why", async () =
   }
   const broken = page.locator(".side .laws li", { has: page.locator(".tone-lost") }).first();
   await broken.waitFor();
-  assert.match(await broken.innerText(), /broken\s+step \d+: \S+/);
+  assert.match(await broken.innerText(), /violated\s+step \d+: \S+/);
   assert.deepEqual(complaints, []);
   await close();
 });

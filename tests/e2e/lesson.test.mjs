@@ -35,7 +35,7 @@ test("a picture is drawn when it comes into sight, moves no text, and leads to i
 test("on a dark phone a picture has a name, fits, and takes no focus", async () => {
   const { page, close } = await newTab({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
   await openLesson(page, "bloom-filter");
-  const picture = page.locator("#app .lesson").getByRole("img", { name: /^A Bloom filter is a row of bits/ });
+  const picture = page.locator("#app .lesson").getByRole("img", { name: /^A Bloom filter is a bit array/ });
   await picture.scrollIntoViewIfNeeded();
   await picture.locator("svg.picture").waitFor();
   const { x, width } = await picture.locator("svg.picture").boundingBox();

@@ -42,7 +42,7 @@ test("a question has the answer and the files that the command line gives", asyn
   assert.equal(await page.locator(".many-dot .ring").count(), dots.filter((dot) => dot.in_answer).length);
   assert.equal(await page.locator(".many .unseen tbody tr").count(), dots.length);
   assert.deepEqual(await violations(page), [], "the answer");
-  await unfold(page, "All figures");
+  await unfold(page, "All metrics");
   assert.equal(await save(page, "Summary as CSV"), await command("--question", "moved", "--csv"));
   assert.equal(await save(page, "Every run as CSV"), await command("--question", "moved", "--csv", "--per-seed"));
   assert.match(await save(page, "Picture as SVG"), /^<svg[^>]*>.*modulo.*<\/svg>$/s);
@@ -55,12 +55,12 @@ test("another question takes the place of the running one, and an answer is kept
   const { page, complaints, close } = await newTab();
   await openQuestion(page, "nothing");
   assert.match(await page.locator(".many [role=alert]").innerText(), /no question “nothing”.*points, moved/);
-  assert.match(await page.locator(".many .question").innerText(), /^How many points/);
+  assert.match(await page.locator(".many .question").innerText(), /^How many virtual nodes/);
   await other(page, /keys move/);
   const moved = await answer(page);
   assert.match(moved, /with modulo hashing/);
   await page.waitForURL(/many=question:moved$/);
-  await other(page, /^How many points/);
+  await other(page, /^How many virtual nodes/);
   await other(page, /keys move/);
   await hasWorkers(page, 0);
   assert.equal(await answer(page), moved);
@@ -75,7 +75,7 @@ test("a dot opens its run in Play, and Back returns to the chart", async () => {
   await page.locator(".many-dot").first().focus();
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("Enter");
-  await page.locator(".notice", { hasText: /first run that breaks the law for “no protocol; .*: 2 s”/ }).waitFor();
+  await page.locator(".notice", { hasText: /first run that violates the property for “no protocol; .*: 2 s”/ }).waitFor();
   await page.locator(".side .laws li", { has: page.locator(".tone-lost"), hasText: "committed and aborted" }).first().waitFor();
   await page.waitForURL(/tab=play.*protocol=none/);
   await page.goBack();
@@ -130,7 +130,7 @@ test("the tab and the command line give the same results, byte for byte", async 
 test("a turned knob gives a curve, a point of it a distribution, and the address the experiment", async () => {
   const { page, complaints, close } = await newTab();
   await openMany(page, "runs:100");
-  await page.getByLabel("What is turned").selectOption({ label: "Shards" });
+  await page.getByLabel("The parameter to sweep").selectOption({ label: "Shards" });
   for (const [name, value] of [["From", "2"], ["To", "6"]]) {
     const field = page.locator(".many-fields .field", { hasText: name }).locator("input");
     await field.fill(value);
@@ -142,8 +142,8 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   assert.equal(await question.innerText(), "How does “Keys of the shard that answers” change with “Shards”?");
   assert.match(await answer(page), /^From .* \(at \d\) to .* \(at \d\)\./);
   assert.equal(await page.locator(".many-dot").count(), 5);
-  await page.getByRole("button", { name: "Look-ups answered", exact: true }).click();
-  assert.match(await question.innerText(), /^How does “Look-ups answered”/);
+  await page.getByRole("button", { name: "Lookups answered", exact: true }).click();
+  assert.match(await question.innerText(), /^How does “Lookups answered”/);
   const picture = page.locator(".many-figure svg.plot");
   await page.getByLabel(/or one value/).selectOption({ label: "At 4" });
   assert.match(await picture.getAttribute("aria-label"), /over 100 runs: mean [\d.]+ \(95 %: /);
@@ -151,11 +151,11 @@ test("a turned knob gives a curve, a point of it a distribution, and the address
   await page.waitForFunction(() => /many=runs:100,turn:shards:2:6:16,show:answered/.test(location.hash));
   await page.reload();
   await started(page);
-  assert.equal(await page.getByLabel("What is turned").inputValue(), "Shards");
+  assert.equal(await page.getByLabel("The parameter to sweep").inputValue(), "Shards");
   assert.equal(await page.getByRole("tab", { name: "Many runs" }).getAttribute("aria-selected"), "true");
   await run(page);
   await done(page);
-  assert.match(await question.innerText(), /^How does “Look-ups answered”/);
+  assert.match(await question.innerText(), /^How does “Lookups answered”/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -167,8 +167,8 @@ test("while workers run the page answers; cancelled, it keeps what came in", asy
   await openMany(page, "runs:100000");
   await run(page);
   await moreThan(0);
-  await page.getByRole("button", { name: "Look-ups answered", exact: true }).click();
-  await page.locator(".many-metrics .shown", { hasText: "Look-ups answered" }).waitFor();
+  await page.getByRole("button", { name: "Lookups answered", exact: true }).click();
+  await page.locator(".many-metrics .shown", { hasText: "Lookups answered" }).waitFor();
   await moreThan(await page.locator(".many-progress progress").evaluate((bar) => bar.value));
   assert.ok(page.workers().length > 0);
 

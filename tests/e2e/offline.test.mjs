@@ -91,7 +91,7 @@ test("one button keeps all labs and their search, or says why it cannot", async 
   await playable(page);
   await page.goto(`${host.url}#/lab/${SLUG}?shards=3&keys=100&seed=1`);
   await page.getByRole("tab", { name: "Check" }).click();
-  assert.match(await answer(page), /^No\. But after one change/);
+  assert.match(await answer(page), /^Not .+, it can happen\./);
   await close();
 });
 

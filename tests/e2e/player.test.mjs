@@ -57,7 +57,7 @@ test("an action that is gone leaves the other buttons in their places", async ()
 test("a run that has ended says so, and can be played again", async () => {
   const { page, close } = await newTab();
   await openLab(page, site, "program=two-locks&threads=2&quantum=6&seed=3", "threads");
-  await page.locator(".run-caption", { hasText: "The run has ended: 1 law is broken." }).waitFor();
+  await page.locator(".run-caption", { hasText: "The run has ended: 1 property is violated." }).waitFor();
   await page.getByLabel("Speed", { exact: true }).selectOption({ index: 0 });
   await button(page, "Play again").click();
   await button(page, "Pause").waitFor();

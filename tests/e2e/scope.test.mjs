@@ -16,9 +16,9 @@ test("Check says that the story has switched the protocol off, and checks the ri
   await begin(page).click();
   await report.getByText(/Two-phase commit is switched off/).waitFor();
   await report.getByRole("button", { name: "Check without the mistake" }).click();
-  await report.getByText(/No law can be broken/).waitFor();
+  await report.getByText(/No property can be violated/).waitFor();
   const scope = await report.locator(".scope").innerText();
-  assert.match(scope, /Faults allowed\s+1 crash\s+Not tried\s+cuts · lost messages/);
+  assert.match(scope, /Faults allowed\s+1 crash\s+Not tried\s+partitions · lost messages/);
   assert.doesNotMatch(scope, /Mistake/);
   await report.getByRole("row", { name: /2 crashes still proved/ }).waitFor();
   // A new search replaces those that are still under way.
@@ -45,7 +45,7 @@ test("one partition breaks the proved store, and Watch shows how", async () => {
   const { page, report, complaints, close } = await openTab("replicated-store?story=off", "check");
   await allow(page, 1, "Writes", "Reads");
   await begin(page).click();
-  await report.getByText(/But a law breaks with .*1 partition/).waitFor();
+  await report.getByText(/But a property is violated with .*1 partition/).waitFor();
   await report.getByRole("row", { name: /1 partition/ }).getByRole("button", { name: /^Watch/ }).click();
   await page.waitForURL(/cues=/);
   await page.getByRole("tab", { name: "Play" }).click();
@@ -62,8 +62,8 @@ test("a proof rests on a switch, and one press plays the attack without it", asy
   await button.click();
   await page.waitForURL(/phishing=on.*cues=/);
   await button.and(page.locator("[aria-pressed=true]")).waitFor();
-  await list.getByText(/no proved law within this scope/).waitFor();
-  assert.match(await report.locator(".check-headline").innerText(), /No law can be broken/);
+  await list.getByText(/no proved property within this scope/).waitFor();
+  assert.match(await report.locator(".check-headline").innerText(), /No property can be violated/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -72,10 +72,10 @@ test("a tick says that a run under load breaks its law, and shows that run", asy
   const design = "balancers=2&replicas=1&servers=2&cores=6&fault=server&seed=1";
   const { page, report, complaints, close } = await openTab(`architecture?${design}`, "check");
   await begin(page).click();
-  await report.getByText(/A run with your settings goes beyond this search/).waitFor();
+  await report.getByText(/A run with your settings goes beyond these bounds/).waitFor();
   const row = report.getByRole("row", { name: /proved for the small system.*the search has manual/ });
   await row.first().getByRole("button", { name: "Watch that run" }).click();
-  await page.getByText(/This run breaks .* It has/).waitFor();
+  await page.getByText(/This run violates .* It has/).waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

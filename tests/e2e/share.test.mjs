@@ -102,7 +102,7 @@ test("the copied frame has the chosen parts, and fits its content at every width
   const { page, close } = await newTab({ permissions: ["clipboard-read", "clipboard-write"] });
   await openLab(page, site, RUN);
   await page.getByRole("button", { name: "Menu" }).click();
-  for (const name of ["Presets", "Knobs", "Autoplay"]) {
+  for (const name of ["Presets", "Parameters", "Autoplay"]) {
     await page.getByRole("checkbox", { name }).click();
   }
   await page.getByRole("button", { name: "Copy the code to embed it" }).click();

@@ -78,7 +78,7 @@ test("under a sub-path of a host without headers it is isolated, and its workers
   await page.waitForFunction(() => crossOriginIsolated);
   await playable(page);
   await page.getByRole("tab", { name: "Check" }).click();
-  assert.match(await answer(page), /^No\. But after one change/);
+  assert.match(await answer(page), /^Not .+, it can happen\./);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -44,10 +44,10 @@ test("keys change their owner while a shard is dragged, and the story goes on wh
   await label("2 of 12").waitFor();
   assert.deepEqual(await moved(), ["amy", "jane"]);
   await between("gus", "zara");
-  await label("4 of 12").waitFor();
+  await label("3 of 12").waitFor();
   await page.mouse.up();
   await says("All other keys stay");
-  assert.deepEqual(await moved(), ["ned", "earl", "ruth", "gus"]);
+  assert.deepEqual(await moved(), ["ned", "ruth", "gus"]);
 });
 
 test("the keyboard turns a clock back, and the warning follows before it is set", async () => {

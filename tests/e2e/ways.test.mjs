@@ -40,7 +40,7 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     const { page, complaints, close } = await front({ viewport, colorScheme });
     assert.ok(await isInView(page.locator(".drag-handle")));
     const starts = ["Start here: Consistent hashing", "Draw your own design", "Write your own protocol", "Terms", "Numbers"];
-    starts.push("On call: stop eight real outages");
+    starts.push("On call: mitigate eight real outages");
     for (const name of [...starts, ...(viewport === WIDE ? ["Learn", INTERVIEW, "Teach"] : [])]) {
       assert.ok(await isInView(link(page, name)), name);
     }
@@ -80,7 +80,7 @@ test("the plan counts stories and briefs, leads to the first that is not done, a
   await page.evaluate(() => ["chat", "retry-storm"].forEach((lab) => localStorage.setItem(`faultline.progress.${lab}`, "story")));
   await page.evaluate(() => localStorage.setItem("faultline.progress.whiteboard", "task-chat"));
   await link(page, INTERVIEW).click();
-  await page.getByText("3 of 28 stories and briefs done").waitFor();
+  await page.getByText("3 of 28 stories and design problems done").waitFor();
   const days = await page.locator(".plan h2").allTextContents();
   assert.deepEqual(days.map((day) => day.endsWith("✓ Done")), [false, false, false, false, false, true, false, false]);
   await page.getByRole("link", { name: "Go on: CDN" }).click();

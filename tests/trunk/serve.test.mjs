@@ -41,6 +41,6 @@ test("trunk serve builds a page that shows a lab and checks it in a worker", { t
   await started(page);
   assert.equal(await page.evaluate(() => crossOriginIsolated), true);
   await page.getByRole("tab", { name: "Check" }).click();
-  assert.match(await answer(page), /^No\. But after one change/);
+  assert.match(await answer(page), /^Not .+, it can happen\./);
   assert.deepEqual(complaints, []);
 });

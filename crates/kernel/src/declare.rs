@@ -118,7 +118,7 @@ macro_rules! knobs {
                 match (values.len(), $name::KNOBS.len()) {
                     (given, wanted) if given == wanted => Result::Ok($name::read(values)),
                     (given, wanted) => {
-                        Result::Err(format!("{given} knobs were given, this lab has {wanted}"))
+                        Result::Err(format!("{given} parameters were given, this lab has {wanted}"))
                     }
                 }
             }

@@ -352,7 +352,7 @@ impl<M: Model> Machine for World<M> {
             }
             Deed::Fire(index) => event(self.offered(*index)?),
             Deed::Drop(index) => format!("drop: {}", event(self.offered_alone(*index)?)),
-            Deed::Copy(index) => format!("double: {}", event(self.offered_alone(*index)?)),
+            Deed::Copy(index) => format!("duplicate: {}", event(self.offered_alone(*index)?)),
             Deed::Delay(index, by) => {
                 format!("delay by {by}: {}", event(self.offered_message(*index)?))
             }
@@ -388,7 +388,7 @@ impl<M: Model> Machine for World<M> {
                     _ => Verdict::NotYet,
                 },
                 Kind::Recoverable => {
-                    Verdict::Waiting("only a search can judge this: use Check".to_owned())
+                    Verdict::Waiting("only model checking can judge this: use Check".to_owned())
                 }
                 Kind::AtRest if !self.model.calm(&self.state) => {
                     Verdict::Waiting("judged once every node is up and connected".to_owned())

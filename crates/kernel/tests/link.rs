@@ -204,7 +204,7 @@ fn more_cues_than_a_run_takes_are_refused() {
 fn errors_say_what_would_be_right() {
     for (text, told) in [
         ("peers", "“peers” has no value: every part of a link is key=value"),
-        ("peer=3", "“peer” is no knob of this lab: it has peers, tokens, wire, endless"),
+        ("peer=3", "“peer” is no parameter of this lab: it has peers, tokens, wire, endless"),
         ("peers=3&peers=4", "“peers” is in the link twice: it may be there once"),
         ("seed=1&seed=1", "“seed” is in the link twice: it may be there once"),
         ("peers=12", "peers cannot be “12”: it is a whole number from 1 to 9"),

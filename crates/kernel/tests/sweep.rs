@@ -227,7 +227,7 @@ fn dials_are_read_as_they_are_written() {
     }
     assert!(refused(Dial::Mishaps, "9223372036855").contains("it is in seconds"));
     assert!(refused(Dial::Knob(0), "70").contains("a whole number from 1 to 9"));
-    assert!(refused(Dial::Knob(70), "7").contains("no such knob"));
+    assert!(refused(Dial::Knob(70), "7").contains("no such parameter"));
 }
 
 #[test]
@@ -246,11 +246,11 @@ fn hostile_plans_are_refused_with_a_sentence() {
         (plan(Length::steps(0), vec![], 1, 1), "take 1 to 100000000"),
         (plan(late, vec![], 1, 1), "leaves nothing to measure before the end at 9.000 s"),
         (plan(LENGTH, vec![knob(vec![])], 1, 1), "its range must not be empty"),
-        (plan(LENGTH, vec![knob(vec![1]), knob(vec![2])], 1, 1), "knob number 0 is turned twice"),
+        (plan(LENGTH, vec![knob(vec![1]), knob(vec![2])], 1, 1), "parameter number 0 is swept twice"),
         (plan(LENGTH, vec![knob((0..99).collect())], 99_999, 1), "9899901 runs are too many"),
         (
             plan(LENGTH, vec![Axis { dial: Dial::Knob(4), values: vec![1] }], 1, 1),
-            "there is no knob number 4: this lab has 4, counted from 0",
+            "there is no parameter number 4: this lab has 4, counted from 0",
         ),
         (
             plan(LENGTH, vec![Axis { dial: Dial::Loss, values: vec![1_000_001] }], 1, 1),

@@ -24,6 +24,8 @@ pub mod guide;
 mod lab;
 pub mod measure;
 pub mod question;
+#[doc(hidden)]
+pub mod released_names;
 pub mod testing;
 #[cfg(feature = "view")]
 pub mod view;

@@ -16,14 +16,30 @@ const POINTS: [[usize; 3]; 3] = [[12, 6, 4], [5, 2, 2], [3, 1, 1]];
 
 /// The terms for which the search prefers a lab that only touches them, each with the lab that teaches it.
 const TAUGHT_BY: &[(&str, &str)] = &[
-    ("at least once", "chat"),
-    ("backpressure", "blocking-queue"),
-    ("clock skew", "blog"),
-    ("lost update", "isolation"),
-    ("M/D/1", "id-schemes"),
-    ("microservice", "architecture"),
-    ("partition", "replicated-store"),
-    ("round trip", "transport"),
+("at least once", "chat"),
+("atomic", "two-phase-commit"),
+("availability", "architecture"),
+("backpressure", "blocking-queue"),
+("blocking", "two-phase-commit"),
+("coordinator", "two-phase-commit"),
+("epoch", "coordination"),
+("latency", "architecture"),
+("leaf", "merkle"),
+("lease", "one-seat"),
+("lost update", "isolation"),
+("M/D/1", "id-schemes"),
+("microservice", "architecture"),
+("model checking", "textbook-two-phase-commit"),
+("mutex", "threads"),
+("offset", "chat"),
+("outage", "architecture"),
+("partition", "replicated-store"),
+("round trip", "transport"),
+("session", "coordination"),
+("term", "failover"),
+("throughput", "architecture"),
+("TTL", "cdn"),
+("ZooKeeper watch", "coordination"),
 ];
 
 /// One text of an entry.
@@ -64,7 +80,7 @@ pub fn labs() -> Vec<Entry> {
 
 /// Whether a term belongs to the page around every lab, so that no single lab teaches it.
 pub fn is_of_all_labs(term: &Term) -> bool {
-    term.is_of_page || ["knob", "preset", "seed"].contains(&term.name)
+    term.is_of_page || ["preset", "seed"].contains(&term.name)
 }
 
 /// The lab that teaches a term, among the entries of [`labs`].

@@ -31,7 +31,7 @@ const fn drawn(key: &'static str, title: &'static str, about: &'static str) -> B
 
 const TICKETS: Brief = drawn("tickets", "Sell 5,000 seats", "Two buyers want the same seat.");
 const PAYMENTS: Brief =
-    drawn("payments", "Charge each customer once", "The bank charges, and its answer gets lost.");
+    drawn("payments", "Charge each customer once", "The bank charges, and its response gets lost.");
 
 const SHORT_LINKS: Brief =
     drawn("short-links", "Count every click", "One link gets a fifth of all clicks.");
@@ -40,10 +40,10 @@ const FEEDS: Brief =
 const CHAT: Brief = drawn(
     "chat",
     "Deliver every chat message",
-    "A gateway dies, and its users all come back at once.",
+    "A WebSocket gateway dies, and all its users reconnect at once.",
 );
 const VIDEO: Brief =
-    drawn("video", "Upload and stream videos", "Uploads of 100 MB hold all threads.");
+    drawn("video", "Upload and stream videos", "Uploads of 100 MB exhaust the thread pool.");
 const RIDES: Brief =
     drawn("rides", "Find the nearest driver", "Each driver reports a position every 4 s.");
 const CRAWLER: Brief =

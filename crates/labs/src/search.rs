@@ -79,7 +79,7 @@ impl Job {
         let law = law_of(&machine.laws(), order.law.as_deref())?;
         let symmetry = order.symmetry;
         if symmetry && machine.interchangeable().is_none() {
-            return Err("no two parts are interchangeable under these knobs".to_owned());
+            return Err("no two components are interchangeable under these parameters".to_owned());
         }
         let opened = link::open(link.clone(), machine, Limits::default());
         if let Some(notice) = opened.notices.first() {
@@ -269,7 +269,7 @@ fn listed(order: &Order) -> Result<&'static Entry, String> {
 fn law_of(laws: &[LawInfo], name: Option<&str>) -> Result<Option<usize>, String> {
     let Some(name) = name else { return Ok(None) };
     let at = laws.iter().position(|law| law.name == name);
-    at.map(Some).ok_or_else(|| format!("no law says “{name}”"))
+    at.map(Some).ok_or_else(|| format!("no property says “{name}”"))
 }
 
 fn count(report: &Report, elapsed_ms: u32) -> Count {

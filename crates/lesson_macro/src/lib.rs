@@ -1,6 +1,6 @@
 //! Turns a lab's `lesson.md` into constants at build time, so the page carries no parser.
 //!
-//! `docs/teaching.md` describes the format. A file goes through five modules: `encoding` makes text of its bytes,
+//! `CONTRIBUTING.md` describes the format. A file goes through five modules: `encoding` makes text of its bytes,
 //! `blocks` reads the Markdown, `pictures` takes out the pictures, `lesson` checks the sections, and `code`
 //! writes Rust.
 

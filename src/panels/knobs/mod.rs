@@ -37,7 +37,7 @@ pub fn knobs(
         .child(list(&minors));
     let is_empty = majors.is_empty() && minors.is_empty();
     tag!(section, class: "panel", "aria-labelledby": "knobs-title", hidden: is_empty)
-        .child(Explainer::of_page().text(tag!(h2, id: "knobs-title"), "Knobs"))
+        .child(Explainer::of_page().text(tag!(h2, id: "knobs-title"), "Parameters"))
         .child(list(&majors))
         .child(more)
         .into()

@@ -20,7 +20,16 @@ use yew::prelude::*;
 
 /// The wish to play a counterexample that has no other variant beside it.
 pub fn shortest(replay: Replay) -> Wish {
-    replay.wish(tag!(b).text("The shortest run in which it happens"), false)
+    replay.wish(tag!(b).text("The shortest counterexample"), false)
+}
+
+/// The answer for both variants, each named by its condition. The variant that the question asks about is first.
+fn headline([safe, faulty]: [&str; 2], is_proof: bool) -> String {
+    let in_sentence = |condition: &str| condition[..1].to_ascii_lowercase() + &condition[1..];
+    match is_proof {
+        true => ["Not ", &in_sentence(safe), ". ", faulty, ", it can happen."].concat(),
+        false => ["Yes, ", &in_sentence(faulty), ". Not ", &in_sentence(safe), "."].concat(),
+    }
 }
 
 /// A question, as far as it is answered.
@@ -66,7 +75,7 @@ impl Answering {
     /// The picture until there is a trace: the system at its start.
     pub fn start(&self) -> Option<Wish> {
         let link = self.searches.first()?.order.link.clone();
-        let title = "The system that is searched".to_owned();
+        let title = "The system that is checked".to_owned();
         let watch = Watch { link, first: u64::MAX, note: String::new() };
         Some(Wish::Show(watch, Heading::titled(title)))
     }
@@ -104,6 +113,10 @@ impl Answering {
             ending,
         };
         let no = ["No, in none of ", &words::whole(*states), " states."].concat();
+        let yes = match fault.steps.1 - fault.steps.0 {
+            0 => self.replies[faulty].headline(),
+            steps => ["Yes: a counterexample of ", &words::steps(steps), "."].concat(),
+        };
         let variant = |nth: usize, answer, replay| Variant {
             name: cure.variants[nth].to_owned(),
             answer,
@@ -111,7 +124,7 @@ impl Answering {
         };
         let both = [
             variant(Variants::SAFE, no, twin),
-            variant(Variants::FAULTY, self.replies[faulty].headline(), fault),
+            variant(Variants::FAULTY, yes, fault),
         ];
         Some(Variants { both, shown: None })
     }
@@ -123,17 +136,16 @@ impl Answering {
         variants: Option<&Variants>,
         on_switch: &Callback<usize>,
     ) -> Tag {
-        let (first, both) = match self.is_proof() {
-            true => (Variants::SAFE, "No. But after one change, it can."),
-            false => (Variants::FAULTY, "Yes. But one rule prevents it."),
-        };
+        let first = if self.is_proof() { Variants::SAFE } else { Variants::FAULTY };
         let (text, class) = match (self.replies.first(), &self.failure) {
-            _ if variants.is_some() => (both.to_owned(), "answer"),
+            _ if variants.is_some() => {
+                (headline(self.question.cures[self.cure].variants, self.is_proof()), "answer")
+            }
             (Some(reply @ Reply::Yes(..)), _) => (reply.headline(), "answer tone-lost"),
             (Some(reply @ Reply::No(_)), _) => (reply.headline(), "answer tone-ok"),
             (Some(reply), _) => (reply.headline(), "answer"),
             (None, Some(_)) => ("No answer.".to_owned(), "answer tone-soft"),
-            (None, None) => ("Searching …".to_owned(), "answer tone-soft"),
+            (None, None) => ("Model checking …".to_owned(), "answer tone-soft"),
         };
         let is_done = self.next_order().is_none();
         let answer = tag!(div, class: "check-answer")
@@ -183,6 +195,16 @@ is_other.then(|| tag!(li).key(nth).child(button.clicked(on_click(on_play, nth)).
     pub fn details(&self, entry: &Entry, laws: &[LawInfo], on: &Callback<Msg>) -> Option<Tag> {
         let (findings, search) = (self.findings.as_ref()?, self.searches.first()?);
         let tables = report::all_laws(entry, findings, laws, &entry.unrelated(&search.knobs), on);
-        Some(folded("All laws, and the figures of the search", false).child(tables))
+        Some(folded("All properties, and the size of the state space", false).child(tables))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_headline_names_both_conditions() {
+        let headline = |is_proof| super::headline(["With TCP", "With UDP"], is_proof);
+        assert_eq!(headline(true), "Not with TCP. With UDP, it can happen.");
+        assert_eq!(headline(false), "Yes, with UDP. Not with TCP.");
     }
 }

@@ -35,7 +35,7 @@ pub fn beyond(shown: &Shown<'_>, terms: &Explainer) -> Tag {
         let is_pending = shown.is_searching && fault.outcome.is_none();
         row(&fault.label(), tone::class(words.tone), words.sign, terms)
             .child(cell("Verdict").text(if is_pending {
-                "searching …".into()
+                "checking …".into()
             } else {
                 words.text
             }))
@@ -50,10 +50,10 @@ fn action(shown: &Shown<'_>, row: &Row) -> Option<Tag> {
         Some(Outcome::Broken(law, trace)) => Some(watch(To::Break(law), trace, shown.on)),
         Some(Outcome::Proved | Outcome::Unreachable) => None,
         Some(Outcome::TooLarge(_)) | None => (row.states < shown.most_states).then(|| {
-            let label = ["Search on with ", &row.label()].concat();
+            let label = ["Check with ", &row.label()].concat();
             tag!(button, class: "watch", disabled: shown.is_busy, "aria-label": label)
                 .clicked(on_click(&shown.on_allow, (row.fault.budget, row.limit)))
-                .text("Search on")
+                .text("Check further")
         }),
     }
 }

@@ -1,5 +1,6 @@
 //! What a search may spend, how far it may go, and where it starts.
 
+use lab_kit::released_names::{label};
 use super::plan::{DEPTHS, MEMORIES, Plan, STATES, Turn};
 use crate::terms::Explainer;
 use crate::ui::hear::{self, on_click};
@@ -47,14 +48,13 @@ pub struct Form {
 pub fn form(props: &Form) -> Tag {
     let of_messages = [(Budget::DROP, "messages lost"), (Budget::COPY, "messages duplicated")];
     let of_messages = of_messages.into_iter().filter(|_| props.has_messages);
-    let own = props.allowances.iter().map(|allowance| (allowance.budget, allowance.label));
+    let own = props.allowances.iter().map(|allowance| (allowance.budget, label(allowance.label)));
     let purse: Vec<_> = own.chain(of_messages).collect();
     let fields = tag!(fieldset, disabled: props.is_busy, hidden: purse.is_empty())
         .child(tag!(legend).text("Allowed, at most"))
         .children(purse.into_iter().map(|(budget, label)| stepper(props, budget, label)));
     let own_data = tag!(p, class: "soft", hidden: !props.is_own_data).text(
-        "Your data stay in this page. A search from the start uses generated data, and a search \
-         from here would need yours.",
+        "Your data stay in this page. Model checking from the start uses generated data. From here it would need yours.",
     );
     tag!(div, class: "check-form")
         .maybe(props.small.map(|parts| size(props, parts)))
@@ -73,7 +73,7 @@ fn size(props: &Form, parts: &str) -> Tag {
         tag!(label, class: "stepper").child(radio).text(label)
     };
     tag!(fieldset, class: "check-size", disabled: props.is_busy)
-        .child(tag!(legend).text("From the start, search"))
+        .child(tag!(legend).text("From the start, check"))
         .child(option(true, ["A small system: ", parts].concat()))
         .child(option(
             false,
@@ -92,9 +92,9 @@ fn bounds(props: &Form) -> Tag {
     });
     tag!(fieldset, disabled: props.is_busy)
         .child(tag!(legend).text("Limits"))
-        .child(choice("Most states", &states, plan.states, props.on_turn.reform(Turn::States)))
-        .child(choice("Most memory", &memories, plan.memory, props.on_turn.reform(Turn::Memory)))
-        .child(choice("Greatest depth", &depths, plan.depth, props.on_turn.reform(Turn::Depth)))
+        .child(choice("State limit", &states, plan.states, props.on_turn.reform(Turn::States)))
+        .child(choice("Memory limit", &memories, plan.memory, props.on_turn.reform(Turn::Memory)))
+        .child(choice("Depth limit", &depths, plan.depth, props.on_turn.reform(Turn::Depth)))
         .child(ticked(
             props,
             plan.go_on,
@@ -159,7 +159,7 @@ pub fn start(props: &Form) -> Tag {
         .clicked(on_click(&props.on_ask, From::Start))
         .text("Check from the start");
     let here = tag!(button, disabled: props.is_busy || props.is_own_data,
-        "aria-label": "Check from here", title: "Searches from the moment in the picture")
+        "aria-label": "Check from here", title: "Checks from the moment in the picture")
     .key("here")
     .clicked(on_click(&props.on_ask, From::Playhead))
     .text("From here");

@@ -1,5 +1,6 @@
 //! A grid: one law in every setting of a few knobs, judged cell by cell, beside what is published.
 
+use lab_kit::released_names::{label};
 use super::way::{To, watch};
 use crate::panels::laws::signed;
 use crate::session::Msg;
@@ -83,7 +84,7 @@ pub struct Shown<'a> {
 pub fn grid(shown: &Shown<'_>) -> Tag {
     let grid = shown.board.grid;
     let source = tag!(a, href: grid.claim.source.url).text(grid.claim.source.title);
-    let claim = format!("The law “{}”. Published: {}. Source: ", grid.law, grid.claim.say());
+    let claim = format!("The property “{}”. Published: {}. Source: ", label(grid.law), grid.claim.say());
     let claim = Explainer::of_lab().text(tag!(p, class: "soft"), &claim).child(source).text(".");
     let tables = (0..grid.tables()).map(|nth| table(shown, nth));
     let tables = tag!(div, class: "grid-tables").pressed(walk(shown)).children(tables);
@@ -181,7 +182,7 @@ fn face(judged: Option<&Judged>) -> (&'static str, &'static str) {
 fn legend() -> Tag {
     let marks = [
         ("tone-ok", "✓", "holds"),
-        ("tone-lost", "✕", "broken, in so many steps"),
+        ("tone-lost", "✕", "violated, in so many steps"),
         ("tone-wait", "◷", "not finished"),
         ("tone-wait", "≠", "differs from what is published"),
     ];

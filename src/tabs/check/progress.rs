@@ -27,7 +27,7 @@ pub fn numbers(count: &Count) -> Tag {
         ("States in all", in_all.map(words::whole).unwrap_or_default()),
         ("States generated", words::whole(count.generated)),
         ("Depth", words::whole(u64::from(count.depth))),
-        ("Still to search", words::whole(count.frontier)),
+        ("States in the queue", words::whole(count.frontier)),
         ("States a second", words::pace(count)),
         ("Memory", words::memory(count.bytes)),
         ("Time", Span::millis(count.elapsed_ms.into()).to_string()),

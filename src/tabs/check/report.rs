@@ -1,6 +1,7 @@
 //! The report of a search: how it ended, what is broken and how to see it, what holds, and a sample
 //! of each thing that was seen.
 
+use lab_kit::released_names::{label};
 use super::beyond;
 use super::progress::numbers;
 use super::searched::Searched;
@@ -131,13 +132,13 @@ fn tables(
     Tables {
         violations: table(
             "Violations",
-            &["Law", "Why", "Shortest trace", "Watch"],
+            &["Property", "Why", "Counterexample", "Watch"],
             violations,
             &ours,
         ),
         others: [
-            table("Laws", &["Law", "Verdict"], judged, &ours),
-            table("Situations that test the laws", &["Situation", "Example", "Watch"], seen, &ours),
+            table("Properties", &["Property", "Verdict"], judged, &ours),
+            table("Situations that test the properties", &["Situation", "Example", "Watch"], seen, &ours),
             numbers(&findings.count),
             ours.text(tag!(p, class: "soft"), &words::small_print(findings)),
         ],
@@ -168,7 +169,7 @@ fn verdict(
 ) -> Tag {
     let button = in_run.map(|broken| {
         let note =
-            format!("this run breaks “{}”. It has {}", law.name, broken.differences.join(" · "));
+            format!("this run violates “{}”. It has {}", label(law.name), broken.differences.join(" · "));
         let first = broken.step.saturating_sub(LEAD_STEPS);
         let button = tag!(button, class: "watch")
             .clicked(on_click(on, Msg::Watch(Watch { link: broken.link.clone(), first, note })))
@@ -199,5 +200,5 @@ fn sample(
 }
 
 fn length(way: &Counterexample) -> Tag {
-    cell("Shortest trace").text(words::way(way))
+    cell("Counterexample").text(words::way(way))
 }

@@ -26,16 +26,16 @@ impl CheckTab {
         });
         let text = match props.inquiry {
             Inquiry::Question(nth) => props.lab.questions.check.get(nth).map_or("", |it| it.text),
-            Inquiry::OwnRun => "Can the system that you set up in Play break a law?",
-            Inquiry::Form if is_stale => "Can the system of the last search break a law?",
-            Inquiry::Form => "Can the system in the picture break a law?",
+            Inquiry::OwnRun => "Can the system that you set up in Play violate a property?",
+            Inquiry::Form if is_stale => "Can the system of the last check violate a property?",
+            Inquiry::Form => "Can the system in the picture violate a property?",
         };
         let judges_code = roles::has(props.lab.card.slug, Role::CodeJudge);
         let text = match (props.inquiry, props.lab.document) {
             (Inquiry::OwnRun, Some(key)) if judges_code => {
-                ["Does this one search break your ", key, "?"].concat()
+                ["Does this one check find a bug in your ", key, "?"].concat()
             }
-            (Inquiry::OwnRun, Some(key)) => ["Can your ", key, " break a law?"].concat(),
+            (Inquiry::OwnRun, Some(key)) => ["Can your ", key, " violate a property?"].concat(),
             _ => text.to_owned(),
         };
         let unknown = props.unknown_key.as_ref().map(|key| {
@@ -49,7 +49,7 @@ impl CheckTab {
                 let failure = answering
                     .failure
                     .as_ref()
-                    .map(|why| tag!(div).child(failure(why)).child(again.text("Search again")));
+                    .map(|why| tag!(div).child(failure(why)).child(again.text("Check again")));
                 tag!(div, class: "check-outcome")
                     .child(answering.answer(
                         props.lab.0,
@@ -62,7 +62,7 @@ impl CheckTab {
             _ => self.outcome(ctx),
         };
         let is_start_folded = !is_form && !shown.is_searching;
-        let settings = folded("Search with your own settings", is_form)
+        let settings = folded("Model-check your own settings", is_form)
             .maybe(is_start_folded.then(|| start(&shown)))
             .child(props.system.clone())
             .child(form(&shown));
@@ -134,12 +134,11 @@ impl CheckTab {
         let shown = match &self.phase {
             Phase::Idle => Explainer::of_page().text(
                 tag!(p, class: "soft"),
-                "The search tries every possible order of events, the shortest runs first. So the \
-                 first counterexample that it finds is the shortest. You can use the page meanwhile.",
+                "The model checker tries every possible order of events, the shortest runs first. So the first counterexample that it finds is the shortest. You can use the page meanwhile.",
             ),
             Phase::Starting => progress(&Count::default(), 0, "Starting", String::new()),
             Phase::Searching(count, limit) => {
-                progress(count, *limit, "Searching", words::prospect(count, *limit))
+                progress(count, *limit, "Model checking", words::prospect(count, *limit))
             }
             Phase::Cancelled(count, limit) => {
                 progress(count, *limit, "Cancelled: this is no proof", String::new())
@@ -182,5 +181,5 @@ impl CheckTab {
 /// Why nothing came of it.
 fn failure(why: &str) -> Tag {
     tag!(p, class: "error", role: "alert")
-        .text(format!("The search failed: {why}. Start it again to retry."))
+        .text(format!("Model checking failed: {why}. Start it again to retry."))
 }

@@ -1,5 +1,6 @@
 //! The tables of a report.
 
+use lab_kit::released_names::{label};
 use crate::panels::laws::signed;
 use crate::terms::Explainer;
 use widgets::tag;
@@ -8,7 +9,7 @@ use widgets::tag::Tag;
 /// A row with its heading: a sign in a tone, and a name.
 pub fn row(name: &str, tone: &str, sign: &'static str, terms: &Explainer) -> Tag {
     let heading = tag!(th, scope: "row").child(signed(tone, sign));
-    tag!(tr).key(name).child(terms.text(heading, name))
+    tag!(tr).key(name).child(terms.text(heading, label(name)))
 }
 
 /// A cell that says on a narrow screen which column it is of.

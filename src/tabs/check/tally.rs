@@ -53,9 +53,7 @@ pub fn tally(shown: &Shown<'_>) -> Tag {
         .child(tag!(h2, class: "grid-title").text(tally.title))
         .child(Explainer::of_page().text(
             tag!(p, class: "soft"),
-            "This counts states in your browser as the model checker TLC does. Each row takes two \
-             searches: one of all states, and one up to renaming. The second counts states as one \
-             if they differ only in which server is which.",
+            "This counts states in your browser as the model checker TLC does. Each row is counted twice, the second time with symmetry reduction. That counts states as one if they differ only in which server is which.",
         ))
         .child(controls(shown))
         .child(table(shown))

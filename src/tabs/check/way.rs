@@ -1,5 +1,6 @@
 //! The way to something that a search has found, with the button that shows it.
 
+use lab_kit::released_names::{label};
 use crate::session::{Msg, Watch};
 use crate::ui::hear::on_click;
 use lab_kit::check::findings::Counterexample;
@@ -21,8 +22,8 @@ impl To<'_> {
     /// The verb in its two forms, and the law.
     fn words(&self) -> (&str, &str, &str) {
         match self {
-            To::Break(law) => ("break", "breaks", law),
-            To::See(law) => ("see", "shows", law),
+            To::Break(law) => ("violate", "violates", label(law)),
+            To::See(law) => ("see", "shows", label(law)),
         }
     }
 }
@@ -30,7 +31,7 @@ impl To<'_> {
 /// A way as a run to watch, if it could be replayed.
 pub fn watched(to: To<'_>, way: &Counterexample) -> Option<Watch> {
     let ((_, does, law), length) = (to.words(), words::way(way));
-    let note = format!("the shortest trace that {does} “{law}”, found by the search: {length}");
+    let note = format!("the shortest trace that {does} “{law}”, found by model checking: {length}");
     Some(Watch { link: way.link.clone()?, first: way.first, note })
 }
 

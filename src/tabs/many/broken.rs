@@ -1,5 +1,6 @@
 //! In how many runs each law broke, and the first of them as a run to watch.
 
+use lab_kit::released_names::{label};
 use super::sheet::Sheet;
 use crate::panels::figures::{amount, estimate};
 use crate::panels::laws::signed;
@@ -39,17 +40,17 @@ pub fn broken(sheet: &Sheet, point: Option<u32>, on_watch: &Callback<Found>) -> 
     let broken = broken.into_iter().map(|(name, (share, first))| {
         let way = first.map(|found| watch(sheet, found, on_watch));
         let said = tag!(small).text(words(&share));
-        row(name, ("tone-lost", "✕")).child(tag!(span).text(name).child(said).maybe(way))
+        row(name, ("tone-lost", "✕")).child(tag!(span).text(label(name)).child(said).maybe(way))
     });
     // That a law did not break is no proof, but it is the same sentence for all of them.
     let kept = whole.first().map(|(_, (share, _))| {
-        let names = whole.iter().map(|(name, _)| row(name, ("tone-soft", "○")).text(*name));
+        let names = whole.iter().map(|(name, _)| row(name, ("tone-soft", "○")).text(label(name)));
         tag!(details, class: "more")
             .child(tag!(summary).text(kept_words(whole.len(), share)))
             .child(tag!(ul, class: "laws").children(names))
     });
     tag!(section, class: "panel", "aria-labelledby": "many-laws")
-        .child(tag!(h2, id: "many-laws").text("Laws in these runs"))
+        .child(tag!(h2, id: "many-laws").text("Properties in these runs"))
         .child(tag!(ul, class: "laws").children(broken))
         .maybe(kept)
 }
@@ -58,12 +59,12 @@ fn row(name: &'static str, (tone, sign): (&'static str, &'static str)) -> Tag {
     tag!(li).key(name).child(signed(tone, sign))
 }
 
-/// "7 laws held in all 1,000 runs. Each breaks in less than 0.3827 % of runs (95 %)".
+/// "7 laws held in all 1,000 runs. Each is violated in less than 0.3827 % of runs (95 %)".
 fn kept_words(count: usize, share: &Share) -> String {
-    let (laws, each) = if count == 1 { ("law", "It") } else { ("laws", "Each") };
+    let (laws, each) = if count == 1 { ("property", "It") } else { ("properties", "Each") };
     let bound = share.interval.map(|interval| {
         format!(
-            ". {each} breaks in less than {} % of runs (95 %)",
+            ". {each} is violated in less than {} % of runs (95 %)",
             amount(100.0 * interval.high, "")
         )
     });
@@ -102,7 +103,7 @@ fn words(share: &Share) -> String {
         Some(it) => estimate(part, "%", (100.0 * it.low, 100.0 * it.high)).join(" "),
         None => amount(part, "%"),
     };
-    format!("broken in {hits} of {of} runs: {part}")
+    format!("violated in {hits} of {of} runs: {part}")
 }
 
 fn watch(sheet: &Sheet, found: Found, on_watch: &Callback<Found>) -> Tag {
@@ -125,10 +126,10 @@ mod tests {
     #[test]
     fn a_share_says_how_sure_it_is() {
         let text = words(&share(12, 1_000));
-        assert_eq!(text, "broken in 12 of 1,000 runs: 1.200 % (95 %: 0.6878 to 2.086)");
+        assert_eq!(text, "violated in 12 of 1,000 runs: 1.200 % (95 %: 0.6878 to 2.086)");
         let kept =
-            "7 laws held in all 1,000 runs. Each breaks in less than 0.3827 % of runs (95 %)";
+            "7 properties held in all 1,000 runs. Each is violated in less than 0.3827 % of runs (95 %)";
         assert_eq!(kept_words(7, &share(0, 1_000)), kept);
-        assert_eq!(kept_words(1, &share(0, 0)), "1 law held in all 0 runs");
+        assert_eq!(kept_words(1, &share(0, 0)), "1 property held in all 0 runs");
     }
 }

@@ -103,14 +103,14 @@ fn turn(form: &Form) -> Tag {
             .text(capital(dial.label(entry.knobs)))
     };
     let options = dials.iter().map(option).collect::<Vec<_>>();
-    let nothing = tag!(option, selected: present.is_none()).text("No knob");
+    let nothing = tag!(option, selected: present.is_none()).text("No parameter");
     let hear = choose(form, move |experiment, event: Event| {
         let dial = hear::chosen(&event).checked_sub(1).and_then(|nth| dials.get(nth));
         experiment.turn = dial.map(|dial| Turn::whole(entry, *dial));
     });
     let select =
-        tag!(select, "aria-label": "What is turned").changed(hear).child(nothing).children(options);
-    let group = group(form, "Turn").child(select);
+        tag!(select, "aria-label": "The parameter to sweep").changed(hear).child(nothing).children(options);
+    let group = group(form, "Sweep").child(select);
     let Some(turn) = present else { return group.child(tag!(span, hidden: true)) };
     if let Some(Range::Choice(_) | Range::Switch) = knob(entry, turn.dial).map(|knob| knob.range) {
         let values = turn.axis(entry).values;
@@ -165,7 +165,7 @@ fn measured(form: &Form) -> Tag {
     });
     let at = (stop.at != Time::END).then(|| ms(stop.at.as_micros()));
     group(form, "Measure")
-        .child(field("Skip the first", "ms", Some(ms(warm_up.as_micros())), warm))
+        .child(field("Warm-up", "ms", Some(ms(warm_up.as_micros())), warm))
         .child(field("Until", "ms", at, end))
         .child(field("At most", "steps", Some(stop.steps.to_string()), steps))
 }
@@ -234,7 +234,7 @@ fn switches(form: &Form) -> [Tag; 2] {
     let Experiment { judges: is_judged, has_hands, .. } = *form.experiment;
     [
         tag!(span, hidden: !form.is_single).child(switch(
-            "Check the laws".to_owned(),
+            "Check the properties".to_owned(),
             form.is_busy,
             is_judged,
             judges,

@@ -128,7 +128,7 @@ impl ManyTab {
             tag!(div, class: "many-own").child(form).child(props.system.clone())
         });
         let files = self.are_figures_open.then(|| export::buttons(&link.callback(ManyMsg::Save)));
-        let figures = || fold("All figures, CSV", self.are_figures_open, ManyMsg::UnfoldFigures);
+        let figures = || fold("All metrics, CSV", self.are_figures_open, ManyMsg::UnfoldFigures);
         tag!(div, class: "many-folds")
             .child(fold("Your own experiment", self.is_form_open, ManyMsg::UnfoldForm).maybe(own))
             .maybe(has_results.then(|| figures().maybe(files)))

@@ -1,5 +1,6 @@
 //! All metrics as a table of small pictures, of which one is shown large.
 
+use lab_kit::released_names::{label};
 use super::figure::{Shown, What, title};
 use super::sheet::{Digest, Sheet};
 use crate::panels::figures::amount;
@@ -34,7 +35,7 @@ pub fn metrics(sheet: &Sheet, shown: Shown, on_show: &Callback<Shown>) -> Tag {
     });
     let laws = (0..sheet.laws.len()).filter(|law| is_curve && breaks(sheet, *law));
     let laws = laws.map(|law| {
-        let name = ["Broken: ", sheet.laws[law].name, ", %"].concat();
+        let name = ["Violated: ", label(sheet.laws[law].name), ", %"].concat();
         row(What::Law(law), &name, shown, on_show).children(shares(sheet, law))
     });
     tag!(table, class: "many-metrics")

@@ -1,5 +1,6 @@
 //! What an own experiment came to: as a question, as a chart, and as a sentence.
 
+use lab_kit::released_names::{label};
 use super::chart::{At, Curve, Dot, Drawing, numbers};
 use super::figure::{Shown, What};
 use super::sheet::Sheet;
@@ -16,7 +17,7 @@ pub fn question(entry: &Entry, sheet: &Sheet, shown: Shown) -> String {
     let turned = sheet.plan.axes().first().filter(|_| shown.point.is_none());
     let turned = turned.map(|axis| capital(axis.dial.label(entry.knobs)));
     match (shown.what, turned) {
-        (What::Law(law), _) => ["How often is “", sheet.laws[law].name, "” broken?"].concat(),
+        (What::Law(law), _) => ["How often is “", label(sheet.laws[law].name), "” violated?"].concat(),
         (What::Metric(metric), turned) => {
             let metric = capital(sheet.metrics[metric].label);
             match turned {
@@ -93,7 +94,7 @@ pub fn failures(left_out: f64) -> String {
 pub fn drawing(entry: &Entry, sheet: &Sheet, what: What) -> Drawing {
     let (title, quantity, curves) = match what {
         What::Law(law) => {
-            let title = ["Runs that break “", sheet.laws[law].name, "”"].concat();
+            let title = ["Runs that violate “", label(sheet.laws[law].name), "”"].concat();
             (title, Quantity::new("", "%"), vec![law_curve(sheet, law as u32)])
         }
         What::Metric(metric) => {

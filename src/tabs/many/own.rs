@@ -1,5 +1,6 @@
 //! A user's own experiment: what is chosen, what came of it, and what the address says of it.
 
+use lab_kit::released_names::{label};
 use super::broken::Found;
 use super::chart::{self, At};
 use super::engine::{Engine, Phase, Stir};
@@ -136,7 +137,7 @@ impl Own {
     /// The way to the step at which a run broke a law.
     pub fn breach(&self, found: Found) -> Option<Result<Watch, String>> {
         let sheet = self.sheet()?;
-        Some(watch::way(self.entry, &sheet.plan, found, sheet.laws[found.law as usize].name))
+        Some(watch::way(self.entry, &sheet.plan, found, label(sheet.laws[found.law as usize].name)))
     }
 
     /// The way through the example run of a dot.

@@ -148,7 +148,7 @@ impl Sheet {
         let warm = Time::ZERO + self.plan.length().warm_up;
         let is_cold = |point| self.table.share(point, |run| run.end >= warm).hits == 0;
         let early = match warm > Time::ZERO && points.clone().all(is_cold) {
-            true => " Every run ended within the time under “Skip the first”.",
+            true => " Every run ended within the time under “Warm-up”.",
             false => "",
         };
         let repeated = match self.plan.recipe(points.start, 0).cues.is_empty() {

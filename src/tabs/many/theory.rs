@@ -17,7 +17,7 @@ pub fn theory(entry: &Entry, sheet: &Sheet, shown: Shown) -> Tag {
     let section = tag!(section, class: "panel", "aria-labelledby": "many-theory")
         .child(tag!(h2, id: "many-theory").text("Formula"));
     let What::Metric(metric) = shown.what else {
-        return section.child(soft("No formula says how often a law is broken."));
+        return section.child(soft("No formula says how often a property is violated."));
     };
     let key = sheet.metrics[metric].key;
     let beside = |formula| Beside::new(sheet, shown, metric, formula);

@@ -36,7 +36,7 @@ pub fn example(
     let steps = broken_at.or(sheet.table.run(point, nth).map(|run| run.steps)).unwrap_or(0);
     run.advance(Time::END, steps.min(link::Limits::default().steps));
     let (first, which) = match (broken_at, steps) {
-        (Some(step), _) => (step.saturating_sub(WATCHED), "the first run that breaks the law"),
+        (Some(step), _) => (step.saturating_sub(WATCHED), "the first run that violates the property"),
         (None, ..=SHORT) => (0, "the run nearest to the mean"),
         (None, _) => (u64::MAX, "the run nearest to the mean"),
     };
@@ -61,14 +61,12 @@ pub fn way(entry: &Entry, plan: &Plan, found: Found, law: &str) -> Result<Watch,
     }
     if !is_broken(&run) {
         return Err(format!(
-            "“{law}” is broken in the run with seed {seed:x}, but only after the {most} steps \
-             that a link can replay"
+            "“{law}” is violated in the run with seed {seed:x}, but only after the {most} steps that a link can replay"
         ));
     }
     let step = run.playhead().step;
     let note = format!(
-        "“{law}” is broken at step {step} with seed {seed:x}, the first seed for which this \
-         happens"
+        "“{law}” is violated at step {step} with seed {seed:x}, the first seed for which this happens"
     );
     Ok(Watch { link: link::write(entry.knobs, &run), first: step.saturating_sub(WATCHED), note })
 }

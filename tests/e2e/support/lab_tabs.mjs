@@ -43,10 +43,10 @@ const CHECKS = {
 
   async Check(page, { questions }) {
     const answer = await answerTo(page, questions.check, ".side.check");
-    assert.match(answer, /^(Yes, |(Yes|No)\. But)/);
+    assert.match(answer, /^(Yes, |Not .+, it can happen\.$)/);
     // The picture is at the end of a counterexample: of the answer, or of what a proof rests on.
     await page.locator(".stage-heading p.tone-lost").waitFor();
-    assert.equal(await page.locator(".variant-switch .tone-lost[aria-pressed=true]").count(), Number(answer.includes("But")));
+    assert.equal(await page.locator(".variant-switch .tone-lost[aria-pressed=true]").count(), Number(answer.includes("Not ")));
     await assertInSight(page, ".side.check .question", ".side.check .answer", ".side.check .answer-scope", ".stage .fit");
     return answer;
   },

@@ -3,6 +3,7 @@
 
 mod corpus;
 mod imports;
+mod labels;
 pub mod lock;
 mod machines;
 mod markdown;
@@ -82,6 +83,10 @@ pub const RULES: &[Rule] = &[
         check: |_, sources| Ok(Verdict::Applied(imports::circles(sources))),
     },
     Rule { name: "a changed golden trace has a raised model version", check: traces::check },
+    Rule {
+        name: "no text of the page has a retired label",
+        check: |_, sources| Ok(Verdict::Applied(labels::check(sources))),
+    },
     Rule {
         name: "a Markdown file has one title",
         check: |_, sources| Ok(Verdict::Applied(markdown::one_title(sources))),

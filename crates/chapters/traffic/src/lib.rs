@@ -27,7 +27,7 @@ lab_kit::chapter! {
     afterwards: "how requests are spread over servers and caches, and what a failed server costs",
     labs: [
         load_balancing::LoadBalancing => "balancer round robin least connections reverse proxy nginx health check sticky sessions power of two choices tail latency throughput error rate",
-        retry_storm::RetryStorm => "retry retries storm budget circuit breaker exponential back-off backoff jitter \
+        retry_storm::RetryStorm => "retry retries storm budget circuit breaker exponential backoff jitter \
                                     deadline timeout load shedding metastable failure cascading \
                                     overload goodput tail latency p99 bulkhead throughput error rate",
         cache_strategies::CacheStrategies => "cache-aside read-through write-through write-back write-behind \
@@ -37,7 +37,7 @@ lab_kit::chapter! {
         rate_limiter::RateLimiter => "rate limiter limit throttling token bucket leaky bucket fixed window sliding \
                                       log sliding counter burst nginx limit_req 429 quota redis erlang b api gateway",
         message_queue::MessageQueue => "broker sqs kafka rabbitmq producer consumer worker visibility \
-            time-out timeout dead-letter queue dlq dead letter poison message queue partition key \
+            timeout dead-letter queue dlq dead letter poison message queue partition key \
             order fifo idempotent at least once backpressure lag depth throughput",
     ],
 }

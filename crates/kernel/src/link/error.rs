@@ -76,7 +76,7 @@ impl fmt::Display for LinkError {
                 write!(f, "“{part}” has no value: every part of a link is key=value")
             }
             LinkError::UnknownKey { key, knobs } => {
-                write!(f, "“{key}” is no knob of this lab: ")?;
+                write!(f, "“{key}” is no parameter of this lab: ")?;
                 match knobs[..] {
                     [] => write!(f, "it has none"),
                     _ => write!(f, "it has {}", knobs.join(", ")),

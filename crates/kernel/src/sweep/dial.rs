@@ -136,7 +136,7 @@ impl Dial {
 impl fmt::Display for Dial {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Dial::Knob(index) => write!(f, "knob number {index}"),
+            Dial::Knob(index) => write!(f, "parameter number {index}"),
             Dial::Loss => f.write_str("the loss of messages"),
             Dial::Doubling => f.write_str("the duplication of messages"),
             Dial::Mishaps => f.write_str("the time between faults"),
@@ -163,7 +163,7 @@ pub enum DialError {
 impl fmt::Display for DialError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            DialError::NoSuchKnob => f.write_str("this lab has no such knob: choose one it has"),
+            DialError::NoSuchKnob => f.write_str("this lab has no such parameter: choose one it has"),
             DialError::Knob(why) => why.fmt(f),
             DialError::Rate { dial: Dial::Mishaps, given } => write!(
                 f,

@@ -253,7 +253,7 @@ fn column(sheet: &Sheet<'_>, point: u32, measure: Measure) -> Result<Vec<Option<
 
 fn law(sheet: &Sheet<'_>, name: &str) -> Result<u32, String> {
     let law = sheet.breakable().find(|(_, law)| law.name == name);
-    law.map(|(law, _)| law).ok_or_else(|| ["no run can break a law “", name, "”"].concat())
+    law.map(|(law, _)| law).ok_or_else(|| ["no run can violate a property “", name, "”"].concat())
 }
 
 /// A value of the horizontal axis in words. Only a unit of measure follows a number, and no phrase such as “a shard”.

@@ -31,7 +31,7 @@ pub(super) fn apply(entry: &Entry, recipe: &mut Recipe, change: &str) -> Result<
 }
 
 pub(super) fn dial(entry: &Entry, key: &str) -> Result<Dial, String> {
-    Dial::find(entry.knobs, key).ok_or_else(|| ["there is no knob “", key, "”"].concat())
+    Dial::find(entry.knobs, key).ok_or_else(|| ["there is no parameter “", key, "”"].concat())
 }
 
 pub(super) fn value(entry: &Entry, dial: Dial, text: &str) -> Result<i64, String> {

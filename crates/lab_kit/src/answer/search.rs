@@ -1,5 +1,6 @@
 //! The searches that answer a question with yes or no.
 
+use crate::released_names::{label};
 use super::scene::{apply, split_scene};
 use crate::Entry;
 use crate::check::Budgets;
@@ -69,14 +70,14 @@ impl CheckQuestion {
     pub fn reply(&self, laws: &[LawInfo], findings: &Findings) -> Reply {
         let answer = laws.iter().zip(&findings.laws).find(|(law, _)| law.name == self.law);
         match (answer.map(|(_, answer)| answer), &findings.end) {
-            (None, _) => Reply::Open(["there is no law “", self.law, "”"].concat()),
+            (None, _) => Reply::Open(["there is no property “", self.law, "”"].concat()),
             (Some(Answer::Broken(why, trace)), _) => Reply::Yes(why.clone(), trace.clone()),
-            (Some(Answer::Seen(trace)), _) => Reply::Yes(self.law.to_owned(), trace.clone()),
+            (Some(Answer::Seen(trace)), _) => Reply::Yes(label(self.law).to_owned(), trace.clone()),
             (Some(Answer::Holds | Answer::NotSeen), End::Complete) => {
                 Reply::No(findings.count.distinct)
             }
             (_, End::Cut(why) | End::NotCheckable(why)) => Reply::Open(why.clone()),
-            _ => Reply::Open("the search did not come to this law".to_owned()),
+            _ => Reply::Open("the model checker did not reach this property".to_owned()),
         }
     }
 
@@ -91,7 +92,7 @@ impl CheckQuestion {
             text.extend([", with up to ", &list(&faults)]);
         }
         match reply {
-            Reply::No(states) => text + ": all " + &words::whole(*states) + " states.",
+            Reply::No(states) => text + ": model checking covered all " + &words::whole(*states) + " states.",
             Reply::Yes(_, trace) if !trace.is_possible => text + ". It needs unusual delays.",
             Reply::Yes(..) | Reply::Open(_) => text + ".",
         }
@@ -103,7 +104,7 @@ impl Search {
     pub fn not_tried(&self, entry: &Entry) -> Option<String> {
         let left_out: Vec<_> = (budgets(entry).iter())
             .filter(|budget| budget.is_fault && budget.limit(&self.order.limits) == 0)
-            .map(|budget| budget.label)
+            .map(|budget| label(budget.label))
             .collect();
         // Some labels contain commas.
         (!left_out.is_empty()).then(|| ["Not tried: ", &left_out.join(" · "), "."].concat())

@@ -131,7 +131,7 @@ impl Grid {
             (Some(Answer::Broken(why, way)), _) => Judged::Broken(why.clone(), way.clone()),
             (Some(Answer::Holds), End::Complete) => Judged::Holds(findings.count.distinct),
             (_, End::Cut(why) | End::NotCheckable(why)) => Judged::Open(why.clone()),
-            _ => Judged::Open("the search did not come to this law".to_owned()),
+            _ => Judged::Open("the model checker did not reach this property".to_owned()),
         }
     }
 
@@ -182,12 +182,12 @@ impl Grid {
         let published = match (self.claim.holds)(&self.knobs(list, cell)) {
             _ if !self.claim.is_made() => self.claim.say(),
             true => "holds",
-            false => "broken",
+            false => "violated",
         };
         let found = match judged {
             None => "not checked yet".to_owned(),
             Some(Judged::Holds(states)) => format!("holds in all {} states", words::whole(*states)),
-            Some(Judged::Broken(_, way)) => format!("broken in {}", words::steps(way.steps)),
+            Some(Judged::Broken(_, way)) => format!("violated in {}", words::steps(way.steps)),
             Some(Judged::Open(why)) => format!("not finished, {why}"),
         };
         let differs = match judged.and_then(|judged| self.agrees(list, cell, judged)) {
@@ -257,7 +257,7 @@ impl Outcome {
             cells => format!("{cells} combinations"),
         };
         let unfinished = if open > 0 { format!(", {open} not finished") } else { String::new() };
-        format!("{cells}: {hold} hold, {broken} broken{unfinished}")
+        format!("{cells}: {hold} hold, {broken} violated{unfinished}")
     }
 }
 
@@ -366,7 +366,7 @@ mod tests {
         let outcome = GRID.outcome(KNOBS, &cells);
         assert_eq!(outcome, Outcome { hold: 1, broken: 2, open: 1, differ: 1 });
         let said =
-            "4 combinations: 1 hold, 2 broken, 1 not finished; 1 differs from what is published.";
+            "4 combinations: 1 hold, 2 violated, 1 not finished; 1 differs from what is published.";
         assert_eq!(outcome.say(), said);
     }
 
@@ -389,7 +389,7 @@ mod tests {
         assert_eq!(cut, Judged::Open("the limit".into()));
         assert!(matches!(judged(End::Breached, Answer::Holds), Judged::Open(_)));
         assert_eq!(GRID.judged(&[], &findings(End::Complete, Answer::Holds)), {
-            Judged::Open("the search did not come to this law".into())
+            Judged::Open("the model checker did not reach this property".into())
         });
     }
 }

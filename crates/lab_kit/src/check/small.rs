@@ -31,7 +31,7 @@ impl Small {
 
     /// What a report says of it.
     pub fn say(&self) -> String {
-        ["A small system was searched: ", self.parts, ". A larger one may break more laws."]
+        ["A small system was model-checked: ", self.parts, ". A larger one may violate more properties."]
             .concat()
     }
 }

@@ -116,7 +116,7 @@ impl Counting {
         let counted = match &findings.end {
             End::Complete => Ok(findings.count),
             End::Cut(why) | End::NotCheckable(why) => Err(why.clone()),
-            End::Breached => Err("a law was broken before all was counted".to_owned()),
+            End::Breached => Err("a property was violated before all was counted".to_owned()),
         };
         self.settle(errand, counted);
     }

@@ -22,14 +22,14 @@ pub fn headline(findings: &Findings) -> String {
     let states = states(findings);
     let broken = match findings.broken() {
         0 => String::new(),
-        1 => "A law can be broken. This is the shortest counterexample.".to_owned(),
-        broken => format!("{broken} laws can be broken. These are the shortest counterexamples."),
+        1 => "A property can be violated. This is the shortest counterexample.".to_owned(),
+        broken => format!("{broken} properties can be violated. These are the shortest counterexamples."),
     };
     let rest = match &findings.end {
         End::Breached => return broken,
         End::Complete if broken.is_empty() => {
             format!(
-                "Every state that these settings allow was seen: {states}. No law can be broken."
+                "Every state that these settings allow was seen: {states}. No property can be violated."
             )
         }
         End::Complete => format!("Every state that these settings allow was seen: {states}."),
@@ -41,7 +41,7 @@ pub fn headline(findings: &Findings) -> String {
             format!("{proof}: {why}. {states} were seen{more}.")
         }
         End::NotCheckable(why) => {
-            format!("This system cannot be searched with these settings: {why}.")
+            format!("This system cannot be model-checked with these settings: {why}.")
         }
     };
     if broken.is_empty() { rest } else { format!("{broken} {rest}") }
@@ -53,7 +53,7 @@ pub fn of_law(kind: Kind, answer: &Answer, findings: &Findings) -> Words {
     let is_complete = findings.end == End::Complete;
     let words = |tone, sign, text| Words { tone, sign, text };
     match (answer, kind) {
-        (Answer::Broken(why, _), _) => words(Tone::Lost, "✕", format!("broken: {why}")),
+        (Answer::Broken(why, _), _) => words(Tone::Lost, "✕", format!("violated: {why}")),
         (Answer::Seen(_), _) => words(Tone::Ok, "✓", "seen".into()),
         (Answer::NotSeen, _) if is_complete => {
             words(Tone::Wait, "○", "cannot occur with these settings".into())
@@ -85,7 +85,7 @@ pub fn of_law(kind: Kind, answer: &Answer, findings: &Findings) -> Words {
             words(Tone::Ok, "✓", format!("proved for these settings: holds in all {states}"))
         }
         (Answer::Holds, _) => {
-            words(Tone::Plain, "○", format!("not broken in {states}, which is no proof"))
+            words(Tone::Plain, "○", format!("not violated in {states}, which is no proof"))
         }
     }
 }
@@ -113,7 +113,7 @@ fn up_to_renaming(findings: &Findings, states: u64) -> String {
 pub fn prospect(count: &Count, limit: u64) -> String {
     let Some((least, most)) = count.estimate else { return String::new() };
     let seems = format!("there seem to be {}", range((least, most)));
-    let ends = "The search will stop there and report what it has found.";
+    let ends = "The model checker will stop there and report what it has found.";
     let words = match limit {
         limit if least > limit => "Too large",
         limit if most > limit => "Perhaps too large",
@@ -126,10 +126,10 @@ pub fn prospect(count: &Count, limit: u64) -> String {
 pub fn cut(cut: &Cut) -> String {
     match cut {
         Cut::States(states) => format!("the limit of {} states was reached", whole(*states)),
-        Cut::Depth(depth) => format!("the greatest depth of {depth} was reached"),
-        Cut::Horizon => "what happens after the time limit was not searched".to_owned(),
+        Cut::Depth(depth) => format!("the depth limit of {depth} was reached"),
+        Cut::Horizon => "what happens after the time limit was not checked".to_owned(),
         Cut::Successors => {
-            "one state had more than 65,536 next states: set a knob lower".to_owned()
+            "one state had more than 65,536 next states: set a parameter lower".to_owned()
         }
     }
 }
@@ -147,8 +147,7 @@ pub fn small_print(findings: &Findings) -> String {
     };
     let collision = collision(findings.collision);
     format!(
-        "{time} {collision} The search does not find starvation: a task that waits for ever while \
-         others go on."
+        "{time} {collision} The model checker does not find starvation: a task that waits for ever while others go on."
     )
 }
 
@@ -176,7 +175,7 @@ pub fn steps(steps: u64) -> String {
 /// How long a way is, and whether the declared delays allow it.
 pub fn way(way: &Counterexample) -> String {
     match way.steps {
-        0 => "already so where the search starts".to_owned(),
+        0 => "already so in the initial state".to_owned(),
         count => [&*steps(count), ", ", timing(way)].concat(),
     }
 }
@@ -296,12 +295,12 @@ mod tests {
     #[test]
     fn the_headline_says_what_is_broken_and_what_was_not_seen() {
         let said = |end, laws| headline(&findings(end, laws));
-        assert!(said(End::Complete, vec![Answer::Holds]).ends_with("No law can be broken."));
-        let one = "A law can be broken. This is the shortest counterexample.";
+        assert!(said(End::Complete, vec![Answer::Holds]).ends_with("No property can be violated."));
+        let one = "A property can be violated. This is the shortest counterexample.";
         assert_eq!(said(End::Breached, vec![broken(), Answer::Open]), one);
         let all = said(End::Complete, vec![broken(), broken()]);
         assert!(
-            all.starts_with("2 laws can be broken.") && all.ends_with("seen: 8,832 states."),
+            all.starts_with("2 properties can be violated.") && all.ends_with("seen: 8,832 states."),
             "{all}"
         );
         let cut = || End::Cut("a bound".into());
@@ -331,7 +330,7 @@ mod tests {
     fn a_way_says_how_long_it_is_and_whether_it_is_possible() {
         let said =
             |steps, is_possible| way(&Counterexample { link: None, first: 3, steps, is_possible });
-        assert_eq!(said(0, true), "already so where the search starts");
+        assert_eq!(said(0, true), "already so in the initial state");
         assert_eq!(said(1, true), "1 step, possible with the delays of these settings");
         assert_eq!(
             said(1_200, false),

@@ -149,18 +149,18 @@ impl Assignment {
             .filter(|knob| keys.is_empty() || keys.split('_').any(|key| key == knob.key));
         let (goal, ask) = match (kind, of_law) {
             ("cause", Kind::Sometimes) => (Goal::See(name), "Make this happen"),
-            ("cause", _) => (Goal::Break(name), "Break this law"),
+            ("cause", _) => (Goal::Break(name), "Break this law: "),
             ("prevent", Kind::Sometimes) => {
-                (Goal::Keep(name), "Change knobs so that this never happens")
+                (Goal::Keep(name), "Change knobs so that this never happens: ")
             }
-            ("prevent", _) => (Goal::Keep(name), "Change knobs so that this law holds"),
+            ("prevent", _) => (Goal::Keep(name), "Change knobs so that this law holds: "),
             _ => return Err(unknown()),
         };
         let may = match goal {
             Goal::Keep(_) => allowed.map(|knob| [knob.key, "="].concat()).collect(),
             _ => vec![String::new()],
         };
-        let (code, ask, steps) = (code.to_owned(), format!("{ask}: “{name}”."), last + STEPS_AFTER);
+        let (code, ask, steps) = (code.to_owned(), format!("{ask}“{name}”."), last + STEPS_AFTER);
         Ok(Assignment {
             code,
             ask,
@@ -201,7 +201,7 @@ impl Assignment {
         moves: usize,
     ) -> Result<Assignment, String> {
         let run = entry.start(recipe.clone())?;
-        let name = BASE64.encode(run.laws().get(law).ok_or("there is no such law")?.name);
+        let name = BASE64.encode(run.laws().get(law).ok_or("there is no such property")?.name);
         let from = BASE64.encode(link::write(entry.knobs, &run));
         if from.len() > link::ADDRESS_MAX / 2 {
             return Err("this run has too many actions for the link of a task".to_owned());
@@ -233,7 +233,7 @@ impl Assignment {
         match self.code.split_once('.').filter(|(kind, _)| kind.starts_with("prevent")) {
             None => Ok(self),
             Some(_) if keys.is_empty() => {
-                Err("this run needs a repair: allow at least one knob".to_owned())
+                Err("this run needs a fix: allow at least one parameter".to_owned())
             }
             Some((_, rest)) => {
                 Assignment::read(entry, &["prevent_", &keys.join("_"), ".", rest].concat())

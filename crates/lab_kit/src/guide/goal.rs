@@ -63,7 +63,7 @@ impl Finding {
 
     /// The miss of a goal whose figure these settings do not have.
     pub(super) fn unmeasured() -> Finding {
-        let note = "This setting does not measure the figure of the goal.".to_owned();
+        let note = "This setting does not measure the metric of the goal.".to_owned();
         Finding { is_met: false, value: NO_VALUE.to_owned(), sentences: note.clone(), note }
     }
 
@@ -122,12 +122,13 @@ impl Goal<'_> {
         match *self {
             Goal::Break(law) | Goal::See(law) | Goal::Keep(law) => {
                 let verdict = verdict(run, law)?;
+                let law = crate::released_names::label(law);
                 let is_wanted = !matches!(self, Goal::Keep(_));
                 let (has_happened, note, sentences) = match &verdict {
                     Verdict::Broken(Breach { step, why, .. }) => (
                         true,
                         format!("At step {step}: {why}."),
-                        format!("Step {step} breaks the law “{law}”: {why}."),
+                        format!("Step {step} violates the property “{law}”: {why}."),
                     ),
                     Verdict::Seen(step) => (
                         true,
@@ -142,7 +143,7 @@ impl Goal<'_> {
                     Verdict::Holds | Verdict::Waiting(_) => (
                         false,
                         String::new(),
-                        format!("No step of this run breaks the law “{law}”."),
+                        format!("No step of this run violates the property “{law}”."),
                     ),
                 };
                 let value = law_value(kind_of(&run.laws(), law), &verdict).to_owned();
@@ -172,7 +173,7 @@ impl Goal<'_> {
             None => format!("“{key}” is at {side} {}", digits(bound, 3)),
         };
         match *self {
-            Goal::Break(law) => format!("Break the law “{law}”"),
+            Goal::Break(law) => ["Break the law ", "“", law, "”"].concat(),
             Goal::Keep(law) if kind_of(laws, law) == Kind::Sometimes => {
                 format!("Avoid this: “{law}”")
             }

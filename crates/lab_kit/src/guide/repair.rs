@@ -3,6 +3,7 @@
 //! A system that does nothing breaks no law, and nearly any knob moves a crash to a harmless moment. So changed
 //! knobs that meet a task's goals in its one run are tested further.
 
+use crate::released_names::{label};
 use super::goal::Spread;
 use super::judging::{Judging, Ruling, SEEDS, pause};
 use super::{Goal, Task, verdict};
@@ -78,8 +79,7 @@ impl<'a> Baseline<'a> {
                 let needed = done(&self.standard).map_or(was, |(_, it)| it.min(was)).div_ceil(2);
                 if is < needed {
                     return Ok(Some(format!(
-                        "A repair must keep the system working. The count of “{label}” falls from {was} to \
-                         {is}, and must be at least {needed}."
+                        "A fix must keep the system working. The count of “{label}” falls from {was} to {is}, and must be at least {needed}."
                     )));
                 }
                 if needed > 0 {
@@ -109,7 +109,7 @@ impl<'a> Baseline<'a> {
             }
         }
         Ok(Some(format!(
-            "Changing “{}” only avoids the problem. A repair must work under the task's own workload and faults.",
+            "Changing “{}” only avoids the problem. A fix must work under the task's own workload and faults.",
             self.entry.knobs[at].label
         )))
     }
@@ -134,7 +134,7 @@ impl<'a> Baseline<'a> {
         let action = left_out(knobs)?
             .filter(|_| is_possible(&self.start.knobs) && is_possible(&self.standard));
         Ok(action.map(|action| {
-            format!("The task's action “{action}” cannot happen now. A repair must survive it.")
+            format!("The task's action “{action}” cannot happen now. A fix must survive it.")
         }))
     }
 
@@ -149,7 +149,7 @@ impl<'a> Baseline<'a> {
                 && keeps(&self.standard)
                 && self.meets_goals(&self.standard)
             {
-                return Ok(Some(format!("This change breaks another law: “{}”.", law.name)));
+                return Ok(Some(format!("This change violates another property: “{}”.", label(law.name))));
             }
         }
         Ok(None)

@@ -228,5 +228,5 @@ pub fn told(run: &Run) -> Vec<Line> {
 /// When the lab has no such law.
 pub fn verdict(run: &Run, law: &str) -> Result<Verdict, String> {
     let at = run.laws().iter().position(|it| it.name == law);
-    Ok(run.verdicts().swap_remove(at.ok_or_else(|| format!("no law says “{law}”"))?))
+    Ok(run.verdicts().swap_remove(at.ok_or_else(|| format!("no property says “{law}”"))?))
 }

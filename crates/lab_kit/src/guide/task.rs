@@ -121,7 +121,7 @@ impl Task<'_> {
             if was != is {
                 moves.push(format!("{}: {}", knob.label, entry.in_words(knob, *is)));
                 if !self.allows_knob(knob.key) {
-                    fouls.push(format!("The knob “{}” must stay as it is.", knob.label));
+                    fouls.push(format!("The parameter “{}” must stay as it is.", knob.label));
                 }
             }
         }

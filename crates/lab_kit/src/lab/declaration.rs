@@ -45,7 +45,7 @@ pub trait Lab: Model {
     /// The released name of [`Lab::COUNTEREXAMPLES`].
     #[doc(hidden)]
     const WAYS: &'static [PinnedTrace] = Self::COUNTEREXAMPLES;
-    /// The text below the stage. A lab writes it in its `lesson.md`, as `docs/teaching.md` describes.
+    /// The text below the stage. A lab writes it in its `lesson.md`, as `CONTRIBUTING.md` describes.
     const LESSON: Lesson;
     /// The story's pictures that stand in the lesson. Its `lesson.md` places them.
     #[doc(hidden)]
@@ -69,7 +69,7 @@ pub trait Lab: Model {
     #[doc(hidden)]
     const PLAY: Play = Play::NONE;
     /// The one thing to try that *Play* opens with: what [`Lab::sabotage`] does, and a question that the run then answers.
-    const FIRST_TRY: (&'static str, &'static str) = ("a fault", "Do the laws still hold?");
+    const FIRST_TRY: (&'static str, &'static str) = ("a fault", "Do the properties still hold?");
     /// The moment for that, where not every moment will do: words of the first line in the log after which it tells most.
     const FIRST_TRY_AFTER: Option<&'static str> = None;
     /// What the lab claims of itself. One test tries the claims of all labs.

@@ -193,7 +193,7 @@ impl fmt::Display for Unbuildable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Unbuildable::Knobs { given, wanted } => {
-                write!(f, "{given} knobs were given, this lab has {wanted}")
+                write!(f, "{given} parameters were given, this lab has {wanted}")
             }
             Unbuildable::OutOfRange(knob, value) => {
                 let (low, high) = knob.range.bounds();

@@ -36,7 +36,7 @@ pub struct Cure {
     pub change: &'static str,
     /// The budgets that differ in the second search.
     pub budgets: &'static str,
-    /// The short names of the variants with and without the rule: “Delete after the work”, “Delete before”.
+    /// The variants with and without the rule, as conditions that can follow “Not”: “On a ring”, “By modulo”.
     pub variants: [&'static str; 2],
     /// Why a run with the rule is right, where it looks much like the fault. It may be empty.
     pub remark: &'static str,

@@ -115,7 +115,7 @@ impl Found {
                 format!("{} states{generated}{depth}", whole(distinct))
             }
             Found::Cells(_, Outcome { hold, broken, .. }) => {
-                format!("{hold} hold, {broken} broken")
+                format!("{hold} hold, {broken} violated")
             }
         }
     }
@@ -157,7 +157,7 @@ fn states(entry: &'static Entry, key: &str, nth: usize) -> Result<Found, String>
         tally.order(entry, errand, Caps::default().states).map_err(|why| why.to_string())?;
     let found = search(entry, &order)?.findings(0);
     if found.end != End::Complete {
-        return Err("the search ended before all states were counted".to_owned());
+        return Err("model checking ended before all states were counted".to_owned());
     }
     let count = found.count;
     let (generated, depth) = (Some(count.generated), Some(count.depth));

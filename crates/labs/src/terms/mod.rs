@@ -1,8 +1,10 @@
 //! Terms that somebody who knows HTTP and SQL may not know, each with its meaning, and where a text
 //! uses one.
 
+mod homonyms;
 mod list;
 
+use homonyms::HOMONYMS;
 pub use list::TERMS;
 
 /// A term, and what it means.
@@ -29,34 +31,23 @@ pub struct Piece<'a> {
 
 /// Which terms are explained already: one bit each, in the order of [`TERMS`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Told([u32; 8]);
-
-/// The terms whose words have other meanings too, each with the only labs that use it as the list explains it.
-const HOMONYMS: &[(&str, &[&str])] = &[
-    ("cursor", &["blog", "chat", "websocket"]),
-    (
-        "partition",
-        &[
-            "commit-race",
-            "coordination",
-            "failover",
-            "failure-detector",
-            "one-seat",
-            "own-protocol",
-            "replicated-store",
-            "saga",
-            "three-phase-commit",
-            "two-phase-commit",
-        ],
-    ),
-    ("tick", &["blog", "id-schemes", "snowflake"]),
-];
+pub struct Told([u32; 12]);
 
 impl Told {
     /// For the texts of the lab with this slug: a word that means something else there is no term either.
     #[doc(hidden)]
     pub fn in_lab(slug: &str) -> Told {
-        let mut told = Told::in_a_lab();
+        Told::in_a_lab().without_homonyms(slug)
+    }
+
+    /// For the page's own texts, in which a homonym is an everyday word.
+    #[doc(hidden)]
+    pub fn on_page() -> Told {
+        Told::default().without_homonyms("")
+    }
+
+    fn without_homonyms(self, slug: &str) -> Told {
+        let mut told = self;
         for (name, _) in HOMONYMS.iter().filter(|(_, labs)| !labs.contains(&slug)) {
             if let Some((nth, _)) = longest(name) {
                 told.insert(nth);
@@ -76,7 +67,7 @@ impl Told {
 
     /// For a text in which nothing is to be explained.
     pub fn everything() -> Told {
-        Told([u32::MAX; 8])
+        Told([u32::MAX; 12])
     }
 
     /// Notes a term by its number, and says whether it is new.
@@ -167,13 +158,14 @@ mod tests {
         let text = "“Seeds” differ: this seed, that preset, and another seed.";
         assert_eq!(explained(text, Told::default()), ["Seeds", "preset"]);
         let (_, told) = pieces(text, Told::default());
-        assert_eq!(explained("A preset has a seed and knobs.", told), ["knobs"]);
+        assert_eq!(explained("A preset has a seed and parameters.", told), ["parameters"]);
         assert!(explained(text, Told::everything()).is_empty());
         assert!(explained("", Told::default()).is_empty());
     }
 
     #[test]
     fn a_homonym_is_explained_only_where_it_has_that_meaning() {
+        assert!(explained("Prepare all terms", Told::on_page()).is_empty());
         assert!(explained("Two ticks", Told::in_lab("chat")).is_empty());
         for (name, labs) in HOMONYMS {
             for slug in *labs {
@@ -208,7 +200,7 @@ mod tests {
 
     #[test]
     fn the_list_is_in_order_and_every_meaning_is_one_short_sentence() {
-        assert!(TERMS.len() <= 256, "there is a bit for each");
+        assert!(TERMS.len() <= 12 * 32, "there is a bit for each");
         assert!(TERMS.is_sorted_by_key(|term| term.name.to_lowercase()));
         let mut words: Vec<String> =
             TERMS.iter().flat_map(Term::words).map(str::to_lowercase).collect();

@@ -23,6 +23,7 @@ mod tallies;
 mod terms;
 mod ticks;
 mod trials;
+mod vocabulary;
 mod whiteboard;
 mod words;
 
@@ -49,6 +50,7 @@ fn main() {
         terms::tests(),
         ticks::tests(),
         trials::tests(),
+        vocabulary::tests(),
         whiteboard::tests(),
         words::tests(),
     ];

@@ -95,7 +95,7 @@ fn a_search_reports_blocking_and_breaks_no_law() {
         let mut job = Job::begin(&Order { from: From::Playhead, ..order }, None).expect("a run");
         while job.advance(1_000) {}
         let said = headline(entry, &job.laws(), &job.findings(0));
-        assert!(said.contains("No law can be broken."), "{said}");
+        assert!(said.contains("No property can be violated."), "{said}");
         assert_eq!(said.contains("can be blocked"), is_blocked, "{said}");
     }
 }

@@ -23,7 +23,7 @@ tests! {
 const STALLS: &str = "keep the system working";
 const AVOIDS: &str = "only avoids the problem";
 const MISTAKE: &str = "is switched on";
-const TRADES: &str = "breaks another law";
+const TRADES: &str = "violates another property";
 const LUCKY: &str = "only lucky";
 
 /// Lab, challenge or preset, a repair, a setting that meets the goals without being one, and the reason for that.

@@ -123,7 +123,7 @@ fn a_search_for_one_law_is_not_ended_by_another() {
     assert!(second.count.depth > first.count.depth, "{:?}", second.count);
     let law = Some("no such law".to_owned());
     let refused = Job::begin(&Order { law, ..order }, None).err();
-    assert_eq!(refused.as_deref(), Some("no law says “no such law”"));
+    assert_eq!(refused.as_deref(), Some("no property says “no such law”"));
 }
 
 fn what_cannot_be_searched_is_said() {

@@ -88,6 +88,7 @@ fn texts(entry: &Entry) -> Vec<&'static str> {
     let Lesson { what, why, when, when_not, wrong, .. } = entry.lesson;
     let Lesson { trade_offs, try_this, modelled, not_modelled, .. } = entry.lesson;
     texts.extend([what, why]);
+    texts.extend(labs::stories::of(card.slug));
     for part in [when, when_not, wrong, trade_offs, try_this, modelled, not_modelled] {
         texts.extend(part);
     }
@@ -104,7 +105,7 @@ fn texts(entry: &Entry) -> Vec<&'static str> {
 }
 
 /// Whether a text has these words, whole and in this order.
-fn has(text: &str, words: &str) -> bool {
+pub(crate) fn has(text: &str, words: &str) -> bool {
     let (text, words) = (text.to_lowercase(), words.to_lowercase());
     let is_apart = |letter: Option<char>| !letter.is_some_and(char::is_alphanumeric);
     text.match_indices(&words).any(|(at, found)| {
@@ -120,10 +121,9 @@ fn every_term_is_used() {
         .filter_map(|piece| piece.term)
         .map(|term| term.name)
         .collect();
-    for term in TERMS.iter().filter(|term| !term.is_of_page) {
-        let name = term.name;
-        assert!(explained.contains(name), "no lab speaks of “{name}”: drop the term");
-    }
+    let names = TERMS.iter().filter(|term| !term.is_of_page).map(|term| term.name);
+    let unused: Vec<_> = names.filter(|name| !explained.contains(name)).collect();
+    assert!(unused.is_empty(), "no lab speaks of {unused:?}: drop these terms");
 }
 
 fn every_term_links_to_a_lab_that_uses_it() {

@@ -14,9 +14,8 @@ tests! {
 }
 
 /// Terms of the field that are spelled as a key is.
-const TERMS: [&str; 16] = [
+const TERMS: [&str; 13] = [
     "auto-increment",
-    "back-off",
     "cache-aside",
     "compare-and-swap",
     "multi-probe",
@@ -24,8 +23,6 @@ const TERMS: [&str; 16] = [
     "port-restricted",
     "read-through",
     "refresh-ahead",
-    "time-out",
-    "time-outs",
     "wait-die",
     "wound-wait",
     "write-around",

@@ -1,4 +1,4 @@
-//! The file of a design. It is TOML, and `docs/whiteboard.md` describes it.
+//! The file of a design. It is TOML, and `docs/design-file.md` describes it.
 //!
 //! Every design that [`Design::read`] or [`Design::validate`] accepts can be simulated. That includes an empty board,
 //! a flow that leads nowhere yet, and an endpoint without steps.

@@ -13,7 +13,7 @@
 //! assert!(!asynchronous.is_met && asynchronous.lost > 0);
 //! ```
 //!
-//! `docs/whiteboard.md` describes the file. [`judge`] and its [`Report`] are public. The modules are hidden, because
+//! `docs/design-file.md` describes the file. [`judge`] and its [`Report`] are public. The modules are hidden, because
 //! they serve Faultline's own crates, and any release may change them.
 //!
 //! # The modules
@@ -41,7 +41,7 @@
 //! | `validate/steps.rs` of `design` | a rule, if only some steps may have it |
 //! | `engine` | what it does. The rule reads `op.options`. |
 //! | `editor/options.rs` of the lab | a row: label, help and first value. Menu and outline follow from it. |
-//! | `docs/whiteboard.md` | its meaning |
+//! | `docs/design-file.md` | its meaning |
 //!
 //! State that a rule needs goes into an `Added` of `system`, so that old links keep their fingerprints.
 //!

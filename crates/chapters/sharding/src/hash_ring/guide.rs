@@ -102,7 +102,7 @@ pub(super) const TRIES: &[Stop] = &[
             Judged(ANSWERED),
         ],
         Look::Law(ANSWERED),
-        "Each of three zones has a replica, and one zone dies after another. Watch the look-up: it fails only when \
+        "Each of three zones has a replica, and one zone dies after another. Watch the lookup: it fails only when \
          the last zone is dead.",
     ),
     Stop::new(

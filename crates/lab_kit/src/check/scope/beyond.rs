@@ -1,5 +1,6 @@
 //! The searches after a proof. Each allows one more fault of one kind.
 
+use crate::released_names::{label};
 use super::{NamedBudget, budgets};
 use crate::Entry;
 use crate::check::findings::{Answer, Counterexample, End, Findings, Order, Verdict};
@@ -87,7 +88,7 @@ impl Beyond {
             self.rows.iter().filter(|row| matches!(row.outcome, Some(Outcome::Broken(..))));
         let faults: Vec<_> = broken.map(Row::label).collect();
         (!faults.is_empty())
-            .then(|| format!("But a law breaks with {}.", faults.join(", or with ")))
+            .then(|| format!("But a property is violated with {}.", faults.join(", or with ")))
     }
 }
 
@@ -100,7 +101,7 @@ impl Row {
     /// The result in words.
     pub fn words(&self) -> Words {
         let (tone, sign, text) = match &self.outcome {
-            None => (Tone::Plain, "○", "not searched".to_owned()),
+            None => (Tone::Plain, "○", "not checked".to_owned()),
             Some(Outcome::Proved) => {
                 (Tone::Ok, "✓", format!("still proved, in {} states", words::whole(self.states)))
             }
@@ -108,7 +109,7 @@ impl Row {
                 (Tone::Plain, "○", "cannot occur with these settings".to_owned())
             }
             Some(Outcome::Broken(law, trace)) => {
-                (Tone::Lost, "✕", format!("broken in {}: “{law}”", words::steps(trace.steps)))
+                (Tone::Lost, "✕", format!("violated in {}: “{}”", words::steps(trace.steps), label(law)))
             }
             Some(Outcome::TooLarge(why)) => (Tone::Wait, "◷", format!("too large: {why}")),
         };

@@ -1,5 +1,6 @@
 //! The budgets of a lab by name, and the limits that a search starts with.
 
+use crate::released_names::{label};
 use super::mistakes;
 use crate::Entry;
 use crate::check::Budgets;
@@ -30,7 +31,7 @@ impl NamedBudget {
 
     /// A count in words: "1 crash", "2 crashes".
     pub fn count(&self, count: u8) -> String {
-        format!("{count} {}", if count == 1 { self.singular } else { self.label })
+        format!("{count} {}", if count == 1 { self.singular } else { label(self.label) })
     }
 }
 
@@ -67,7 +68,8 @@ pub fn budgets(entry: &Entry) -> Vec<NamedBudget> {
 pub fn read_limits(entry: &Entry, mut limits: Budgets, text: &str) -> Result<Budgets, String> {
     let all = budgets(entry);
     for (name, value) in pairs(text) {
-        let Some(named) = all.iter().find(|it| it.name == name || it.label == name) else {
+        let released = all.iter().find(|budget| budget.name == name || budget.label == name);
+        let Some(named) = released.or_else(|| all.iter().find(|budget| label(budget.label) == name)) else {
             let numbered = |number| all.iter().find(|it| usize::from(it.budget.0) == number);
             let names: Vec<_> =
                 (0..Budget::KINDS).filter_map(numbered).map(|it| &*it.name).collect();

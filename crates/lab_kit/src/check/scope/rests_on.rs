@@ -1,5 +1,6 @@
 //! The settings that a proof rests on. Each search turns one switch or choice to another value.
 
+use crate::released_names::{label};
 use super::mistakes;
 use crate::Entry;
 use crate::check::findings::{Answer, Counterexample, End, Findings, From, Order, Verdict};
@@ -158,14 +159,14 @@ impl RestsOn {
     pub fn remainder(&self) -> String {
         let mut sentences = Vec::new();
         if self.changes.is_empty() {
-            sentences.push("This system has no switch or choice to turn.".to_owned());
+            sentences.push("This system has no switch or choice to change.".to_owned());
         }
         let other = if self.broken().next().is_some() { "other " } else { "" };
         match self.harmless().count() {
             0 => {}
-            1 => sentences.push(format!("1 {other}change breaks no proved law within this scope.")),
+            1 => sentences.push(format!("1 {other}change violates no proved property within this scope.")),
             count => sentences
-                .push(format!("{count} {other}changes break no proved law within this scope.")),
+                .push(format!("{count} {other}changes violate no proved property within this scope.")),
         }
         let undecided: Vec<_> = self.undecided().map(|it| it.changed.as_str()).collect();
         if !undecided.is_empty() {
@@ -215,6 +216,6 @@ impl Change {
     /// The change and its effect, as a sentence.
     pub fn effect(&self, breach: &Breach) -> String {
         let (value, steps) = (&self.value, words::steps(breach.trace.steps));
-        format!("With “{value}”, “{}” is broken in {steps}.", breach.law)
+        format!("With “{value}”, “{}” is violated in {steps}.", label(breach.law))
     }
 }

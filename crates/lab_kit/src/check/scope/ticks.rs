@@ -1,6 +1,7 @@
 //! The limits of a tick. A search has a small system and budgets, and a run with the same settings has neither.
 //! So a few such runs follow each search, and a law that one of them breaks names the difference.
 
+use crate::released_names::{label};
 use super::budgets;
 use crate::check::findings::{Answer, End, Findings, From, Order};
 use crate::check::small::Small;
@@ -68,7 +69,7 @@ pub fn broken_in_runs(
             {
                 let (link, step) = (link::write(entry.knobs, &run), breach.step);
                 let differences = if step < first {
-                    vec!["steps before those that were searched".to_owned()]
+                    vec!["steps before those that were checked".to_owned()]
                 } else {
                     runs.differences(&chosen, law, run.recipe().seed)
                 };
@@ -93,7 +94,7 @@ pub fn qualify(mut words: Words, is_small: bool, broken: Option<&BrokenInRun>) -
     words.text = of_system(words.text, is_small);
     let Some(broken) = broken else { return words };
     let text = format!(
-        "{}. But a run with your settings breaks it. That run has {}.",
+        "{}. But a run with your settings violates it. That run has {}.",
         words.text,
         broken.differences.join(" · ")
     );
@@ -102,10 +103,10 @@ pub fn qualify(mut words: Words, is_small: bool, broken: Option<&BrokenInRun>) -
 
 /// The sentence that qualifies a verdict, where a run breaks a ticked law.
 pub fn warning(laws: &[LawInfo], broken: &[BrokenInRun]) -> Option<String> {
-    let names: Vec<_> = broken.iter().map(|it| ["“", laws[it.law].name, "”"].concat()).collect();
+    let names: Vec<_> = broken.iter().map(|it| ["“", label(laws[it.law].name), "”"].concat()).collect();
     (!names.is_empty()).then(|| {
         format!(
-            "A run with your settings goes beyond this search, and breaks {}.",
+            "A run with your settings goes beyond these bounds, and violates {}.",
             names.join(", ")
         )
     })
@@ -160,10 +161,10 @@ impl Runs<'_> {
         for (index, knob) in entry.knobs.iter().enumerate() {
             let (own, theirs) = (entry.setting(knob, chosen.knobs[index]), searched.knobs[index]);
             if chosen.knobs[index] != theirs {
-                let name = format!("{own} (the search has {})", entry.in_words(knob, theirs));
+                let name = format!("{own} (the model checker has {})", entry.in_words(knob, theirs));
                 try_without(name, &|it| it.knobs[index] = theirs);
             } else if entry.coverage.fault_knobs.iter().any(|it| it.0 == knob.key) {
-                let name = format!("{own} (the search has its budgets instead)");
+                let name = format!("{own} (the model checker has its budgets instead)");
                 try_without(name, &|it| it.knobs[index] = 0);
             }
         }
@@ -199,7 +200,7 @@ impl Runs<'_> {
         let limits: Vec<_> =
             self.small.map(|it| it.parts.to_owned()).into_iter().chain(limits).collect();
         let more = (!limits.is_empty())
-            .then(|| format!("more than the search allows ({})", limits.join(", ")));
+            .then(|| format!("more than the model checker allows ({})", limits.join(", ")));
         more.into_iter()
             .chain((seed != self.searched.seed).then(|| "another seed".to_owned()))
             .collect()

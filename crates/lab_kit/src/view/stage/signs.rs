@@ -37,7 +37,7 @@ pub const CRASHED: Sign = Sign::rare(CLASS, 28, || node(Standing::Down, false), 
 pub const PAUSED: Sign =
     Sign::rare(CLASS, 28, || node(Standing::Paused, false), "paused: it keeps its memory");
 /// A wire that is cut.
-pub const CUT: Sign = Sign::rare(CLASS, 28, cut, "a link that is cut");
+pub const CUT: Sign = Sign::rare(CLASS, 28, cut, "a network partition");
 /// Chips that have no room.
 pub const MORE: Sign =
     Sign::rare(CLASS, 24, || chip("+7", Tone::Plain), "seven more than the card shows");

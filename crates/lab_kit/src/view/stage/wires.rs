@@ -77,7 +77,7 @@ pub fn badges(shown: &Shown, places: &Places, taken: &mut Taken) -> Vec<Tag> {
 
 /// What is wrong with a wire that goes in a direction.
 fn trouble(wire: &Wire, (x, y): (f64, f64)) -> String {
-    let word = |carries: Carries| ["", "✕ cut", "◷ stalled"][carries as usize];
+    let word = |carries: Carries| ["", "✕ partition", "◷ stalled"][carries as usize];
     let [there, back] = carries(wire);
     if !wire.trouble.is_empty() {
         let is_bare = there == Carries::Cut && wire.trouble.is_ascii();
@@ -96,7 +96,7 @@ fn trouble(wire: &Wire, (x, y): (f64, f64)) -> String {
 
 /// A wire in words.
 fn said(shown: &Shown, wire: &Wire) -> String {
-    let [there, back] = carries(wire).map(|way| ["works", "is cut", "is stalled"][way as usize]);
+    let [there, back] = carries(wire).map(|way| ["works", "is partitioned", "is stalled"][way as usize]);
     let how = match there == back {
         _ if !wire.trouble.is_empty() => wire.trouble.clone(),
         true => there.to_owned(),

@@ -143,7 +143,7 @@ fn of_grid(entry: &Entry, grid: &Grid) -> Comparison {
         assumptions: vec![
             format!("The law is “{}”.", grid.law),
             format!("We read the source so: {}.", grid.claim.text),
-            "For each combination, a search tries every execution of a small system.".to_owned(),
+            "For each combination, the model checker tries every execution of a small system.".to_owned(),
         ],
     }
 }

@@ -1,5 +1,6 @@
 //! The headline: what is wrong or right, in terms of requests and replies.
 
+use lab_kit::released_names::label;
 use super::traffic::{self, Fate};
 use crate::own_protocol::engine::{Failure, server_name};
 use crate::own_protocol::state::{Event, Fact};
@@ -25,7 +26,7 @@ impl Headline {
         }
         let exercise = model.exercise;
         if let Err(why) = laws::test(model, state, &exercise.safety) {
-            let reason = format!("That violates the invariant “{}”.", exercise.safety.name);
+            let reason = format!("That violates the invariant “{}”.", label(exercise.safety.name));
             return Headline::new(Tone::Lost, &why, reason);
         }
         if state.journal.0.is_exhausted() {

@@ -1,5 +1,6 @@
 //! What the model says of what really happened.
 
+use lab_kit::released_names::{label};
 use super::run::Run;
 use crate::cluster::real::{self, Chain, Entry, Judged};
 use crate::cluster::{Node, Protocol};
@@ -100,7 +101,7 @@ impl Sentence {
         tag!(li)
             .key(law.name)
             .child(sign(tone, glyph))
-            .child(tag!(b).text(law.name))
+            .child(tag!(b).text(label(law.name)))
             .child(tag!(span, class: "why").text(why))
     }
 

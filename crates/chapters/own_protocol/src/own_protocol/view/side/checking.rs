@@ -1,5 +1,6 @@
 //! *Check*: the judge at work in slices of time, and its verdict in words.
 
+use lab_kit::released_names::{label};
 use crate::own_protocol::exercises::{Exercise, Key};
 use crate::own_protocol::judge::{Judge, Progress, Standing, Verdict};
 use crate::own_protocol::laws::RUNS;
@@ -85,7 +86,7 @@ pub fn verdict(exercise: &Exercise, verdict: &Verdict) -> [Tag; 3] {
             let steps = counted(breach.run.steps, "step");
             let rest = match breach.law {
                 RUNS => format!(" The script fails after {steps}."),
-                law => format!(" The property “{law}” is violated in {steps}."),
+                law => format!(" The property “{}” is violated in {steps}.", label(law)),
             };
             ("tone-lost", "✕ No.", rest, breach.why.clone())
         }
