@@ -6,41 +6,27 @@
 
 use std::process::ExitCode;
 
-use clap::Parser;
 use clap::error::{ContextKind, ContextValue};
 
-use crate::command::{BadInput, Command};
+use crate::command::{BAD_INPUT, BadInput, Faultline, with_tip};
 use companion::PackedSite;
 
-/// `EX_USAGE`.
-pub const BAD_INPUT: u8 = 64;
 /// `EX_SOFTWARE`.
 const FAILED: u8 = 70;
 
-/// Serve Faultline, a playground for system design, and run its labs from the command line.
-///
-/// Every command ends with exit code 64 if its input cannot be used, and with 70 if something else
-/// fails.
-#[derive(Debug, Parser)]
-#[command(name = "faultline", version, arg_required_else_help = true)]
-struct Faultline {
-    #[command(subcommand)]
-    command: Command,
-}
-
 /// Does what the command line asks for. `site` is what `serve` shows where no other is named.
 pub fn main(site: Option<PackedSite>) -> ExitCode {
-    let asked = match Faultline::try_parse() {
+    let asked = match Faultline::read() {
         Ok(asked) => asked,
         Err(error) => {
             // Help and version are not errors, and go to standard output.
             let is_refused = error.use_stderr();
             // The reader of the output may be gone.
-            let _ = without_database_url(error).print();
+            let _ = with_tip(without_database_url(error)).print();
             return if is_refused { ExitCode::from(BAD_INPUT) } else { ExitCode::SUCCESS };
         }
     };
-    match asked.command.run(site) {
+    match asked.run(site) {
         Ok(code) => code,
         Err(error) => {
             crate::command::note(format_args!("faultline: {error:#}"));

@@ -10,14 +10,15 @@ use labs_network::chat::journal::Journal as Lines;
 use labs_network::chat::judge::{Court, Sentence, Standing, Verdict, Wrong, judge};
 use labs_network::chat::replay;
 
-use super::output::{bad_input, print};
+use super::links::print_linked;
+use super::output::bad_input;
 
-/// Check the journal of a real chat against the model and its laws.
+/// Check the journal of a real chat against the model and its properties.
 ///
 /// The journal lists every message that a page sent and received. The button “Save the journal”
 /// writes it, on the tab For real of the chat lab.
 ///
-/// Exit codes: 0 when the journal is consistent and no law is broken, 1 when not, 64 when the file
+/// Exit codes: 0 when the journal is consistent and all properties hold, 1 when not, 64 when the file
 /// is not a journal.
 #[derive(Debug, Args)]
 pub struct Journal {
@@ -41,7 +42,7 @@ impl Journal {
         let steps = if self.steps { steps(&journal) } else { String::new() };
         let played =
             replay::address(&journal).map(|address| format!("replay it in the lab: {address}\n"));
-        print(&(steps + &verdict(&sentence)? + &played.unwrap_or_default()))?;
+        print_linked(&(steps + &verdict(&sentence)? + &played.unwrap_or_default()))?;
         Ok(if sentence.holds() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 }
@@ -75,12 +76,12 @@ fn verdict(sentence: &Sentence) -> Result<String, std::fmt::Error> {
     if let Some(wrong) = &sentence.refused {
         writeln!(text, "not consistent: {}", at(wrong))?;
     }
-    writeln!(text, "laws:")?;
+    writeln!(text, "properties:")?;
     for (law, verdict) in &sentence.laws {
         match verdict {
             Verdict::Holds => writeln!(text, "  holds     {law}")?,
             Verdict::Open(why) => writeln!(text, "  open      {law}: {why}")?,
-            Verdict::Broken(wrong) => writeln!(text, "  BROKEN    {law}: {}", at(wrong))?,
+            Verdict::Broken(wrong) => writeln!(text, "  VIOLATED  {law}: {}", at(wrong))?,
         }
     }
     Ok(text)

@@ -3,9 +3,13 @@
 mod balancing;
 mod cache;
 mod check;
+mod completions;
 mod design;
+mod exercise;
+mod faults;
 mod folder;
 mod hash;
+mod help;
 mod id;
 #[cfg(feature = "index-bench")]
 mod index_bench;
@@ -14,7 +18,11 @@ mod interrupt;
 mod isolation;
 mod journal;
 mod judge;
+mod lab_name;
 mod labs;
+mod links;
+mod misplaced;
+mod new;
 #[cfg(unix)]
 mod one_seat;
 mod origin;
@@ -39,15 +47,50 @@ mod ws;
 
 use std::process::ExitCode;
 
-use clap::Subcommand;
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
-pub use output::{BadInput, note};
+pub(crate) use misplaced::with_tip;
+pub(crate) use output::{BAD_INPUT, BadInput, note};
 
 use companion::PackedSite;
 
-/// The commands, in the order of the help text.
+/// Faultline: a playground for system design, with deterministic simulation and model checking.
+#[derive(Debug, Parser)]
+#[command(name = "faultline", version, arg_required_else_help = true, after_help = AFTER_HELP)]
+pub(crate) struct Faultline {
+    #[command(subcommand)]
+    command: Command,
+
+    /// The playground that printed links open. By default, that of `faultline serve`.
+    #[arg(long, global = true, env = "FAULTLINE_BASE_URL", hide_env_values = true)]
+    #[arg(value_name = "URL", value_parser = links::parse_base, display_order = 900)]
+    base_url: Option<String>,
+}
+
+const AFTER_HELP: &str = "`faultline help COMMAND` explains a command. The manual is docs/cli.md.\n\
+    `faultline serve` shows the labs and their lessons at http://127.0.0.1:3000/\n\
+    A command ends with exit code 64 if its input cannot be used, and with 70 if something else fails.";
+
+impl Faultline {
+    /// Reads the command line of this process.
+    pub(crate) fn read() -> Result<Faultline, clap::Error> {
+        let mut program = help::lay_out(Faultline::command());
+        let mut matches = program.try_get_matches_from_mut(std::env::args_os())?;
+        Faultline::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
+    }
+
+    /// Runs its command. `site` is the one that is a part of the program.
+    pub(crate) fn run(self, site: Option<PackedSite>) -> anyhow::Result<ExitCode> {
+        if let Some(base) = self.base_url {
+            links::set_base(base);
+        }
+        self.command.run(site)
+    }
+}
+
+// The module `help` puts each into a group.
 #[derive(Debug, Subcommand)]
-pub enum Command {
+enum Command {
     Serve(Box<serve::Serve>),
     Origin(Box<origin::Origin>),
     Ws(ws::Ws),
@@ -57,6 +100,8 @@ pub enum Command {
     Check(check::Check),
     Sweep(sweep::Sweep),
     Design(design::Design),
+    New(new::New),
+    Completions(completions::Completions),
     Hash(hash::Hash),
     Cache(cache::Cache),
     Id(id::Id),
@@ -79,8 +124,7 @@ pub enum Command {
 
 impl Command {
     /// Runs the command; an error's chain of causes becomes the message on the terminal.
-    /// `site` is the one that is a part of the program.
-    pub fn run(self, site: Option<PackedSite>) -> anyhow::Result<ExitCode> {
+    fn run(self, site: Option<PackedSite>) -> anyhow::Result<ExitCode> {
         match self {
             Self::Serve(serve) => serve.run(site),
             Self::Origin(origin) => origin.run(),
@@ -91,6 +135,8 @@ impl Command {
             Self::Check(check) => check.run(),
             Self::Sweep(sweep) => sweep.run(),
             Self::Design(design) => design.run(),
+            Self::New(new) => new.run(),
+            Self::Completions(completions) => completions.run(&Faultline::command()),
             Self::Hash(hash) => hash.run(),
             Self::Cache(cache) => cache.run(),
             Self::Id(id) => id.run(),

@@ -4,9 +4,11 @@ use std::fmt::Display;
 use std::io::{self, Write};
 
 use kernel::{Figure, LawInfo, Verdict};
-use lab_kit::Entry;
 use serde_json::{Value, json};
 use thiserror::Error;
+
+/// `EX_USAGE`.
+pub(crate) const BAD_INPUT: u8 = 64;
 
 /// Input that cannot be used: what was wrong and what would be right. The exit code is 64.
 #[derive(Debug, Error)]
@@ -55,16 +57,6 @@ pub fn print_json(value: &Value) -> anyhow::Result<()> {
     print(&text)
 }
 
-/// The lab of a slug.
-pub fn find_lab(slug: &str) -> anyhow::Result<&'static Entry> {
-    labs::find(slug).ok_or_else(|| {
-        let slugs = labs::LABS.iter().map(|entry| entry.card.slug).collect::<Vec<_>>();
-        let nearest = labs::nearest(slug).map(|lab| format!(" (did you mean {}?)", lab.card.slug));
-        let nearest = nearest.unwrap_or_default();
-        bad_input(format!("there is no lab “{slug}”{nearest}: name one of {}", slugs.join(", ")))
-    })
-}
-
 /// A law and how it stands, on a line of its own.
 pub fn law_line(law: &LawInfo, verdict: &Verdict) -> String {
     let name = law.name;
@@ -74,7 +66,7 @@ pub fn law_line(law: &LawInfo, verdict: &Verdict) -> String {
         Verdict::NotYet => format!("  not seen  {name}\n"),
         Verdict::Waiting(why) => format!("  open      {name}: {why}\n"),
         Verdict::Broken(breach) => {
-            format!("  BROKEN    {name} (step {} at {}): {}\n", breach.step, breach.at, breach.why)
+            format!("  VIOLATED  {name} (step {} at {}): {}\n", breach.step, breach.at, breach.why)
         }
     }
 }

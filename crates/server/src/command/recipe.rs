@@ -32,7 +32,7 @@ pub fn knob(entry: &Entry, key: &str) -> anyhow::Result<usize> {
     let index = entry.knobs.iter().position(|knob| knob.key == key);
     index.ok_or_else(|| {
         let keys = entry.knobs.iter().map(|knob| knob.key).collect::<Vec<_>>();
-        bad_input(format!("no knob “{key}”: name one of {}", keys.join(", ")))
+        bad_input(format!("no parameter “{key}”: name one of {}", keys.join(", ")))
     })
 }
 

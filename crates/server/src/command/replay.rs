@@ -12,31 +12,34 @@ use kernel::{Line, Playhead, Run, Trace};
 use lab_kit::Entry;
 use serde_json::{Value, json};
 
+use super::lab_name::{choose_lab, find_lab};
+use super::misplaced::{Input, with_hint};
 use super::output::{
-    bad_input, figure_json, figure_line, find_lab, law_json, law_line, print, print_json, printable,
+    bad_input, figure_json, figure_line, law_json, law_line, print, print_json, printable,
 };
 use super::recipe::{address, read_data};
 use super::script;
 
-/// Replay the run of a link, and print its log, its laws and its figures.
+/// Replay the run of a link, and print its log, its properties and its metrics.
 ///
 /// The digest stands for the whole log: equal runs have equal digests.
 ///
-/// A law holds or is BROKEN. Some laws only ask whether something happens: they are seen or not
-/// seen. An open law cannot be judged at this moment of the run.
+/// A property holds or is VIOLATED. Some only ask whether something happens: they are seen or not
+/// seen. An open property cannot be judged at this moment of the run.
 ///
-/// A link of On call gives the moves of its shift, and how the whole shift ends.
+/// A link of On call gives the actions of its incident, and how the incident ends.
 ///
-/// Exit codes: 0 when the run ends as the link says. 1 when it does not: one of its knobs is unknown,
+/// Exit codes: 0 when the run ends as the link says. 1 when it does not: one of its parameters is unknown,
 /// one of its user actions cannot happen, or the final state differs. 64 when the input is not a link.
 #[derive(Debug, Args)]
 pub struct Replay {
     /// The link: the URL of a lab's page, or the part from its `#` on, such as
-    /// '#/lab/two-phase-commit'. With --lab, the part after the `?` is enough.
+    /// '#/lab/two-phase-commit'. With --lab, the part after the `?` is enough. A lab's name alone
+    /// is the link of its opening run.
     link: String,
 
     /// The lab, if the link does not name it. `faultline labs` lists them.
-    #[arg(long, value_name = "SLUG")]
+    #[arg(long, value_name = "LAB")]
     lab: Option<String>,
 
     /// The file that was loaded for the run, if the link contains `data=`.
@@ -63,8 +66,10 @@ struct Replayed {
 
 impl Replay {
     /// Replays the link.
-    pub fn run(self) -> anyhow::Result<ExitCode> {
-        let (path, query) = address(&self.link, self.lab.as_deref())?;
+    pub fn run(mut self) -> anyhow::Result<ExitCode> {
+        self.name_lab()?;
+        let (path, query) = address(&self.link, self.lab.as_deref())
+            .map_err(|why| with_hint(why, &self.link, &[Input::Link]))?;
         if let Some(address) = labs::marking::shift::address(&path, &query) {
             return shift::replay(&address, self.json);
         }
@@ -75,6 +80,20 @@ impl Replay {
             print(&printable(&replayed.text()?))?;
         }
         Ok(if replayed.differs() { ExitCode::FAILURE } else { ExitCode::SUCCESS })
+    }
+
+    /// Finds the lab of a name, where the link has none.
+    fn name_lab(&mut self) -> anyhow::Result<()> {
+        if self.lab.is_none() && !self.link.contains(['#', '/', '?', '=']) {
+            self.lab = Some(std::mem::take(&mut self.link));
+        }
+        if let Some(name) = &mut self.lab
+            && !name.starts_with(labs::on_call::SLUG)
+            && labs::marking::split(&self.link).is_none()
+        {
+            *name = choose_lab(name, self.json)?.card.slug.to_owned();
+        }
+        Ok(())
     }
 
     fn replay(&self) -> anyhow::Result<Replayed> {
@@ -109,7 +128,7 @@ impl Replayed {
         let Replayed { entry, run, trace, playhead, notices } = self;
         let mut text = trace.text(entry.card.slug);
         writeln!(text, "\nthe link shows step {} at {}", playhead.step, playhead.at)?;
-        writeln!(text, "laws:")?;
+        writeln!(text, "properties:")?;
         for (law, verdict) in run.laws().iter().zip(run.verdicts()) {
             let is_broken = matches!(verdict, kernel::Verdict::Broken(_));
             if is_broken || entry.concerns(run.machine(), law.name) {
@@ -119,7 +138,7 @@ impl Replayed {
                 writeln!(text, "  warning   {warning}")?;
             }
         }
-        writeln!(text, "figures:")?;
+        writeln!(text, "metrics:")?;
         text.extend(run.machine().figures().iter().filter_map(figure_line));
         for notice in notices {
             writeln!(text, "notice: {notice}")?;

@@ -15,7 +15,7 @@ pub fn text(entry: &Entry, scope: &Scope) -> String {
 
 /// The line with the options that switch the mistakes off; empty where none is on.
 pub fn advice(scope: &Scope) -> String {
-    let options: String = scope.mistakes.iter().map(|it| format!(" --knob {}", fix(it))).collect();
+    let options: String = scope.mistakes.iter().map(|it| format!(" --param {}", fix(it))).collect();
     if options.is_empty() { options } else { format!("To switch the mistake off, use{options}.\n") }
 }
 

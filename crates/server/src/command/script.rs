@@ -6,6 +6,7 @@ use kernel::Recipe;
 use lab_kit::Entry;
 use labs_own_protocol::command::SOURCE_MAX;
 
+use super::misplaced::{Input, with_hint};
 use super::output::bad_input;
 use super::recipe::knob;
 use super::text_file::TextFile;
@@ -26,6 +27,9 @@ pub fn read(entry: &Entry, path: Option<&Path>) -> anyhow::Result<Option<u64>> {
         return Err(bad_input(format!(
             "the lab {slug} runs no script: --script is for own-protocol"
         )));
+    }
+    if Input::of(path) == Some(Input::Design) {
+        return Err(with_hint(bad_input("--script takes JavaScript, not TOML"), path, &[]));
     }
     Ok(Some(TextFile::open(path, KEY, SOURCE_MAX)?.register()))
 }

@@ -13,7 +13,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 
 use super::balancing::{self, Balancing};
 use super::proxying::ProxyingFlags;
-use super::{proxying, signals};
+use super::{links, proxying, signals};
 use crate::{ChatLimits, Config, EdgeFlags, Limits, PackedSite, Pages, SocketLimits};
 
 /// Where `trunk build` and `cargo xtask build` put the site.
@@ -38,9 +38,9 @@ pub struct Serve {
     /// port 0, the system picks a free port, and the log names it.
     #[arg(
         long,
-        env = "FAULTLINE_LISTEN",
+        env = links::LISTEN_VARIABLE,
         value_name = "ADDR",
-        default_value = "127.0.0.1:3000",
+        default_value = links::LISTEN,
         value_parser = address
     )]
     listen: SocketAddr,
@@ -98,6 +98,12 @@ impl Serve {
         let stop = signals::stop().context("cannot listen for signals")?;
         let pages = pages(self.site, packed);
         let listener = crate::bind(self.listen).await?;
+        let url = links::url_of(listener.local_addr()?);
+        // The companion first waits for this when all else has started.
+        let stop = async move {
+            tracing::info!("ready at {url}");
+            stop.await;
+        };
         let Self { proxying, limits, sockets, chat, edge, .. } = self;
         let config = Config { site: PathBuf::new(), limits, sockets, chat, edge };
         companion::run_proxying(listener, pages, config, proxying.0, stop).await?;

@@ -51,7 +51,7 @@ fn a_violation_is_exit_code_1_and_a_link_that_shows_it() {
     let replay = faultline(&["replay", law["way"]["link"].as_str().unwrap()], b"");
     assert_eq!(replay.code, Some(0), "{}", replay.err);
     let broken = format!(
-        "BROKEN    Every look-up is answered (step 2 at 0.050 s): {}\n",
+        "VIOLATED  Every look-up is answered (step 2 at 0.050 s): {}\n",
         law["why"].as_str().unwrap()
     );
     assert!(replay.out.contains(&broken), "{}", replay.out);
@@ -61,7 +61,7 @@ fn a_violation_is_exit_code_1_and_a_link_that_shows_it() {
         "{text}"
     );
     assert!(text.contains("the shortest counterexample to “Every look-up is answered”"), "{text}");
-    assert!(text.contains("  #/lab/hash-ring?"), "{text}");
+    assert!(text.contains("  http://127.0.0.1:3000/#/lab/hash-ring?"), "{text}");
 }
 
 /// What is cut is not finished, and says what cut it; that it will be is said before.
@@ -299,13 +299,16 @@ fn a_grid_is_laid_beside_what_is_published() {
 fn what_cannot_be_searched_is_refused() {
     let cases: &[(&[&str], &str)] = &[
         (&["no-lab"], "there is no lab “no-lab”"),
-        (&["hash-ring", "--knob", "planets=9"], "no knob “planets”: name one of strategy, shards"),
+        (
+            &["hash-ring", "--knob", "planets=9"],
+            "no parameter “planets”: name one of strategy, shards",
+        ),
         (&["hash-ring", "--knob", "shards"], "“shards” is not KEY=VALUE"),
         (&["hash-ring", "--knob", "shards=0"], "a whole number from 1 to 2000"),
         (&["hash-ring", "--preset", "none"], "no preset “none”: name one of eight-on-a-ring"),
         (
             &["hash-ring", "--budget", "wars=1"],
-            "no budget “wars”: name one of drops, copies, changes",
+            "no budget “wars”: name one of drops, duplicates, changes",
         ),
         (&["hash-ring", "--budget", "drops=256"], "drops cannot be “256”: it is 0 to 255"),
         (&["hash-ring", "--from", "#/lab/no-lab?seed=1"], "there is no lab “no-lab”"),
@@ -315,7 +318,7 @@ fn what_cannot_be_searched_is_refused() {
         (&["hash-ring", "--from", "seed=1", "--knob", "shards=3"], "cannot be used with"),
         (&["hash-ring", "--memory", "512"], "with a unit, as in 512MiB"),
         (&["hash-ring", "--threads", "0"], "--threads"),
-        (&["cdn", "--small", "--knob", "edges=3"], "--small fixes the knob edges"),
+        (&["cdn", "--small", "--knob", "edges=3"], "--small fixes the parameter edges"),
         (&["hash-ring", "--grid"], "hash-ring has no grid"),
         (&["hash-ring", "--states", "5"], "--states"),
     ];
@@ -335,7 +338,7 @@ fn a_question_is_answered_with_no_and_what_that_rests_on() {
     let json = faultline(&[&args[..], &["--json"]].concat(), b"").json();
     assert_eq!((&json["answer"], &json["cures"][0]["answer"]), (&"no".into(), &"yes".into()));
     let replay = faultline(&["replay", json["cures"][0]["way"]["link"].as_str().unwrap()], b"");
-    assert!(replay.out.contains(&format!("BROKEN    {}", question.law)), "{}", replay.out);
+    assert!(replay.out.contains(&format!("VIOLATED  {}", question.law)), "{}", replay.out);
 }
 
 #[test]
@@ -354,4 +357,13 @@ fn the_exit_code_of_a_question_is_its_answer() {
     assert!(cut.code == Some(2) && cut.out.contains("Undecided: the limit"), "{}", cut.out);
     refused(&["check", "two-phase-commit", "--question", "why"], b"", &format!("one of {key}"));
     refused(&["check", "two-phase-commit", "--question", key, "--full"], b"", "--full");
+}
+
+/// Every step of the textbook's model is an action, so no state has a pending event.
+#[test]
+fn quiescent_states_are_counted_only_where_a_property_is_judged_in_them() {
+    let text = faultline(&["check", "textbook-two-phase-commit", "--param", "managers=3"], b"").out;
+    assert!(text.contains("depth 11, 0 still to search\n"), "{text}");
+    let text = faultline(&["check", "two-phase-commit", "--small", "--limit", "50"], b"").out;
+    assert!(text.contains(" quiescent ("), "{text}");
 }

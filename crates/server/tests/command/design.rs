@@ -70,7 +70,7 @@ fn the_link_of_the_example_opens_its_design() {
 fn a_missed_goal_has_its_cause_and_a_link_that_other_commands_take() {
     let done = design("judge", SHOP, &[]);
     assert_eq!(done.code, Some(1), "{}", done.err);
-    assert!(done.out.starts_with("Café\nNOT MET: 1 of 2 goals, under 5 seeds\n"), "{}", done.out);
+    assert!(done.out.starts_with("Café\nNOT MET: 1 of 2 SLOs, under 5 seeds\n"), "{}", done.out);
     let report = design("judge", SHOP, &["--json"]).json();
     let (goal, link) = (&report["goals"][0], report["link"].as_str().unwrap());
     assert_eq!((&goal["key"], &goal["met"]), (&json!("duplicates"), &json!(false)));
@@ -91,10 +91,10 @@ fn a_missed_goal_has_its_cause_and_a_link_that_other_commands_take() {
 fn the_search_finds_the_race_and_proves_its_cure() {
     let done = design("check", SHOP, &[]);
     assert_eq!(done.code, Some(1), "{}{}", done.out, done.err);
-    let link = done.out.split_whitespace().rfind(|word| word.starts_with("#/lab/")).unwrap();
+    let link = done.out.split_whitespace().rfind(|word| word.contains("#/lab/")).unwrap();
     let replayed = faultline(&["replay", link], b"");
     assert!(
-        replayed.out.contains("BROKEN    Nothing is written or given out twice"),
+        replayed.out.contains("VIOLATED  Nothing is written or given out twice"),
         "{}",
         replayed.out
     );
@@ -162,6 +162,7 @@ fn imported_traces_give_a_design_with_their_latency_and_without_their_ids() {
     let done = design("import", traces, &[]);
     assert!(done.code == Some(0) && done.err.contains("30.00 ms"), "{}", done.err);
     assert!(!done.out.contains("4711"), "{}", done.out);
+    assert_eq!(design("import", traces, &["--json"]).json()["design"], done.out);
     let report = design("judge", &done.out, &["--json"]).json();
     assert!((29.0..32.0).contains(&number(&report["flows"]["get-orders"]["mean_ms"])), "{report}");
     refused(&["design", "import", "-"], &traces.as_bytes()[..300], "truncated at line 3");
@@ -241,4 +242,18 @@ fn the_outage_of_the_manual_gets_its_ways_its_orders_and_its_link() {
         json!({ "way": "doing nothing", "wins": 0, "fair": true })
     );
     assert!(report["case"]["link"].as_str().unwrap().starts_with("#/lab/on-call?design="));
+}
+
+#[test]
+fn several_files_each_get_a_verdict_and_end_with_the_highest_code() {
+    let safe = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&safe, safe_shop()).unwrap();
+    let safe = safe.path().to_str().unwrap();
+    let done = design("judge", SHOP, &[safe]);
+    assert_eq!(done.code, Some(1));
+    assert!(done.out.ends_with(&format!("NOT MET     -\nmet         {safe}\n")), "{}", done.out);
+    let done = design("judge", "", &[safe, "--json"]);
+    let rows = done.json();
+    assert!(done.code == Some(64) && rows[0]["error"].is_string(), "{rows}");
+    assert!(rows[1]["file"] == safe && rows[1]["met"] == true, "{rows}");
 }

@@ -28,7 +28,7 @@ fn a_saved_journal_is_judged_and_gone_through() {
         waits.contains("0 said 1") && waits.contains("0 has received all up to 0, unanswered: 1"),
         "{waits}"
     );
-    assert!(!right.out.contains("BROKEN"), "{}", right.out);
+    assert!(!right.out.contains("VIOLATED"), "{}", right.out);
     let stage =
         right.out.lines().last().and_then(|line| line.strip_prefix("replay it in the lab: "));
     let played = faultline(&["replay", stage.expect("it can be played")], b"");

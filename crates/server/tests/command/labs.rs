@@ -34,3 +34,20 @@ fn every_lab_has_its_object() {
     assert!(resend["values"][2] == "never-again" && resend["words"][2] == "never", "{resend}");
     assert!(knob("people")["words"].is_null());
 }
+
+#[test]
+fn one_lab_shows_all_that_an_option_can_name() {
+    let (entry, text) =
+        (labs::find("hash-ring").unwrap(), faultline(&["labs", "hash-ring"], b"").out);
+    let keys = [
+        entry.questions.check[0].key,
+        entry.questions.many[0].key,
+        entry.presets[0].key,
+        "duplicates",
+    ];
+    for key in entry.knobs.iter().map(|knob| knob.key).chain(keys) {
+        assert!(text.contains(&format!("\n  {key} ")), "{key}: {text}");
+    }
+    assert!(text.lines().all(|line| line.chars().count() <= 100), "{text}");
+    assert_eq!(faultline(&["labs", "hash-ring", "--json"], b"").json()["slug"], "hash-ring");
+}

@@ -29,6 +29,7 @@ mod sweep;
 mod threads;
 mod two_phase_commit;
 mod up;
+mod usage;
 mod walk_throughs;
 mod ws;
 

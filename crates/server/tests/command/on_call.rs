@@ -12,7 +12,11 @@ fn a_shift_is_replayed_and_a_wrong_fingerprint_is_told() {
     assert_eq!(done.json()["recovered_at_s"], 126);
     let done = faultline(&["replay", &format!("{CASE}?v=1&{WON}&fp=0000")], b"");
     assert_eq!(done.code, Some(1));
-    assert!(done.out.contains("is won") && done.out.contains("this run differs"), "{}", done.out);
+    assert!(
+        done.out.contains("is mitigated") && done.out.contains("this run differs"),
+        "{}",
+        done.out
+    );
     refused(&["replay", "#/lab/on-call"], b"", "names no outage");
 }
 

@@ -59,7 +59,7 @@ fn a_lost_commit_is_explained_by_the_unsynced_deletion() {
     assert_eq!((done.code, done.err.as_str()), (Some(0), ""));
     for part in [
         "consistent: kept",
-        "delete, full: a disk that breaks “No confirmed commit is lost”",
+        "delete, full: a disk that violates “No confirmed commit is lost”",
         "(delete bank.db-journal)",
         "the confirmed transfer 1 is missing",
     ] {
@@ -81,7 +81,7 @@ fn a_journal_that_is_not_deleted_loses_no_commit() {
 fn a_disk_that_ignores_fsync_breaks_the_promise() {
     let done = power_cut("--journal wal --synchronous full --transfers 1 --ignore-fsync");
     assert_eq!(done.code, Some(1), "{}", done.err);
-    assert!(done.out.contains("consistent and durable: BROKEN"), "{}", done.out);
+    assert!(done.out.contains("consistent and durable: VIOLATED"), "{}", done.out);
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn a_link_comes_out_as_it_was_made_however_it_is_given() {
         assert_eq!(answered["verdict"], "broken");
     }
     let text = faultline(&["replay", &page, "--facts", "3"], b"").out;
-    for part in [digest.as_str(), "looked up", "BROKEN", "figures:", "the link shows step"] {
+    for part in [digest.as_str(), "looked up", "VIOLATED", "figures:", "the link shows step"] {
         assert!(text.contains(part), "{part}: {text}");
     }
 }
@@ -79,7 +79,7 @@ fn a_link_opens_with_what_sticks_to_it() {
 fn what_is_no_link_is_refused() {
     for (given, why) in [
         ("seed=1", "the link names no lab"),
-        ("#/lab/no-such-lab?seed=1", "there is no lab “no-such-lab”: name one of hash-ring"),
+        ("#/lab/no-such-lab?seed=1", "there is no lab “no-such-lab”: `faultline labs` lists them"),
         ("#/lab/hash-ring?shards=0", "shards cannot be “0”: it is a whole number from 1 to 2000"),
         ("#/lab/hash-ring?planets=9", "planets"),
         ("#/lab/hash-ring?data=5", "load the same file to see it"),

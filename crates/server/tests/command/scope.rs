@@ -42,7 +42,7 @@ fn one_partition_breaks_the_store_and_the_link_shows_it() {
     let row = rows.iter().find(|row| row["budget"] == "partitions").unwrap();
     assert_eq!((&row["limit"], &row["verdict"]), (&json!(1), &json!("broken")));
     let replay = run(&format!("replay {}", row["link"].as_str().unwrap()), 0);
-    assert!(replay.contains(&format!("BROKEN    {}", row["law"].as_str().unwrap())), "{replay}");
+    assert!(replay.contains(&format!("VIOLATED  {}", row["law"].as_str().unwrap())), "{replay}");
     let text = run(&line, 0);
     let second = text.lines().nth(1).unwrap();
     assert!(
@@ -86,11 +86,11 @@ fn a_proof_names_the_switch_that_it_rests_on_and_the_link_shows_why() {
             ["knob", "value", "changed_to", "link", "law"].map(|key| row[key].as_str().unwrap());
         let knob = login.knobs.iter().find(|knob| knob.key == key).unwrap();
         let proved = login.setting(knob, knob.read(value).unwrap());
-        for part in [proved.as_str(), &format!("--knob {key}={other}"), link] {
+        for part in [proved.as_str(), &format!("--param {key}={other}"), link] {
             assert!(list.contains(part), "{part} in {list}");
         }
         let replay = run(&format!("replay {link}"), 0);
-        assert!(replay.contains(&format!("BROKEN    {law}")), "{replay}");
+        assert!(replay.contains(&format!("VIOLATED  {law}")), "{replay}");
     }
 }
 
@@ -115,7 +115,7 @@ fn a_tick_of_the_small_system_says_that_a_larger_run_breaks_its_law() {
     assert_eq!(law["broken_in_run"]["differences"], json!(["Keys: 1,048,576 (the search has 8)"]));
     let (name, link) =
         (law["law"].as_str().unwrap(), law["broken_in_run"]["link"].as_str().unwrap());
-    assert!(run(&format!("replay {link}"), 0).contains(&format!("BROKEN    {name}")));
+    assert!(run(&format!("replay {link}"), 0).contains(&format!("VIOLATED  {name}")));
     let text = run(line, 0);
     assert!(text.starts_with("Every state of the small system was seen"), "{text}");
     assert!(text.contains(&format!("! {name}: proved for the small system")), "{text}");
@@ -151,7 +151,7 @@ fn check_and_sweep_say_that_the_protocol_is_switched_off() {
     let mistake = "Mistake:        Two-phase commit is switched off";
     let check = "check two-phase-commit --small --preset no-protocol";
     let text = run(check, 1);
-    assert!(text.contains(mistake) && text.contains("use --knob protocol=two-phase."), "{text}");
+    assert!(text.contains(mistake) && text.contains("use --param protocol=two-phase."), "{text}");
     assert!(!run(&format!("{check} --knob protocol=two-phase"), 0).contains("Mistake"));
     let sweep = "sweep two-phase-commit --preset no-protocol --seeds 2 --steps 50";
     assert!(run(sweep, 0).contains(mistake));

@@ -50,7 +50,7 @@ fn law<'a>(report: &'a Value, name: &str) -> &'a Value {
 }
 
 fn last_link(text: &str) -> &str {
-    text.split_whitespace().rfind(|word| word.starts_with("#/lab/")).expect(text)
+    text.split_whitespace().rfind(|word| word.contains("#/lab/")).expect(text)
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn a_script_that_fits_only_the_search_fails_in_a_random_run() {
     assert_eq!([&report["verdict"], &law(&report, UNIQUE)["verdict"]], ["broken"; 2]);
     let text = check("unique-ids", &eight_ids, &[]).out;
     assert!(text.starts_with("The script is wrong. Random run"), "{text}");
-    assert_eq!(report["random_runs"]["broken"]["link"], last_link(&text));
+    assert!(last_link(&text).ends_with(report["random_runs"]["broken"]["link"].as_str().unwrap()));
     let replayed = faultline(&["replay", last_link(&text), "--json"], b"");
     assert_eq!(law(&replayed.json(), UNIQUE)["verdict"], "broken");
 }
@@ -281,4 +281,50 @@ fn the_walk_through_fails_twice_and_then_passes() {
         super::walk_throughs::exit_codes(page, &["check", "own-protocol", "--script", "-"]),
         [1, 1, 0]
     );
+}
+
+#[test]
+fn a_script_without_an_exercise_is_judged_by_the_one_that_it_answers() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../chapters/own_protocol/scripts");
+    let knob = labs::find(LAB).unwrap().knobs.iter().find(|knob| knob.key == "exercise").unwrap();
+    let first_line = |command: &[&str], file: &str| {
+        let path = format!("{folder}/{file}.js");
+        let done = faultline(&[command, &[LAB, "--script", &path]].concat(), b"");
+        done.out.lines().next().expect(&done.err).to_owned()
+    };
+    // A sweep of one step spares the proof.
+    let sweep = ["sweep", "--seeds=1", "--steps=1"];
+    for key in (0..=knob.range.bounds().1).map(|value| knob.write(value)) {
+        let line = first_line(&sweep, &format!("{key}/solution"));
+        assert!(line.starts_with(&format!("Taking the exercise {key}: ")), "{line}");
+    }
+    for (line, why) in [
+        (
+            first_line(&sweep, "ordered-log/right-buffer"),
+            "ordered-log: the script answers the requests of",
+        ),
+        (
+            first_line(&["check"], "broadcast/opening"),
+            "broadcast: the script answers only its requests",
+        ),
+        (first_line(&["check"], "unique-ids/silent"), "unique-ids: it is the default"),
+    ] {
+        assert!(line.contains(why), "{line}");
+    }
+}
+
+#[test]
+fn a_named_exercise_overrules_what_the_script_answers() {
+    let judged_by = |options: &[&str]| {
+        let args = [&["check", LAB, "--script", "-", "--json"], options].concat();
+        faultline(&args, SENDS_ONCE.as_bytes()).json()["exercise"].take()
+    };
+    assert_eq!(judged_by(&[]), "broadcast");
+    assert_eq!(judged_by(&["--exercise", "counter"]), "counter");
+    refused(
+        &["check", LAB, "--exercise=counter", "--param=exercise=register"],
+        b"",
+        "leave out one",
+    );
+    refused(&["sweep", "cdn", "--exercise=counter"], b"", "has no exercises");
 }

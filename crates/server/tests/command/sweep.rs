@@ -43,7 +43,7 @@ fn a_file_takes_the_rows_and_the_terminal_the_report() {
     let name = file.to_str().expect("its name is text");
     let done = sweep(&OPENING, &["--csv", name, "--per-seed"]);
     assert!(done.out.contains("  keys moved  "), "{}", done.out);
-    assert!(done.out.contains("5 laws held in all 8 runs"), "{}", done.out);
+    assert!(done.out.contains("5 properties held in all 8 runs"), "{}", done.out);
     let rows = std::fs::read_to_string(&file).expect("it was written");
     assert!(MEASURED.starts_with(&rows) && rows.lines().count() == 9, "{rows}");
 }
@@ -79,7 +79,7 @@ fn a_law_that_broke_is_a_share_and_a_link() {
     );
     let replay = faultline(&["replay", law["link"].as_str().expect("it broke")], b"");
     assert_eq!(replay.code, Some(0), "{}", replay.out);
-    assert!(replay.out.contains("BROKEN    Every look-up is answered"), "{}", replay.out);
+    assert!(replay.out.contains("VIOLATED  Every look-up is answered"), "{}", replay.out);
     let unjudged = rough(&["--no-laws"]);
     assert_eq!(unjudged["points"][0]["laws"].as_array().map(Vec::len), Some(0));
     assert_eq!(unjudged["points"][0]["metrics"], json["points"][0]["metrics"]);
@@ -118,7 +118,10 @@ fn a_link_is_measured_with_its_hands() {
 fn what_cannot_be_measured_is_refused() {
     let cases: &[(&[&str], &str)] = &[
         (&["no-lab"], "there is no lab “no-lab”"),
-        (&["hash-ring", "--knob", "planets=9"], "no knob “planets”: name one of strategy, shards"),
+        (
+            &["hash-ring", "--knob", "planets=9"],
+            "no parameter “planets”: name one of strategy, shards",
+        ),
         (&["hash-ring", "--knob", "shards"], "“shards” is not KEY=VALUES"),
         (&["hash-ring", "--knob", "shards=0..9"], "a whole number from 1 to 2000"),
         (&["hash-ring", "--knob", "shards=9..1"], "“9..1” is empty: begin with the smaller value"),
@@ -132,10 +135,10 @@ fn what_cannot_be_measured_is_refused() {
         (&["hash-ring", "--seeds", "100000", "--knob", "shards=1..64"], "runs are too many"),
         (&["hash-ring", "--steps", "0"], "take 1 to"),
         (&["hash-ring", "--time", "0s", "--warm-up", "1s"], "leaves nothing to measure"),
-        (&["hash-ring", "--against", "planets=9"], "no knob “planets”"),
+        (&["hash-ring", "--against", "planets=9"], "no parameter “planets”"),
         (
             &["hash-ring", "--knob", "shards=1..3", "--against", "shards=9"],
-            "--knob sweeps shards, so --against cannot set it",
+            "--param sweeps shards, so --against cannot set it",
         ),
         (&["hash-ring", "--per-seed"], "--csv"),
         (&["hash-ring", "--threads", "0"], "--threads"),

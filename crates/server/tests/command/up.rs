@@ -31,7 +31,7 @@ fn a_large_design_is_scaled_down_and_shown_in_two_columns() {
         "Taken from the model, so this run cannot confirm it: - Work is a sleep",
         "popular keys, as many as are read in 5 s.",
         "measured modelled range of 20 seeds",
-        "share answered, % 100.0 100.0",
+        "availability, % 100.0 100.0",
         "What differs: - The measured mean is",
     ] {
         assert!(words.contains(expected), "{expected}\n{}", done.out);

@@ -119,8 +119,9 @@ async fn it_serves_until_a_signal_and_ends_well() {
     for signal in ["TERM", "INT", "QUIT"] {
         let program = Program::start(&mut serve(&folder.site(), &[]));
         assert_eq!(get(program.address, "/").await.status, 200);
+        let url = format!("http://{}/", program.address);
         let (well, log) = program.end_by(signal);
-        assert!(well, "{signal}: {log}");
+        assert!(well && log.contains(&url), "{signal}: {log}");
         assert!(log.contains("stopped"), "{signal}: {log}");
     }
 }

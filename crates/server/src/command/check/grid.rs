@@ -10,7 +10,8 @@ use lab_kit::check::scope::Scope;
 use labs::search::Job;
 use serde_json::{Value, json};
 
-use super::super::output::{bad_input, print, print_json};
+use super::super::links::print_linked;
+use super::super::output::{bad_input, print_json};
 use super::super::recipe::fragment;
 use super::super::scope;
 use super::{Means, code};
@@ -35,7 +36,7 @@ pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Resul
         if is_json {
             all.push(json(entry, grid, &cells));
         } else {
-            print(&text(entry, grid, &cells)?)?;
+            print_linked(&text(entry, grid, &cells)?)?;
         }
     }
     if is_json {
@@ -57,7 +58,7 @@ fn judge(
 
 fn text(entry: &Entry, grid: &Grid, cells: &[Option<Judged>]) -> anyhow::Result<String> {
     let mut text = format!(
-        "{}: the law “{}”\npublished: {} ({})\n",
+        "{}: the property “{}”\npublished: {} ({})\n",
         grid.title,
         grid.law,
         grid.claim.say(),

@@ -12,7 +12,8 @@ use labs_own_protocol::command::RUNS;
 use labs_own_protocol::verdict::{self, Origin, Shown, Standing, Verdict};
 use serde_json::{Value, json};
 
-use super::super::output::{bad_input, print, print_json, printable};
+use super::super::links::print_linked;
+use super::super::output::{bad_input, print_json, printable};
 use super::super::recipe::fragment;
 use super::super::script;
 use super::means;
@@ -32,7 +33,7 @@ pub fn run(
     let findings = findings(&verdict, &laws, began);
     match is_json {
         true => print_json(&json(entry, recipe, &verdict, &laws, &findings)?)?,
-        false => print(&printable(&text(entry, recipe, &verdict, &laws)?))?,
+        false => print_linked(&printable(&text(entry, recipe, &verdict, &laws)?))?,
     }
     Ok(findings.verdict())
 }

@@ -20,13 +20,15 @@ use lab_kit::check::Small;
 use lab_kit::check::findings::{From, Order, Verdict};
 use lab_kit::check::scope::beyond::Beyond;
 use lab_kit::check::scope::rests_on::RestsOn;
-use lab_kit::check::scope::{Scope, default_limits, read_limits, ticks};
+use lab_kit::check::scope::{Scope, default_limits, ticks};
 use lab_kit::{Data, Entry};
 use labs::search::Job;
 
-use super::output::{bad_input, find_lab, print, print_json, printable};
+use super::lab_name::{choose_lab, find_lab};
+use super::links::print_linked;
+use super::output::{bad_input, print, print_json, printable};
 use super::recipe::{DataFile, address, link_of, of_preset, pair, turned};
-use super::script;
+use super::{exercise, faults, script};
 pub use means::Means;
 use report::{Report, Searched};
 use scripted::Scripted;
@@ -34,38 +36,39 @@ use scripted::Scripted;
 /// The default limit on the states of each search that follows a proof.
 const BEYOND_STATES: u64 = 300_000;
 
-/// Search every possible run of a lab for broken laws, within budgets.
+/// Model-check a lab: prove its properties, or find the shortest counterexample.
 ///
-/// A budget says how many faults or user actions of a kind a run may have. For a broken law, the
-/// command prints the shortest counterexample: its steps, and a link that replays them. Some laws
-/// only ask whether something can happen. For these, it prints an example.
+/// The model checker tries every possible run within budgets. A budget says how many faults or user
+/// actions of a kind a run may have. For a violated property, the command prints the counterexample's
+/// steps, and a link that replays them. Some properties only ask whether something can happen. For
+/// these, it prints an example.
 ///
-/// Many labs have too many states at their default knobs. If no option describes the search, the
-/// command searches the lab's small system instead, and says so.
+/// Many labs have too many states at their default parameters. If no option describes the search, the
+/// command checks the lab's small system instead, and says so.
 ///
 /// The verdict names its scope: size, faults allowed, faults not tried, and mistakes that are switched
 /// on. A mistake or a preset brings the budgets that expose its failure, unless --budget sets them.
 ///
 /// After a proof, the command names the settings that the proof rests on. It also plays a few runs with your
-/// settings at their full size. If one breaks a proved law, that law's line names the difference.
+/// settings at their full size. If one violates a proved property, that property's line names the difference.
 ///
 /// In the lab own-protocol, the exercise sets several small searches and random runs. A script's error
-/// is a broken law. Options that describe a search add one, in which timers have no budget.
+/// is a violation. Options that describe a search add one, in which timers have no budget.
 ///
 /// If there are too many states, the command says so early, with an estimate. It stops at the limit
 /// of states or of memory, and reports what it has found.
 ///
-/// Exit codes: 0 when every state was searched and no law is broken, 1 when a law is broken, 2 when
+/// Exit codes: 0 when every state was checked and all properties hold, 1 when one is violated, 2 when
 /// the search was not finished, 64 when the input cannot be used. With --grid and --counts: 0 when
 /// every result is as published, 1 when one differs, 2 when one was not finished. With
 /// --question: 0 for no, 1 for yes, 2 when the search was not finished.
 #[derive(Debug, Default, Args)]
 pub struct Check {
-    /// The lab. `faultline labs` lists them.
+    /// The lab: a name that `faultline labs` lists, or a term such as raft, 2pc or cap.
     #[arg(value_name = "LAB")]
     lab: String,
 
-    /// Answer one of the lab's questions with yes or no, as the tab Check does. `faultline labs --json`
+    /// Answer one of the lab's questions with yes or no, as the tab Check does. `faultline labs LAB`
     /// lists their keys.
     #[arg(long, value_name = "KEY", conflicts_with_all = [
         "preset", "knobs", "from", "budgets", "small", "full", "beyond", "no_beyond", "depth", "all",
@@ -73,18 +76,22 @@ pub struct Check {
     ])]
     question: Option<String>,
 
-    /// Use the knobs of this preset instead of the defaults.
+    /// Use the parameters of this preset instead of the defaults.
     #[arg(long, value_name = "KEY")]
     preset: Option<String>,
 
-    /// Set a knob, which is a setting of the lab. Can be repeated.
-    #[arg(long = "knob", value_name = "KEY=VALUE")]
+    /// Set a parameter. `faultline labs LAB` lists them. Can be repeated.
+    #[arg(long = "param", visible_alias = "knob", value_name = "KEY=VALUE")]
     knobs: Vec<String>,
 
-    /// Your script for the lab own-protocol, or `-` for standard input. Name its exercise with
-    /// --knob exercise=KEY.
+    /// Your script for the lab own-protocol, or `-` for standard input. `faultline new script` writes one
+    /// to start from.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["from", "grid", "counts"])]
     script: Option<PathBuf>,
+
+    /// The exercise of the lab own-protocol. By default, the one whose requests the script answers.
+    #[arg(long, value_name = "KEY", value_parser = exercise::keys(), conflicts_with_all = ["from", "grid", "counts", "question"])]
+    exercise: Option<String>,
 
     /// Start from the moment that a link shows. Give its URL, the part from the `#` on, or only the
     /// part after the `?`.
@@ -95,18 +102,17 @@ pub struct Check {
     #[arg(long, value_name = "FILE", requires = "from")]
     data: Option<PathBuf>,
 
-    /// How many faults or user actions of a kind a run may have. `drops` and `copies` are lost and
-    /// duplicated messages, if the lab has messages. The lab's own budgets go by the first word of
-    /// their names, such as `crashes`. Can be repeated.
+    /// How many faults or user actions of a kind a run may have. `drops` and `duplicates` are lost
+    /// and duplicated messages. `faultline labs LAB` lists all names, such as `crashes`. Can be repeated.
     #[arg(long = "budget", value_name = "NAME=N")]
     budgets: Vec<String>,
 
-    /// Search the lab's small system, if it has one. That fixes the knobs for size and load, and
+    /// Search the lab's small system, if it has one. That fixes the parameters for size and load, and
     /// leaves the others. With --from, the search begins at the start of the link's run.
     #[arg(long, conflicts_with_all = ["data", "grid", "counts"])]
     small: bool,
 
-    /// Search the lab at its default knobs, not its small system.
+    /// Search the lab at its default parameters, not its small system.
     #[arg(long, conflicts_with = "small")]
     full: bool,
 
@@ -127,17 +133,17 @@ pub struct Check {
     #[arg(long, value_name = "N")]
     depth: Option<u32>,
 
-    /// Continue after the first broken law.
+    /// Continue after the first violated property.
     #[arg(long)]
     all: bool,
 
-    /// Treat identical parts, such as servers, as interchangeable: states that differ only in their
+    /// Treat identical components, such as servers, as interchangeable: states that differ only in their
     /// names count as one. Both counts are printed.
     #[arg(long)]
     symmetry: bool,
 
-    /// Instead, check a law under each combination of settings in the lab's grids, and compare the
-    /// verdicts with published ones. ✓ means that the law holds, ✕ that it is broken, and ◷ that
+    /// Instead, check a property under each combination of settings in the lab's grids, and compare the
+    /// verdicts with published ones. ✓ means that the property holds, ✕ that it is violated, and ◷ that
     /// the search was not finished.
     #[arg(long, conflicts_with_all = ["preset", "knobs", "from", "budgets", "depth", "all", "symmetry"])]
     grid: bool,
@@ -167,8 +173,8 @@ impl Check {
     }
 
     /// Searches and prints the report.
-    pub fn run(self) -> anyhow::Result<ExitCode> {
-        let entry = find_lab(&self.lab)?;
+    pub fn run(mut self) -> anyhow::Result<ExitCode> {
+        let entry = choose_lab(&self.lab, self.json)?;
         if let Some(key) = &self.question {
             return question::run(entry, key, &self.means, self.json);
         }
@@ -185,7 +191,15 @@ impl Check {
             .transpose()?
             .map(Arc::new);
         let data = file.as_deref().map(DataFile::parse).transpose()?;
-        let (small, script) = (self.small(entry), script::read(entry, self.script.as_deref())?);
+        let script = script::read(entry, self.script.as_deref())?;
+        // A preset names its exercise.
+        let unassigned = script.filter(|_| self.preset.is_none());
+        let inferred =
+            exercise::choose(entry, self.exercise.as_deref(), unassigned, &mut self.knobs)?;
+        if let Some(line) = inferred.filter(|_| !self.json) {
+            print(&format!("{line}\n"))?;
+        }
+        let small = self.small(entry);
         if script::is_run_by(entry) && small.is_none() && !self.shapes_search() {
             let (recipe, sizes) = (script::put(self.recipe(entry)?, script), entry.listed_knobs);
             if sizes.iter().zip(&recipe.knobs).all(|(knob, value)| *value == knob.default) {
@@ -226,7 +240,7 @@ impl Check {
         let report = Report::new(entry, searched, &laws, &findings, data.as_ref())?;
         if !self.json {
             // The verdict does not wait for the searches with other settings.
-            print(&printable(&report.text(&unrelated)?))?;
+            print_linked(&printable(&report.text(&unrelated)?))?;
         }
         let mut rests_on = self
             .beyond_states()
@@ -239,7 +253,7 @@ impl Check {
         if self.json {
             print_json(&report.json(rests_on.as_ref()))?;
         } else if let Some(rests_on) = &rests_on {
-            print(&rests_on::text(entry, rests_on))?;
+            print_linked(&rests_on::text(entry, rests_on))?;
         }
         Ok(code(report.verdict()))
     }
@@ -311,8 +325,7 @@ impl Check {
         }
         let mut limits = default_limits(entry, &knobs, small, self.preset.as_deref());
         for given in &self.budgets {
-            pair(given, "NAME=N")?;
-            limits = read_limits(entry, limits, given).map_err(bad_input)?;
+            limits = faults::with_budget(entry, limits, given)?;
         }
         let step = if from == From::Start { 0 } else { read.playhead.step };
         let scope = Scope::of_search(entry, &knobs, small, &limits, step);
@@ -355,7 +368,7 @@ impl Check {
             let (key, _) = pair(given, "KEY=VALUE")?;
             if self.small(entry).is_some_and(|small| small.value(entry, key).is_some()) {
                 return Err(bad_input(format!(
-                    "--small fixes the knob {key}: leave out one of the two"
+                    "--small fixes the parameter {key}: leave out one of the two"
                 )));
             }
         }

@@ -10,7 +10,8 @@ use lab_kit::question::{CheckQuestion, Cure};
 use labs::search::Job;
 use serde_json::{Value, json};
 
-use super::super::output::{bad_input, print, print_json};
+use super::super::links::print_linked;
+use super::super::output::{bad_input, print_json};
 use super::super::scope;
 use super::means::Means;
 use super::report::Shown;
@@ -37,7 +38,7 @@ pub fn run(
     if json {
         print_json(&as_json(entry, question, &first, &cures))?;
     } else {
-        print(&as_text(entry, question, &first, &cures)?)?;
+        print_linked(&as_text(entry, question, &first, &cures)?)?;
     }
     Ok(ExitCode::from(match first.reply {
         Reply::No(_) => 0,
@@ -51,7 +52,7 @@ fn find(entry: &'static Entry, key: &str) -> anyhow::Result<&'static CheckQuesti
     all.iter().find(|question| question.key == key).ok_or_else(|| {
         let keys: Vec<_> = all.iter().map(|question| question.key).collect();
         bad_input(match keys.is_empty() {
-            true => format!("no question “{key}”: this lab is not searched"),
+            true => format!("no question “{key}”: this lab has none for the model checker"),
             false => format!("no question “{key}”: name one of {}", keys.join(", ")),
         })
     })

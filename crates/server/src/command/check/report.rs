@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use kernel::link::{self, Limits};
-use kernel::{LawInfo, Purse, Run, Time};
+use kernel::{Kind, LawInfo, Purse, Run, Time};
 use lab_kit::check::findings::{Answer, Counterexample, End, Findings, Verdict};
 use lab_kit::check::scope::beyond::Beyond;
 use lab_kit::check::scope::rests_on::RestsOn;
@@ -103,16 +103,23 @@ impl<'a> Report<'a> {
     /// As a person reads it, without the laws that have nothing to do with what was searched.
     pub fn text(&self, unrelated: &[&str]) -> anyhow::Result<String> {
         let Findings { count, at_rest, symmetry, .. } = self.findings;
+        // A user action or a fault may still follow such a state, and in some labs every step is one. So the
+        // count is no count of final states, and matters only for a law that is judged there.
+        let quiescent = match self.laws.iter().any(|law| law.info.kind == Kind::AtRest) {
+            true => {
+                format!(", {} quiescent (no event pending, no node down)", words::whole(*at_rest))
+            }
+            false => String::new(),
+        };
         let mut text = format!(
-            "{}{} distinct states{}, {} generated, depth {}, {} still to search, {} in which \
-             nothing more can happen\n{} states per second, {}\n{}\nlaws:\n",
+            "{}{} distinct states{}, {} generated, depth {}, {} still to search{quiescent}\n\
+             {} states per second, {}\n{}\nproperties:\n",
             self.head(),
             words::whole(count.distinct),
             if symmetry.is_some() { " up to renaming" } else { "" },
             words::whole(count.generated),
             count.depth,
             words::whole(count.frontier),
-            words::whole(*at_rest),
             words::pace(count),
             words::memory(self.searched.peak_bytes.max(count.bytes)),
             words::small_print(self.findings),
@@ -136,7 +143,7 @@ impl<'a> Report<'a> {
             };
             let (name, timing) = (law.info.name, words::timing(way));
             if printed.replace(&shown.link) == Some(&shown.link) {
-                writeln!(text, "\nthe same steps break “{name}”:\n  {why}")?;
+                writeln!(text, "\nthe same steps violate “{name}”:\n  {why}")?;
                 continue;
             }
             writeln!(text, "\nthe shortest counterexample to “{name}” ({timing}):")?;
@@ -147,7 +154,7 @@ impl<'a> Report<'a> {
         }
         if let Some(breach) = self.searched.scripted.as_ref().and_then(Scripted::breach) {
             let link = fragment(self.entry, &breach.link);
-            writeln!(text, "\nthe run that breaks “{}”:\n  {link}", breach.law)?;
+            writeln!(text, "\nthe run that violates “{}”:\n  {link}", breach.law)?;
         }
         if self.verdict() != Verdict::Broken {
             self.samples(&mut text, unrelated)?;

@@ -19,7 +19,7 @@ pub fn text(entry: &Entry, rests_on: &RestsOn) -> String {
         }
         text += &format!("    ✕ {}\n", change.effect(breach));
         text.extend(change.mistake.map(|mistake| format!("      {mistake}\n")));
-        text += &format!("      --knob {}={}\n", change.knob.key, change.knob.write(change.to));
+        text += &format!("      --param {}={}\n", change.knob.key, change.knob.write(change.to));
         text.extend(link(entry, breach).map(|link| format!("      {link}\n")));
     }
     let lines = [text.trim_end().to_owned(), rests_on.remainder()];

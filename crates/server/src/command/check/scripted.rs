@@ -87,13 +87,15 @@ impl Scripted {
             return if self.has_failed { FAILED.to_owned() } else { searched };
         };
         if breach.is_some() {
-            return "A law can be broken. This search did not find that, but the exercise’s own searches or random runs did.".to_owned();
+            return "A property can be violated. This search did not find that, but the exercise’s own searches or random runs did.".to_owned();
         }
         if let Some(advice) = advice.as_ref().filter(|_| self.is_complete) {
-            return format!("This is no proof, though the search broke no law.\n{advice}");
+            return format!("This is no proof, though the search found no violation.\n{advice}");
         }
         let more = advice.as_deref().unwrap_or(FREE);
-        format!("{searched} {runs} random runs with more requests and faults broke no law.\n{more}")
+        format!(
+            "{searched} {runs} random runs with more requests and faults violated no property.\n{more}"
+        )
     }
 
     /// The line that names the exercise, as those of the scope.
@@ -104,7 +106,7 @@ impl Scripted {
     /// A law's verdict for JSON and its words, where the search's own would mislead.
     pub fn overrule(&self, law: &str, answer: &Answer) -> Option<(&'static str, Words)> {
         if let Some(breach) = self.breach().filter(|breach| breach.law == law) {
-            let text = format!("broken beyond this search: {}", breach.why);
+            let text = format!("violated beyond this search: {}", breach.why);
             return Some(("broken", Words { tone: Tone::Lost, sign: "✕", text }));
         }
         // A run ends at the script's error, before it can break another law.

@@ -4,7 +4,7 @@ use labs::on_call::CaseReport;
 use serde_json::{Value, json};
 
 pub fn text(case: &CaseReport, seeds: usize) -> String {
-    let mut text = "\nas an outage to play, the shifts that are won:\n".to_owned();
+    let mut text = "\nas an outage to play, the incidents that are mitigated:\n".to_owned();
     for (way, wins, is_fair) in &case.ways {
         text +=
             &format!("  {wins} of {seeds}  {way}{}\n", if *is_fair { "" } else { "  (NOT FAIR)" });

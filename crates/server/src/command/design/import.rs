@@ -6,9 +6,11 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use design_import::Correction;
+use design_import::{Correction, Imported};
+use serde_json::{Value, json};
 
-use crate::command::output::{bad_input, note, print, printable};
+use crate::command::misplaced::{Input, with_hint};
+use crate::command::output::{bad_input, note, print, print_json, printable};
 
 /// The whole file is held in memory, unpacked.
 const BYTES_MAX: u64 = 1 << 30;
@@ -24,15 +26,18 @@ const BYTES_MAX: u64 = 1 << 30;
 pub struct Import {
     /// JSON or JSON lines, also in gzip, up to 1 GiB. `-` is standard input.
     file: PathBuf,
-    /// Make a part a service, store, cache, queue or outside.
-    #[arg(long, value_name = "PART=KIND", value_parser = pair)]
+    /// Set a component's kind: service, store (a database), cache, queue or outside (a third-party API).
+    #[arg(long, value_name = "COMPONENT=KIND", value_parser = pair)]
     kind: Vec<(String, String)>,
-    /// Give all calls of a part to another, which is the same server.
-    #[arg(long, value_name = "PART=OTHER", value_parser = pair)]
+    /// Give all calls of a component to another, which is the same server.
+    #[arg(long, value_name = "COMPONENT=OTHER", value_parser = pair)]
     merge: Vec<(String, String)>,
     /// Leave a flow out, such as a health check.
     #[arg(long, value_name = "FLOW")]
     leave_out: Vec<String>,
+    /// Print the design and the report as JSON, and nothing to standard error.
+    #[arg(long)]
+    json: bool,
 }
 
 fn pair(text: &str) -> Result<(String, String), &'static str> {
@@ -55,11 +60,26 @@ impl Import {
         let imported = bytes
             .map_err(|why| why.to_string())
             .and_then(|it| design_import::import(&it, BYTES_MAX, &corrections, &|_| {}));
-        let imported = imported.map_err(|why| bad_input(format!("{name}: {why}")))?;
-        print(&imported.text)?;
-        note(printable(&imported.report()));
+        let imported = imported.map_err(|why| {
+            with_hint(
+                bad_input(format!("{name}: {why}")),
+                &self.file,
+                &[Input::Traces, Input::Solutions],
+            )
+        })?;
+        if self.json {
+            print_json(&as_json(&imported))?;
+        } else {
+            print(&imported.text)?;
+            note(printable(&imported.report()));
+        }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn as_json(imported: &Imported) -> Value {
+    let Imported { text, summary, parts, flows, notes } = imported;
+    json!({ "design": text, "summary": summary, "parts": parts, "flows": flows, "notes": notes })
 }
 
 fn open(path: &Path) -> io::Result<File> {

@@ -2,10 +2,10 @@
 
 mod case;
 mod import;
+mod judge;
 mod report;
 
-use std::fs::{self, File};
-use std::io::Write;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -15,7 +15,10 @@ use lab_kit::document::TEXT_MAX;
 use labs_whiteboard::command;
 
 use super::check::{Check, Means};
-use super::output::{bad_input, find_lab, print, print_json};
+use super::lab_name::find_lab;
+use super::misplaced::{Input, with_hint};
+use super::new::create;
+use super::output::{bad_input, print};
 use super::recipe::fragment;
 use super::text_file::TextFile;
 
@@ -23,10 +26,10 @@ const LAB: &str = "whiteboard";
 /// An empty file must not pass in CI.
 const NO_FLOWS: &str = "the design has no [flows], so no request would be sent";
 
-/// Judge a system design that is written in a file, or search it for lost and duplicate writes.
+/// Judge a system design against its SLOs, model-check it, or import it from traces.
 ///
-/// A design is a TOML file of parts, data, endpoints, flows and goals. The lab Whiteboard shows and
-/// saves such files, and `faultline design briefs` writes ten to start from.
+/// A design is a TOML file of components, data, endpoints, flows and service level objectives (SLOs).
+/// The lab Whiteboard shows and saves such files. `faultline design problems` writes ten to start from.
 #[derive(Debug, Args)]
 pub struct Design {
     #[command(subcommand)]
@@ -35,35 +38,14 @@ pub struct Design {
 
 #[derive(Debug, Subcommand)]
 enum Action {
-    /// Simulate a design under five seeds, search it, and print each goal with its figure.
-    ///
-    /// The search tries two requests and one of the faults that the design names, for the goals on data.
-    /// A missed goal comes with its cause and a chart, and the link opens its worst moment. A file that
-    /// names a brief must also keep that brief's rules.
-    ///
-    /// A file with a table `case` is an outage to play. Its goals are judged with nobody on call. The
-    /// command also prints which ways to play it win, and its link.
-    ///
-    /// Exit codes: 0 when all goals are met, 1 when a goal is missed or a rule is broken, 64 when
-    /// the file cannot be used.
-    Judge {
-        /// The design, or `-` for standard input.
-        file: PathBuf,
-
-        /// Print JSON.
-        #[arg(long)]
-        json: bool,
-        /// Of an outage, also play all orders of up to three actions.
-        #[arg(long)]
-        orders: bool,
-    },
+    Judge(judge::Judge),
     Import(import::Import),
-    /// Search every order of two requests and one fault for a lost, duplicate or stale write.
+    /// Model-check every order of two requests and one fault for a lost, duplicate or stale write.
     ///
-    /// The requests use the same key. For a broken law, the command prints the shortest
+    /// The requests use the same key. For a violated property, the command prints the shortest
     /// counterexample and a link that replays it.
     ///
-    /// Exit codes: 0 when no law is broken, 1 when a law is broken, 2 when the search was not
+    /// Exit codes: 0 when all properties hold, 1 when one is violated, 2 when the search was not
     /// finished, 64 when the file cannot be used.
     Check {
         /// The design, or `-` for standard input.
@@ -81,9 +63,10 @@ enum Action {
         json: bool,
     },
 
-    /// Write the ten briefs as files. Each is a task, with a naive design that misses a goal.
+    /// Write the ten design problems as files. Each has a naive design that misses an SLO.
     ///
     /// If one of the files is there already, nothing is written, and the exit code is 64.
+    #[command(name = "problems", visible_alias = "briefs")]
     Briefs {
         /// The folder for the files. It is made if it is missing.
         #[arg(default_value = ".")]
@@ -95,14 +78,12 @@ impl Design {
     /// Runs the subcommand.
     pub fn run(self) -> anyhow::Result<ExitCode> {
         match self.action {
-            Action::Judge { file, json, orders } => judge(&open(&file)?, json, orders),
+            Action::Judge(judge) => judge.run(),
             Action::Import(import) => import.run(),
             Action::Check { file, budgets, means, json } => {
-                let file = open(&file)?;
-                if !command::has_flows(&file.text).map_err(|why| file.refuse(why))? {
-                    return Err(file.refuse(NO_FLOWS));
-                }
-                Check::of_small_system(LAB, link(&file, 1, None)?, budgets, means, json).run()
+                let link =
+                    link_to_check(&file).map_err(|why| with_hint(why, &file, &[Input::Design]))?;
+                Check::of_small_system(LAB, link, budgets, means, json).run()
             }
             Action::Briefs { dir } => write_briefs(&dir),
         }
@@ -124,31 +105,12 @@ fn link(file: &TextFile, seed: u64, at: Option<Time>) -> anyhow::Result<String> 
     Ok(fragment(entry, &kernel::link::write(entry.knobs, &run)))
 }
 
-fn judge(file: &TextFile, json: bool, orders: bool) -> anyhow::Result<ExitCode> {
-    let case = labs::on_call::judge(&file.text, orders).map_err(|why| file.refuse(why))?;
-    let report = command::judge(&file.text).map_err(|why| file.refuse(why))?;
-    if report.flows.is_empty() && report.foul.is_none() {
+fn link_to_check(path: &Path) -> anyhow::Result<String> {
+    let file = open(path)?;
+    if !command::has_flows(&file.text).map_err(|why| file.refuse(why))? {
         return Err(file.refuse(NO_FLOWS));
     }
-    let is_missed_in_run = report.goals.iter().any(|goal| !goal.is_met && goal.link.is_none());
-    let found = report.goals.iter().find_map(report::link_of).filter(|_| !is_missed_in_run);
-    let link = found.map_or_else(
-        || link(file, report.seed, report.series.miss.as_ref().map(|it| it.worst)),
-        Ok,
-    )?;
-    if json {
-        let mut all = report::json(&report, &link);
-        if let Some(case) = &case {
-            all["case"] = case::json(case);
-        }
-        print_json(&all)?;
-    } else {
-        print(
-            &(report::text(&report, &link)?
-                + &case.map(|it| case::text(&it, report.seeds)).unwrap_or_default()),
-        )?;
-    }
-    Ok(if report.is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    link(&file, 1, None)
 }
 
 fn write_briefs(folder: &Path) -> anyhow::Result<ExitCode> {
@@ -157,11 +119,10 @@ fn write_briefs(folder: &Path) -> anyhow::Result<ExitCode> {
     if let Some((path, _)) = files.iter().find(|(path, _)| path.symlink_metadata().is_ok()) {
         return Err(bad_input(format!("{} is there already: name another folder", path.display())));
     }
-    let unusable = |path: &Path, why| bad_input(format!("cannot write {}: {why}", path.display()));
-    fs::create_dir_all(folder).map_err(|why| unusable(folder, why))?;
+    fs::create_dir_all(folder)
+        .map_err(|why| bad_input(format!("cannot write {}: {why}", folder.display())))?;
     for (path, text) in &files {
-        let written = File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes()));
-        written.map_err(|why| unusable(path, why))?;
+        create(path, text)?;
         print(&format!("{}\n", path.display()))?;
     }
     Ok(ExitCode::SUCCESS)

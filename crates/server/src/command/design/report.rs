@@ -27,19 +27,19 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
     if !report.title.is_empty() {
         writeln!(text, "{}", report.title)?;
     }
-    let search = if report.scope.is_empty() { "" } else { " and in a search" };
+    let search = if report.scope.is_empty() { "" } else { " and in model checking" };
     match &report.foul {
         Some(foul) => writeln!(text, "NOT MET: {foul}")?,
-        None if goals == 0 => writeln!(text, "The design has no goals.")?,
-        None if missed == 0 => writeln!(text, "met: every goal, under {seeds} seeds{search}")?,
-        None => writeln!(text, "NOT MET: {missed} of {goals} goals, under {seeds} seeds{search}")?,
+        None if goals == 0 => writeln!(text, "The design has no SLOs.")?,
+        None if missed == 0 => writeln!(text, "met: every SLO, under {seeds} seeds{search}")?,
+        None => writeln!(text, "NOT MET: {missed} of {goals} SLOs, under {seeds} seeds{search}")?,
     }
     text.extend(report.outage.iter().map(|outage| format!("  {outage}\n")));
     for goal in &report.goals {
         let verdict = if goal.is_met { "met" } else { "not met" };
         let search = match goal.search {
-            Some("proved") => ", also in the search",
-            Some("unfinished") => ", not proved: the search did not finish",
+            Some("proved") => ", also in model checking",
+            Some("unfinished") => ", not proved: model checking did not finish",
             _ => "",
         };
         writeln!(text, "  {verdict:<8} {}: {}{search}", goal.text, goal.value)?;
@@ -58,7 +58,8 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
     for flow in &report.flows {
         // Rounded down, so that 100 % means all.
         let share = flow.answered.map(|share| (share * 1e3).floor() / 1e3);
-        let answered = share.map_or("no requests".to_owned(), |it| percent(it) + " answered");
+        let answered =
+            share.map_or("no requests".to_owned(), |it| format!("availability {}", percent(it)));
         write!(text, "  {}: {answered}", flow.name)?;
         if let (Some(mean), Some(p99)) = (flow.mean_ms, flow.p99_ms) {
             write!(text, ", mean {mean:.1} ms, p99 {p99:.1} ms")?;
@@ -66,7 +67,7 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
         writeln!(text)?;
     }
     for (name, busy) in &report.parts {
-        text.extend(busy.map(|busy| format!("  {name}: {} busy\n", percent(busy))));
+        text.extend(busy.map(|busy| format!("  {name}: utilisation {}\n", percent(busy))));
     }
     let Report { lost, duplicates, stale, .. } = report;
     writeln!(text, "  in one run at most: {lost} lost, {duplicates} duplicated, {stale} stale")?;

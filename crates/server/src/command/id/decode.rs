@@ -12,7 +12,7 @@ use tables::{Choice, Column, Kind, Separator, Table, Text, Wanted};
 use super::super::output::{bad_input, print};
 use super::layouts::{DEFAULT, LayoutArgs};
 use super::report::{self, Answer, Given, Told};
-use crate::program::BAD_INPUT;
+use crate::command::BAD_INPUT;
 
 /// The most bytes of a list.
 const LIST_BYTES_MAX: u64 = 64 << 20;

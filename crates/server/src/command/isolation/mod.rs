@@ -29,7 +29,8 @@ use clap::builder::PossibleValuesParser;
 use kernel::link;
 use labs_databases::real_isolation::Script;
 
-use super::output::{bad_input, find_lab, note, print, print_json};
+use super::lab_name::find_lab;
+use super::output::{bad_input, note, print, print_json};
 use super::{recipe, signals};
 use address::{Address, Kind};
 use database::{Database, Place};

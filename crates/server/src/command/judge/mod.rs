@@ -10,7 +10,10 @@ use std::process::ExitCode;
 use clap::Args;
 use tables::Text;
 
-use super::output::{bad_input, find_lab, print, print_json};
+use super::lab_name::find_lab;
+use super::links::print_linked;
+use super::misplaced::{Input, with_hint};
+use super::output::{bad_input, print_json};
 use labs::marking::submissions::{self, Choice, Reading};
 use labs::marking::{self, Mark, Marker, Unjudged, shift};
 
@@ -22,8 +25,8 @@ const BYTES_MAX: u64 = 16 << 20;
 /// A solution is the address of a lab's page during a task. The whole run is judged, whichever moment the link
 /// shows. The tab Practice lists a lab's challenges and makes new tasks.
 ///
-/// A repair by knobs must meet its goals under 10 fixed seeds. The verdict gives the range of each figure, and the
-/// link of a run that misses. A solution by actions is judged by its own run. So is a shift of On call.
+/// A repair by parameters must meet its goals under 10 fixed seeds. The verdict gives the range of each figure, and the
+/// link of a run that misses. A solution by actions is judged by its own run. So is an incident of On call.
 ///
 /// A file of links gives a table of who, verdict and moves. It may have a link on each line, names beside the
 /// links, or the rows of a spreadsheet as CSV. Standard error says which columns were taken, and which lines were skipped.
@@ -63,7 +66,9 @@ impl Judge {
     pub fn run(self) -> anyhow::Result<ExitCode> {
         let task = self.task.as_deref().map_or(Ok(Task::Own), Task::read)?;
         let is_file = self.link == "-" || Path::new(&self.link).exists();
-        let is_solved = if is_file { self.judge_file(&task)? } else { self.judge_link(&task)? };
+        let is_solved = if is_file { self.judge_file(&task) } else { self.judge_link(&task) };
+        let is_solved = is_solved
+            .map_err(|why| with_hint(why, &self.link, &[Input::Link, Input::Solutions]))?;
         Ok(if is_solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
     }
 
@@ -80,7 +85,7 @@ impl Judge {
         if self.json {
             print_json(&report::mark_json(&mark))?;
         } else {
-            print(&report::mark_text(&mark))?;
+            print_linked(&report::mark_text(&mark))?;
         }
         Ok(mark.outcome.is_solved())
     }
@@ -104,7 +109,7 @@ impl Judge {
             print_json(&rows.iter().map(|row| report::row_json(row, &notes)).collect())?;
         } else {
             notes.iter().for_each(|note| eprintln!("{note}"));
-            print(&report::table(&rows))?;
+            print_linked(&report::table(&rows))?;
         }
         match rows.iter().filter(|(_, mark)| mark.is_err()).count() {
             0 => Ok(rows.iter().flat_map(|(_, mark)| mark).all(|mark| mark.outcome.is_solved())),

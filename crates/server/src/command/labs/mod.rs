@@ -1,5 +1,7 @@
 //! `faultline labs`.
 
+mod text;
+
 use std::fmt::Write;
 use std::process::ExitCode;
 
@@ -9,20 +11,32 @@ use lab_kit::{Entry, Preset};
 use labs::LABS;
 use serde_json::{Value, json};
 
+use super::lab_name::choose_lab;
+use super::links::print_linked;
 use super::output::{print, print_json};
 
-/// List the labs: the name for commands and links, the title, and the question.
+/// List the labs, or show one lab's parameters, presets and questions.
 #[derive(Debug, Args)]
 pub struct Labs {
-    /// Print JSON, with each lab's knobs, presets and questions.
+    /// The lab to show: its name in the list, or a term such as raft, 2pc or cap.
+    lab: Option<String>,
+
+    /// Print JSON, with each lab's parameters, presets and questions.
     #[arg(long)]
     json: bool,
 }
 
 impl Labs {
-    /// Prints the list.
+    /// Prints the list, or one lab.
     pub fn run(self) -> anyhow::Result<ExitCode> {
-        if self.json {
+        if let Some(name) = &self.lab {
+            let entry = choose_lab(name, self.json)?;
+            if self.json {
+                print_json(&lab(entry))?;
+            } else {
+                print_linked(&text::of_lab(entry))?;
+            }
+        } else if self.json {
             print_json(&Value::Array(labs::entries().map(lab).collect()))?;
         } else {
             let width = LABS.iter().map(|entry| entry.card.slug.len()).max().unwrap_or(0);

@@ -118,7 +118,7 @@ impl Judged {
             );
             text.extend(self.laws.iter().map(|(law, verdict)| match verdict {
                 // The journal has an order, but no times.
-                Verdict::Broken(breach) => format!("  BROKEN    {}: {}\n", law.name, breach.why),
+                Verdict::Broken(breach) => format!("  VIOLATED  {}: {}\n", law.name, breach.why),
                 _ => law_line(law, verdict),
             }));
             print(&text)?;

@@ -19,9 +19,9 @@ use sale::{Fault, Sale};
 /// or five for the locks. It needs `redis-server` on the PATH. The buyers take the steps of the lab
 /// “Distributed locks”. Seats are sold one after the other, each under one of the faults.
 ///
-/// The lab's model then replays every read and write, and checks its laws after every step.
+/// The lab's model then replays every read and write, and checks its properties after every step.
 ///
-/// Exit codes: 0 when every law holds, 1 when a law is broken.
+/// Exit codes: 0 when every property holds, 1 when one is violated.
 #[derive(Debug, Args)]
 pub struct OneSeat {
     /// Run real processes. To run the model instead, use `faultline replay '#/lab/one-seat'`.
@@ -48,7 +48,7 @@ pub struct OneSeat {
     #[arg(long, value_name = "N", default_value = "5")]
     seats: String,
 
-    /// After how many seconds a lock expires, from 1 to 600.
+    /// The TTL of a lock in seconds, from 1 to 600.
     #[arg(long, value_name = "SECONDS", default_value = "1")]
     lifetime: String,
 

@@ -29,7 +29,7 @@ pub enum Fault {
     KillBuyer,
     /// `kill -9` of one lock server, which restarts empty at once. Of five, two more were down at the locking.
     KillRedis,
-    /// The same, but the server stays down for one lifetime, as Redlock requires.
+    /// The same, but the server stays down for one TTL, as Redlock requires.
     DelayedRestart,
 }
 

@@ -31,7 +31,7 @@ use setting::{Journal, Setting, Synchronous};
 /// fsync is recorded. The power is then cut after each operation, on paper: what was synced is on
 /// the disk. Of the rest, the disk has all, none, one alone, all but one, a prefix, or a torn write.
 ///
-/// SQLite opens each disk. The database must not be corrupt, and two laws must hold: “No transfer is
+/// SQLite opens each disk. The database must not be corrupt, and two invariants must hold: “No transfer is
 /// half done” and “No confirmed commit is lost”. All files are in a temporary folder.
 ///
 /// Exit codes: 0 when SQLite keeps what its documentation promises for each setting, 1 when not.

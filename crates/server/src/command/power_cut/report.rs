@@ -49,18 +49,20 @@ pub fn text(trial: Trial, rows: &[Row]) -> String {
         let verdict = match (row.setting.promise(), row.keeps_promise()) {
             (Promise::Nothing, _) => "",
             (_, true) => ": kept",
-            (_, false) => ": BROKEN",
+            (_, false) => ": VIOLATED",
         };
         text += &format!("   {}{verdict}\n", promise(row).1);
     }
-    text += "\nA damaged disk counts once, for the first law that it breaks:\n";
+    text += "\nA damaged disk counts once, for the first invariant that it violates:\n";
     text.extend(DAMAGES.map(|(_, column, _, law)| format!("  {column:<11}{law}\n")));
     text += "The counts are cases, not probabilities.\n";
     for row in rows {
         let Some(example) = &row.example else { continue };
         let (journal, synchronous) = row.setting.keys();
-        text +=
-            &format!("\n{journal}, {synchronous}: a disk that breaks “{}”\n", law(example.damage));
+        text += &format!(
+            "\n{journal}, {synchronous}: a disk that violates “{}”\n",
+            law(example.damage)
+        );
         text.extend(explain(trial, row, example).iter().map(|line| format!("  {line}\n")));
     }
     text

@@ -30,10 +30,10 @@ fn text(shift: &Replayed) -> anyhow::Result<String> {
     }
     let result = match (shift.is_overrun, ending.is_won) {
         (true, _) => "too large, and stopped early",
-        (_, true) => "won",
-        (_, false) => "lost",
+        (_, true) => "mitigated",
+        (_, false) => "not mitigated",
     };
-    writeln!(text, "\nthe shift is {result}")?;
+    writeln!(text, "\nthe incident is {result}")?;
     for line in &ending.lines {
         let verdict = if line.is_met { "met" } else { "not met" };
         writeln!(text, "  {verdict:<8} {}: {}", line.text, line.value)?;

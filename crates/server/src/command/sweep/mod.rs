@@ -20,25 +20,27 @@ use lab_kit::measure::sheet::Sheet;
 use serde_json::Value;
 
 use self::report::Report;
-use super::output::{bad_input, find_lab, print, print_json};
+use super::lab_name::choose_lab;
+use super::links::print_linked;
+use super::output::{bad_input, note, print, print_json};
 use super::recipe::{DataFile, knob, pair, turned};
+use super::{exercise, script};
 
-/// Run a lab under many seeds, and print how its metrics are distributed and how often a law is
-/// broken.
+/// Simulate a lab under many seeds, and print its metrics and violated properties.
 ///
 /// Means have 95 % confidence intervals. Where a formula is known for a metric, its value stands
 /// below the metric. The same seeds give the same results, bit for bit, on the page's tab Many
 /// runs.
 ///
-/// Exit codes: 0 when every run was measured, even if laws were broken, 64 when the input cannot be
+/// Exit codes: 0 when every run was measured, even if properties were violated, 64 when the input cannot be
 /// used.
 #[derive(Debug, Args)]
 pub struct Sweep {
-    /// The lab. `faultline labs` lists them.
+    /// The lab: a name that `faultline labs` lists, or a term such as raft, 2pc or cap.
     #[arg(value_name = "LAB")]
     lab: String,
 
-    /// Answer one of the lab's questions, as the page's tab Many runs does. `faultline labs --json`
+    /// Answer one of the lab's questions, as the page's tab Many runs does. `faultline labs LAB`
     /// lists them. A question brings its own settings, seeds and length.
     #[arg(long, value_name = "KEY", conflicts_with_all = [
         "from", "preset", "data", "script", "knobs", "loss", "doubling", "mishap_every", "seeds",
@@ -46,7 +48,7 @@ pub struct Sweep {
     ])]
     question: Option<String>,
 
-    /// Start from the run of a link: its knobs, its seed and its user actions.
+    /// Start from the run of a link: its parameters, its seed and its user actions.
     #[arg(long, value_name = "LINK", conflicts_with = "preset")]
     from: Option<String>,
 
@@ -62,22 +64,26 @@ pub struct Sweep {
     #[arg(long, value_name = "FILE", conflicts_with = "from")]
     script: Option<PathBuf>,
 
-    /// Set a knob (capacity=4), or sweep it: over a list (capacity=1,2,8), over a range
+    /// The exercise of the lab own-protocol. By default, the one whose requests the script answers.
+    #[arg(long, value_name = "KEY", value_parser = exercise::keys(), conflicts_with_all = ["from", "question"])]
+    exercise: Option<String>,
+
+    /// Set a parameter (capacity=4), or sweep it: over a list (capacity=1,2,8), over a range
     /// (capacity=1..64), or over 7 values of a range (capacity=1..64/7). Can be repeated.
-    #[arg(long = "knob", value_name = "KEY=VALUES")]
+    #[arg(long = "param", visible_alias = "knob", value_name = "KEY=VALUES")]
     knobs: Vec<String>,
 
     /// Share of messages that are lost at random, from 0 to 1, or a sweep: 0..0.1/11.
-    #[arg(long, value_name = "SHARES")]
+    #[arg(long = "drops", visible_alias = "loss", value_name = "SHARES")]
     loss: Option<String>,
 
     /// Share of messages that are duplicated at random, from 0 to 1, or a sweep.
-    #[arg(long, value_name = "SHARES")]
+    #[arg(long = "duplicates", visible_aliases = ["copies", "doubling"], value_name = "SHARES")]
     doubling: Option<String>,
 
     /// Mean time between random faults, in seconds, or a sweep; 0 for none. The faults are those
     /// for which `faultline check` has a budget, such as crashes and partitions.
-    #[arg(long, value_name = "SECONDS")]
+    #[arg(long = "fault-every", visible_alias = "mishap-every", value_name = "SECONDS")]
     mishap_every: Option<String>,
 
     /// Number of seeds, and so of runs for each combination of values.
@@ -100,11 +106,11 @@ pub struct Sweep {
     #[arg(long, value_name = "TIME")]
     warm_up: Option<humantime::Duration>,
 
-    /// Do not check the laws. This is faster where a law looks at the whole state.
-    #[arg(long)]
+    /// Do not check the properties. This is faster where an invariant looks at the whole state.
+    #[arg(long = "no-properties", visible_alias = "no-laws")]
     no_laws: bool,
 
-    /// Compare with a second configuration, in which this knob has another value. Both run under
+    /// Compare with a second configuration, in which this parameter has another value. Both run under
     /// the same seeds. For each metric, the difference is printed: second minus first. Can be
     /// repeated.
     #[arg(long, value_name = "KEY=VALUE")]
@@ -129,8 +135,8 @@ pub struct Sweep {
 
 impl Sweep {
     /// Measures and prints.
-    pub fn run(self) -> anyhow::Result<ExitCode> {
-        let entry = find_lab(&self.lab)?;
+    pub fn run(mut self) -> anyhow::Result<ExitCode> {
+        let entry = choose_lab(&self.lab, self.json)?;
         if let Some(key) = &self.question {
             return self.answer(entry, key);
         }
@@ -139,7 +145,17 @@ impl Sweep {
             .as_deref()
             .map(|path| DataFile::open(entry, path, self.from.as_deref()))
             .transpose()?;
-        let recipe = self.recipe(entry, data.as_ref())?;
+        let script = script::read(entry, self.script.as_deref())?;
+        // A preset names its exercise.
+        let unassigned = script.filter(|_| self.preset.is_none());
+        let inferred =
+            exercise::choose(entry, self.exercise.as_deref(), unassigned, &mut self.knobs)?;
+        match inferred.filter(|_| !self.json) {
+            Some(line) if self.csv.is_some() => note(line),
+            Some(line) => print(&format!("{line}\n"))?,
+            None => {}
+        }
+        let recipe = script::put(self.recipe(entry, data.as_ref())?, script);
         let plan = self.plan(entry, recipe.clone())?;
         let against = self.against(entry, recipe, &plan)?;
         let parsed = data.as_ref().map(DataFile::parse).transpose()?;
@@ -199,7 +215,7 @@ impl Sweep {
         if self.json {
             print_json(&json()?)?;
         } else if self.csv.as_deref().is_none_or(|path| path.as_os_str() != "-") {
-            print(&text()?)?;
+            print_linked(&text()?)?;
         }
         Ok(ExitCode::SUCCESS)
     }
@@ -211,7 +227,7 @@ impl Sweep {
             let dial = Dial::Knob(knob(entry, key)? as u32);
             if first.axes().iter().any(|axis| axis.dial == dial) {
                 return Err(bad_input(format!(
-                    "--knob sweeps {key}, so --against cannot set it: set another knob, or do not \
+                    "--param sweeps {key}, so --against cannot set it: set another parameter, or do not \
                      sweep this one"
                 )));
             }

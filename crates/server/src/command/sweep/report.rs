@@ -11,6 +11,7 @@ use lab_kit::measure::sheet::Sheet;
 use serde_json::{Value, json};
 
 use super::super::scope;
+use crate::command::faults::dial_name;
 
 /// What a sweep found.
 pub struct Report<'a> {
@@ -55,7 +56,8 @@ impl Report<'_> {
 
     fn point(&self, text: &mut String, point: u32) -> anyhow::Result<()> {
         let sheet = &self.sheet;
-        let turned = sheet.axes().zip(sheet.values(point));
+        let names = sheet.plan.axes().iter().map(|axis| dial_name(sheet.entry, axis.dial));
+        let turned = names.zip(sheet.values(point));
         let turned = turned.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>();
         text.push('\n');
         if !turned.is_empty() {
@@ -143,14 +145,14 @@ impl Report<'_> {
                 held += usize::from(!unrelated.contains(&info.name));
                 continue;
             }
-            writeln!(text, "  BROKEN in {}: {}", percent(&share), info.name)?;
+            writeln!(text, "  VIOLATED in {}: {}", percent(&share), info.name)?;
             if let Some(link) = self.first(point, law, &share)? {
                 writeln!(text, "    first under seed {}: {link}", self.seed(&share))?;
             }
         }
         if held > 0 {
             let runs = sheet.table.done(point);
-            let laws = if held == 1 { "law" } else { "laws" };
+            let laws = if held == 1 { "property" } else { "properties" };
             writeln!(text, "  {held} {laws} held in all {runs} runs")?;
         }
         Ok(())

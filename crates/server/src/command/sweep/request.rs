@@ -11,7 +11,6 @@ use lab_kit::Entry;
 use super::Sweep;
 use crate::command::output::bad_input;
 use crate::command::recipe::{DataFile, address, of_preset, pair};
-use crate::command::script;
 
 /// A range has as many values as this unless it says how many.
 const VALUES: u32 = 64;
@@ -39,7 +38,7 @@ impl Sweep {
         if let Some(data) = data {
             recipe.data = Some(data.parse()?.digest);
         }
-        Ok(script::put(recipe, script::read(entry, self.script.as_deref())?))
+        Ok(recipe)
     }
 
     /// The plan of a recipe.
@@ -80,7 +79,7 @@ impl Sweep {
             let dial = Dial::find(entry.knobs, key).ok_or_else(|| {
                 let rates = Dial::RATES.iter().map(|rate| rate.key(entry.knobs));
                 let keys: Vec<_> = entry.knobs.iter().map(|knob| knob.key).chain(rates).collect();
-                bad_input(format!("no knob “{key}”: name one of {}", keys.join(", ")))
+                bad_input(format!("no parameter “{key}”: name one of {}", keys.join(", ")))
             })?;
             turned(entry, dial, text)
         });

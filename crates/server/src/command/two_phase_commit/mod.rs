@@ -25,15 +25,15 @@ use storm::Storm;
 /// Run two-phase commit with real processes, which are killed and restarted while orders are
 /// placed.
 ///
-/// The coordinator and each service are processes of their own. They run the code of the lab
+/// The coordinator and each participant are processes of their own. They run the code of the lab
 /// “Two-phase commit”, talk over local sockets and force their logs to disk. At random moments, one
 /// of them is killed (`kill -9`) and restarted from its log.
 ///
 /// The run ends when every order is answered and no process has anything left to do. Each process
 /// has written a journal of what it did. The lab's model then replays the journals and checks every
-/// law after every step.
+/// property after every step.
 ///
-/// Exit codes: 0 when every law holds, 1 when a law is broken or the model does not allow what
+/// Exit codes: 0 when every property holds, 1 when one is violated or the model does not allow what
 /// happened.
 #[derive(Debug, Args)]
 pub struct TwoPhaseCommit {
@@ -53,23 +53,23 @@ pub struct TwoPhaseCommit {
     kills: u32,
 
     /// Seed of everything random: which dish is ordered, which process is killed and when, which
-    /// messages are lost, and which orders a service refuses.
+    /// messages are lost, and which orders a participant refuses.
     #[arg(long, default_value_t = 0)]
     seed: u64,
 
-    /// How many services take part in an order, from 2 to 5.
+    /// How many participants take part in an order, from 2 to 5.
     #[arg(long, value_name = "N", default_value = "2")]
     services: String,
 
     /// What the coordinator answers about an order that it no longer knows: abort or commit. With
-    /// nothing, it keeps every outcome until all services have acknowledged it.
+    /// nothing, it keeps every outcome until all participants have acknowledged it.
     #[arg(long, value_name = "WHAT", default_value = "abort")]
     presume: String,
 
     /// Break one rule: none, impatient, hasty, forgetful, hopeful or repeating. With impatient, a
-    /// service that waits for the decision aborts alone. With hasty, the coordinator sends “commit”
-    /// before the record is on disk. With forgetful, a service votes before the record is on disk.
-    /// With hopeful, a missing vote counts as yes. With repeating, a service applies a decision
+    /// participant that waits for the decision aborts alone. With hasty, the coordinator sends “commit”
+    /// before the record is on disk. With forgetful, a participant votes before the record is on disk.
+    /// With hopeful, a missing vote counts as yes. With repeating, a participant applies a decision
     /// twice.
     #[arg(long, value_name = "WHAT", default_value = "none")]
     mistake: String,
@@ -186,7 +186,7 @@ impl Report<'_> {
             return Ok(ExitCode::from(1));
         }
         bail!(
-            "the run did not end within {} s, so the laws about its end cannot be checked: try \
+            "the run did not end within {} s, so the properties about its end cannot be checked: try \
              fewer --kills, or a machine that is less busy",
             self.seen.took.as_secs()
         )

@@ -22,7 +22,9 @@ use clap::{Args, value_parser};
 use kernel::link;
 
 use super::interrupt;
-use super::output::{bad_input, find_lab, print, print_json};
+use super::lab_name::find_lab;
+use super::links::print_linked;
+use super::output::{bad_input, print_json};
 use super::recipe::{address, of_preset};
 use design::Design;
 use load::Load;
@@ -42,7 +44,7 @@ const LAB: &str = "architecture";
 /// it tests the model's queues, and not these assumptions.
 ///
 /// A large design is scaled down to --rate and to at most 17 machines. The output says how, and
-/// which parts are left out. All processes and files go when the command ends, even if it is killed.
+/// which components are left out. All processes and files go when the command ends, even if it is killed.
 ///
 /// Exit codes: 0 when the run is complete. 64 when the design cannot be scaled down.
 #[derive(Debug, Args)]
@@ -52,7 +54,7 @@ pub struct Up {
     #[arg(required_unless_present_any = ["preset", "role"], conflicts_with = "preset")]
     link: Option<String>,
 
-    /// Run a preset instead of a link. `faultline labs --json` lists them.
+    /// Run a preset instead of a link. `faultline labs architecture` lists them.
     #[arg(long, value_name = "KEY")]
     preset: Option<String>,
 
@@ -86,7 +88,7 @@ impl Up {
         let (tell, interrupted) = mpsc::channel();
         interrupt::listen(move || tell.send(()).unwrap_or(()))?;
         if !self.json {
-            print(&report::plan(&plan))?;
+            print_linked(&report::plan(&plan))?;
         }
 
         let load = Load::new(&plan);
@@ -100,7 +102,7 @@ impl Up {
         if self.json {
             print_json(&comparison.json())?;
         } else {
-            print(&comparison.text())?;
+            print_linked(&comparison.text())?;
         }
         Ok(ExitCode::SUCCESS)
     }

@@ -30,7 +30,7 @@ pub const MEAN: Row = row("mean_latency", "mean latency, ms", 1, |it| it.mean);
 
 pub const ROWS: [Row; 8] = [
     row("answered", "requests answered", 0, |it| it.answered),
-    row("answered_share", "share answered, %", 1, |it| it.answered_share),
+    row("answered_share", "availability, %", 1, |it| it.answered_share),
     MEAN,
     row("p50", "p50, ms", 1, |it| it.p50),
     row("p99", "p99, ms", 1, |it| it.p99),

@@ -23,7 +23,7 @@ pub fn plan(plan: &Plan) -> String {
     for ((label, full), (_, small)) in sizes(&plan.full).into_iter().zip(sizes(&plan.design)) {
         text += &format!("  {label:<20}{full:>24}{small:>24}\n");
     }
-    text += "\nEach part keeps its utilisation: with fewer requests, its work takes longer.\n\
+    text += "\nEach component keeps its utilisation: with fewer requests, its work takes longer.\n\
         Each machine is a process on 127.0.0.1.\n";
     text += match (plan.design.get("cdn") > 0.0, plan.design.get("balancers") > 0.0) {
         (true, true) => "The edge is both the CDN and the load balancer. ",
@@ -70,7 +70,7 @@ fn sizes(design: &Design) -> [(&'static str, String); 5] {
         ("servers, work", size(Part::Server)),
         ("cache, work", size(Part::Cache)),
         ("database, work", size(Part::Database)),
-        ("time-out", format!("{} ms", design.get("timeout"))),
+        ("timeout", format!("{} ms", design.get("timeout"))),
     ]
 }
 
@@ -214,7 +214,7 @@ impl Comparison {
         let all = [
             (
                 Part::WORKING.into_iter().any(has_fewer),
-                "A killed part has fewer machines here than in the link, so both columns overstate the outage.",
+                "A killed component has fewer machines here than in the link, so both columns overstate the outage.",
             ),
             (
                 is(Part::Server, true) && design.machines(Part::Server) > 1,

@@ -1,0 +1,114 @@
+//! `faultline design judge`: the verdict on one design, or on each of several.
+
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::Args;
+use labs_whiteboard::command;
+use serde_json::{Value, json};
+
+use super::{NO_FLOWS, case, link, open, report};
+use crate::command::links::print_linked;
+use crate::command::misplaced::{Input, with_hint};
+use crate::command::output::{BAD_INPUT, BadInput, note, print, print_json, printable};
+
+/// Simulate a design under five seeds, model-check it, and print each SLO with its result.
+///
+/// For the SLOs on data, the model checker tries two requests and one of the design's faults. A
+/// missed SLO comes with its cause and a chart, and the link opens its worst moment. A file that
+/// names a design problem must also keep that problem's rules.
+///
+/// A file with a table `case` is an outage to play. Its SLOs are judged with nobody on call. The
+/// command also prints which strategies mitigate it, and its link.
+///
+/// Exit codes: 0 when all SLOs are met, 1 when an SLO is missed or a rule is violated, 64 when a
+/// file cannot be used. Several files end with the highest of their codes.
+#[derive(Debug, Args)]
+pub(super) struct Judge {
+    /// The designs, or `-` for standard input.
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+
+    /// Print JSON. Several files give an array.
+    #[arg(long)]
+    json: bool,
+
+    /// Of an outage, also play all orders of up to three actions.
+    #[arg(long)]
+    orders: bool,
+}
+
+struct Verdict {
+    is_met: bool,
+    text: String,
+    json: Value,
+}
+
+impl Judge {
+    pub(super) fn run(self) -> anyhow::Result<ExitCode> {
+        let [path] = &self.files[..] else { return self.judge_each() };
+        let verdict = self.judge(path)?;
+        if self.json {
+            print_json(&verdict.json)?;
+        } else {
+            print_linked(&verdict.text)?;
+        }
+        Ok(if verdict.is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    }
+
+    /// A file that cannot be used does not keep the others from their verdicts.
+    fn judge_each(&self) -> anyhow::Result<ExitCode> {
+        let (mut rows, mut summary, mut highest) = (Vec::new(), String::new(), 0);
+        for path in &self.files {
+            let name = path.display().to_string();
+            let (code, word, mut row) = match self.judge(path) {
+                Ok(Verdict { is_met, text, json }) => {
+                    if !self.json {
+                        print_linked(&format!("==> {} <==\n{text}\n", printable(&name)))?;
+                    }
+                    if is_met { (0, "met", json) } else { (1, "NOT MET", json) }
+                }
+                Err(error) if error.is::<BadInput>() => {
+                    if !self.json {
+                        note(printable(&format!("faultline: {error}")));
+                    }
+                    (BAD_INPUT, "not judged", json!({ "met": null, "error": error.to_string() }))
+                }
+                Err(error) => return Err(error),
+            };
+            summary += &format!("{word:12}{name}\n");
+            row["file"] = name.into();
+            rows.push(row);
+            highest = highest.max(code);
+        }
+        if self.json {
+            print_json(&rows.into())?;
+        } else {
+            print(&printable(&summary))?;
+        }
+        Ok(highest.into())
+    }
+
+    fn judge(&self, path: &Path) -> anyhow::Result<Verdict> {
+        verdict(path, self.orders).map_err(|why| with_hint(why, path, &[Input::Design]))
+    }
+}
+
+fn verdict(path: &Path, with_orders: bool) -> anyhow::Result<Verdict> {
+    let file = &open(path)?;
+    let case = labs::on_call::judge(&file.text, with_orders).map_err(|why| file.refuse(why))?;
+    let report = command::judge(&file.text).map_err(|why| file.refuse(why))?;
+    if report.flows.is_empty() && report.foul.is_none() {
+        return Err(file.refuse(NO_FLOWS));
+    }
+    let is_missed_in_run = report.goals.iter().any(|goal| !goal.is_met && goal.link.is_none());
+    let found = report.goals.iter().find_map(report::link_of).filter(|_| !is_missed_in_run);
+    let worst = report.series.miss.as_ref().map(|miss| miss.worst);
+    let link = found.map_or_else(|| link(file, report.seed, worst), Ok)?;
+    let (mut text, mut json) = (report::text(&report, &link)?, report::json(&report, &link));
+    if let Some(case) = &case {
+        text += &case::text(case, report.seeds);
+        json["case"] = case::json(case);
+    }
+    Ok(Verdict { is_met: report.is_met, text, json })
+}

@@ -1,0 +1,82 @@
+//! Links that a person can click. JSON and CSV have a link from its `#` on, which fits every host.
+
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::sync::OnceLock;
+
+use super::output::print;
+
+/// Where `faultline serve` listens by default.
+pub(super) const LISTEN: &str = "127.0.0.1:3000";
+/// The variable that changes it.
+pub(super) const LISTEN_VARIABLE: &str = "FAULTLINE_LISTEN";
+
+static BASE: OnceLock<String> = OnceLock::new();
+
+/// Sets what stands before each link of this process.
+pub(super) fn set_base(base: String) {
+    BASE.get_or_init(|| base);
+}
+
+/// The value of `--base-url`. It may have been copied from a browser, with a fragment.
+pub(super) fn parse_base(text: &str) -> Result<String, &'static str> {
+    let base = text.trim().split('#').next().unwrap_or_default();
+    match base.split_once("://") {
+        None if base.is_empty() => Ok(String::new()),
+        Some(("http" | "https", rest))
+            if !rest.is_empty() && !rest.contains(char::is_whitespace) =>
+        {
+            let is_whole = rest.ends_with('/') || rest.ends_with(".html") || rest.contains('?');
+            Ok([base, if is_whole { "" } else { "/" }].concat())
+        }
+        _ => Err("write the playground’s URL, such as https://example.org/faultline/"),
+    }
+}
+
+/// The URL at which a browser on this machine reaches a listener.
+pub(super) fn url_of(mut address: SocketAddr) -> String {
+    if address.ip().is_unspecified() {
+        address.set_ip(if address.is_ipv4() {
+            Ipv4Addr::LOCALHOST.into()
+        } else {
+            Ipv6Addr::LOCALHOST.into()
+        });
+    }
+    format!("http://{address}/")
+}
+
+/// Prints a text for people, with each link as a whole URL.
+pub(super) fn print_linked(text: &str) -> anyhow::Result<()> {
+    print(&linked(text, BASE.get_or_init(served_url)))
+}
+
+fn served_url() -> String {
+    let address =
+        std::env::var(LISTEN_VARIABLE).ok().and_then(|text| text.parse::<SocketAddr>().ok());
+    address
+        .filter(|address| address.port() != 0)
+        .map_or_else(|| format!("http://{LISTEN}/"), url_of)
+}
+
+fn linked(text: &str, base: &str) -> String {
+    let words = text.split_inclusive(char::is_whitespace);
+    words.flat_map(|word| [if word.starts_with("#/lab/") { base } else { "" }, word]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_bare_link_gets_the_base() {
+        let base = parse_base("https://a.test/labs#/lab/saga").unwrap();
+        let text = linked("#/lab/cdn\n  http://b.test/#/lab/cdn\n", &base);
+        assert_eq!(text, "https://a.test/labs/#/lab/cdn\n  http://b.test/#/lab/cdn\n");
+        assert!(parse_base("a.test").is_err());
+    }
+
+    #[test]
+    fn a_listener_on_all_addresses_is_reached_by_loopback() {
+        let urls = ["0.0.0.0:80", "[::]:81"].map(|address| url_of(address.parse().unwrap()));
+        assert_eq!(urls, ["http://127.0.0.1:80/", "http://[::1]:81/"]);
+    }
+}
