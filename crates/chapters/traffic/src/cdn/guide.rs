@@ -57,7 +57,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[PACE, Do("ask 4 1"), Do("ask 3 1"), Rest],
         Look::Stage,
-        "Raj and Mei miss together. The edge fetches version 2 once for both: request coalescing. This spares the origin a thundering herd: many equal requests at once.",
+        "Raj and Mei miss together. The edge fetches version 2 once for both: request coalescing. This spares the origin a thundering herd: many identical requests at once.",
     ),
     Stop::new(
         &[

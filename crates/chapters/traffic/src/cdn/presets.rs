@@ -64,7 +64,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          .99cF_.q59F_.99cF_.334F_.rsF_.11s5F_.fhsF_A_.99cF_.fhsF",
         "The edge removes the old version first. Then it asks the shield, which has not received \
          the purge yet, and gets the old version again.";
-    "from-arrival", "Two TTLs",
+    "from-arrival", "The TTL counted twice",
         "edges=2&shield=on&room=200&objects=1&requests=0&lifetime=3&mistake=from-arrival&seed=1&\
          cues=A1_.99cF_.2buyF_.rsF_.ikwF_.2i3eF_.fhsF_.1m8r8A_.99cF_.zelF_.15n1F_.fhsF_.141euA_\
          .99cF_.fhsF",

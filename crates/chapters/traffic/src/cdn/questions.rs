@@ -18,12 +18,9 @@ const CHECK: &[CheckQuestion] = &[
         "objects=1&lifetime=2&purge-delay=15",
     )
     .with_budgets("requests=2&new=1&purges=1")
-    .with_cures(&[Cure::new(
-        "A purge also drops responses that are on their way",
-        "mistake=purge-race",
-    )
-    .between("If late responses are dropped", "If late responses are cached")
-    .with_remark("Only a request from before the purge still gets the old version")])
+    .with_cures(&[Cure::new("A purge also drops in-flight responses", "mistake=purge-race")
+        .between("If late responses are dropped", "If late responses are cached")
+        .with_remark("Only a request from before the purge still gets the old version")])
     .with_caveat(
         "Messages take their usual times here. A purge does not reach the copies in browsers.",
     ),

@@ -33,7 +33,7 @@ pub(super) fn figures(model: &Cdn, state: &State) -> Vec<Figure> {
         figure("loads", "requests at the origin", Some(notes.loaded as f64), ""),
         figure("age", "age of a response", age, "s"),
         figure("outdated", "old versions seen", outdated, "%"),
-        figure("money", "a million requests cost", dollars(state), "$"),
+        figure("money", "cost per million requests", dollars(state), "$"),
     ]
 }
 

@@ -51,7 +51,7 @@ lab_kit::presets! { MessageQueue::KNOBS;
         "The work takes 40 ms, at 80 % load. In a long run, waiting brings p99 to 921 ms.";
     "late-delete", "Late deletes are refused",
         "work=6000&timeout=4000&interval=12000&keys=2&refuse-late=on&seed=1",
-        "As in a FIFO queue of SQS. Each payment is charged once, received three times, and becomes a dead letter.";
+        "As in an SQS FIFO queue. Each payment is charged once, received three times, and becomes a dead letter.";
 }
 
 const COVERAGE: Coverage = Coverage {
@@ -217,7 +217,7 @@ impl Lab for MessageQueue {
         let down = state.workers.iter().filter(|it| **it == Worker::Down).count();
         let (length, totals) = (state.queue.length(), &state.totals.0);
         format!(
-            "Queue depth: {length}, of them hidden: {hidden}. Crashed workers: {down} of {}. \
+            "Queue depth: {length}, in flight: {hidden}. Crashed workers: {down} of {}. \
              Charged: {}. Dead letters: {}.",
             self.workers, totals.charged, totals.ledger.dead
         )

@@ -45,7 +45,7 @@ pub(super) const STORY: &[Stop] = &[
         ],
         ONE_KEY,
         "The timeout ends without a delete, so worker 2 receives ann 1. Nothing is lost, and ann 2 waits its turn. \
-         This is delivery at least once.",
+         Delivery is at least once.",
     ),
     Stop::new(
         &[From("slow&keys=1&messages=1"), Said("receives ann 1"), Skip, Clock(1.1), Judged(ONCE)],
@@ -152,7 +152,7 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("late-delete&keys=1"), Said("refuses"), Skip, Said("dead-letter")],
         ONE_KEY,
-        "This queue refuses late deletes, as a FIFO queue of SQS does. The work outlasts each timeout. Watch ann \
+        "This queue refuses late deletes, as an SQS FIFO queue does. The work outlasts each timeout. Watch ann \
          1 become a dead letter, though it is charged. A heartbeat prevents that.",
     ),
 ];
@@ -272,7 +272,7 @@ pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A crashed worker’s message comes back after the visibility timeout. So does a slow worker’s message. \
              That is why workers must be idempotent, and why receives need a limit. The timeout must also fit \
-             the work: a FIFO queue of SQS refuses a late delete.",
+             the work: an SQS FIFO queue refuses a late delete.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[

@@ -79,7 +79,7 @@ kernel::knobs! {
         /// How the messages are spread over time. A burst has ten messages on average.
         minor arrivals: Arrivals = 1, Arrivals::RANGE, "Arrivals";
         /// Whether each delivery takes the same time, or an exponentially distributed one.
-        minor work_times: WorkTimes = 0, WorkTimes::RANGE, "Work times";
+        minor work_times: WorkTimes = 0, WorkTimes::RANGE, "Work distribution";
         /// The chance that a worker fails on a healthy message, for example because the bank does not answer.
         minor failures: u32 = 0, Linear(0, 90), "Error rate", "%";
         /// How many customers pay, in turn. The customer is a message’s key.

@@ -66,7 +66,7 @@ const COVERAGE: Coverage = Coverage {
         Mistake::new(
             "mistake=retry-past-breaker&cure=breaker|all",
             "none",
-            "Retries do not ask the circuit breaker.",
+            "Retries bypass the circuit breaker.",
         ),
     ],
     preset_budgets: &[("layers", "requests=1")],
@@ -205,7 +205,7 @@ impl Lab for RetryStorm {
         let queue = &state.server.waiting;
         let stale = queue.iter().filter(|job| !state.is_awaited(job.it)).count();
         format!(
-            "The server {}. Queue depth: {}. Nobody waits for {stale} of these attempts. Answered requests: {}.",
+            "The server {}. Queue depth: {}. Timed out in the queue: {stale}. Answered requests: {}.",
             if state.is_paused { "is paused" } else { "runs" },
             queue.len(),
             state.history.0.total.answered,

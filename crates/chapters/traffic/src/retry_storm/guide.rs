@@ -71,7 +71,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Skip],
         Look::Topic(CURES),
-        "Six fixes meet the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes that work leave some attempts out.",
+        "Six fixes face the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes that work all shed some load.",
     ),
 ];
 

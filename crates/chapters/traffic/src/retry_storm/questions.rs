@@ -63,7 +63,7 @@ const CHECK: &[CheckQuestion] = &[
 const MANY: &[ManyQuestion] = &[
     ManyQuestion::new(
         "load",
-        "From which load does a pause of 3 s keep the server down?",
+        "At what load does a pause of 3 s keep the server down?",
         "From about {where a below 0.1} load. \
          10 s after the pause, only {there} of the requests are answered, on average over all runs.",
     )

@@ -15,7 +15,7 @@ use crate::cdn::view::observed;
 const SHOWN_MAX: usize = 6;
 const QUESTION: &str = "How much faster is a real cache, and can its response be old?";
 const NOTE: &str = "Raj is this page. Versions and times are real, and the places on the map are not. The demo origin \
-    can answer late on purpose, in place of a long way.";
+    can answer late on purpose, to simulate distance.";
 
 /// What was done last, or why not.
 pub type Done = Option<Result<&'static str, String>>;

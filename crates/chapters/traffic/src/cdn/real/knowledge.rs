@@ -109,7 +109,7 @@ impl Knowledge {
                 Shelf::Copy(content, ((left - (now_ms - then_ms) as i64).max(0), all))
             }
             Some((bare, _)) => bare,
-            None => Shelf::Bare("not seen yet"),
+            None => Shelf::Bare("unknown"),
         };
         let has_answered = self.answers.iter().any(|answer| answer.got.is_some());
         Observed {

@@ -53,7 +53,7 @@ pub fn draw(observed: &Observed, width: u32) -> Tag {
     let latest = observed.answers.last().filter(|_| observed.is_fresh);
     let original = match observed.original {
         Some(content) => tile(content, layout.original(), Fill::Solid, false),
-        None => bare("not seen yet", layout.original()),
+        None => bare("unknown", layout.original()),
     };
     let answers = &observed.answers[observed.answers.len().saturating_sub(ANSWERS)..];
     let picture = (layout.canvas.svg(observed.summary.clone()))

@@ -33,10 +33,10 @@ pub fn totals(frame: &Frame<'_, Cdn>) -> Tag {
     };
     let totals = [
         ("Hit ratio", percent(notes.percent(None)), ["at best ", &best].concat()),
-        ("Hit ratio by bytes", by_bytes, "since the start".to_owned()),
+        ("Byte hit ratio", by_bytes, "since the start".to_owned()),
         ("Requests at the origin", fixed(notes.load_per_s(now), 0) + " a second", loaded),
         ("Out of date", percent(outdated), behind),
-        ("A million requests", money, "for data from the origin".to_owned()),
+        ("Origin egress cost", money, "per million requests".to_owned()),
     ];
     tag!(dl, class: "cdn-totals").children(totals.map(total))
 }

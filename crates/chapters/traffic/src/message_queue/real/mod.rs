@@ -32,7 +32,7 @@ const PAUSE: u32 = 200;
 const WHAT_IS_REAL: [&str; 4] = [
     "Real: the tabs, their clock, and the queue, which runs the model’s code. The queue is stored in IndexedDB, and \
      changed under a Web Lock.",
-    "Put in: the work is a wait of 5 s, and a producer keeps six payments in the queue. Charge and delete are one \
+    "Simulated: the work is a wait of 5 s, and a producer keeps six payments in the queue. Charge and delete are one \
      write here, so no crash falls between them.",
     "The picture sees a closed tab at once, but the queue only waits for the timeout.",
     "Keep one worker running: the queue starts over when its last worker has gone.",

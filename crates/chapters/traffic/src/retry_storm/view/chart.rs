@@ -166,7 +166,7 @@ fn key(frame: &Frame<'_, RetryStorm>, canvas: Canvas, row: Rect) -> Tag {
         ("goodput", counts.answered, Colour::Ok, Fill::Solid.class(Colour::Ok), 11.0),
         (late, counts.wasted, Colour::Lost, "storm-stale".into(), 11.0),
         (
-            canvas.pick("all attempts", "attempts"),
+            canvas.pick("all attempts", "sent"),
             counts.tries(),
             Colour::Ink,
             Fill::Solid.class(Colour::Ink),

@@ -134,7 +134,7 @@ fn server(frame: &Frame<'_, RetryStorm>, layout: &Layout) -> Tag {
     let (&Frame { model, state, .. }, &Layout { server, side, text, .. }) = (frame, layout);
     let (words, colour) = match state.server.serving.first() {
         _ if state.is_paused => ("paused", Colour::Wait),
-        Some(job) if !state.is_awaited(job.it) => ("works for nobody", Colour::Lost),
+        Some(job) if !state.is_awaited(job.it) => ("wasted work", Colour::Lost),
         _ if model.load > 0 => ("runs", Colour::Ok),
         Some(_) => ("works", Colour::Ok),
         None => ("idle", Colour::Soft),

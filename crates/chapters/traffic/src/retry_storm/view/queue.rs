@@ -95,7 +95,7 @@ fn counts(state: &State, canvas: Canvas, rect: Rect) -> Tag {
             format!("queue: from {} back to 0", history.longest)
         }
         0 => "queue: empty".into(),
-        count => format!("queue depth: {count}"),
+        count => format!("{}: {count}", canvas.pick("queue depth", "queue")),
     };
     let stale = waiting.iter().filter(|job| !state.is_awaited(job.it)).count();
     let stale = (stale > 0).then(|| {
@@ -144,7 +144,7 @@ fn tiles(state: &State, canvas: Canvas, rect: Rect) -> Tag {
 /// The try that the server works on, between queue and server.
 fn work(tile: Tile, canvas: Canvas, rect: Rect) -> Tag {
     let rect = rect.inset(0.0, rect.height / 3.5);
-    let name = label(rect.at(0.5, 0.0).moved(0.0, -10.0), canvas.pick("in work", "now")).note();
+    let name = label(rect.at(0.5, 0.0).moved(0.0, -10.0), canvas.pick("serving", "now")).note();
     tag!(g).child(tile.draw(rect)).child(name)
 }
 

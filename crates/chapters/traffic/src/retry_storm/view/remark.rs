@@ -35,7 +35,7 @@ fn cure(frame: &Frame<'_, RetryStorm>) -> Option<String> {
             let count = state.calls.iter().filter(|call| call.waiting.is_none()).count();
             format!("Clients that wait before their next retry: {count}")
         }
-        (Cure::Budget, _) => format!("Retries that the budget forbids: {held}"),
+        (Cure::Budget, _) => format!("Retries denied by the budget: {held}"),
         (Cure::Deadline, _) => format!("Attempts dropped as too late: {shed}"),
         (Cure::ShortQueue, _) => {
             format!("Attempts shed by the full queue of {}: {shed}", model.room())
