@@ -15,20 +15,20 @@ use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { Failover::KNOBS;
-    "takeover", "Leaders come and go", "seed=1",
+    "takeover", "Repeated failovers", "seed=1",
         "Each leader crashes after a few writes. The followers elect another, and no acknowledged write is lost.";
-    "steady", "A steady leader", "lifetime=0&seed=1",
+    "steady", "A stable leader", "lifetime=0&seed=1",
         "Nothing fails by itself. Press a server to crash or disconnect it.";
     "early-ack", "Acknowledged too early", "mistake=early-ack&lifetime=0&seed=1&cues=9.3opsScrash%201",
         "The leader acknowledges write B before it is replicated, and crashes. The next leader lacks B.";
-    "blind-vote", "The wrong server wins", "mistake=blind-vote&lifetime=0&seed=1&cues=1.gz4D1_2.hqwScrash%201",
+    "blind-vote", "A lagging server wins", "mistake=blind-vote&lifetime=0&seed=1&cues=1.gz4D1_2.hqwScrash%201",
         "Write A reaches s2 but not s3. The leader crashes, and s2 votes for s3 without comparing logs.";
     "old-copies", "A majority is not enough",
         "mistake=old-copies&lifetime=0&heartbeat=0&every=0&elections=3&cues=Swrite%201_.668D_D_4.4raoSwrite%202_.668D1_D1_F1_3.n5cD_2.n5cF",
         "Write A of term 1 reaches a majority in term 3. A server with a write of term 2 still wins, and replaces A.";
     "two-leaders", "Two leaders", "lifetime=0&seed=1&cues=4.yq0Sdisconnect%201_j.9n80Sreconnect%201",
         "The leader is disconnected and still takes writes. It can acknowledge none, and later discards them.";
-    "split-votes", "No candidate wins", "jitter=0&seed=1",
+    "split-votes", "Split votes", "jitter=0&seed=1",
         "Without jitter, both followers time out together. Each votes for itself, term after term.";
     "no-majority", "No majority is left", "lifetime=0&seed=1&cues=4.yq0Scrash%201_Scrash%202",
         "Two of three servers crash. The last one gets no second vote, so every write fails.";

@@ -31,7 +31,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("took write C"), Touch(&GESTURE), Do("crash 1")],
         Stage,
-        "The leader takes write C, and crashes before C is replicated. The followers notice only silence. Each waits for a random time, its election timeout.",
+        "The leader takes write C, and crashes before C is replicated. Its heartbeats stop. Each follower waits for a random time, its election timeout.",
     ),
     Stop::new(
         &[Said("started an election")],
@@ -134,7 +134,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "two-leaders",
-        ask: "All rules are kept. Make two servers lead at once, and then make one discard a write.",
+        ask: "This is correct Raft. Make two servers lead at once, and then make one discard a write.",
         task: Task {
             from: "steady",
             goals: &[Goal::See(TWO), Goal::See(DISCARDED)],

@@ -178,7 +178,7 @@ impl Step<'_, '_> {
     fn vote(&mut self, server: u8, candidate: u8, log: Write) {
         let it = *self.server_mut(server);
         let why = if it.has_voted {
-            "it has already chosen in this term"
+            "it already voted or has a leader in this term"
         } else if self.model.rejects(self.state, log, &it) {
             "the candidate’s log is older"
         } else {

@@ -106,7 +106,7 @@ fn a_server_votes_once_in_a_term_even_after_a_restart() {
     let vote = [Fire("timeout: s2"), Fire("timeout: s3"), Fire("vote?: s2 to s1")];
     let again = [Do("crash 1"), Do("restart 1"), Fire("vote?: s3 to s1")];
     let run = LAB.play(THREE, &[vote, again].concat());
-    assert_eq!(times(&run, "s1 gave s3 no vote: it has already chosen").len(), 1);
+    assert_eq!(times(&run, "s1 gave s3 no vote: it already voted").len(), 1);
 }
 
 #[test]

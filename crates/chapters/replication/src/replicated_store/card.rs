@@ -16,8 +16,8 @@ use lab_kit::measure::Formula;
 use lab_kit::{Card, Data, Lab, Lesson, PinnedTrace, Preset};
 
 lab_kit::presets! { ReplicatedStore::KNOBS;
-    "quorums", "Two of three", "seed=1",
-        "Each write adds a letter and waits for two replicas. Each read asks two, so one of them has that letter.";
+    "quorums", "Majority quorums", "seed=1",
+        "Each write adds an item and waits for two replicas. Each read asks two, so one of them has that item.";
     "cart", "The cart", "r=3&w=1&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202_Sread%201_4.t73Smerge%201",
         "One write adds item T at s2, and another adds M at s3. A read finds both carts, and the client merges them.";
     "last-wins", "The last write wins", "r=3&w=1&conflicts=last-write-wins&repair=background&rounds=0&seed=1&cues=Swrite%201_2.im6Scrash%201_Swrite%202_.668Scrash%202_.4moSwrite%203_1.7psSrestart%201_Srestart%202",
@@ -28,7 +28,7 @@ lab_kit::presets! { ReplicatedStore::KNOBS;
         "With R = W = 2, every read is fresh. The partitioned replica refuses all requests.";
     "hints", "Hinted handoff", "sloppy=on&rounds=0&seed=1&cues=Swrite%201_3.s4pScrash%202_Scrash%203_Swrite%201_2.10saSrestart%202_3.3fm9Srestart%203",
         "Two replicas are down. The fallback s4 stores the second copy, and hands it to s2 later.";
-    "goes-back", "A read that goes back", "repair=background&rounds=0&seed=1&cues=Swrite%201_3.s4pSwrite%201_.668D_D_F2_Sread%201_3.p6jSread%202_.bkoF_.3uwF1",
+    "goes-back", "A non-monotonic read", "repair=background&rounds=0&seed=1&cues=Swrite%201_3.s4pSwrite%201_.668D_D_F2_Sread%201_3.p6jSread%202_.bkoF_.3uwF1",
         "A failed write stays on one replica. Without blocking read repair, one read returns it and the next does not.";
     "fast-writes", "Stale reads: fast writes", "r=1&w=1&repair=none&coordinator=client&write-latency=5&long-tail=on&seed=1",
         "Writes travel four times as fast as other messages. Bailis et al. found 94 % of reads fresh.";
@@ -89,8 +89,11 @@ impl Lab for ReplicatedStore {
     const KNOBS: &'static [Knob] = ReplicatedStore::KNOBS;
     const CHOICES: &[(&str, &[&str])] = &[
         ("conflicts", &["vector clocks", "last write wins"]),
-        ("repair", &["none", "on each read", "in the background", "both"]),
-        ("coordinator", &["any replica", "on the small side", "on the large side", "the client"]),
+        ("repair", &["none", "read repair", "anti-entropy", "both"]),
+        (
+            "coordinator",
+            &["any replica", "on the minority side", "on the majority side", "the client"],
+        ),
     ];
     const ZEROS: &[(&str, &str)] = &[("rounds", "requests only by hand")];
     const PRESETS: &'static [Preset] = PRESETS;

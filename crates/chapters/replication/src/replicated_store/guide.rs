@@ -83,7 +83,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("heal 3"), Rest, Do("read 1"), Judged(SIBLINGS)],
         Topic("versions"),
-        "The partition ends. A version’s vector clock counts its writes at each server. Each clock has a write that the other lacks, so the replicas keep both.",
+        "The partition heals. A version’s vector clock counts its writes at each server. Each clock has a write that the other lacks, so the replicas keep both.",
     ),
     Stop::new(
         &[Do("merge 1"), Main, Rest],
@@ -154,7 +154,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "The last write wins",
         "CAP for every R and W",
         "A sloppy quorum",
-        "A read goes back",
+        "A non-monotonic read",
         "Read repair",
         "How often a read is fresh",
     ],
@@ -195,7 +195,7 @@ const CHALLENGES: &[Challenge] = &[
             steps: 60,
         },
         guess: None,
-        hint: "Write at a replica that has not received the write before. Then let the replicas meet.",
+        hint: "Write at a replica that has not received the write before. Then let the replicas sync.",
         why: "The second write did not include the first. Its timestamp was later, so it replaced the first everywhere.",
     },
     Challenge {
@@ -245,7 +245,7 @@ pub const GUIDE: Guide = Guide {
     challenges: CHALLENGES,
     shields: &[Shield {
         under: "coordinator=client",
-        say: "The client coordinates from the large side of the partition. It never asks the replica that falls behind.",
+        say: "The client coordinates from the majority side of the partition. It never asks the replica that falls behind.",
         offer: "Use both sides",
         without: BOTH_SIDES,
     }],

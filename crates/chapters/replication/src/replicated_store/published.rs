@@ -28,7 +28,7 @@ pub const GRIDS: &[Grid] = &[
         ("reads", "CAP: which side of a partition answers reads", READABLE),
         Some(SIDES),
         claim(
-            "a side answers reads exactly when it has R replicas; the small side has one, the large side two",
+            "a side answers reads exactly when it has R replicas; the minority has one, the majority two",
             |knobs| ReplicatedStore::read(knobs).r <= side(knobs),
         ),
     ),
@@ -36,7 +36,7 @@ pub const GRIDS: &[Grid] = &[
         ("writes", "CAP: which side of a partition accepts writes", WRITABLE),
         Some(SIDES),
         claim(
-            "a side accepts writes exactly when it has W replicas; the small side has one, the large side two",
+            "a side accepts writes exactly when it has W replicas; the minority has one, the majority two",
             |knobs| ReplicatedStore::read(knobs).w <= side(knobs),
         ),
     ),

@@ -19,7 +19,7 @@ const CHECK: &[CheckQuestion] = &[
         Cure::new("No fallback server counts towards a quorum", "sloppy=on")
             .between("With a strict quorum", "With a sloppy quorum"),
     ])
-    .with_caveat("The price: the small side of a partition refuses requests."),
+    .with_caveat("The price: the minority side of a partition refuses requests."),
     CheckQuestion::new(
         "refused",
         "With quorums of two out of three, can a partition make a write fail?",
@@ -49,7 +49,7 @@ const CHECK: &[CheckQuestion] = &[
     .between("With vector clocks", "If the last write wins")]),
     CheckQuestion::new(
         "back",
-        "With blocking read repair, can a read return less than the read before?",
+        "With blocking read repair, can a read return older data than the one before?",
         "A read never returns less than the one before",
     )
     .of("three replicas with quorums of two, one write and two reads", "long-tail=on")

@@ -40,7 +40,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("Coordinator has*commit” on disk"), Clock(0.035), Rest],
         Look::Stage,
-        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That one write decides. Then both participants do their part.",
+        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That write is the commit point. Then both participants commit.",
     ),
     Stop::new(
         &[
@@ -52,7 +52,7 @@ const STORY: &[Stop] = &[
         ],
         Look::Stage,
         "Once more, and the DeliveryService crashes again. Its vote is missing, so the coordinator \
-         aborts the order. This time the dish stays.",
+         aborts the order. This time the dish is not taken.",
     ),
     Stop::new(
         &[
@@ -66,7 +66,7 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price is blocking: the coordinator crashes once both voted. The participants are in doubt: they may not decide alone. Both locks stay held.",
+        "The price is blocking: the coordinator crashes after both votes. The participants are in doubt: they may not decide alone. Both locks stay held.",
     ),
     Stop::new(
         &[Do("restart 0"), Rest],

@@ -22,7 +22,7 @@ lab_kit::presets! { super::rules::KNOBS;
     "bad-network", "A bad network", "order-every=1200&jitter=200&loss=100&copies=50&seed=6",
         "One message in ten is lost, one in twenty arrives twice, and messages overtake each \
          other. The servers resend inquiries and decisions until they get a response.";
-    "crashes", "Crashes and repairs", "order-every=700&repair=2000&seed=5",
+    "crashes", "Crashes and recovery", "order-every=700&repair=2000&seed=5",
         "The coordinator crashes while an order is open, and restarts about two seconds later. Until then the participants are in doubt and keep their locks.",
         &[(14, 1_420_000, "crash 0")];
     "one-order", "One order, by hand", one_order!("refusals=100&seed=1"),
@@ -46,12 +46,12 @@ lab_kit::presets! { super::rules::KNOBS;
         one_order!("mistake=impatient&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX\
                     _F1X_F_F_.n5cF1_.5sc0F2_F_F1_.n5cF3_F1"),
         "A mistake: a participant votes yes, gets no response in time and aborts alone. But the coordinator has decided to commit.";
-    "hasty", "Sends before writing",
+    "hasty", "Commits before logging",
         one_order!("mistake=hasty&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_F1X_F\
                     _F_.n5cF1_.5sc0F2_F_.n5cF3_F1_A_A_F1_.n5cF1"),
         "A mistake: the coordinator sends “commit” before the record is on its disk. It \
          crashes, and after the restart it knows nothing of that decision.";
-    "forgetful", "Votes before writing",
+    "forgetful", "Votes before logging",
         one_order!("mistake=forgetful&refusals=100&seed=1&cues=A_.n5cF_.n5cF_F_.n5cF1_F_.n5cFX_FX\
                     _.n5cF1_F_F_A1"),
         "A mistake: a participant votes yes before the record is on its disk. A crash makes it forget the vote, but the order is committed.";

@@ -160,7 +160,7 @@ fn Costs(props: &CostsProps) -> Html {
     };
     tag!(figure, class: "commit-costs")
         .child(tag!(figcaption).text(
-            "What one order costs when nothing fails, for each presumed outcome. First come the records that the coordinator and each participant write. In brackets stands how many of them are forced to disk. Then come the messages to and from a participant that votes yes. All are counted by running one order. Those of a commit are the published ones (Mohan, Lindsay and Obermarck, 1986).",
+            "What one order costs when nothing fails, for each presumed outcome. First come the records that the coordinator and each participant write. Brackets show how many of them are forced to disk. Then come the messages to and from a participant that votes yes. All are counted by running one order. Those of a commit are the published ones (Mohan, Lindsay and Obermarck, 1986).",
         ))
         .child(
             tag!(table)
@@ -214,7 +214,7 @@ mod tests {
     #[test]
     fn a_log_grows_from_prepared_to_commit() {
         let mut world = one_order(&[]);
-        assert_eq!(log(&until(&mut world, "All have promised"), 1), ["prepared"]);
+        assert_eq!(log(&until(&mut world, "All are prepared"), 1), ["prepared"]);
         let done = until(&mut world, "All done");
         assert_eq!((log(&done, 0), log(&done, 1)), (vec!["commit"], vec!["prepared", "commit"]));
         assert_eq!(done.parts[1].taken, Some(0));
@@ -229,7 +229,7 @@ mod tests {
     #[test]
     fn a_crash_after_the_votes_blocks_until_the_restart() {
         let mut world = one_order(&[]);
-        until(&mut world, "All have promised");
+        until(&mut world, "All are prepared");
         act(&mut world, "crash 0");
         assert!(log(&until(&mut world, "Blocked"), 0).is_empty());
         act(&mut world, "restart 0");

@@ -129,14 +129,14 @@ fn colour_of(term: u32) -> Colour {
 
 /// The rule of Raft that is left out, if one is.
 fn mistake(model: &Failover, layout: &Layout) -> Option<Label> {
-    let words = match model.mistake {
+    let (words, short) = match model.mistake {
         Mistake::None => return None,
-        Mistake::EarlyAck => "acks before replicating",
-        Mistake::BlindVote => "voters do not compare logs",
-        Mistake::OldCopies => "counts old-term replicas",
-        Mistake::NoVote => "leads without votes",
+        Mistake::EarlyAck => ("acks before replicating", "early ack"),
+        Mistake::BlindVote => ("voters do not compare logs", "no log check"),
+        Mistake::OldCopies => ("counts old-term replicas", "old term"),
+        Mistake::NoVote => ("leads without votes", "no election"),
     };
-    let text = ["Mistake: ", layout.canvas.pick(words, model.mistake.name())].concat();
+    let text = ["Mistake: ", layout.canvas.pick(words, short)].concat();
     let at = Place::new(12.0, layout.rows.y - layout.canvas.pick(26.0, 18.0));
     Some(label(at, text).start().bold().colour(Colour::Lost))
 }

@@ -111,7 +111,7 @@ fn answer(frame: &Frame<'_, Failover>, at: u8, vote: Vote) -> Option<Note> {
     let text = match about {
         Some(write) => format!("no vote for s{candidate}, which lacks {write}"),
         None if is_behind => format!("no vote for s{candidate}: its log was older"),
-        None => format!("no vote for s{candidate}: it has already chosen"),
+        None => format!("no vote for s{candidate}: voted or has a leader"),
     };
     Some(Note { text, colour: Colour::Ink, about, lacking: Some(candidate) })
 }

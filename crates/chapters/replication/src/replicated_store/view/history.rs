@@ -149,8 +149,8 @@ fn verdict(
     let (lost, has_clocks) = (frame.state.lost, frame.model.conflicts == Conflicts::VectorClocks);
     match all.last() {
         _ if lost.0 != 0 => (format!("the last write wins: {lost} is lost"), Colour::Lost),
-        _ if is_forked && has_clocks => ("forked: neither clock is newer".to_owned(), Colour::Wait),
-        _ if is_forked => ("forked: the later one will win".to_owned(), Colour::Wait),
+        _ if is_forked && has_clocks => ("concurrent: neither is newer".to_owned(), Colour::Wait),
+        _ if is_forked => ("concurrent: last write wins".to_owned(), Colour::Wait),
         Some(last) if last.parents.len() > 1 => ("merged: nothing is lost".to_owned(), Colour::Ok),
         _ => (String::new(), Colour::Soft),
     }

@@ -272,7 +272,7 @@ impl Board {
         } else if all(&|part| part.has("pre-commit")) {
             (PRE_COMMIT, "Each participant knows that all voted yes".to_owned())
         } else if all(&|part| part.has("prepared") || part.has("yes")) {
-            (Colour::Wait, "All have promised: they wait for the decision".to_owned())
+            (Colour::Wait, "All are prepared: they wait for the decision".to_owned())
         } else {
             (Colour::Lock, ["Nothing is taken yet: ", things, " only locked"].concat())
         };

@@ -35,7 +35,7 @@ pub(crate) fn draw(board: &Board, mut shown: Shown, scene: &Scene) -> Html {
     shown.losses = losses;
     // Where a vote follows, all that a service has done by then is to lock.
     for message in shown.messages.iter_mut().filter(|_| !board.phases.is_empty()) {
-        message.text = message.text.replace("done with", "locked for");
+        message.text = message.text.replace("done with", "locked:");
     }
     let layout = Layout::of(&shown, Canvas::of(scene.width));
     let (servers, mut places) = (servers(board, &shown, &layout), layout.places(&shown));
@@ -354,7 +354,7 @@ pub(super) fn record(record: &Record, written: Option<f64>, rect: Rect) -> Tag {
     let (class, fill, note) = match record.unwritten {
         None => ("record on-solid", Fill::Solid, ""),
         Some(true) => ("unwritten", Fill::Dashed, "writing"),
-        Some(false) => ("unwritten", Fill::Dashed, "written later"),
+        Some(false) => ("unwritten", Fill::Dashed, "not flushed"),
     };
     let part = written.filter(|_| record.unwritten == Some(true));
     let done = part.map(|part| Rect { width: rect.width * part, ..rect }.inset(1.5, 1.5));

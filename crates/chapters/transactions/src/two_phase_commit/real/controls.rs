@@ -4,6 +4,7 @@ use super::panel::Wish;
 use super::plan::Plan;
 use super::run::{Phase, Run};
 use crate::cluster::{Action, Node, Power, Protocol};
+use crate::two_phase_commit::TwoPhaseCommit;
 use kernel::Model;
 use web_sys::HtmlSelectElement;
 use widgets::tag;
@@ -194,5 +195,6 @@ fn presumed(at: u32) -> String {
 }
 
 fn mistake(at: u32) -> String {
-    super::plan::choice("mistake", at).to_owned()
+    let row = <TwoPhaseCommit as lab_kit::Lab>::CHOICES.iter().find(|(key, _)| *key == "mistake");
+    row.and_then(|(_, labels)| labels.get(at as usize)).copied().unwrap_or_default().to_owned()
 }
