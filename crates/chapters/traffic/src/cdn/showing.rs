@@ -29,7 +29,7 @@ pub(super) fn figures(model: &Cdn, state: &State) -> Vec<Figure> {
     let outdated = each(notes.outdated as f64 * 100.0);
     vec![
         figure("hits", "hit ratio", all.percent(), "%"),
-        figure("byte_hits", "hit ratio by bytes", all.percent_of_bytes(), "%"),
+        figure("byte_hits", "byte hit ratio", all.percent_of_bytes(), "%"),
         figure("loads", "requests at the origin", Some(notes.loaded as f64), ""),
         figure("age", "age of a response", age, "s"),
         figure("outdated", "old versions seen", outdated, "%"),

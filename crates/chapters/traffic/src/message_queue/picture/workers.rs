@@ -37,7 +37,7 @@ fn worker(board: &Board<'_>, layout: &Layout, nth: usize, tiles: &mut Tiles) -> 
                 .child(line(7.0, note).colour(colour(message.key)).within(slot.width + 6.0, 1))
         }
         Activity::Down(word, _) => says(word.to_owned(), Colour::Lost),
-        Activity::Deleting if is_high => says("deletes in\u{a0}queue".to_owned(), Colour::Ink),
+        Activity::Deleting if is_high => says("deletes message".to_owned(), Colour::Ink),
         Activity::Deleting => says("deletes".to_owned(), Colour::Ink),
         Activity::Working(receipt, part) => {
             let Receipt { message, receive } = receipt;
