@@ -62,7 +62,7 @@ test("a field turns its knob, keeps the focus, and is in the link", async () => 
   await size.press("Tab");
   await page.waitForURL(/picture-size=/);
   assert.equal(link(page).get("picture-size"), "1000000");
-  assert.ok(await steps.getByLabel("Years kept").evaluate((field) => field === document.activeElement));
+  assert.ok(await steps.getByLabel("Retention in years").evaluate((field) => field === document.activeElement));
   await page.reload();
   assert.equal(await size.inputValue(), "1 MB");
 
@@ -171,7 +171,7 @@ test("the Markdown file has the steps, the diagram, and a link to the design", a
   await page.goto("about:blank");
   await page.goto(file.match(/\(<(.*?)>\)/)[1]);
   assert.equal(await steps.getByLabel("Daily users").inputValue(), "20 million");
-  assert.equal(await steps.getByLabel("Years kept").inputValue(), "3");
+  assert.equal(await steps.getByLabel("Retention in years").inputValue(), "3");
   assert.deepEqual(complaints, []);
   await close();
 });

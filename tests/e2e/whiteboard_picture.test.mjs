@@ -33,7 +33,7 @@ test("two buyers are both told “free”, and the waterfall names the second wr
   await words("Bob: free").waitFor();
   await step(page, 4);
   await words("Seat 1 was given out twice").waitFor();
-  await words("Bob, over Ann").waitFor();
+  await words("overwrites Ann").waitFor();
   assert.doesNotMatch(await page.locator(".wb-time").textContent(), /\d ms/);
   assert.deepEqual([await violations(page), complaints], [[], []]);
   await close();

@@ -201,7 +201,7 @@ fn label(design: &Design, goal: Goal, bound: f64) -> String {
             format!("p99 latency ≤ {}", duration(bound / 1e3))
         }
         Goal::P99(flow) => format!(
-            "p99 latency of {} ≤ {}",
+            "{}: p99 latency ≤ {}",
             design.flows[usize::from(flow)].name,
             duration(bound / 1e3)
         ),

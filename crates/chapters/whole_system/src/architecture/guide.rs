@@ -277,7 +277,7 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The system serves 32 times as many users as at first. Each new component removed one bottleneck, and the \
-             next one appeared. The CDN, the load balancer and the queue are still single points of failure. An SLO (service level objective) says what is good enough, such as 99 % availability. Users here send 50 requests a day, and only 7 on Play.",
+             next one appeared. The CDN, the load balancer and the queue are still single points of failure. An SLO (service level objective) says what is good enough, such as 99 % availability. Each user sends 50 requests a day here, 7 on Play.",
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,

@@ -14,7 +14,7 @@ use traffic_policies::retries::{Backoff, Trip};
 pub const MOST_RATE: f64 = 100_000.0;
 /// The number of microservices.
 pub const FEATURES: u8 = 5;
-/// The number of followers for which “Work of a job” is given.
+/// The number of followers for which “CPU time per job” is given.
 pub const FOLLOWERS: u32 = 200;
 /// The number of batches in which a feed is put together, or a post is stored in the feeds.
 pub const BATCHES: u8 = 5;
@@ -136,7 +136,7 @@ kernel::knobs! {
         /// The share of lookups that the cache answers, if it is warm and holds the whole working set.
         major hits: u8 = 80, Linear(0, 100), "Cache hit ratio", "%";
         /// Each server of a monolith serves all requests. Five microservices each have a fifth of the servers.
-        major shape: Shape = 0, Shape::RANGE, "Shape";
+        major shape: Shape = 0, Shape::RANGE, "Architecture style";
         /// The factor by which the requests multiply in a spike. At 1, there is no spike.
         major spike: u8 = 1, Linear(1, 20), "Spike", "×";
         /// The component of which one machine dies by itself. With “each in turn”, five components lose a machine one after the
@@ -197,15 +197,15 @@ kernel::knobs! {
         /// The share of requests for one hot key. They go to one cache machine and one shard. Its writes take turns.
         minor hot: u8 = 0, Linear(0, 100), "Hot key", "%";
         /// The mean time that a server works on a request.
-        minor work: u32 = 10_000, Log(100, 1_000_000), "Work of a request", "µs";
+        minor work: u32 = 10_000, Log(100, 1_000_000), "CPU time per request", "µs";
         /// How many of five features a request needs. They share its work. As microservices, each is a call.
         minor calls: u8 = 1, Linear(1, FEATURES as i64), "Features of a request";
         /// The mean time that the cache works on a lookup.
-        minor lookup: u32 = 100, Log(10, 100_000), "Work of a lookup", "µs";
+        minor lookup: u32 = 100, Log(10, 100_000), "CPU time per lookup", "µs";
         /// The mean time that the database works on a read or a write.
-        minor query: u32 = 5_000, Log(100, 1_000_000), "Work of a query", "µs";
+        minor query: u32 = 5_000, Log(100, 1_000_000), "CPU time per query", "µs";
         /// The mean time of the job after a write, such as copying a post to 200 feeds. At 0, there is no job.
-        minor job: Span = 0, Linear(0, 2_000), "Work of a job", "ms";
+        minor job: Span = 0, Linear(0, 2_000), "CPU time per job", "ms";
         /// The round trip of one call from one machine to another.
         minor network: u16 = 500, Linear(0, 20_000), "Round trip", "µs";
         /// The followers of a celebrity, who posts when the spike begins.
@@ -243,7 +243,7 @@ kernel::knobs! {
         /// The size of one picture.
         minor picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
         /// How long data is kept.
-        minor years: u8 = 10, Linear(1, 100), "Years kept";
+        minor years: u8 = 10, Linear(1, 100), "Retention in years";
         /// The ten-thousandths that are added to “Daily reads per user”.
         minor reads_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a read";
         /// The ten-thousandths that are added to “Daily writes per user”.

@@ -59,7 +59,7 @@ pub const LAWS: &[Law<Architecture>] = &[
     Law::always(PATH, |design: &Architecture, state: &State, _| {
         match state.observer.blamed.filter(|_| design.is_manual()) {
             Some(part) => {
-                Err(format!("no path leads past the dead machine of {}", Whole(part)).into())
+                Err(format!("nothing takes over from the dead machine of {}", Whole(part)).into())
             }
             None => Ok(()),
         }

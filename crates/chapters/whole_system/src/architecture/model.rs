@@ -22,10 +22,10 @@ const METRICS: &[Metric<Architecture>] = &[Metric {
 
 /// The labels of the latencies. An error or a refusal ends a request early, so it is left out.
 const LATENCIES: [&str; 4] = [
-    "mean latency of responses and timeouts",
-    "p50 of responses and timeouts",
-    "p95 of responses and timeouts",
-    "p99 of responses and timeouts",
+    "mean latency, with timeouts",
+    "p50 latency, with timeouts",
+    "p95 latency, with timeouts",
+    "p99 latency, with timeouts",
 ];
 
 impl Architecture {
@@ -107,7 +107,7 @@ impl Model for Architecture {
         let mut figures = vec![
             figure("answered_share", "availability in the whole run", all.share(all.answered), "%"),
             figure("failed_share", "error rate in the whole run", all.share(all.failed), "%"),
-            figure("answered", "answered", Some(all.answered as f64), ""),
+            figure("answered", "successful requests", Some(all.answered as f64), ""),
             figure("stored", "writes stored", Some(all.stored as f64), ""),
         ];
         let latencies = all.latencies.figures().into_iter().zip(LATENCIES);
@@ -146,7 +146,7 @@ impl Model for Architecture {
         let load = headroom::worst(self, |_| true).map(|(.., load)| load * 100.0);
         figures.push(figure(
             "utilisation_less_one",
-            "utilisation with one machine less",
+            "utilisation after losing one machine",
             load,
             "%",
         ));

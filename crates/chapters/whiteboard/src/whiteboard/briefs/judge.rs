@@ -50,10 +50,10 @@ pub fn link_to(model: &Simulation, found: &Counterexample) -> String {
 fn decision(model: &Simulation, verdict: Verdict) -> Decision {
     let found = || verdict.counterexample().map(|found| Missed::Link(link_to(model, found)));
     let missed = verdict.missed_seed.map(Missed::Seed).or_else(found);
-    let goal = |((Line { text, value, is_met, .. }, why), searched)| {
+    let goal = |((Line { text, label, value, is_met, .. }, why), searched)| {
         let value =
             if searched == Searched::Unfinished { format!("{value}, {UNPROVED}") } else { value };
-        let finding = Finding::new(&text, is_met, value, why);
+        let finding = Finding::new(&label, is_met, value, why);
         (text, finding)
     };
     let goals =

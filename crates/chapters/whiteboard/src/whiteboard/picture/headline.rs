@@ -92,7 +92,7 @@ impl Headline {
             is_met && gauges.bottleneck.is_some_and(|it| is_by_design(model, state, it));
         match gauges.bottleneck {
             _ if is_met && is_clean && state.is_over() => {
-                plain("This run meets every SLO: 0 lost, 0 twice", Tone::Ok)
+                plain("Every SLO is met: 0 lost, 0 duplicates", Tone::Ok)
             }
             Some(it) if it.is_overloaded() && !is_expected && !state.is_over() => {
                 plain(&named(it), Tone::Lost)

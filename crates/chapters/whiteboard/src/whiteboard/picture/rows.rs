@@ -356,9 +356,7 @@ impl<'a> Writer<'a> {
             None => failure,
         };
         let alarming = match timing.effect {
-            Some(Effect::Overwrote(first)) => {
-                Some([self.client(trace.number), ", over ", self.client(first)].concat())
-            }
+            Some(Effect::Overwrote(first)) => Some(["overwrites ", self.client(first)].concat()),
             Some(Effect::Duplicated) => Some("written again".to_owned()),
             _ if trace.premature.is_some_and(|it| it.op == bar.op) => Some("too early".to_owned()),
             Some(Effect::Applied) if has_failed(bar) => Some(["written, but ", failure].concat()),

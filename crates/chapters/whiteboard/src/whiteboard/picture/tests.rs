@@ -303,7 +303,7 @@ fn two_buyers_read_free_and_the_second_write_is_guilty() {
     let reads = [&rows[2].note[..], &rows[6].note[..]];
     assert!(reads.contains(&"free") && reads.contains(&"still free") && left_out == 0, "{rows:?}");
     let guilty: Vec<_> = rows.iter().filter(|row| row.is_guilty).collect();
-    assert!(guilty.len() == 1 && guilty[0].note.contains(", over "), "{guilty:?}");
+    assert!(guilty.len() == 1 && guilty[0].note.contains("overwrites "), "{guilty:?}");
 }
 
 #[test]
@@ -347,7 +347,7 @@ fn manual_traffic_has_its_calls_under_way_and_no_times() {
     assert_eq!(notes(15).1, "|free|||free|");
     let (headline, notes) = notes(1_000);
     assert_eq!(headline, "Seat 1 was given out twice");
-    assert_eq!(notes, "response: done|free|written|response: done|free|Bob, over Ann");
+    assert_eq!(notes, "response: done|free|written|response: done|free|overwrites Ann");
 }
 
 #[test]

@@ -182,7 +182,7 @@ fn latency(tally: &Tally, percentile: u8, written: fn(Option<Span>) -> String) -
         () if tally.timed_out * 100 > counted * u64::from(100 - percentile) => {
             (": timeout", Colour::Lost)
         }
-        () if left_out * 200 > counted => (" of answers", Colour::Ink),
+        () if left_out * 200 > counted => (" (served)", Colour::Ink),
         () => (" latency", Colour::Ink),
     };
     (written(tally.latencies.percentile(percentile)), format!("p{percentile}{name}"), colour)

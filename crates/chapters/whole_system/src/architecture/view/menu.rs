@@ -53,7 +53,7 @@ fn knobs(spot: Spot) -> &'static [(&'static str, &'static str)] {
             ("servers", "Instances"),
             ("cores", "Cores"),
             ("autoscale", "Autoscale"),
-            ("shape", "Shape"),
+            ("shape", "Style"),
         ],
         Spot::Part(Part::Cache) => {
             &[("caches", "Instances"), ("memory", "Memory"), ("hits", "Hit ratio")]

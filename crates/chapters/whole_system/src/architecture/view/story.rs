@@ -118,5 +118,5 @@ fn phase(reading: &Reading<'_>, layout: &Layout, change: Change, nth: usize, rec
 fn busy(reading: &Reading<'_>, tally: &Tally, part: Part) -> Shown {
     let load = tally.utilisation(reading.design, part);
     let colour = if load > 0.99 { Colour::Lost } else { Colour::Ink };
-    (percentage(load), [part.name(), " load"].concat(), colour)
+    (percentage(load), [part.name(), " CPU"].concat(), colour)
 }

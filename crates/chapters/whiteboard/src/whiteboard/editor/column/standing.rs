@@ -145,7 +145,7 @@ pub fn in_words(verdict: &Verdict) -> Rc<[(bool, String)]> {
         } else {
             String::new()
         };
-        (line.is_met, format!("{}: {}{doubt}", line.text, line.value))
+        (line.is_met, format!("{}: {}{doubt}", line.label, line.value))
     });
     goals.chain(verdict.outage.iter().map(|it| (false, format!("Recovery. {}", it.0)))).collect()
 }

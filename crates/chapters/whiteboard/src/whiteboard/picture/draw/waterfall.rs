@@ -165,7 +165,11 @@ fn name(row: &Row, strip: Rect, size: Size) -> Label {
             *it != "new" && !it.starts_with(|it: char| it == '#' || it.is_ascii_digit())
         };
         let words: Vec<_> = row.name.split(' ').filter(is_word).collect();
-        name(&words.join(" "), Size::Small).within(room, 1)
+        let short = match words[..] {
+            [verb, _, "if", "free"] => [verb, " if free"].concat(),
+            _ => words.join(" "),
+        };
+        name(&short, Size::Small).within(room, 1)
     })
 }
 
