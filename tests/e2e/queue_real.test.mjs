@@ -41,7 +41,7 @@ const shows = (page, name, words) => panel(page).getByRole("img", { name: `${nam
 const timesOut = (page, name) => sheet(page, name).filter({ hasText: "timeout" }).waitFor();
 
 const total = async (page) => {
-  const figure = panel(page).locator(".queue-figures div", { hasText: "Items in all" }).locator("dd");
+  const figure = panel(page).locator(".queue-figures div", { hasText: "Total items" }).locator("dd");
   return Number((await figure.innerText()).replaceAll(",", ""));
 };
 
@@ -50,7 +50,7 @@ async function moves(page) {
   await page.waitForFunction(
     (before) => {
       const figures = [...document.querySelectorAll(".queue-figures div")];
-      const figure = figures.find((div) => div.innerText.startsWith("Items in all")).querySelector("dd");
+      const figure = figures.find((div) => div.innerText.startsWith("Total items")).querySelector("dd");
       return Number(figure.innerText.replaceAll(",", "")) > before + 10;
     },
     before,
@@ -131,7 +131,7 @@ for (const [victim, fellow, lock] of [
     const { page, complaints, close } = await newTab();
     await start(page);
     await moves(page);
-    await button(page, `Kill with the lock in hand: ${victim}`).click();
+    await button(page, `Kill holding the lock: ${victim}`).click();
     await shows(page, victim, "killed with the lock");
     await said(page, new RegExp(`${victim} died while it held the ${lock} lock`));
     // The time-out of a fellow tells, and nothing moves any more.
@@ -159,7 +159,7 @@ test("consumers that drain the queue behind a dead producer are said to work, un
   // Two consumers need four seconds for the 16 items.
   await Promise.all([
     said(page, /C1 and C2 are still working/),
-    button(page, "Kill with the lock in hand: P1").click(),
+    button(page, "Kill holding the lock: P1").click(),
   ]);
   await said(page, /All remaining threads are blocked/);
   for (const name of ["C1", "C2"]) {
@@ -191,7 +191,7 @@ test("the panel is accessible, whatever has happened on it", async () => {
   const { page, close } = await newTab();
   await start(page);
   assert.deepEqual(await violations(page), [], "running");
-  await button(page, "Kill with the lock in hand: P1").click();
+  await button(page, "Kill holding the lock: P1").click();
   await shows(page, "P1", "killed");
   await timesOut(page, "P2");
   assert.deepEqual(await violations(page), [], "stuck");

@@ -83,8 +83,8 @@ test("Discord’s own example is taken apart, and what is no id says why", async
   });
   await openLab(page, ONE);
   await field(page).fill("https://discord.com/channels/81384788765712384/175928847299117063");
-  assert.equal(await said(page, "Made, UTC"), "2016-04-30 11:18:25.796");
-  assert.equal(await said(page, "Made, here"), "2016-04-30 16:48:25.796 +05:30");
+  assert.equal(await said(page, "Time, UTC"), "2016-04-30 11:18:25.796");
+  assert.equal(await said(page, "Local time"), "2016-04-30 16:48:25.796 +05:30");
   assert.match(await said(page, "That is"), /years.* ago$/);
   assert.equal(await said(page, "By"), "worker 1 · process 0 · increment 7");
   // Under another layout the same bits say something else.
@@ -98,13 +98,13 @@ test("Discord’s own example is taken apart, and what is no id says why", async
   assert.equal(await field(page).getAttribute("aria-invalid"), "true");
   await decoder(page).getByRole("button", { name: "A UUID" }).click();
   await decoder(page).getByText(/version 7/).waitFor();
-  assert.equal(await said(page, "Made, UTC"), "2022-02-22 19:22:22.000");
+  assert.equal(await said(page, "Time, UTC"), "2022-02-22 19:22:22.000");
   await field(page).fill("01ARYZ6S41TSV4RRFFQ69G5FAV");
   await decoder(page).getByText(/^A ULID/).waitFor();
-  assert.equal(await said(page, "Made, UTC"), "2016-07-30 22:36:16.385");
+  assert.equal(await said(page, "Time, UTC"), "2016-07-30 22:36:16.385");
   await field(page).fill("DJh2TMTlPQE");
   await decoder(page).getByText(/an Instagram shortcode/).waitFor();
-  assert.match(await said(page, "Made, UTC"), /^2025-05-11/);
+  assert.match(await said(page, "Time, UTC"), /^2025-05-11/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -128,7 +128,7 @@ test("an id of the run that is pressed is shown in bits, and taken apart", async
   await page.getByRole("button", { name: `Id ${latest}. Keep it, and decode it` }).press("Enter");
   await page.getByText("Worker A had made").waitFor();
   assert.equal(await field(page).inputValue(), latest);
-  assert.match(await said(page, "Made, UTC"), /^202[56]-/);
+  assert.match(await said(page, "Time, UTC"), /^202[56]-/);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -5,9 +5,9 @@ use lab_kit::check::{Coverage, Mistake};
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["capacity", "producers", "consumers"],
     workload: &[
-        ("closings by you", "closing by you"),
-        ("poison pills by you", "poison pill by you"),
-        ("puts, gets and interrupts by you", "put, get or interrupt by you"),
+        ("closings by you", "manual close"),
+        ("poison pills by you", "manual poison pill"),
+        ("puts, gets and interrupts by you", "manual put, get or interrupt"),
     ],
     faults: &[("spurious wake-ups", "spurious wake-up"), ("threads killed", "thread killed")],
     mistakes: &[

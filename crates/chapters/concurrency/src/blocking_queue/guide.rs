@@ -136,7 +136,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Backpressure in a pipeline",
         "A poison pill",
         "The shortest deadlock",
-        "Rejected items and their formula",
+        "Rejection rate against theory",
     ],
     &[
         ("End the deadlock", &["At least 20 items are finished"]),

@@ -17,7 +17,7 @@ kernel::knobs! {
         major consumers: u8 = 2, Range::Linear(1, 8), "consumers";
         /// How many condition variables threads wait on: one for all, or “not full” for producers
         /// and “not empty” for consumers.
-        major conditions: Conditions = 1, Conditions::RANGE, "conditions";
+        major conditions: Conditions = 1, Conditions::RANGE, "condition variables";
         /// How many waiting threads a signal wakes: one, or all.
         major notify: Notify = 0, Notify::RANGE, "notify";
         /// How a thread tests whether it has to wait. With “while” it tests again when it wakes,
@@ -56,7 +56,7 @@ kernel::knobs! {
         /// How long one line of code takes. Set it to 0 where only arrivals and service times
         /// matter.
         minor step: Span = 100, Range::Linear(0, 500), "time per line of code", "ms";
-        /// What one step of a thread is: a line of code, or a whole section under the lock. The
+        /// What one step of a thread is: a line of code, or a whole critical section. The
         /// verdicts are the same, and the counterexamples are shorter with sections.
         minor grain: Grain = 0, Grain::RANGE, "size of a step";
         /// How many items each producer puts; 0 means without end.

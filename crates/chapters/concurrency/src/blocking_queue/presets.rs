@@ -5,10 +5,10 @@ lab_kit::presets! { super::knobs::KNOBS;
         "Two producers are faster than two consumers. The queue fills up, and the producers sleep \
          until a consumer makes room. Their code is under the picture. Press “Break it” to kill \
          the thread that holds the lock.";
-    "two-and-two", "Two and two", "seed=7",
+    "two-and-two", "2 producers, 2 consumers", "seed=7",
         "Two producers and two consumers share a queue with a capacity of three items. The consumers \
          keep up, so they often sleep until an item comes.";
-    "one-condition", "One condition",
+    "one-condition", "One condition variable",
         "capacity=1&consumers=1&conditions=one&arrivals=at-once&services=at-once&step=300\
          &grain=sections&seed=5",
         "A mistake: producers and consumers share one condition variable. A signal wakes the wrong \
@@ -24,7 +24,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         "capacity=8&consumers=1&arrival=20&service=30&step=0&grain=sections&seed=7",
         "Items arrive faster than the consumer can work. The queue fills up, and then the \
          producers have to wait for the consumer. This is backpressure.";
-    "no-bound", "No bound",
+    "no-bound", "Unbounded queue",
         "consumers=1&when-full=unbounded&arrival=20&service=30&step=0&grain=sections&memory=200\
          &seed=7",
         "The same load without a bound: no producer waits, and the queue grows until memory is \

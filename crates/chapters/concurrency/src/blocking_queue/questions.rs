@@ -12,7 +12,7 @@ const NO_DEADLOCK: &str = "No deadlock occurs";
 const CHECK: &[CheckQuestion] = &[
     CheckQuestion::new(
         "deadlock",
-        "With two condition variables, can all threads fall asleep for ever?",
+        "With two condition variables, can the threads still deadlock?",
         NO_DEADLOCK,
     )
     .of("two producers, one consumer and a queue with one slot", "one-condition&conditions=two")

@@ -49,8 +49,12 @@ pub(super) fn say(model: &BlockingQueue, what: &What) -> Said {
         What::Queued(thread) => {
             Said { tone: Tone::Wait, ..Said::plain(format!("{} waits for the lock", who(thread))) }
         }
-        What::Cleared(thread) => Said::plain(format!("{} tested: it can continue", who(thread))),
-        What::Blocked(thread) => Said::plain(format!("{} tested: it has to wait", who(thread))),
+        What::Cleared(thread) => {
+            Said::plain(format!("{} tested the condition: it can continue", who(thread)))
+        }
+        What::Blocked(thread) => {
+            Said::plain(format!("{} tested the condition: it has to wait", who(thread)))
+        }
         What::Slept(thread) => {
             Said::mark(Tone::Wait, format!("{} released the lock and fell asleep", who(thread)))
         }

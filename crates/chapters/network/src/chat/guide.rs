@@ -55,8 +55,8 @@ const STORY: &[Stop] = &[
             Said("A1 is lost"),
         ],
         Look::Stage,
-        "This time Ada’s connection breaks while A1 is on its way. Her client never resends, so A1 \
-         is lost. That is delivery at most once.",
+        "This time Ada’s connection breaks while A1 is in flight. Her client never resends, so A1 \
+         is lost. That is “at most once” delivery.",
     ),
     Stop::new(
         &[
@@ -80,7 +80,7 @@ const STORY: &[Stop] = &[
         ],
         Look::Stage,
         "The client gives each message a message id. It resends A1 with a new id, #2, so the server stores it again. \
-         Everybody sees a duplicate. That is delivery at least once.",
+         Both see a duplicate. That is “at least once” delivery.",
     ),
     Stop::new(
         &[
@@ -124,7 +124,7 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("two-by-hand&cues="), Do("say 1"), Do("crash 1"), Said("Bob sees A1")],
         Look::Stage,
-        "Ada’s server crashes while A1 is on its way. Watch her reconnect to the other server and resend the \
+        "Ada’s server crashes while A1 is in flight. Watch her reconnect to the other server and resend the \
          message.",
     ),
     Stop::new(
@@ -164,15 +164,15 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
     &[
         "A server crashes",
         "Resuming by time",
-        "A server that is behind",
+        "A lagging server",
         "A slow reader",
-        "Every order of events",
+        "Model-check the chat",
         "Losses without resending",
     ],
     &[
         ("Exactly once", &["At least 2 messages are stored"]),
         ("See it twice", &[]),
-        ("A broken promise", &[]),
+        ("Acknowledged, then lost", &[]),
     ],
 );
 

@@ -26,7 +26,7 @@ kernel::knobs! {
         minor outbox: u32 = 5, Range::Linear(1, 50), "send queue", "messages";
         /// How many of the latest messages a server keeps in memory, for clients that reconnect and
         /// to recognise duplicates.
-        minor held: u32 = 50, Range::Linear(1, 200), "in memory", "messages";
+        minor held: u32 = 50, Range::Linear(1, 200), "dedup window", "messages";
         /// How long a message takes between a person and a server: at least this time, and at most
         /// 50 % more.
         minor latency: Span = 600, Range::Log(1, 5_000), "latency", "ms";

@@ -42,12 +42,12 @@ lab_kit::presets! { super::knobs::KNOBS;
         "Ada sends A1 before Bob sends B1, but the server stores B1 first. Ada receives B1 and is \
          disconnected. Then her client asks only for messages newer than B1. A1 is older, so she \
          never sees it.";
-    "no-order", "Broadcast without order",
+    "no-order", "Broadcast out of order",
         "people=2&talk=0&servers=1&mistake=no-order&seed=1&cues=A_.cuyoF_.8kn4F_F_A_.cuyoF_\
          .8kn4F_F_F1_F_A1",
         "The server does not use one send queue for each reader. It sends every message \
          separately, so a later message can arrive first. Ada sees A1 first, Bob sees A2 first.";
-    "early-welcome", "Resumed at a server that is behind",
+    "early-welcome", "Resumed at a lagging server",
         "people=2&talk=0&mistake=early-welcome&latency=100&storing=2500&seed=1&cues=A_.255sF_\
          .1hl0gF_.1hl0gF_.255sF_A3_.apswF1X_.255sF_F1_.255sF_F_A1",
         "Bob receives A1 from server 2 and reconnects to server 1, which does not have A1 yet. \

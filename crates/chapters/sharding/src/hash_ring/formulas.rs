@@ -16,7 +16,7 @@ pub(super) const FORMULAS: &[Formula] = &[
     Formula {
         metric: "spread",
         name: "About 1/√v",
-        gives: "the standard deviation of the keys a shard, with v virtual nodes each",
+        gives: "the standard deviation of the keys per shard, with v virtual nodes each",
         assumptions: &[
             "All N shards have the same weight, and their points are random.",
             "The arcs then have a variance of (N − 1)/(N·v + 1), relative to a fair share.",

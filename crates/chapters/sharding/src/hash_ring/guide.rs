@@ -25,7 +25,7 @@ const STORY: &[Stop] = &[
         &[From("strategy=modulo&shards=3&lookups=0"), Do("lookup:amy"), Skip, Rest],
         Look::Stage,
         "Three servers, called shards, share the keys. A key is turned into a number, its hash. \
-         In modulo hashing, the remainder of hash ÷ 3 picks the shard.",
+         In modulo hashing, hash mod 3 (the remainder) picks the shard.",
     ),
     Stop::new(
         &[Do("add:1")],
@@ -46,7 +46,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Touch(&GESTURE), Do("add:1")],
         Look::Topic("joining"),
-        "Shard s4 takes only the keys between the shard before it and itself. All other keys stay. Drag s4 on: \
+        "Shard s4 takes only the keys between the shard before it and itself. All other keys stay. Drag s4 further: \
          that holds wherever its hash falls.",
     ),
     Stop::new(

@@ -27,7 +27,7 @@ lab_kit::presets! { super::card::KNOBS;
         "shards=100&keys=1000000&virtual-nodes=1000&seed=7",
         "Each shard has a thousand points. The standard deviation is about 3.2 % of the mean, as \
          D. Gryski published in 2018. The ring has to store a hundred thousand points.";
-    "luck", "Luck of the ring", "shards=20&virtual-nodes=1&points=seed&seed=7",
+    "luck", "Random ring positions", "shards=20&virtual-nodes=1&points=seed&seed=7",
         "Each seed gives these twenty shards other points. On Many runs, press \
          “Measure my run from Play”. “Spread of the \
          load” shows how uneven a thousand such rings are.";

@@ -48,7 +48,7 @@ const MANY: &[ManyQuestion] = &[
         "About {where a below 1.13}. The fullest of 8 shards then holds {there} of a fair share.",
     )
     .of("random rings of 8 shards with 10,000 keys", "points=seed&keys=10000&lookups=0")
-    .across("virtual nodes of each shard", "virtual-nodes=1,2,5,10,20,50,100,200,500")
+    .across("virtual nodes per shard", "virtual-nodes=1,2,5,10,20,50,100,200,500")
     .showing(
         Quantity::new("Keys of the fullest shard, compared with a fair share", "%"),
         &[Curve::new("fullest shard", "", Metric("peak_to_mean"))],

@@ -93,12 +93,17 @@ pub(super) fn figures(model: &HashRing, state: &State) -> Vec<Figure> {
         figure("shards", "shards", "", Some(f64::from(cluster.members().count()))),
         figure("alive", "shards alive", "", Some(alive as f64)),
         figure("keys", "keys", "", Some(spread.keys as f64)),
-        figure("mean", "keys a shard, mean", "keys", Some(spread.mean)),
+        figure("mean", "keys per shard, mean", "keys", Some(spread.mean)),
         figure("min", "keys of the emptiest shard", "keys", Some(f64::from(spread.min))),
         figure("max", "keys of the fullest shard", "keys", Some(f64::from(spread.max))),
         figure("peak_to_mean", "peak to mean", "", Some(spread.peak_to_mean)),
         figure("standard_deviation", "standard deviation", "keys", Some(spread.standard_deviation)),
-        figure("spread", "spread of the load", "%", Some(percent(spread.relative_deviation))),
+        figure(
+            "spread",
+            "relative standard deviation",
+            "%",
+            Some(percent(spread.relative_deviation)),
+        ),
         figure(
             "moved",
             "keys moved by the last rebalancing",
@@ -107,7 +112,7 @@ pub(super) fn figures(model: &HashRing, state: &State) -> Vec<Figure> {
         ),
         figure(
             "moved_percent",
-            "of all keys",
+            "share of keys moved",
             "%",
             latest.map(|m| percent(words::share(m.moved, m.keys))),
         ),
@@ -167,9 +172,9 @@ impl HashRing {
             Kind::Modulo => "modulo hashing".to_owned(),
             Kind::Ring => {
                 let points = words::things(settings.virtual_nodes, "virtual node", "virtual nodes");
-                format!("a ring with {points} a shard")
+                format!("a ring with {points} per shard")
             }
-            Kind::Ketama => "a ketama ring with 160 points a shard".to_owned(),
+            Kind::Ketama => "a ketama ring with 160 points per shard".to_owned(),
             Kind::Jump => "jump hashing".to_owned(),
             Kind::Rendezvous => "rendezvous hashing".to_owned(),
             Kind::MultiProbe => {

@@ -4,7 +4,7 @@ use lab_kit::check::{Coverage, Mistake};
 
 pub(super) const COVERAGE: Coverage = Coverage {
     size: &["workers"],
-    faults: &[("movements of clocks", "movement of a clock"), ("crashes", "crash")],
+    faults: &[("movements of clocks", "clock fault"), ("crashes", "crash")],
     fault_knobs: &[("skew", ""), ("drift", "")],
     mistakes: &[
         Mistake::new(

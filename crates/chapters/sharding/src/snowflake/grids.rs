@@ -70,7 +70,7 @@ const FIELD: [(&str, i64); 8] = [
 pub(super) const GRIDS: &[Grid] = &[
     Grid {
         key: "policies",
-        title: "Policies and worker ids, with one movement of a clock",
+        title: "Policies and worker ids, with one clock fault",
         law: UNIQUE,
         base: &FIELD,
         limits: limits(1, 0),
@@ -87,7 +87,7 @@ pub(super) const GRIDS: &[Grid] = &[
     },
     Grid {
         key: "restarts",
-        title: "What a worker remembers, with one crash and one movement of a clock",
+        title: "What a worker remembers, with one crash and one clock fault",
         law: UNIQUE,
         base: &FIELD,
         limits: limits(1, 1),

@@ -107,12 +107,12 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Resetting the sequence",
         "One tick is not enough",
         "The timestamp runs out",
-        "Every move of two clocks",
+        "Model-check two clocks",
         "How far ids are out of order",
     ],
     &[
         (
-            "Refuse nobody",
+            "No refused requests",
             &["No request is refused", "No request is lost", "At least 80 ids are made"],
         ),
         ("Eighty ids a second", &["No request is rejected"]),
@@ -221,7 +221,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The workers made unique ids without a single message, nearly in the order of time. \
+    ending: "The workers made unique ids without a single message, roughly sorted by time. \
              That holds while their worker ids differ and each remembers its last id.",
     tries: TRIES,
     challenges: CHALLENGES,

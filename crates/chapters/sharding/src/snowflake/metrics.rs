@@ -111,7 +111,7 @@ pub(super) const METRICS: &[Metric<Snowflake>] = &[
     },
     Metric {
         key: "late",
-        label: "most time out of order, ids",
+        label: "max time out of order, ids",
         unit: "ms",
         fold: Fold::Greatest(|fact| match fact {
             Fact::Made(made) => Some(made.late.map_or(0, |late| late.late_us as i64 / 1_000)),

@@ -53,11 +53,11 @@ lab_kit::presets! { super::knobs::KNOBS;
          restart=waits-a-tick&seed=1&cues=FWX_A3_A3_FWlflsX_.lflsA",
         "After a crash the worker waits one tick. Then its clock is set back by one tick. So it \
          uses the old tick again and repeats an id.";
-    "exhausted", "The sequence is used up", "load=6&seed=3",
+    "exhausted", "Sequence exhaustion", "load=6&seed=3",
         "Clients request 80 ids a second, but three workers can make only 48. When a tick has no \
          ids left, requests wait for the next tick. Many find the queue full.",
         &[(21, 2_000_000, "load:80"), (275, 5_000_000, "load:6")];
-    "k-sorted", "Nearly in the order of time", "workers=4&skew=300&load=12&seed=3",
+    "k-sorted", "Roughly time-ordered", "workers=4&skew=300&load=12&seed=3",
         "Each worker’s clock is 300 ms ahead of the clock before it. Two ids in three are smaller \
          than one made earlier. But their times differ by no more than the clocks do, plus one \
          tick.";

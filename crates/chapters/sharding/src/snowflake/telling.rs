@@ -191,13 +191,13 @@ pub(super) fn summary(model: &Snowflake, state: &State) -> String {
     let workers: Vec<_> = (0..).zip(&state.workers).map(describe).collect();
     format!(
         "{} workers make ids of {} bits in ticks of {} ms. They made {} ids, {} of them twice, and \
-         refused {} requests. {}.",
+         refused {}. {}.",
         state.workers.len(),
         64 - model.layout.bits(super::layout::Role::Unused),
         model.layout.tick_ms,
         past.made,
         past.doubled,
-        past.refused,
+        counted(past.refused, "request"),
         workers.join("; ")
     )
 }
@@ -215,7 +215,7 @@ pub(super) fn figures(state: &State) -> Vec<Figure> {
         count("twins", "duplicate ids", past.doubled),
         count("out_of_order", "ids smaller than an earlier one", past.disordered),
         count("k", "k, how far ids are out of order", u64::from(past.distance_max)),
-        Figure { key: "late", label: "most time out of order", value: late, unit: "ms" },
+        Figure { key: "late", label: "max time out of order", value: late, unit: "ms" },
     ]
 }
 

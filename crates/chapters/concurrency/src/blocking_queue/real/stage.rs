@@ -105,7 +105,7 @@ impl Stage<'_> {
         };
         tag!(span, class: "queue-kill")
             .child(button(false, "Kill", "Kill, holding nothing: "))
-            .child(button(true, "Kill with the lock", "Kill with the lock in hand: "))
+            .child(button(true, "Kill holding the lock", "Kill holding the lock: "))
     }
 
     /// How many items went through, and how fast.
@@ -115,7 +115,7 @@ impl Stage<'_> {
             tag!(div).child(tag!(dt).text(label)).child(tag!(dd).text(value))
         };
         tag!(dl, class: "queue-figures")
-            .child(figure("Items in all", count(self.speed.total)))
+            .child(figure("Total items", count(self.speed.total)))
             .child(figure("Throughput now, items/s", speed(self.speed.now())))
             .child(figure("Since the start", speed(self.speed.overall())))
     }

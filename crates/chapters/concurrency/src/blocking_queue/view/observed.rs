@@ -79,7 +79,7 @@ fn holder(layout: &Layout, side: usize) -> Seat {
 fn lock(observed: &Observed, layout: &Layout, side: usize) -> Tag {
     let (end, is_held) =
         (guarded(layout, side), observed.sides[side].iter().any(|it| it.holds_lock));
-    let name = layout.canvas.pick(["entry lock", "exit lock"], ["entry", "exit"])[side];
+    let name = layout.canvas.pick(["put lock", "get lock"], ["put", "get"])[side];
     let rule = ["one producer at a time", "one consumer at a time"][side];
     let rule = label(holder(layout, side).at, rule).note().within(end.width - 8.0, 2);
     tag!(g)

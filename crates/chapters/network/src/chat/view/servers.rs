@@ -65,7 +65,7 @@ fn dropped_copy(frame: &Frame<'_, Chat>, name: Name, server: Rect) -> Tag {
                 .colour(Colour::Ok),
         )
         .child(
-            label(rect.at(1.0, 1.0).moved(0.0, 11.0), "copy dropped")
+            label(rect.at(1.0, 1.0).moved(0.0, 11.0), "deduplicated")
                 .note()
                 .colour(Colour::Ok)
                 .bold()

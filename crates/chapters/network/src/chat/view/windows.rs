@@ -193,7 +193,7 @@ impl Pane<'_> {
             }
             Mark::Duplicate => ["duplicate: the same message twice", "duplicate", ""],
             Mark::Missing => ["missing: it never arrives here", "missing", ""],
-            Mark::Late => ["out of order: it belongs further up", "out of order", "too late"],
+            Mark::Late => ["out of order: it was stored earlier", "out of order", "too late"],
             Mark::Strange => ["sent in another room", "wrong room", "other room"],
         };
         let x = if is_own { self.rect.width } else { 0.0 };

@@ -100,7 +100,7 @@ fn distribution(scenery: &Scenery, width: u32) -> Tag {
     let before = scenery.shown.movement().map(|movement| &movement.load_before);
     let spread = after.spread;
     let summary = format!(
-        "Keys a shard: from {} to {}, {} on average, standard deviation {}",
+        "Keys per shard: from {} to {}, {} on average, standard deviation {}",
         words::count(spread.min),
         words::count(spread.max),
         one_decimal(spread.mean),
@@ -108,7 +108,7 @@ fn distribution(scenery: &Scenery, width: u32) -> Tag {
     );
     let plot = Histogram {
         bars: bar_bins(after, before),
-        x_label: "keys a shard".into(),
+        x_label: "keys per shard".into(),
         y_label: "shards".into(),
         is_numeric: true,
         mean: Some(spread.mean),
@@ -161,7 +161,7 @@ fn numbers(scenery: &Scenery) -> Tag {
         ("most keys", |spread| words::count(spread.max)),
         ("peak to mean", |spread| fixed(spread.peak_to_mean, 2)),
         ("standard deviation", |spread| one_decimal(spread.standard_deviation)),
-        ("of the mean", |spread| percent(spread.relative_deviation, 1)),
+        ("relative deviation", |spread| percent(spread.relative_deviation, 1)),
     ];
     tag!(dl, class: "spread").children(numbers.into_iter().map(|(name, read)| {
         let was = before.as_ref().map(|before| format!("was {}", read(before)));

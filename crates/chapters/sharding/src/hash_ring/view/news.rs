@@ -79,7 +79,7 @@ impl Caption {
             }
             let words = match shown.model.places().kind() {
                 Kind::Modulo => {
-                    format!("keys move, as hashes are divided by {}", shown.members().count())
+                    format!("keys move under hash mod {}", shown.members().count())
                 }
                 _ => "keys move".to_owned(),
             };
@@ -113,7 +113,7 @@ impl Caption {
         let (id, weight) = fullest.map_or((0, 0), |(shard, _)| (shard.id, shard.weight));
         let words = ["of all keys are on ", &shown.name(id)].concat();
         let fair = percentage(words::share(weight, shown.members().weight()));
-        let note = ["the fullest shard; fair is ", &fair].concat();
+        let note = ["the fullest shard; ideal is ", &fair].concat();
         Caption::new(percentage(shown.share(id)), &words, note, shown.colour(id))
     }
 
@@ -134,7 +134,7 @@ impl Caption {
             Strategy::MultiProbe(_) => "the shard nearest to a probe".to_owned(),
             Strategy::Rendezvous(_) => "the shard with the highest score".to_owned(),
             Strategy::Modulo(_) => {
-                format!("hash ÷ {shards} leaves the remainder {}", digest % u64::from(shards))
+                format!("hash mod {shards} = {}", digest % u64::from(shards))
             }
             Strategy::Jump(_) => {
                 format!("the last jump is to bucket {}", jump::bucket(digest, shards))

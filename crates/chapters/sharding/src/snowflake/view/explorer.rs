@@ -25,7 +25,7 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
     let now_ms = dates::now_ms();
     let is_own = LAYOUTS.iter().all(|named| named != layout);
     let all = LAYOUTS.iter().chain(is_own.then_some(layout));
-    let heads = ["Layout", "Fields, in bits", "Workers", "Ids a worker", "Ids in all", "Runs out"];
+    let heads = ["Layout", "Fields, in bits", "Workers", "Ids per worker", "Total ids", "Runs out"];
     let head =
         tag!(tr).children(heads.iter().map(|head| tag!(th, scope: "col").key(*head).text(*head)));
     let rows = all.map(|each| row(each, each == layout, now_ms));
@@ -34,7 +34,7 @@ pub fn Explorer(props: &ExplorerProps) -> Html {
         .child(tag!(thead).child(head))
         .child(tag!(tbody).children(rows));
     tag!(section, class: "flake-explorer", "aria-label": "What the layouts hold")
-        .child(tag!(h2).text("What the layout holds"))
+        .child(tag!(h2).text("Capacity of the layout"))
         .child(tag!(p, class: "soft", role: "status").text(sentence(layout, now_ms)))
         .child(table)
         .into()
@@ -77,8 +77,8 @@ fn row(layout: &Layout, is_chosen: bool, now_ms: u64) -> Tag {
         .child(title)
         .child(cell("Fields, in bits", bits::bar(layout, BAR)))
         .child(number("Workers", large(layout.workers() as f64), worker.concat()))
-        .child(number("Ids a worker", [&each, " a second"].concat(), tick.concat()))
-        .child(number("Ids in all", [&large(all as f64), " a second"].concat(), String::new()))
+        .child(number("Ids per worker", [&each, " a second"].concat(), tick.concat()))
+        .child(number("Total ids", [&large(all as f64), " a second"].concat(), String::new()))
         .child(end(layout, now_ms))
 }
 

@@ -63,8 +63,8 @@ pub fn probes(scenery: &Scenery, probes: &MultiProbe, width: f64) -> (String, Ta
     let nearest = (0..ways.len()).min_by(|a, b| ways[*a].total_cmp(&ways[*b])).unwrap_or(0);
     let furthest = ways.iter().copied().fold(f64::MIN_POSITIVE, f64::max);
     let sentence = format!(
-        "“{}” hashes to {} positions on the circle. Position {} is nearest to a point, clockwise \
-         ({} % of the circle away): {}.",
+        "“{}” hashes to {} positions on the ring. Position {} is nearest to a point, clockwise \
+         ({} % of the ring away): {}.",
         scenery.journey.key,
         ways.len(),
         nearest + 1,

@@ -24,7 +24,7 @@ pub fn draw(scenery: &Scenery, width: f64) -> (String, Tag) {
     let Some(walk) = &journey.walk else { return (String::new(), tag!(g)) };
     let ranks = walk.stops.iter().filter(|stop| stop.rank.is_some()).count();
     let sentence = format!(
-        "“{}” is at {} % of the circle. Clockwise from there, {} {}{}.",
+        "“{}” is at {} % of the ring. Clockwise from there, {} {}{}.",
         journey.key,
         fixed(turn(walk.from) * 100.0, 2),
         if ranks > 1 { "its shards are" } else { "its shard is" },
@@ -37,7 +37,7 @@ pub fn draw(scenery: &Scenery, width: f64) -> (String, Tag) {
     let ranked = walk.stops.iter().filter_map(|stop| stop.rank.map(|rank| (rank, stop)));
     let way = scale.at(f64::from(walk.length()));
     let way = path(&[('M', &[scale.start, LINE + 3.0]), ('H', &[way])]);
-    let part = format!("{} % of the circle, unrolled", significant(turn(end) * 100.0, 2));
+    let part = format!("{} % of the ring, unrolled", significant(turn(end) * 100.0, 2));
     let drawing = tag!(g, class: "lens")
         .children(arcs(scenery, walk, scale))
         .child(tag!(path, class: "walk", d: way))

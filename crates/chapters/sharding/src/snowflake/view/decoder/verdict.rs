@@ -46,8 +46,8 @@ pub fn id(found: &Found, width: u32) -> Tag {
         None => reading.written(),
     };
     let rows = [
-        ("Made, UTC", dates::utc(*unix_ms).unwrap_or_else(|| NO_DATE.to_owned())),
-        ("Made, here", dates::local(*unix_ms).unwrap_or_else(|| NO_DATE.to_owned())),
+        ("Time, UTC", dates::utc(*unix_ms).unwrap_or_else(|| NO_DATE.to_owned())),
+        ("Local time", dates::local(*unix_ms).unwrap_or_else(|| NO_DATE.to_owned())),
         ("That is", words::ago(*unix_ms, found.now_ms.into())),
         ("By", fields.join(" · ")),
         ("Read as", read),
@@ -98,8 +98,8 @@ pub fn long(long: &Long) -> Tag {
 fn wide(what: String, id: String, unix_ms: Option<u64>) -> Tag {
     let made = unix_ms.map(u128::from).and_then(|ms| {
         let rows = [
-            ("Made, UTC", dates::utc(ms)?),
-            ("Made, here", dates::local(ms)?),
+            ("Time, UTC", dates::utc(ms)?),
+            ("Local time", dates::local(ms)?),
             ("That is", words::ago(ms, dates::now_ms().into())),
         ];
         Some(tag!(dl).children(rows.map(pair)))
