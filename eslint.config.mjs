@@ -10,7 +10,7 @@ const START = "bundler/src/start.js";
 const LAB_PAGE = "bundler/src/{lab_page,forward}.js";
 // What runs in QuickJS: the node's API, and the scripts of the exercises.
 const PRELUDE = "crates/chapters/own_protocol/src/**";
-const SCRIPTS = "crates/{chapters/own_protocol,server/tests,server/tests/released/*}/scripts/**";
+const SCRIPTS = "{examples,crates/{chapters/own_protocol,server/tests,server/tests/released/*}/scripts}/**";
 
 export default defineConfig([
   globalIgnores(["dist/", "target/"]),

@@ -206,7 +206,10 @@ impl Paired {
             .text("Differences as CSV");
         let right = tag!(div, class: "many-column")
             .child(tag!(div, class: "many-beside").child(table))
-            .child(Explainer::of_page().text(tag!(p, class: "soft"), "Ranges are 95 % intervals."))
+            .child(
+                Explainer::of_page()
+                    .text(tag!(p, class: "soft"), "Ranges are 95 % confidence intervals."),
+            )
             .child(tag!(div, class: "row").child(save));
         let left = a.metrics.get(self.shown).map(|info| self.picture(ctx, info));
         tag!(div, class: "many-results").maybe(left).child(right)

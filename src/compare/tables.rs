@@ -1,6 +1,5 @@
 //! What differs between two runs: their knobs, their laws, their figures.
 
-use lab_kit::released_names::{label};
 use crate::panels::figures::number;
 use crate::panels::laws::{face, signed};
 use crate::session::{LawRow, Reading};
@@ -8,6 +7,7 @@ use crate::ui::words::capital;
 use kernel::{Figure, Knob, decimal};
 use lab_kit::Entry;
 use lab_kit::measure::sheet::cell;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::{Tag, Value};
 
@@ -33,8 +33,9 @@ pub fn laws(left: &Reading, right: &Reading) -> Tag {
         let (tone, sign, word) = face(law);
         tag!(td).child(signed(tone, sign)).text(word)
     };
-    let rows = both_laws(left, right)
-        .map(|(one, other)| row(one.name, label(one.name)).child(verdict(one)).child(verdict(other)));
+    let rows = both_laws(left, right).map(|(one, other)| {
+        row(one.name, label(one.name)).child(verdict(one)).child(verdict(other))
+    });
     table("Properties", &["A", "B"], rows.collect())
 }
 

@@ -93,7 +93,8 @@ impl Gallery {
     /// give way to what a search finds.
     fn hero(&self, ctx: &Context<Self>, found: Option<&Found>) -> Tag {
         let lead = tag!(p, class: "lead").text(
-            "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. Follow its story, inject faults, and find its bugs by model checking.",
+            "System design in your browser. Each lab runs one system: Raft, consistent hashing, two-phase commit. \
+             Follow its story, inject faults, and find its bugs by model checking.",
         );
         let search = self.search.field(&ctx.link().callback(GalleryMsg::Search));
         let count = match found {
@@ -199,9 +200,18 @@ fn path() -> Tag {
 fn modes() -> Tag {
     const MODES: [(&str, &str); 8] = [
         ("Story", "A few moments of real runs, each with one sentence."),
-        ("Play", "Step through a deterministic simulation. Crash a server, and see which invariant is violated."),
-        ("Check", "Model checking tries every order of events, and plays the shortest counterexample."),
-        ("Many runs", "Measure latency, throughput and error rate over thousands of seeds, beside the formula."),
+        (
+            "Play",
+            "Step through a deterministic simulation. Crash a server, and see which invariant is violated.",
+        ),
+        (
+            "Check",
+            "Model checking tries every order of events, and plays the shortest counterexample.",
+        ),
+        (
+            "Many runs",
+            "Measure latency, throughput and error rate over thousands of seeds, beside the formula.",
+        ),
         ("For real", "Let real threads and sockets do the same, and compare them with the model."),
         ("Practice", "Solve a challenge, or set a task for others."),
         ("Lesson", "Read when to use it, what can go wrong, and the interview card."),

@@ -1,6 +1,5 @@
 //! What the guide says beside the picture: the caption of the run, a stop of the story, or a task.
 
-use lab_kit::released_names::{label};
 use super::attempt::Stand;
 use super::goals::checklist;
 use super::shown::{Playback, Tasked};
@@ -15,6 +14,7 @@ use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
 use crate::ways::place::Place;
 use lab_kit::guide::{Look, Ruling};
+use lab_kit::released_names::label;
 use labs::path::{LEVELS, Level};
 use labs::roles::{self, Role};
 use widgets::diagram::Colour;

@@ -1,11 +1,11 @@
 //! The goals of a task as a checklist: a tick, the goal, and its value.
 
-use lab_kit::released_names::{reworded};
 use super::attempt::Stand;
 use super::shown::Tasked;
 use crate::panels::laws::signed;
 use kernel::Verdict;
 use lab_kit::guide::{Finding, Goal};
+use lab_kit::released_names::reworded;
 use widgets::tag;
 use widgets::tag::Tag;
 

@@ -1,6 +1,5 @@
 //! What the guide shows at one instant, as plain data.
 
-use lab_kit::released_names::{label, reworded};
 use super::attempt::{Attempt, Stand};
 use super::{Damage, Guide, Mode};
 use crate::panels::figures::number;
@@ -10,6 +9,7 @@ use crate::shell::progress::Progress;
 use crate::ui::words::{capital, sentence};
 use kernel::{Figure, Kind, Verdict};
 use lab_kit::guide::{Gesture, Goal, Look};
+use lab_kit::released_names::{label, reworded};
 use std::rc::Rc;
 
 /// What the guide shows.
@@ -144,7 +144,8 @@ impl Guide {
                 let is_open =
                     |law: &&LawRow| law.verdict != Verdict::Holds && law.kind == Kind::AtRest;
                 let worst = broken.or_else(|| laws.find(is_open).filter(|_| session.has_ended()));
-                let held = || ("tone-ok", ["✓ No property was violated. ", &reading.summary].concat());
+                let held =
+                    || ("tone-ok", ["✓ No property was violated. ", &reading.summary].concat());
                 Some(worst.map_or_else(held, of_law))
             }
             _ if session.speed() != BY_EVENTS && session.is_playing() => broken.map(of_law),

@@ -1,6 +1,5 @@
 //! The sheet on which a teacher makes a task of the run on the stage.
 
-use lab_kit::released_names::{label};
 use super::{Ask, Shown};
 use crate::session::{LawRow, Msg};
 use crate::share;
@@ -11,6 +10,7 @@ use crate::ui::words::{capital, sentence};
 use kernel::{Kind, Recipe, Verdict};
 use lab_kit::Entry;
 use lab_kit::guide::Assignment;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -58,9 +58,12 @@ impl Form {
 pub(super) fn sheet(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Tag {
     let about = match lab.document {
         Some(key) => format!(
-            "A task starts with the {key} in the picture. Its load, faults and SLOs stay as they are. Learners change the rest until it meets every SLO. Write your own {key} in the tab Play."
+            "A task starts with the {key} in the picture. Its load, faults and SLOs stay as they are. Learners \
+             change the rest until it meets every SLO. Write your own {key} in the tab Play."
         ),
-        None => "A task starts with the run in the picture. If the property holds there, learners must violate it by actions. If it is violated, learners must fix that with parameters. A fix must keep the system working, under the same workload and faults."
+        None => "A task starts with the run in the picture. If the property holds there, learners must violate it \
+                 by actions. If it is violated, learners must fix that with parameters. A fix must keep the system \
+                 working, under the same workload and faults."
             .to_owned(),
     };
     let [title_max, words_max] = Assignment::PREFACE_MAX;
@@ -90,14 +93,15 @@ fn rules(lab: LabRef, laws: &[LawRow]) -> Tag {
         (0..laws.len()).filter(|&nth| laws[nth].is_listed && laws[nth].kind != Kind::Recoverable)
     };
     let chosen = fit().min_by_key(|&nth| !matches!(laws[nth].verdict, Verdict::Broken(_)));
-    let names = fit()
-        .map(|nth| tag!(option, value: nth, selected: Some(nth) == chosen).text(label(laws[nth].name)));
+    let names = fit().map(|nth| {
+        tag!(option, value: nth, selected: Some(nth) == chosen).text(label(laws[nth].name))
+    });
     let law = tag!(label).text("Property ").child(tag!(select, id: "task-law").children(names));
     let moves =
         (1..=Assignment::MOVES_MAX).map(|moves| tag!(option, selected: moves == 3).text(moves));
     let moves = tag!(label).text("Moves ").child(tag!(select, id: "task-moves").children(moves));
-    let mut knobs =
-        tag!(fieldset, id: "task-knobs").child(tag!(legend).text("Parameters that a fix may change"));
+    let mut knobs = tag!(fieldset, id: "task-knobs")
+        .child(tag!(legend).text("Parameters that a fix may change"));
     for knob in lab.0.knobs.iter().filter(|knob| !lab.0.scenario().has(knob.key)) {
         let tick = tag!(input, "type": "checkbox", name: knob.key, checked: true);
         knobs = knobs.child(tag!(label).child(tick).text(capital(knob.label)));

@@ -217,7 +217,8 @@ impl Numbers {
             Origin::Published => ("Published numbers", "The source prints each of these numbers."),
             Origin::Rule => (
                 "Tables and rules",
-                "The source says when a property holds. We apply that to each combination of a few parameters, and model-check each one.",
+                "The source says when a property holds. We apply that to each combination of a few parameters, and \
+                 model-check each one.",
             ),
             Origin::Formula => (
                 "Formulas",

@@ -1,10 +1,10 @@
 //! The laws of a lab, each with a verdict and the reason for a no.
 
-use lab_kit::released_names::{label};
 use crate::session::{LawRow, Msg};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use kernel::{Kind, Verdict};
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -23,8 +23,9 @@ pub fn laws(laws: &[LawRow], on: &Callback<Msg>) -> Html {
     let list = |laws: Vec<&LawRow>| {
         tag!(ul, class: "laws").children(laws.into_iter().map(|law| row(law, on, &terms)))
     };
-    let summary = tag!(summary, title: "A property is only tested where something could violate it")
-        .text(format!("Situations that occurred: {seen} of {}", hopes.len()));
+    let summary =
+        tag!(summary, title: "A property is only tested where something could violate it")
+            .text(format!("Coverage: {seen} of {} situations", hopes.len()));
     let folded = tag!(details, class: "more", hidden: hopes.is_empty()).child(summary);
     tag!(section, class: "panel", "aria-labelledby": "laws-title")
         .child(Explainer::of_page().text(tag!(h2, id: "laws-title"), title))

@@ -3,10 +3,11 @@
 pub use kernel::decimal::thousands;
 
 /// A text with a capital at its start, as a button or a label has it. The page is in English, and
-/// the table of all other capitals weighs kilobytes.
+/// the table of all other capitals weighs kilobytes. A name such as “p99” stays as it is.
 pub fn capital(text: &str) -> String {
     let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
+    let is_name = text.as_bytes().get(1).is_some_and(u8::is_ascii_digit);
+    if let Some(first) = text.get_mut(..1).filter(|_| !is_name) {
         first.make_ascii_uppercase();
     }
     text

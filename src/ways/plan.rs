@@ -15,7 +15,9 @@ pub fn plan() -> Tag {
     let days = (1..).zip(DAYS).map(|(number, of)| day(number, of));
     tag!(div, class: "plan")
         .child(lead(
-            "Eight days for a system design interview. In each lab, follow the story and solve a challenge. Then answer its interview card aloud. A day ends with a design problem: you draw a system, and a simulation judges it. On the last day you are on call.",
+            "Eight days for a system design interview. In each lab, follow the story and solve a challenge. Then \
+             answer its interview card aloud. A day ends with a design problem: you draw a system, and a \
+             simulation judges it. On the last day you are on call.",
         ))
         .child(summary)
         .children(days)
@@ -63,7 +65,11 @@ fn summary(steps: &[Step]) -> Tag {
     tag!(div, class: "row summary")
         .maybe(next)
         .child(tag!(a, class: "button", href: Route::Cards.write()).text("All interview cards"))
-        .child(tag!(label).text(format!("{done} of {all} stories and design problems done")).child(bar))
+        .child(
+            tag!(label)
+                .text(format!("{done} of {all} stories and design problems done"))
+                .child(bar),
+        )
 }
 
 fn day(number: u32, day: &'static Day) -> Tag {

@@ -21,7 +21,7 @@ test("a proof shows both variants, and the faulty run can be played on", async (
   await tab(page, "Check");
   assert.equal(await answer(page), "Not on a ring. With modulo hashing, it can happen.");
   await page.locator(".cures [aria-pressed=true]").waitFor();
-  assert.match(await page.locator(".variants").textContent(), /^On a ring: ✓ No, in none.*With modulo hashing: ✕ Yes: a counterexample of 1 step/);
+  assert.match(await page.locator(".variants").textContent(), /^On a ring: ✓ Impossible in all 167 states.*With modulo hashing: ✕ Counterexample: 1\sstep/);
   for (const [name, tone] of [["✓ On a ring", "ok"], ["✕ With modulo hashing", "lost"]]) {
     await press(page, name);
     await page.locator(`.stage-heading p.tone-${tone}`).waitFor();

@@ -246,7 +246,10 @@ fn hostile_plans_are_refused_with_a_sentence() {
         (plan(Length::steps(0), vec![], 1, 1), "take 1 to 100000000"),
         (plan(late, vec![], 1, 1), "leaves nothing to measure before the end at 9.000 s"),
         (plan(LENGTH, vec![knob(vec![])], 1, 1), "its range must not be empty"),
-        (plan(LENGTH, vec![knob(vec![1]), knob(vec![2])], 1, 1), "parameter number 0 is swept twice"),
+        (
+            plan(LENGTH, vec![knob(vec![1]), knob(vec![2])], 1, 1),
+            "parameter number 0 is swept twice",
+        ),
         (plan(LENGTH, vec![knob((0..99).collect())], 99_999, 1), "9899901 runs are too many"),
         (
             plan(LENGTH, vec![Axis { dial: Dial::Knob(4), values: vec![1] }], 1, 1),

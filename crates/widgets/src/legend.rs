@@ -50,7 +50,7 @@ pub fn legend(signs: &[Sign]) -> Tag {
     };
     let folded = signs.iter().any(|sign| sign.is_rare).then(|| {
         let rest = tag!(ul, class: "legend").children(entries(true));
-        let summary = tag!(summary).text("More signs");
+        let summary = tag!(summary).text("Full legend");
         tag!(li).key("more").child(tag!(details).child(summary).child(rest))
     });
     tag!(ul, class: "legend", "aria-label": "What the signs mean")

@@ -112,20 +112,19 @@ impl Answering {
             steps: (fault.near_fault(), twin.playhead().step),
             ending,
         };
-        let no = ["No, in none of ", &words::whole(*states), " states."].concat();
+        let no = ["Impossible in all ", &words::whole(*states), " states."].concat();
         let yes = match fault.steps.1 - fault.steps.0 {
             0 => self.replies[faulty].headline(),
-            steps => ["Yes: a counterexample of ", &words::steps(steps), "."].concat(),
+            steps => {
+                ["Counterexample: ", &words::steps(steps).replace(' ', "\u{a0}"), "."].concat()
+            }
         };
         let variant = |nth: usize, answer, replay| Variant {
             name: cure.variants[nth].to_owned(),
             answer,
             replay,
         };
-        let both = [
-            variant(Variants::SAFE, no, twin),
-            variant(Variants::FAULTY, yes, fault),
-        ];
+        let both = [variant(Variants::SAFE, no, twin), variant(Variants::FAULTY, yes, fault)];
         Some(Variants { both, shown: None })
     }
 
@@ -179,7 +178,7 @@ let button = tag!(button, "aria-pressed": truth(self.cure == nth), title: "Compa
 is_other.then(|| tag!(li).key(nth).child(button.clicked(on_click(on_play, nth)).text(cure.name).child(sign))) });
         let rows: Vec<_> = rows.collect();
         let title = match (is_proof, rows.len()) {
-            (true, _) => "The “no” rests on",
+            (true, _) => "The proof assumes",
             (false, 1) => "What prevents it",
             (false, _) => "Each of these prevents it",
         };

@@ -1,6 +1,5 @@
 //! What a search may spend, how far it may go, and where it starts.
 
-use lab_kit::released_names::{label};
 use super::plan::{DEPTHS, MEMORIES, Plan, STATES, Turn};
 use crate::terms::Explainer;
 use crate::ui::hear::{self, on_click};
@@ -8,6 +7,7 @@ use crate::ui::words::{capital, thousands};
 use kernel::model::Allowance;
 use kernel::{Budget, Interchangeable};
 use lab_kit::check::findings::From;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -54,7 +54,8 @@ pub fn form(props: &Form) -> Tag {
         .child(tag!(legend).text("Allowed, at most"))
         .children(purse.into_iter().map(|(budget, label)| stepper(props, budget, label)));
     let own_data = tag!(p, class: "soft", hidden: !props.is_own_data).text(
-        "Your data stay in this page. Model checking from the start uses generated data. From here it would need yours.",
+        "Your data stay in this page. Model checking from the start uses generated data. From here it would need \
+         yours.",
     );
     tag!(div, class: "check-form")
         .maybe(props.small.map(|parts| size(props, parts)))

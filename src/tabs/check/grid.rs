@@ -1,6 +1,5 @@
 //! A grid: one law in every setting of a few knobs, judged cell by cell, beside what is published.
 
-use lab_kit::released_names::{label};
 use super::way::{To, watch};
 use crate::panels::laws::signed;
 use crate::session::Msg;
@@ -13,6 +12,7 @@ use kernel::{Knob, LawInfo};
 use lab_kit::check::findings::Findings;
 use lab_kit::check::grid::{Grid, Judged, Outcome};
 use lab_kit::check::scope::Scope;
+use lab_kit::released_names::label;
 use web_sys::HtmlElement;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -84,7 +84,8 @@ pub struct Shown<'a> {
 pub fn grid(shown: &Shown<'_>) -> Tag {
     let grid = shown.board.grid;
     let source = tag!(a, href: grid.claim.source.url).text(grid.claim.source.title);
-    let claim = format!("The property “{}”. Published: {}. Source: ", label(grid.law), grid.claim.say());
+    let claim =
+        format!("The property “{}”. Published: {}. Source: ", label(grid.law), grid.claim.say());
     let claim = Explainer::of_lab().text(tag!(p, class: "soft"), &claim).child(source).text(".");
     let tables = (0..grid.tables()).map(|nth| table(shown, nth));
     let tables = tag!(div, class: "grid-tables").pressed(walk(shown)).children(tables);
@@ -182,7 +183,7 @@ fn face(judged: Option<&Judged>) -> (&'static str, &'static str) {
 fn legend() -> Tag {
     let marks = [
         ("tone-ok", "✓", "holds"),
-        ("tone-lost", "✕", "violated, in so many steps"),
+        ("tone-lost", "✕", "violated, with the steps of the counterexample"),
         ("tone-wait", "◷", "not finished"),
         ("tone-wait", "≠", "differs from what is published"),
     ];

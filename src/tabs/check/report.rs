@@ -1,7 +1,6 @@
 //! The report of a search: how it ended, what is broken and how to see it, what holds, and a sample
 //! of each thing that was seen.
 
-use lab_kit::released_names::{label};
 use super::beyond;
 use super::progress::numbers;
 use super::searched::Searched;
@@ -17,6 +16,7 @@ use lab_kit::Entry;
 use lab_kit::check::findings::{Answer, Counterexample, Findings, Verdict};
 use lab_kit::check::scope::ticks::{self, BrokenInRun};
 use lab_kit::check::words::{self, Words};
+use lab_kit::released_names::label;
 use labs::search;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -138,7 +138,12 @@ fn tables(
         ),
         others: [
             table("Properties", &["Property", "Verdict"], judged, &ours),
-            table("Situations that test the properties", &["Situation", "Example", "Watch"], seen, &ours),
+            table(
+                "Situations that test the properties",
+                &["Situation", "Example", "Watch"],
+                seen,
+                &ours,
+            ),
             numbers(&findings.count),
             ours.text(tag!(p, class: "soft"), &words::small_print(findings)),
         ],
@@ -168,8 +173,11 @@ fn verdict(
     terms: &Explainer,
 ) -> Tag {
     let button = in_run.map(|broken| {
-        let note =
-            format!("this run violates “{}”. It has {}", label(law.name), broken.differences.join(" · "));
+        let note = format!(
+            "this run violates “{}”. It has {}",
+            label(law.name),
+            broken.differences.join(" · ")
+        );
         let first = broken.step.saturating_sub(LEAD_STEPS);
         let button = tag!(button, class: "watch")
             .clicked(on_click(on, Msg::Watch(Watch { link: broken.link.clone(), first, note })))

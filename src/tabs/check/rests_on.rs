@@ -28,7 +28,8 @@ pub fn rests_on(
         Some(_) if is_searching => "Trying other settings, one at a time …".to_owned(),
         _ => rests_on.remainder(),
     };
-    let hint = if broken.is_empty() { "" } else { "Press another value to watch a counterexample. " };
+    let hint =
+        if broken.is_empty() { "" } else { "Press another value to watch a counterexample. " };
     tag!(section, class: "rests-on", "aria-label": "What this proof rests on")
         .child(tag!(h2, hidden: broken.is_empty()).text("This proof rests on"))
         .child(tag!(dl).children(rows))

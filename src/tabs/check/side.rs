@@ -134,7 +134,8 @@ impl CheckTab {
         let shown = match &self.phase {
             Phase::Idle => Explainer::of_page().text(
                 tag!(p, class: "soft"),
-                "The model checker tries every possible order of events, the shortest runs first. So the first counterexample that it finds is the shortest. You can use the page meanwhile.",
+                "The model checker tries every possible order of events, the shortest runs first. So the first \
+                 counterexample that it finds is the shortest. You can use the page meanwhile.",
             ),
             Phase::Starting => progress(&Count::default(), 0, "Starting", String::new()),
             Phase::Searching(count, limit) => {

@@ -1,8 +1,8 @@
 //! The tables of a report.
 
-use lab_kit::released_names::{label};
 use crate::panels::laws::signed;
 use crate::terms::Explainer;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 

@@ -53,7 +53,9 @@ pub fn tally(shown: &Shown<'_>) -> Tag {
         .child(tag!(h2, class: "grid-title").text(tally.title))
         .child(Explainer::of_page().text(
             tag!(p, class: "soft"),
-            "This counts states in your browser as the model checker TLC does. Each row is counted twice, the second time with symmetry reduction. That counts states as one if they differ only in which server is which.",
+            "This counts states in your browser as the model checker TLC does. Each row is counted twice, the \
+             second time with symmetry reduction. That counts states as one if they differ only in which server is \
+             which.",
         ))
         .child(controls(shown))
         .child(table(shown))

@@ -1,10 +1,10 @@
 //! The way to something that a search has found, with the button that shows it.
 
-use lab_kit::released_names::{label};
 use crate::session::{Msg, Watch};
 use crate::ui::hear::on_click;
 use lab_kit::check::findings::Counterexample;
 use lab_kit::check::words;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;

@@ -1,6 +1,5 @@
 //! In how many runs each law broke, and the first of them as a run to watch.
 
-use lab_kit::released_names::{label};
 use super::sheet::Sheet;
 use crate::panels::figures::{amount, estimate};
 use crate::panels::laws::signed;
@@ -8,6 +7,7 @@ use crate::ui::hear::on_click;
 use crate::ui::words::thousands;
 use kernel::Kind;
 use kernel::sweep::Share;
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -127,8 +127,7 @@ mod tests {
     fn a_share_says_how_sure_it_is() {
         let text = words(&share(12, 1_000));
         assert_eq!(text, "violated in 12 of 1,000 runs: 1.200 % (95 %: 0.6878 to 2.086)");
-        let kept =
-            "7 properties held in all 1,000 runs. Each is violated in less than 0.3827 % of runs (95 %)";
+        let kept = "7 properties held in all 1,000 runs. Each is violated in less than 0.3827 % of runs (95 %)";
         assert_eq!(kept_words(7, &share(0, 1_000)), kept);
         assert_eq!(kept_words(1, &share(0, 0)), "1 property held in all 0 runs");
     }

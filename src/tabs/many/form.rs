@@ -108,8 +108,10 @@ fn turn(form: &Form) -> Tag {
         let dial = hear::chosen(&event).checked_sub(1).and_then(|nth| dials.get(nth));
         experiment.turn = dial.map(|dial| Turn::whole(entry, *dial));
     });
-    let select =
-        tag!(select, "aria-label": "The parameter to sweep").changed(hear).child(nothing).children(options);
+    let select = tag!(select, "aria-label": "The parameter to sweep")
+        .changed(hear)
+        .child(nothing)
+        .children(options);
     let group = group(form, "Sweep").child(select);
     let Some(turn) = present else { return group.child(tag!(span, hidden: true)) };
     if let Some(Range::Choice(_) | Range::Switch) = knob(entry, turn.dial).map(|knob| knob.range) {

@@ -1,6 +1,5 @@
 //! All metrics as a table of small pictures, of which one is shown large.
 
-use lab_kit::released_names::{label};
 use super::figure::{Shown, What, title};
 use super::sheet::{Digest, Sheet};
 use crate::panels::figures::amount;
@@ -9,6 +8,7 @@ use crate::ui::hear::on_click;
 use crate::ui::words::truth;
 use kernel::decimal::significant;
 use lab_kit::measure::numbers::count;
+use lab_kit::released_names::label;
 use widgets::path::{command, path};
 use widgets::tag;
 use widgets::tag::Tag;

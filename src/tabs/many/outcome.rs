@@ -1,6 +1,5 @@
 //! What an own experiment came to: as a question, as a chart, and as a sentence.
 
-use lab_kit::released_names::{label};
 use super::chart::{At, Curve, Dot, Drawing, numbers};
 use super::figure::{Shown, What};
 use super::sheet::Sheet;
@@ -11,13 +10,16 @@ use lab_kit::Entry;
 use lab_kit::answer::Chart;
 use lab_kit::measure::numbers::{count, percentage};
 use lab_kit::question::{Failures, Measure, Quantity};
+use lab_kit::released_names::label;
 
 /// The question that what is shown answers.
 pub fn question(entry: &Entry, sheet: &Sheet, shown: Shown) -> String {
     let turned = sheet.plan.axes().first().filter(|_| shown.point.is_none());
     let turned = turned.map(|axis| capital(axis.dial.label(entry.knobs)));
     match (shown.what, turned) {
-        (What::Law(law), _) => ["How often is “", label(sheet.laws[law].name), "” violated?"].concat(),
+        (What::Law(law), _) => {
+            ["How often is “", label(sheet.laws[law].name), "” violated?"].concat()
+        }
         (What::Metric(metric), turned) => {
             let metric = capital(sheet.metrics[metric].label);
             match turned {
@@ -188,7 +190,7 @@ fn metric_curve(entry: &Entry, sheet: &Sheet, metric: usize, label: &'static str
     let formulas = entry.formulas_of(info.key).filter_map(|formula| {
         let value = |point| Some(formula.of(&sheet.plan.recipe(point, 0)).ok()? * factor);
         let values: Vec<_> = points.clone().map(value).collect();
-        values.iter().any(Option::is_some).then_some((formula.name, values))
+        values.iter().any(Option::is_some).then_some((label(formula.name), values))
     });
     Curve { label, formulas: formulas.collect(), dots: points.clone().map(dot).collect() }
 }

@@ -1,6 +1,5 @@
 //! A user's own experiment: what is chosen, what came of it, and what the address says of it.
 
-use lab_kit::released_names::{label};
 use super::broken::Found;
 use super::chart::{self, At};
 use super::engine::{Engine, Phase, Stir};
@@ -19,6 +18,7 @@ use kernel::sweep::Plan;
 use lab_kit::Entry;
 use lab_kit::answer::Chart;
 use lab_kit::check::scope::Scope;
+use lab_kit::released_names::label;
 use widgets::plot::Plot;
 use widgets::tag;
 use widgets::tag::Tag;

@@ -55,7 +55,7 @@ fn small_print(sheet: &Sheet, shown: Shown) -> String {
         What::Law(_) => 0,
     };
     let number = |count: u64| thousands(&count.to_string());
-    let mut text = "Ranges are 95 % intervals.".to_owned();
+    let mut text = "Ranges are 95 % confidence intervals.".to_owned();
     for (count, words) in [
         (missing, "runs this metric had no value."),
         (rest, "runs no event was left before the end."),

@@ -36,7 +36,9 @@ pub fn example(
     let steps = broken_at.or(sheet.table.run(point, nth).map(|run| run.steps)).unwrap_or(0);
     run.advance(Time::END, steps.min(link::Limits::default().steps));
     let (first, which) = match (broken_at, steps) {
-        (Some(step), _) => (step.saturating_sub(WATCHED), "the first run that violates the property"),
+        (Some(step), _) => {
+            (step.saturating_sub(WATCHED), "the first run that violates the property")
+        }
         (None, ..=SHORT) => (0, "the run nearest to the mean"),
         (None, _) => (u64::MAX, "the run nearest to the mean"),
     };

@@ -3,8 +3,13 @@
 use super::{Breach, Source};
 
 /// The code whose texts the page shows.
-const SHOWN: [&str; 5] =
-    ["src/", "crates/chapters/", "crates/lab_kit/src/", "crates/libs/design_sim/src/", "crates/widgets/src/"];
+const SHOWN: [&str; 5] = [
+    "src/",
+    "crates/chapters/",
+    "crates/lab_kit/src/",
+    "crates/libs/design_sim/src/",
+    "crates/widgets/src/",
+];
 
 /// Retired words, each with its successor. No text has them.
 const WORDS: [(&str, &str); 24] = [
@@ -62,7 +67,11 @@ pub fn check(sources: &[Source]) -> Vec<Breach> {
         for (at, literal) in literals(code) {
             if let Some((old, new)) = retired(literal).filter(|_| !released.contains(&literal)) {
                 let what = format!("“{old}” is retired: say “{new}”");
-                breaches.push(Breach { path: path.clone(), line: code[..at].lines().count(), what });
+                breaches.push(Breach {
+                    path: path.clone(),
+                    line: code[..at].lines().count(),
+                    what,
+                });
             }
         }
     }
@@ -84,11 +93,11 @@ fn retired(text: &str) -> Option<(&'static str, &'static str)> {
     let words = text.split_whitespace().map(|word| word.trim_matches(is_edge));
     let plain = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
     let padded = format!(" {} ", plain.to_lowercase());
-    let label = LABELS.into_iter().find(|(old, _)| *old == plain);
+    let label = LABELS.into_iter().find(|(old, _)| *old == text.trim_end_matches(": "));
     label.or_else(|| WORDS.into_iter().find(|(old, _)| padded.contains(&format!(" {old} "))))
 }
 
-/// The string literals of Rust code with their offsets, except CSS classes and messages for developers.
+/// The string literals of Rust code with their offsets, except CSS classes, messages for developers, and released texts.
 fn literals(code: &str) -> Vec<(usize, &str)> {
     let (bytes, mut at, mut found) = (code.as_bytes(), 0, Vec::new());
     let mut start = None;
@@ -99,7 +108,11 @@ fn literals(code: &str) -> Vec<(usize, &str)> {
             ([b'"', ..], None) => start = Some(at + 1),
             ([b'"', ..], Some(from)) => {
                 start = None;
-                let before = code[..from - 1].trim_end(); if !["class:", ".expect(", "panic!("].iter().any(|end| before.ends_with(end)) {
+                let before = code[..from - 1].trim_end();
+                if !["class:", ".expect(", "panic!(", "/* released */"]
+                    .iter()
+                    .any(|end| before.ends_with(end))
+                {
                     found.push((from, &code[from..at]));
                 }
             }

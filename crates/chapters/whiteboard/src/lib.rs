@@ -11,6 +11,7 @@ lab_kit::chapter! {
     labs: [
         whiteboard::Whiteboard => "system design interview canvas diagram editor own design url shortener short links \
             news feed fan-out celebrity tickets search shards hedge payments idempotency key waterfall toml mermaid \
-            video upload blobs rides crawler regions autocomplete photo sharing traces jaeger zipkin opentelemetry bottleneck throughput slo conditional write outage incident postmortem",
+            video upload blobs rides crawler regions autocomplete photo sharing traces jaeger zipkin opentelemetry \
+            bottleneck throughput slo conditional write outage incident postmortem",
     ],
 }

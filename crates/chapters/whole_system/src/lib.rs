@@ -11,6 +11,7 @@ lab_kit::chapter! {
     labs: [
         architecture::Architecture => "interview estimation back-of-the-envelope capacity bottleneck \
             utilisation single point of failure standby monolith microservices autoscaling autoscaler working \
-            set hot key url shortener news feed fan-out ticket sale throughput latency availability error rate slo component instance",
+            set hot key url shortener news feed fan-out ticket sale throughput latency availability error rate slo \
+            outage component instance",
     ],
 }

@@ -163,7 +163,9 @@ pub enum DialError {
 impl fmt::Display for DialError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            DialError::NoSuchKnob => f.write_str("this lab has no such parameter: choose one it has"),
+            DialError::NoSuchKnob => {
+                f.write_str("this lab has no such parameter: choose one it has")
+            }
             DialError::Knob(why) => why.fmt(f),
             DialError::Rate { dial: Dial::Mishaps, given } => write!(
                 f,

@@ -266,7 +266,10 @@ impl fmt::Display for Unsound {
             }
             Unsound::Twice(dial) => write!(f, "{dial} is swept twice: once is enough"),
             Unsound::NoSuchKnob { index, knobs } => {
-                write!(f, "there is no parameter number {index}: this lab has {knobs}, counted from 0")
+                write!(
+                    f,
+                    "there is no parameter number {index}: this lab has {knobs}, counted from 0"
+                )
             }
             Unsound::Rate { dial: Dial::Mishaps, value } => {
                 write!(f, "the time between faults cannot be {value} µs: it is 0 (none) or more")

@@ -1,6 +1,5 @@
 //! The searches that answer a question with yes or no.
 
-use crate::released_names::{label};
 use super::scene::{apply, split_scene};
 use crate::Entry;
 use crate::check::Budgets;
@@ -9,6 +8,7 @@ use crate::check::scope::{budgets, read_limits};
 use crate::check::words;
 use crate::measure::numbers::list;
 use crate::question::{CheckQuestion, Cure};
+use crate::released_names::label;
 use kernel::{Kind, LawInfo, Nature, Recipe, link};
 
 /// The limit on the states of each search of a question.
@@ -92,7 +92,9 @@ impl CheckQuestion {
             text.extend([", with up to ", &list(&faults)]);
         }
         match reply {
-            Reply::No(states) => text + ": model checking covered all " + &words::whole(*states) + " states.",
+            Reply::No(states) => {
+                text + ": model checking covered all " + &words::whole(*states) + " states."
+            }
             Reply::Yes(_, trace) if !trace.is_possible => text + ". It needs unusual delays.",
             Reply::Yes(..) | Reply::Open(_) => text + ".",
         }

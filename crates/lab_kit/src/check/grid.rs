@@ -350,7 +350,7 @@ mod tests {
         let holds = say(Some(Judged::Holds(1_234)));
         assert_eq!(holds, "deep 1, high 1, wide 2: holds in all 1,234 states; published: holds");
         let differs = say(Some(broken()));
-        assert!(differs.ends_with("broken in 3 steps; published: holds, which differs"));
+        assert!(differs.ends_with("violated in 3 steps; published: holds, which differs"));
         let open = say(Some(Judged::Open("the limit was reached".into())));
         assert!(open.contains("not finished, the limit was reached;"), "{open}");
     }

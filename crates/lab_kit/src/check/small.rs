@@ -31,7 +31,11 @@ impl Small {
 
     /// What a report says of it.
     pub fn say(&self) -> String {
-        ["A small system was model-checked: ", self.parts, ". A larger one may violate more properties."]
-            .concat()
+        [
+            "A small system was model-checked: ",
+            self.parts,
+            ". A larger one may violate more properties.",
+        ]
+        .concat()
     }
 }

@@ -23,7 +23,9 @@ pub fn headline(findings: &Findings) -> String {
     let broken = match findings.broken() {
         0 => String::new(),
         1 => "A property can be violated. This is the shortest counterexample.".to_owned(),
-        broken => format!("{broken} properties can be violated. These are the shortest counterexamples."),
+        broken => {
+            format!("{broken} properties can be violated. These are the shortest counterexamples.")
+        }
     };
     let rest = match &findings.end {
         End::Breached => return broken,
@@ -77,7 +79,7 @@ pub fn of_law(kind: Kind, answer: &Answer, findings: &Findings) -> Words {
             Tone::Ok,
             "✓",
             format!(
-                "proved for these settings: holds wherever nothing more can happen ({})",
+                "proved for these settings: holds wherever no event is pending ({})",
                 up_to_renaming(findings, findings.at_rest)
             ),
         ),
@@ -275,7 +277,7 @@ mod tests {
         let at_rest = of_law(Kind::AtRest, &Answer::Holds, &found).text;
         assert_eq!(
             at_rest,
-            "proved for these settings: holds wherever nothing more can happen (3 up to renaming \
+            "proved for these settings: holds wherever no event is pending (3 up to renaming \
              of managers)"
         );
     }
@@ -300,7 +302,8 @@ mod tests {
         assert_eq!(said(End::Breached, vec![broken(), Answer::Open]), one);
         let all = said(End::Complete, vec![broken(), broken()]);
         assert!(
-            all.starts_with("2 properties can be violated.") && all.ends_with("seen: 8,832 states."),
+            all.starts_with("2 properties can be violated.")
+                && all.ends_with("seen: 8,832 states."),
             "{all}"
         );
         let cut = || End::Cut("a bound".into());

@@ -2,6 +2,7 @@
 
 use super::stop::verdict;
 use crate::Entry;
+use crate::released_names::label;
 use kernel::decimal::{significant, thousands};
 use kernel::sweep::{Length, Measuring};
 use kernel::{Breach, Figure, Kind, LawInfo, Machine, Recipe, Run, Verdict};
@@ -57,7 +58,8 @@ impl Finding {
     /// The finding on a goal that a lab has judged itself.
     #[doc(hidden)]
     pub fn new(goal: &str, is_met: bool, value: String, note: String) -> Finding {
-        let sentences = [goal, ": ", &value, ". ", &note].concat().trim_end().to_owned();
+        let sentences =
+            [label(goal), ": ", label(&value), ". ", &note].concat().trim_end().to_owned();
         Finding { is_met, value, note, sentences }
     }
 
@@ -122,7 +124,7 @@ impl Goal<'_> {
         match *self {
             Goal::Break(law) | Goal::See(law) | Goal::Keep(law) => {
                 let verdict = verdict(run, law)?;
-                let law = crate::released_names::label(law);
+                let law = label(law);
                 let is_wanted = !matches!(self, Goal::Keep(_));
                 let (has_happened, note, sentences) = match &verdict {
                     Verdict::Broken(Breach { step, why, .. }) => (

@@ -3,11 +3,11 @@
 //! A system that does nothing breaks no law, and nearly any knob moves a crash to a harmless moment. So changed
 //! knobs that meet a task's goals in its one run are tested further.
 
-use crate::released_names::{label};
 use super::goal::Spread;
 use super::judging::{Judging, Ruling, SEEDS, pause};
 use super::{Goal, Task, verdict};
 use crate::Entry;
+use crate::released_names::label;
 use kernel::{Cue, Deed, Machine, Recipe, Run, Time, Verdict, link};
 
 /// The key of the knob that leaves out a rule. Its default is the right protocol.
@@ -79,7 +79,8 @@ impl<'a> Baseline<'a> {
                 let needed = done(&self.standard).map_or(was, |(_, it)| it.min(was)).div_ceil(2);
                 if is < needed {
                     return Ok(Some(format!(
-                        "A fix must keep the system working. The count of “{label}” falls from {was} to {is}, and must be at least {needed}."
+                        "A fix must keep the system working. The count of “{label}” falls from {was} to {is}, and \
+                         must be at least {needed}."
                     )));
                 }
                 if needed > 0 {
@@ -149,7 +150,10 @@ impl<'a> Baseline<'a> {
                 && keeps(&self.standard)
                 && self.meets_goals(&self.standard)
             {
-                return Ok(Some(format!("This change violates another property: “{}”.", label(law.name))));
+                return Ok(Some(format!(
+                    "This change violates another property: “{}”.",
+                    label(law.name)
+                )));
             }
         }
         Ok(None)

@@ -93,7 +93,7 @@ const fn setting(range: Range, text: &str) -> i64 {
     let mut at = 0;
     while !names[at].eq_ignore_ascii_case(text) {
         at += 1;
-        assert!(at < names.len(), "a preset gives a knob a value that it does not have");
+        assert!(at < names.len(), "a preset gives a parameter a value that it does not have");
     }
     at as i64
 }
@@ -115,7 +115,7 @@ pub const fn turned<const N: usize>(knobs: &[Knob], mut link: &str) -> [(&'stati
             let mut at = 0;
             while !knobs[at].key.eq_ignore_ascii_case(key) {
                 at += 1;
-                assert!(at < knobs.len(), "a preset names a knob that the lab does not have");
+                assert!(at < knobs.len(), "a preset names a parameter that the lab does not have");
             }
             turned[nth] = (knobs[at].key, setting(knobs[at].range, value));
             nth += 1;

@@ -42,8 +42,8 @@ impl Mark {
     fn of_shift(shift: Replayed) -> Mark {
         let lines = || shift.ending.lines.iter();
         let findings = lines()
-            .map(|line| Finding::new(&line.text, line.is_met, line.value.clone(), String::new()));
-        let goals = lines().map(|line| (line.is_met, format!("{}: {}.", line.text, line.value)));
+            .map(|line| Finding::new(&line.label, line.is_met, line.value.clone(), String::new()));
+        let goals = lines().map(|line| (line.is_met, format!("{}: {}.", line.label, line.value)));
         let warning = shift.notice.map(|notice| format!(" Warning: {notice}.")).unwrap_or_default();
         Mark {
             lab: SLUG,

@@ -53,7 +53,10 @@ fn a_chart_counts_the_messages_that_a_lab_tells_of() {
         let has_arrived = |end: &End| matches!(end, End::Arrived(_));
         assert_eq!(told(" arrived"), count(&chart, has_arrived), "arrived, {}", place());
         let is_lost = |end: &End| matches!(end, End::Lost(_) | End::Unheard(_));
-        let losses = [" lost: the", " lost on the way"].map(told).iter().sum::<usize>();
+        let losses = [" lost: the", " lost in a partition", " lost on the way"]
+            .map(told)
+            .iter()
+            .sum::<usize>();
         // Of what a hand takes off the wire, a lab knows nothing.
         let is_drop = |cue: &&Cue| matches!(cue.deed, Deed::Drop(_)) && cue.step <= STEPS;
         let losses = losses + run.recipe().cues.iter().filter(is_drop).count();

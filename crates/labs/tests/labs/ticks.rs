@@ -34,7 +34,7 @@ fn a_tick_for_single_requests_names_the_load() {
     let entry = labs::find("architecture").unwrap();
     let recipe = entry.begin("balancers=2&replicas=1&servers=2&cores=6&fault=server&seed=1");
     let lines = contradicted_ticks(entry, recipe.unwrap()).unwrap();
-    assert!(lines.iter().any(|line| line.contains("(the search has manual)")), "{lines:?}");
+    assert!(lines.iter().any(|line| line.contains("(the model checker has manual)")), "{lines:?}");
 }
 
 /// A preset with another seed, two knobs turned, and in one of three cases random faults.

@@ -14,7 +14,8 @@ tests! {
 }
 
 /// Terms of the field that are spelled as a key is.
-const TERMS: [&str; 13] = [
+const TERMS: [&str; 14] = [
+    "anti-entropy",
     "auto-increment",
     "cache-aside",
     "compare-and-swap",

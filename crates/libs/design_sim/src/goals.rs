@@ -266,7 +266,7 @@ fn sentence(design: &Design, goal: Goal, bound: f64) -> String {
             format!("No {} or write is lost", data.name)
         }),
         Goal::Stale => "No answer has stale data".into(),
-        Goal::Answered => format!("{} % get an answer", plain(bound * 100.0)),
+        Goal::Answered => format!(/* released */ "{} % get an answer", plain(bound * 100.0)),
         Goal::P99(_) if design.flows.len() == 1 => format!("p99 below {}", duration(bound / 1e3)),
         Goal::P99(flow) => format!(
             "p99 of {} below {}",

@@ -99,7 +99,9 @@ fn infer(entry: &Entry, script: u64) -> anyhow::Result<(&'static str, String)> {
     let unjudged = usize::from(best == Fit::Answers && keys[0] != STARTERS[0].0);
     Ok(match trials.iter().skip(unjudged).find(|(.., recipe)| passes(entry, recipe)) {
         Some((key, ..)) => (key, format!("{fits}, and passes this one")),
-        None if best == Fit::Answers => (keys[0], format!("{fits}, and passes no other")),
+        None if best == Fit::Answers => {
+            (keys[0], format!("{fits}, and fails {}", keys[1..].join(" and ")))
+        }
         None => (
             STARTERS[0].0,
             "it is the default, and the script completes no exercise’s requests".to_owned(),

@@ -4,6 +4,7 @@ use kernel::sweep::Dial;
 use kernel::{Budget, Purse};
 use lab_kit::Entry;
 use lab_kit::check::scope::{NamedBudget, budgets, read_limits};
+use lab_kit::released_names::label;
 
 use super::output::bad_input;
 use super::recipe::pair;
@@ -15,7 +16,9 @@ const FAULTS: [(&str, Budget, Dial); 2] =
 /// The name of a budget, for people.
 pub(super) fn budget_name(named: &NamedBudget) -> &str {
     let fault = FAULTS.iter().find(|(_, budget, _)| *budget == named.budget);
-    fault.map_or(&named.name, |(name, ..)| name)
+    let shown = label(named.label);
+    let own = if named.name == named.label { shown } else { &named.name };
+    fault.map_or(own, |(name, ..)| name)
 }
 
 /// The name of what a sweep varies, for people.
@@ -32,7 +35,8 @@ pub(super) fn with_budget(entry: &Entry, limits: Purse, given: &str) -> anyhow::
     let ((name, limit), mut all) = (pair(given, "NAME=N")?, budgets(entry));
     all.sort_by_key(|named| named.budget.0);
     let fault = FAULTS.iter().find(|(shown, _, rate)| [*shown, rate.key(&[])].contains(&name));
-    let own = all.iter().find(|named| named.name == name || named.label == name);
+    let own =
+        all.iter().find(|named| [&named.name, named.label, label(named.label)].contains(&name));
     let shared = fault.and_then(|(_, budget, _)| all.iter().find(|named| named.budget == *budget));
     match own.or(shared) {
         Some(named) => read_limits(entry, limits, &format!("{}={limit}", named.name))

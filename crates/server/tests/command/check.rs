@@ -57,7 +57,7 @@ fn a_violation_is_exit_code_1_and_a_link_that_shows_it() {
     assert!(replay.out.contains(&broken), "{}", replay.out);
     let text = faultline(&SMALL, b"").out;
     assert!(
-        text.starts_with("A law can be broken. This is the shortest counterexample.\n"),
+        text.starts_with("A property can be violated. This is the shortest counterexample.\n"),
         "{text}"
     );
     assert!(text.contains("the shortest counterexample to “Every look-up is answered”"), "{text}");
@@ -74,7 +74,7 @@ fn what_is_cut_is_exit_code_2() {
     let two = [&SMALL[..], &["--knob", "replicas=2"]].concat();
     let done = faultline(&[&two[..], &["--depth", "2"]].concat(), b"");
     assert_eq!(done.code, Some(2), "{}", done.out);
-    let cut = "This is no proof: the greatest depth of 2 was reached.";
+    let cut = "This is no proof: the depth limit of 2 was reached.";
     assert!(done.out.starts_with(cut), "{}", done.out);
     let done = faultline(&[&two[..], &["--limit", "5000"]].concat(), b"");
     assert_eq!(done.code, Some(2), "{}", done.out);
@@ -102,7 +102,7 @@ fn a_search_stops_at_its_limit_of_memory() {
 fn the_small_system_is_searched_unless_options_describe_another() {
     let small = faultline(&["check", "index-pages"], b"");
     assert_eq!(small.code, Some(0), "{}", small.err);
-    assert!(small.out.contains("\nA small system was searched: eight rows"), "{}", small.out);
+    assert!(small.out.contains("\nA small system was model-checked: eight rows"), "{}", small.out);
     let full = faultline(&["check", "index-pages", "--limit", "1000"], b"");
     assert_eq!(full.code, Some(2), "{}", full.err);
     assert!(full.out.contains("\n1,000 distinct states"), "{}", full.out);
@@ -139,7 +139,7 @@ fn the_textbook_model_has_the_published_counts() {
     );
     let text = faultline(&[&args[..], &["--symmetry"]].concat(), b"").out;
     let first = "Every state that these settings allow was seen: 8,832 states (314 up to renaming \
-                 of resource managers). No law can be broken.\n  Size:           Resource managers: 5\n";
+                 of resource managers). No property can be violated.\n  Size:           Resource managers: 5\n";
     assert!(text.starts_with(first), "{text}");
     assert!(text.contains("\n314 distinct states up to renaming, "), "{text}");
 }
@@ -182,9 +182,9 @@ fn what_a_lab_does_not_have_is_not_searched() {
     };
     let drops = ["threads", "--budget", "drops=1"];
     refused(&drops, "no budget “drops”: name one of crashes, cancels");
-    refused(&["hash-ring", "--symmetry"], "no two parts are interchangeable");
+    refused(&["hash-ring", "--symmetry"], "no two components are interchangeable");
     let alone = ["textbook-two-phase-commit", "--knob", "managers=1", "--symmetry"];
-    refused(&alone, "no two parts are interchangeable under these knobs");
+    refused(&alone, "no two components are interchangeable under these parameters");
 }
 
 /// The large search would take many minutes, so a limit of memory ends it at once.
@@ -292,7 +292,7 @@ fn a_grid_is_laid_beside_what_is_published() {
     assert_eq!((&freed["verdict"], &freed["is_as_published"]), (&"holds".into(), &false.into()));
     let text = faultline(&args, b"").out;
     assert!(text.contains("published: free of deadlock exactly when"), "{text}");
-    assert!(text.contains("published: broken, which differs\n"), "{text}");
+    assert!(text.contains("published: violated, which differs\n"), "{text}");
 }
 
 #[test]

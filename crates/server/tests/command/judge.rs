@@ -58,7 +58,7 @@ fn a_teachers_task_keeps_its_own_actions() {
         Assignment::set(entry, run.recipe(), 0, 3).unwrap().code
     };
     let done = faultline(&["judge", &address(&task(&[NONE]), HALF)], b"");
-    assert!(done.out.starts_with("solved: Break this law"), "{}", done.out);
+    assert!(done.out.starts_with("solved: Violate this property"), "{}", done.out);
     let done = faultline(&["judge", &address(&task(HALF), &[NONE])], b"");
     assert!(done.code == Some(1) && done.out.contains("own actions"), "{}", done.out);
 }
@@ -164,7 +164,7 @@ fn a_file_gives_a_table_and_the_gravest_exit_code() {
     let (right, wrong) = (repair("mistake=none"), repair("mistake=early-ack&every=0"));
     let rows = [
         (format!("\"King, Ada\",{right}"), 0, "King, Ada solved mistake: none"),
-        (format!("Bob,{wrong}"), 1, "Bob not solved a write every: 0 A repair must keep"),
+        (format!("Bob,{wrong}"), 1, "Bob not solved a write every: 0 A fix must keep"),
         (format!("Cy,{}", &right[..150]), 64, "Cy damaged"),
         ("Dee,".to_owned(), 64, "Dee no link"),
         (format!("Eve,{}", address(TASK, SOLUTION)), 64, "Eve other task"),
@@ -199,7 +199,7 @@ fn a_lucky_repair_gets_the_link_of_the_run_that_missed() {
     let (missed, how) = (lucky["missed"].as_str().unwrap(), &lucky["goals"][0]["outcome"]);
     assert!(how.as_str().unwrap().contains("37.8 to 73.7 ms"), "{how}");
     let replayed = faultline(&["replay", missed], b"").out;
-    assert!(replayed.contains("time in a buffer, of items not lost: 73.7"), "{replayed}");
+    assert!(replayed.contains("queueing delay of items not lost: 73.7"), "{replayed}");
     assert!(faultline(&["judge", &link(2)], b"").out.contains(missed));
     let sure = faultline(&["judge", &link(1)], b"");
     assert!(sure.code == Some(0) && sure.out.contains("Judged under 10 seeds."), "{}", sure.out);

@@ -19,6 +19,7 @@ mod one_seat;
 #[path = "../common/port.rs"]
 mod port;
 mod power_cut;
+mod readme;
 mod released;
 mod replay;
 mod scope;

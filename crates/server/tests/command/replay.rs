@@ -37,7 +37,7 @@ fn a_link_comes_out_as_it_was_made_however_it_is_given() {
         assert_eq!(answered["verdict"], "broken");
     }
     let text = faultline(&["replay", &page, "--facts", "3"], b"").out;
-    for part in [digest.as_str(), "looked up", "VIOLATED", "figures:", "the link shows step"] {
+    for part in [digest.as_str(), "looked up", "VIOLATED", "metrics:", "the link shows step"] {
         assert!(text.contains(part), "{part}: {text}");
     }
 }

@@ -46,7 +46,7 @@ fn one_partition_breaks_the_store_and_the_link_shows_it() {
     let text = run(&line, 0);
     let second = text.lines().nth(1).unwrap();
     assert!(
-        second.starts_with("But a law breaks with") && second.contains("1 partition"),
+        second.starts_with("But a property is violated with") && second.contains("1 partition"),
         "{text}"
     );
 }
@@ -112,7 +112,10 @@ fn a_tick_of_the_small_system_says_that_a_larger_run_breaks_its_law() {
     let laws = report["laws"].as_array().unwrap();
     let law = laws.iter().find(|law| !law["broken_in_run"].is_null()).unwrap();
     assert_eq!(law["verdict"], "holds");
-    assert_eq!(law["broken_in_run"]["differences"], json!(["Keys: 1,048,576 (the search has 8)"]));
+    assert_eq!(
+        law["broken_in_run"]["differences"],
+        json!(["Keys: 1,048,576 (the model checker has 8)"])
+    );
     let (name, link) =
         (law["law"].as_str().unwrap(), law["broken_in_run"]["link"].as_str().unwrap());
     assert!(run(&format!("replay {link}"), 0).contains(&format!("VIOLATED  {name}")));

@@ -160,7 +160,7 @@ fn what_cannot_run_is_refused() {
         ("reads=0&writes=0", "The users send nothing"),
         ("traffic=manual", "manual traffic is no load"),
         ("users=1000", "it needs 20"),
-        ("users=1000000000&work=1000000", "cannot be scaled down: “Work of a request”"),
+        ("users=1000000000&work=1000000", "cannot be scaled down: “CPU time per request”"),
     ] {
         refused(&["up", link], b"", why);
     }

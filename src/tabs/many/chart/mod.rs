@@ -247,7 +247,8 @@ impl Drawing {
 
     /// What the marks mean.
     fn key(&self) -> String {
-        let mut key = "A dot is a mean, and the stroke through it the 95 % interval.".to_owned();
+        let mut key =
+            "A dot is a mean, and the stroke through it the 95 % confidence interval.".to_owned();
         if self.dots().any(|dot| dot.varies && !dot.runs.is_empty()) {
             key += " Faint specks are single runs.";
         }

@@ -34,12 +34,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Judged(IS_FULL)],
         Look::Stage,
-        "The producer is faster than the consumer. The queue is bounded: its capacity is two items. With a3, the queue depth (the items waiting) reaches that limit.",
+        "The producer is faster than the consumer. The queue is bounded: its capacity is two items. With a3, the \
+         queue depth (the items waiting) reaches that limit.",
     ),
     Stop::new(
         &[Said("fell asleep")],
         Look::Stage,
-        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps on a condition variable. That is a waiting room for threads.",
+        "Item a4 does not fit, so the producer blocks: it releases the lock and sleeps on a condition variable. \
+         That is a waiting room for threads.",
     ),
     Stop::new(
         &[Said("consumer 1 took the lock"), Touch(&GESTURE), Said("producer 1 was woken")],
@@ -195,13 +197,15 @@ const CHALLENGES: &[Challenge] = &[
             steps: 500,
         },
         guess: Some(Guess {
-            ask: "Items wait over 200 ms before a slow consumer. Does a queue with eight times the capacity bring that below 200 ms?",
+            ask: "Items wait over 200 ms before a slow consumer. Does a queue with eight times the capacity bring \
+                  that below 200 ms?",
             scene: "slow-consumer&capacity=64",
             yes: Goal::AtMost("waiting", 200.0),
         }),
         hint: "The consumer is too slow, so the queue is nearly always full. How many items are \
                ahead of a new one?",
-        why: "Under overload, a longer queue only adds latency. A short one has about the same throughput, and holds the producers back earlier. More consumers end the overload itself.",
+        why: "Under overload, a longer queue only adds latency. A short one has about the same throughput, and \
+              holds the producers back earlier. More consumers end the overload itself.",
     },
 ];
 

@@ -96,7 +96,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("compare-and-swap&threads=2&additions=1"), Said("tries again"), Said("wrote 2")],
         Look::Stage,
-        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and retry. No update is lost.",
+        "These threads use compare-and-swap instead of a lock. Watch a thread find the counter changed and retry. \
+         No update is lost.",
     ),
     Stop::new(
         &[From("starvation"), Reaches("passed_over", 14.0)],

@@ -3,7 +3,7 @@
 use super::laws::NONE_ABANDONED;
 use lab_kit::check::Trial::{self, Breaks, Counted, Proved, Shortest, Shows};
 
-const OVERHEAD: &str = "The law assumes that threads cost nothing, and that all steps take equally long. In the model, \
+const OVERHEAD: &str = "The formula assumes that threads cost nothing, and that all steps take equally long. In the model, \
                         starting and switching take time, and steps vary. With those three parameters at 0, about half \
                         of the gap remains.";
 

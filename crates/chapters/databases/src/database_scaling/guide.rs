@@ -43,7 +43,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("stale-read"), Said("Ann sends"), Skip, PACE, Judged(OWN_WRITES)],
         Topic(ONE_POST),
-        "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She sees a stale 3, which violates read-your-writes.",
+        "Changes arrive late: replication lag. Ann gives post 8 its fourth like, and reads from a replica. She \
+         sees a stale 3, which violates read-your-writes.",
     ),
     Stop::new(
         &[From("many-writes"), SETTLED, Skip, PACE, A_WHILE],
@@ -54,7 +55,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("shards"), SETTLED, Skip, PACE, A_WHILE],
         Stage,
-        "Shards share the writes too: each holds only some rows, chosen by a shard key, here the id. The same load on the same three machines \
+        "Shards share the writes too: each holds only some rows, chosen by a shard key, here the id. The same load \
+         on the same three machines \
          overloads none of them.",
     ),
     Stop::new(

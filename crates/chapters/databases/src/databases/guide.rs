@@ -30,7 +30,8 @@ const STORY: &[Stop] = &[
             Do("ask-customer"),
         ],
         Topic("orders"),
-        "A secondary index is an extra lookup structure. This one says which pages have each customer’s orders. Now the same query reads 9 pages instead of 47.",
+        "A secondary index is an extra lookup structure. This one says which pages have each customer’s orders. \
+         Now the same query reads 9 pages instead of 47.",
     ),
     Stop::new(
         &[From("no-indexes"), Do("open-columns"), Skip, Do("ask-sum")],
@@ -53,12 +54,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("two-trees"), Said("up to 392"), Skip, Said("up to 448")],
         Topic("trees"),
-        "For the same 64 new orders, a B+ tree changes pages all over the disk. An LSM tree collects them in memory, and writes 8 pages. Compaction merges them later.",
+        "For the same 64 new orders, a B+ tree changes pages all over the disk. An LSM tree collects them in \
+         memory, and writes 8 pages. Compaction merges them later.",
     ),
     Stop::new(
         &[From("shop")],
         Topic("ranking"),
-        "Your access pattern, the mix of requests, decides. For this shop, rows and documents lead, because their indexes serve many queries. Press + and − to set your own mix.",
+        "Your access pattern, the mix of requests, decides. For this shop, rows and documents lead, because their \
+         indexes serve many queries. Press + and − to set your own mix.",
     ),
 ];
 

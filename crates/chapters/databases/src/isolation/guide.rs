@@ -56,7 +56,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("serializable"), BEGIN, Skip, END],
         Stage,
-        "At serializable, the database notices that each cook read a row that the other changed. It aborts Bob’s transaction. One cook stays.",
+        "At serializable, the database notices that each cook read a row that the other changed. It aborts Bob’s \
+         transaction. One cook stays.",
     ),
     Stop::new(
         &[From("write-skew"), END, Skip],

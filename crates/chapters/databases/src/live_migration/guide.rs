@@ -28,7 +28,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("copy-first"), DIVERGED],
         Topic("copy"),
-        "A copier moves a table to a new database while clients keep writing: a backfill. Soup changes to v2 after it was copied. \
+        "A copier moves a table to a new database while clients keep writing: a backfill. Soup changes to v2 after \
+         it was copied. \
          The new database never gets that write.",
     ),
     Stop::new(
@@ -53,7 +54,8 @@ const STORY: &[Stop] = &[
             Said("writes*to the new database"),
         ],
         Stage,
-        "The proxy switches: the cutover. Then the clients go direct, and the proxy is removed. No write is lost. The stream runs backwards, to allow a rollback.",
+        "The proxy switches: the cutover. Then the clients go direct, and the proxy is removed. No write is lost. \
+         The stream runs backwards, to allow a rollback.",
     ),
     Stop::new(
         &[
@@ -200,7 +202,8 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "never-back",
-        ask: "A tenth of the reads must go to the new database. Change one parameter so that no user goes back in time.",
+        ask: "A tenth of the reads must go to the new database. Change one parameter so that no user goes back in \
+              time.",
         task: Task {
             from: "strangler-by-request",
             goals: &[Keep(MONOTONIC)],

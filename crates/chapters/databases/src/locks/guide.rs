@@ -68,12 +68,14 @@ const STORY: &[Stop] = &[
             Said("Bob has rolled back"),
         ],
         Topic("optimistic"),
-        "Optimistic concurrency control takes no locks: read, compute, validate, write. Ann validates first, and writes. Bob’s rows have changed, so he must start over.",
+        "Optimistic concurrency control takes no locks: read, compute, validate, write. Ann validates first, and \
+         writes. Bob’s rows have changed, so he must start over.",
     ),
     Stop::new(
         &[From("thrashing"), Reaches("aborts", 50.0), Skip],
         Topic("throughput"),
-        "Compare the throughput, in commits a second. With one CPU locks win, because restarts waste its time. With unlimited CPUs and high concurrency, optimistic control wins.",
+        "Compare the throughput, in commits a second. With one CPU locks win, because restarts waste its time. \
+         With unlimited CPUs and high concurrency, optimistic control wins.",
     ),
 ];
 
@@ -131,7 +133,8 @@ pub const TRIES: &[Stop] = &[
             Tab("many=runs:10,turn:control:0:2:3,show:throughput"),
         ],
         Stage,
-        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and Concurrency to 25: locks win.",
+        "Compare the kinds of Control with unlimited CPUs: optimistic wins by far. Then set CPUs to 1 and \
+         Concurrency to 25: locks win.",
     ),
 ];
 
@@ -247,7 +250,8 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Locks are pessimistic: they make a transaction wait, and waits can deadlock or pile up. Optimistic control makes it start over, \
+    ending: "Locks are pessimistic: they make a transaction wait, and waits can deadlock or pile up. Optimistic \
+             control makes it start over, \
              which wastes work. So locks suit busy CPUs, and optimistic control suits idle ones.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -64,7 +64,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("fsync-later"), CUT, Main, OPENS],
         PLAIN,
-        "Each fsync takes time. This database confirms first, and syncs later: asynchronous commit. It is faster, but the \
+        "Each fsync takes time. This database confirms first, and syncs later: asynchronous commit. It is faster, \
+         but the \
          power cut loses two confirmed transfers.",
     ),
 ];

@@ -116,7 +116,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Stage,
-        "A correct server sends in log order. A message’s place in the log is its offset. Bob is disconnected at offset 1. He resumes there, and gets A1, then A2.",
+        "A correct server sends in log order. A message’s place in the log is its offset. Bob is disconnected at \
+         offset 1. He resumes there, and gets A1, then A2.",
     ),
 ];
 
@@ -147,7 +148,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("by-hand&cues="), Tab("check")],
         Look::Stage,
-        "The model checker tries every order of deliveries, a disconnect and a crash. With message ids and offsets, no property is violated.",
+        "The model checker tries every order of deliveries, a disconnect and a crash. With message ids and \
+         offsets, no property is violated.",
     ),
     Stop::new(
         &[
@@ -287,7 +289,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "After a disconnect, a client cannot know what arrived. The message id made resending safe, and the offset gave everybody the same conversation.",
+    ending: "After a disconnect, a client cannot know what arrived. The message id made resending safe, and the \
+             offset gave everybody the same conversation.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

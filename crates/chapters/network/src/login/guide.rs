@@ -62,7 +62,8 @@ const STORY: &[Stop] = &[
             Said("refuses Mallory"),
         ],
         Stage,
-        "Now only Accounts sees the password. It signs an access token, a pass that lives 10 seconds. Mallory steals the token too, \
+        "Now only Accounts sees the password. It signs an access token, a pass that lives 10 seconds. Mallory \
+         steals the token too, \
          but it works only until it expires.",
     ),
     Stop::new(
@@ -74,7 +75,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("code-flow&leak=nothing&pkce=off"), Said("Alice is logged in")],
         Topic(CODE_ALONE),
-        "A site gets its token by OAuth’s authorization code flow. Accounts redirects the browser back with a one-time code in \
+        "A site gets its token by OAuth’s authorization code flow. Accounts redirects the browser back with a \
+         one-time code in \
          the address. Photos trades it for the token.",
     ),
     Stop::new(
@@ -90,7 +92,8 @@ const STORY: &[Stop] = &[
             Judged(LURE_REFUSED),
         ],
         Stage,
-        "Mallory’s link would log Alice into Mallory’s account: a CSRF attack. But Photos gave Alice a random value, the state. The link has Mallory’s state, and is refused.",
+        "Mallory’s link would log Alice into Mallory’s account: a CSRF attack. But Photos gave Alice a random \
+         value, the state. The link has Mallory’s state, and is refused.",
     ),
     Stop::new(
         &[From("stolen-code"), Said("issues Alice"), Skip, Judged(NO_TAKEOVER)],

@@ -33,7 +33,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("calm"), Said("client opens"), Skip, Clock(0.03), Said("all up to packet 2 ")],
         Stage,
-        "TCP gives each packet a sequence number, which the server acknowledges. Only a window of four may be unacknowledged. \
+        "TCP gives each packet a sequence number, which the server acknowledges. Only a window of four may be \
+         unacknowledged. \
          Each acknowledgement slides the window on.",
     ),
     Stop::new(
@@ -53,7 +54,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("reads TCP packet 2"), Main, Rest],
         Stage,
-        "The server kept asking for packet 2, so the client resent it: a retransmission. TCP delivers the whole sentence in order, but late. UDP never fills its hole.",
+        "The server kept asking for packet 2, so the client resent it: a retransmission. TCP delivers the whole \
+         sentence in order, but late. UDP never fills its hole.",
     ),
     Stop::new(
         &[From("game"), Said("client opens"), Skip, Clock(0.08), Said("reads UDP packet 9")],
@@ -70,7 +72,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("file"), Clock(0.3), Rest],
         Stage,
-        "Congestion control protects the network. TCP begins with 10 packets and doubles that each round trip: slow start. Once connected, a megabyte needs seven round trips.",
+        "Congestion control protects the network. TCP begins with 10 packets and doubles that each round trip: \
+         slow start. Once connected, a megabyte needs seven round trips.",
     ),
 ];
 

@@ -54,12 +54,14 @@ const STORY: &[Stop] = &[
             Said("the page sends GET"),
         ],
         Look::Stage,
-        "In HTTP a server can only respond. So the page asks again and again: polling. Two responses are empty. Then the server has news, but no request to answer.",
+        "In HTTP a server can only respond. So the page asks again and again: polling. Two responses are empty. \
+         Then the server has news, but no request to answer.",
     ),
     Stop::new(
         &[EVENLY, Said("news 1 arrived")],
         Look::Stage,
-        "The news has to wait for the next poll. Its latency, the time until it arrives, is 1,400 ms, though the network \
+        "The news has to wait for the next poll. Its latency, the time until it arrives, is 1,400 ms, though the \
+         network \
          needs only 250 ms.",
     ),
     Stop::new(
@@ -143,7 +145,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("way=websocket&cursor=off"), Tab("check")],
         Look::Stage,
-        "This WebSocket has no cursor. Let the model checker find the shortest counterexample in which it loses a text.",
+        "This WebSocket has no cursor. Let the model checker find the shortest counterexample in which it loses a \
+         text.",
     ),
 ];
 
@@ -265,7 +268,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A server can push only over an open connection. Server-sent events use it in one direction, a WebSocket in both. When it broke, only a cursor saved the news.",
+    ending: "A server can push only over an open connection. Server-sent events use it in one direction, a \
+             WebSocket in both. When it broke, only a cursor saved the news.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

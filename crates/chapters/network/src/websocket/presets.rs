@@ -25,7 +25,8 @@ lab_kit::presets! { super::knobs::KNOBS;
     "between-two-polls", "Lost between two polls",
         "way=long-polling&cursor=off&seed=1&cues=F_.2klcF_.2klcF_.2klcF_.7ps0FX1_.2klcF_F2X1_\
          .2klcF",
-        "The shortest way to lose news by long polling without a cursor. The server has news while its last response is still on its way. No request is open, so the server has nobody to send \
+        "The shortest way to lose news by long polling without a cursor. The server has news while its last \
+         response is still on its way. No request is open, so the server has nobody to send \
          it to.";
     "back-without-a-word", "Reconnected, and behind",
         "way=websocket&cursor=off&seed=1&cues=F_.2klcF_.2klcF_.2klcF_.2klcF_.556oFX1_A2_.w5eoF2_\

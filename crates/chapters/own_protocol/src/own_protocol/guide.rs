@@ -40,7 +40,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "Model checking tries every order of events and faults. It finds a counterexample, a run that goes wrong. The message to n3 is lost, and n1 never resends.",
+        "Model checking tries every order of events and faults. It finds a counterexample, a run that goes wrong. \
+         The message to n3 is lost, and n1 never resends.",
     ),
     Stop::new(
         &[
@@ -53,7 +54,8 @@ const STORY: &[Stop] = &[
             Said("n1 receives*from n3"),
         ],
         Topic("resend"),
-        "First fix: a receiver acknowledges each value, and the sender resends until then. The same message is lost. A timer fires, n1 resends, and n3 learns 7.",
+        "First fix: a receiver acknowledges each value, and the sender resends until then. The same message is \
+         lost. A timer fires, n1 resends, and n3 learns 7.",
     ),
     Stop::new(
         &[
@@ -67,7 +69,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "Now the model checker may also crash a server. n1 replies “ok”, and crashes. It restarts with an empty memory, so \
+        "Now the model checker may also crash a server. n1 replies “ok”, and crashes. It restarts with an empty \
+         memory, so \
          n1 itself has forgotten 7.",
     ),
     Stop::new(
@@ -87,7 +90,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("servers"),
-        "The message to n3 is lost, and a crash ends n1’s timer. So n3 never learns 7. That violates a liveness property: something good must happen in the end.",
+        "The message to n3 is lost, and a crash ends n1’s timer. So n3 never learns 7. That violates a liveness \
+         property: something good must happen in the end.",
     ),
     Stop::new(
         &[
@@ -261,7 +265,9 @@ pub const PLAY: Play = Play { preset: "broadcast", knob: "requests", tested_by: 
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Model checking found three short counterexamples. It also checked an invariant, which must always hold: no server invents a value. Later exercises ask for a linearizable store, in which all servers act as one. Now write your own protocol: open the tab \
+    ending: "Model checking found three short counterexamples. It also checked an invariant, which must always \
+             hold: no server invents a value. Later exercises ask for a linearizable store, in which all servers \
+             act as one. Now write your own protocol: open the tab \
              Play, change the script, and press “Check”.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -78,7 +78,8 @@ impl Lab for Coordination {
     const PRESETS: &'static [Preset] = PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "old-controller",
-        "A shorter timeout only replaces the controller sooner. The paused broker still resumes and sends its commands, and no broker checks their epoch.",
+        "A shorter timeout only replaces the controller sooner. The paused broker still resumes and sends its \
+         commands, and no broker checks their epoch.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;

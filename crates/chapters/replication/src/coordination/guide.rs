@@ -19,12 +19,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("paused&cues="), Rest],
         Topic("line"),
-        "Three servers, called brokers, elect a leader. Each creates a numbered entry, a znode, in ZooKeeper, a small shared store. The lowest number leads: the controller.",
+        "Three servers, called brokers, elect a leader. Each creates a numbered entry, a znode, in ZooKeeper, a \
+         small shared store. The lowest number leads: the controller.",
     ),
     Stop::new(
         &[],
         Topic("watches"),
-        "The other brokers wait in line. Each sets a watch on the znode just ahead of its own. ZooKeeper will notify the broker when that znode is deleted.",
+        "The other brokers wait in line. Each sets a watch on the znode just ahead of its own. ZooKeeper will \
+         notify the broker when that znode is deleted.",
     ),
     Stop::new(
         &[Touch(&GESTURE), Do("pause 1")],
@@ -34,7 +36,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("broker 3 follows*epoch 2")],
         Topic("sessions"),
-        "The session expires. ZooKeeper deletes #1, because an ephemeral znode ends with its session. Broker 2 watched #1, is now first, and takes over.",
+        "The session expires. ZooKeeper deletes #1, because an ephemeral znode ends with its session. Broker 2 \
+         watched #1, is now first, and takes over.",
     ),
     Stop::new(
         &[Said("broker 3 obeys")],
@@ -49,7 +52,8 @@ const STORY: &[Stop] = &[
             Said("broker 3 rejects"),
         ],
         Topic("epochs"),
-        "The fix: each new controller raises a counter, the epoch, and every command carries it. Broker 3 has seen epoch 2, so it rejects epoch 1.",
+        "The fix: each new controller raises a counter, the epoch, and every command carries it. Broker 3 has seen \
+         epoch 2, so it rejects epoch 1.",
     ),
     Stop::new(
         &[Rest],
@@ -62,7 +66,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("herd"), Said("broker 6 is not"), Skip, Reaches("wakeups", 5.0)],
         Figure("wakeups"),
-        "Six brokers watch the first znode, and the controller crashes. Count the wake-ups: all five others wake at once, but only one can lead.",
+        "Six brokers watch the first znode, and the controller crashes. Count the wake-ups: all five others wake \
+         at once, but only one can lead.",
     ),
     Stop::new(
         &[From("members&ephemeral=off"), Judged(LISTED)],
@@ -72,7 +77,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("lost&named=on"), Said("controller of epoch 1")],
         Named("/election"),
-        "The response to a create is lost, but the znode has the broker's name. Watch the broker find its znode and lead.",
+        "The response to a create is lost, but the znode has the broker's name. Watch the broker find its znode \
+         and lead.",
     ),
     Stop::new(
         &[From("leaders"), Said("crashes"), Skip, Rest],
@@ -115,7 +121,8 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const CHALLENGES: &[Challenge] = &[
     Challenge {
         key: "block-the-line",
-        ask: "Here a znode does not say which broker created it. With one fault, leave the running brokers without a controller for ever.",
+        ask: "Here a znode does not say which broker created it. With one fault, leave the running brokers without \
+              a controller for ever.",
         task: Task {
             from: "lost&durable=off&cues=",
             goals: &[Goal::Break(LED)],
@@ -124,12 +131,15 @@ const CHALLENGES: &[Challenge] = &[
             steps: 100,
         },
         guess: None,
-        hint: "A crash removes a broker's znode. Which fault at the very start leaves a znode that no broker knows as its own?",
-        why: "Broker 1 creates a second znode. Its session keeps the first znode alive, and every broker waits behind that znode.",
+        hint: "A crash removes a broker's znode. Which fault at the very start leaves a znode that no broker knows \
+               as its own?",
+        why: "Broker 1 creates a second znode. Its session keeps the first znode alive, and every broker waits \
+              behind that znode.",
     },
     Challenge {
         key: "old-controller",
-        ask: "The controller pauses. Change one parameter so that it is still replaced, but no broker obeys it afterwards.",
+        ask: "The controller pauses. Change one parameter so that it is still replaced, but no broker obeys it \
+              afterwards.",
         task: Task {
             from: "paused&durable=off",
             goals: &[Goal::Keep(FENCED), Goal::See(NEXT)],

@@ -119,7 +119,8 @@ impl Lab for Failover {
         ),
         (
             "quick-failover",
-            "Without jitter, both followers still time out at the same instant. Each votes for itself, however long the timeout is.",
+            "Without jitter, both followers still time out at the same instant. Each votes for itself, however \
+             long the timeout is.",
         ),
     ];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = COUNTEREXAMPLES;

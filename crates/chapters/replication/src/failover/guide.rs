@@ -26,32 +26,38 @@ const STORY: &[Stop] = &[
             Said("acknowledged write B"),
         ],
         Stage,
-        "Raft’s leader s1 sends each write to its followers: log replication. A write is committed and acknowledged (acked) once a majority has it: 2 of 3. Slow s3 lags.",
+        "Raft’s leader s1 sends each write to its followers: log replication. A write is committed and \
+         acknowledged (acked) once a majority has it: 2 of 3. Slow s3 lags.",
     ),
     Stop::new(
         &[Said("took write C"), Touch(&GESTURE), Do("crash 1")],
         Stage,
-        "The leader takes write C, and crashes before C is replicated. Its heartbeats stop. Each follower waits for a random time, its election timeout.",
+        "The leader takes write C, and crashes before C is replicated. Its heartbeats stop. Each follower waits \
+         for a random time, its election timeout.",
     ),
     Stop::new(
         &[Said("started an election")],
         Stage,
-        "The timeout of s2 fires first. Server s2 becomes a candidate and asks for votes: a leader election. Each election has a number: this is term 2.",
+        "The timeout of s2 fires first. Server s2 becomes a candidate and asks for votes: a leader election. Each \
+         election has a number: this is term 2.",
     ),
     Stop::new(
         &[Judged(SURVIVED)],
         Stage,
-        "Server s3 votes for s2. With its own vote, s2 has a majority and leads term 2. The committed writes A and B are still there, and writes go on.",
+        "Server s3 votes for s2. With its own vote, s2 has a majority and leads term 2. The committed writes A and \
+         B are still there, and writes go on.",
     ),
     Stop::new(
         &[From("early-ack"), Said("s3 replicated"), Skip, Judged(KEPT)],
         Stage,
-        "From the start again, with a mistake: the leader acknowledges write B before it replicates B. It crashes. The new leader has never seen B.",
+        "From the start again, with a mistake: the leader acknowledges write B before it replicates B. It crashes. \
+         The new leader has never seen B.",
     ),
     Stop::new(
         &[From("blind-vote"), Said("s2 discarded")],
         Stage,
-        "Another mistake: votes without comparing logs. Write A is committed on s1 and s2, but s3 missed it. Still s3 is elected, and overwrites A on s2.",
+        "Another mistake: votes without comparing logs. Write A is committed on s1 and s2, but s3 missed it. Still \
+         s3 is elected, and overwrites A on s2.",
     ),
     Stop::new(
         &[From("blind-vote&mistake=none"), Said("crashed"), Skip, Said("no vote")],
@@ -92,7 +98,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("five"), Tab("many=runs:100,turn:timeout:100:500:5,show:gap")],
         Stage,
-        "Measure the time without a leader under longer timeouts. It stays a little above one timeout, as the formula says.",
+        "Measure the time without a leader under longer timeouts. It stays a little above one timeout, as the \
+         formula says.",
     ),
     Stop::new(
         &[From("five"), Tab("many=runs:100,turn:jitter:30:150:5,show:split")],
@@ -152,7 +159,8 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "quick-failover",
-        ask: "No candidate wins here. Change two parameters so that a failover takes at most 200 ms on average. No running leader may be replaced.",
+        ask: "No candidate wins here. Change two parameters so that a failover takes at most 200 ms on average. No \
+              running leader may be replaced.",
         task: Task {
             from: "split-votes",
             goals: &[Goal::AtMost("gap", 0.2), Goal::Keep(DEPOSED)],
@@ -181,7 +189,8 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Raft is a consensus algorithm: its servers agree on one log. A follower took over with the votes of a majority. Acknowledged writes survived only when a majority \
+    ending: "Raft is a consensus algorithm: its servers agree on one log. A follower took over with the votes of a \
+             majority. Acknowledged writes survived only when a majority \
         stored them and voters compared logs.",
     tries: TRIES,
     challenges: CHALLENGES,

@@ -131,7 +131,8 @@ impl Lab for FailureDetector {
     const ANSWERS: &'static [(&'static str, &'static str)] = &[
         (
             "false-verdict",
-            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat arrives just before the timeout of 3 s is over.",
+            "The longest silence is the pause of 2 s plus one period of 1 s. The next heartbeat arrives just \
+             before the timeout of 3 s is over.",
         ),
         (
             "cheap-gossip",

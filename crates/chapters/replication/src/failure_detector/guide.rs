@@ -39,17 +39,20 @@ const STORY: &[Stop] = &[
             until!(FailureDetector, |state| state.servers[1].waited >= 17),
         ],
         Stage,
-        "Now s1 freezes, as in a long garbage collection. Its heartbeats stop, and the silence runs towards the timeout of three seconds.",
+        "Now s1 freezes, as in a long garbage collection. Its heartbeats stop, and the silence runs towards the \
+         timeout of three seconds.",
     ),
     Stop::new(
         &[SLOWLY, Judged(ACCURATE)],
         Stage,
-        "When the timeout is over, all declare s1 dead. But s1 is alive: a false positive. From outside, slow and dead look the same.",
+        "When the timeout is over, all declare s1 dead. But s1 is alive: a false positive. From outside, slow and \
+         dead look the same.",
     ),
     Stop::new(
         &[From("swim&fault=pauses&timeout=5000"), Said("suspects s1")],
         Stage,
-        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one other. Without a response, it only suspects s1.",
+        "A thousand servers would need a million heartbeats a second. In the protocol SWIM, each pings just one \
+         other. Without a response, it only suspects s1.",
     ),
     Stop::new(
         &[until!(FailureDetector, |state| state.counts.suspect >= 200)],
@@ -153,7 +156,8 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "tight-time-out",
-        ask: "Heartbeats are up to 1 s late. Choose a timeout that avoids false positives, and notices the crash within 3 periods.",
+        ask: "Heartbeats are up to 1 s late. Choose a timeout that avoids false positives, and notices the crash \
+              within 3 periods.",
         task: Task {
             from: "timeout=1200&jitter=1000&fault=crash&fault-after=12&seed=1",
             goals: &[Keep(ACCURATE), AtMost("notice", 3.0)],

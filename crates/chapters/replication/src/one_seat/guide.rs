@@ -29,7 +29,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Touch(&GESTURE), Do("pause A"), Said("expires")],
         Stage,
-        "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its time to live (TTL) of 10 seconds.",
+        "Buyer A pauses. Redis cannot tell a pause from a crash. The lock is a lease: it expires after its time to \
+         live (TTL) of 10 seconds.",
     ),
     Stop::new(
         &[Said("sold to buyer B"), Main, ANSWERED],
@@ -69,7 +70,8 @@ const STORY: &[Stop] = &[
             ANSWERED,
         ],
         Stage,
-        "The fix is a conditional write: the database sells a seat only if it is still free, in one step. Buyer A gets the seat, and B gets a refund.",
+        "The fix is a conditional write: the database sells a seat only if it is still free, in one step. Buyer A \
+         gets the seat, and B gets a refund.",
     ),
 ];
 
@@ -89,7 +91,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("before&seats=1"), Said("checks its clock")],
         Named("Buyer A"),
-        "This is Kleppmann's second counterexample: A pauses before it reads the responses. Watch Redlock's time check catch this pause.",
+        "This is Kleppmann's second counterexample: A pauses before it reads the responses. Watch Redlock's time \
+         check catch this pause.",
     ),
     Stop::new(
         &[From("after&seats=1"), Judged(ONCE)],
@@ -151,7 +154,8 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Which server do both buyers reach? Act soon after A has its lock.",
-        why: "The two majorities share only Redis 3. When that server loses its key, both buyers get three of five. So Redlock keeps a crashed server down for one TTL. That does not help against a clock jump.",
+        why: "The two majorities share only Redis 3. When that server loses its key, both buyers get three of \
+              five. So Redlock keeps a crashed server down for one TTL. That does not help against a clock jump.",
     },
     Challenge {
         key: "save-the-seat",

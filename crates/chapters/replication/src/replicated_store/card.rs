@@ -79,7 +79,7 @@ impl Lab for ReplicatedStore {
     const CARD: Card = Card {
         slug: "replicated-store",
         title: lesson::TITLE,
-        question: "What do you read when one replica was away while another was written?",
+        question: "What does a read return when one replica has missed a write?",
         chapter: crate::TITLE,
         sabotage: "Partitions one replica from the others, while the client uses both sides",
         check: Some(

@@ -29,7 +29,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Topic("quorums"),
-        "N = 3 replicas hold a shopping cart. Each letter is one item. A write adds item T and waits for W = 2 replicas, its quorum. The message to s3 is lost.",
+        "N = 3 replicas hold a shopping cart. Each letter is one item. A write adds item T and waits for W = 2 \
+         replicas, its quorum. The message to s3 is lost.",
     ),
     Stop::new(
         &[Do("read 3"), Hold("s3 to s1", 100), Said("read returned")],
@@ -83,7 +84,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("heal 3"), Rest, Do("read 1"), Judged(SIBLINGS)],
         Topic("versions"),
-        "The partition heals. A version’s vector clock counts its writes at each server. Each clock has a write that the other lacks, so the replicas keep both.",
+        "The partition heals. A version’s vector clock counts its writes at each server. Each clock has a write \
+         that the other lacks, so the replicas keep both.",
     ),
     Stop::new(
         &[Do("merge 1"), Main, Rest],
@@ -240,12 +242,15 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums kept availability, but the replicas agreed only later: eventual consistency. Vector clocks revealed their conflict.",
+    ending: "Overlapping quorums kept reads fresh, but one side of the partition had to refuse. Small quorums kept \
+             availability, but the replicas agreed only later: eventual consistency. Vector clocks revealed their \
+             conflict.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[Shield {
         under: "coordinator=client",
-        say: "The client coordinates from the majority side of the partition. It never asks the replica that falls behind.",
+        say: "The client coordinates from the majority side of the partition. It never asks the replica that falls \
+              behind.",
         offer: "Use both sides",
         without: BOTH_SIDES,
     }],

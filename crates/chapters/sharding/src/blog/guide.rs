@@ -36,7 +36,8 @@ const STORY: &[Stop] = &[
             Said("acknowledged"),
         ],
         Look::Stage,
-        "Posts are split over databases, called shards. The shard key, here the author, picks one. Ada’s post goes to shard 2, which makes an id from the time and its own number.",
+        "Posts are split over databases, called shards. The shard key, here the author, picks one. Ada’s post goes \
+         to shard 2, which makes an id from the time and its own number.",
     ),
     Stop::new(
         &[Do("post 1"), Said("acknowledged"), Do("post 0"), Said("acknowledged")],
@@ -47,7 +48,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("home 0"), Clock(SLOW_MOTION), Said("gets page 1")],
         Look::Stage,
-        "Ada reads her timeline. The application asks both shards and merges their posts by id, newest first: 800, 272, 32. This is called scatter-gather.",
+        "Ada reads her timeline. The application asks both shards and merges their posts by id, newest first: 800, \
+         272, 32. This is called scatter-gather.",
     ),
     Stop::new(
         &[
@@ -94,7 +96,8 @@ const STORY: &[Stop] = &[
             Said("gets page 2"),
         ],
         Look::Stage,
-        "Cursor pagination asks for “posts with ids below 800” instead. A new post cannot change that result, so no row comes twice.",
+        "Cursor pagination asks for “posts with ids below 800” instead. A new post cannot change that result, so \
+         no row comes twice.",
     ),
     Stop::new(
         &[
@@ -106,7 +109,8 @@ const STORY: &[Stop] = &[
             Said("has moved"),
         ],
         Look::Stage,
-        "Shard 3 joins, and users move to it: this is resharding. Bob’s posts are copied first, and only then are readers sent there. \
+        "Shard 3 joins, and users move to it: this is resharding. Bob’s posts are copied first, and only then are \
+         readers sent there. \
          The posts keep their ids.",
     ),
 ];
@@ -143,7 +147,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("collision&cues=&first-posts=1"), Tab("check")],
         Look::Stage,
-        "Here each shard counts by itself. The model checker finds the shortest counterexample: a page that lacks a post.",
+        "Here each shard counts by itself. The model checker finds the shortest counterexample: a page that lacks \
+         a post.",
     ),
 ];
 

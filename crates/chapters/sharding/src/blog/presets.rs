@@ -31,7 +31,8 @@ lab_kit::presets! { super::knobs::KNOBS;
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&paging=offset&seed=1&cues=A_A_.6fhcF2_F2_F_.6fhcF1_F_A1_.6fhcF1_\
          .6fhcF1_F1_.6fhcF1",
-        "A user writes a post between two pages. The next page skips as many rows as were read. So it begins with the last row of the first page.";
+        "A user writes a post between two pages. The next page skips as many rows as were read. So it begins with \
+         the last row of the first page.";
     "offset-skips", "Never read",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&paging=offset&seed=1&cues=A1_A_.6fhcF1_F2_F_.6fhcF1_F_A1_.6fhcF1_\

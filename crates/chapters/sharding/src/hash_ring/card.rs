@@ -40,7 +40,7 @@ kernel::knobs! {
         /// How many keys are placed, unless you load your own.
         major keys: u32 = 10_000, Range::Log(100, KEYS_MAX as i64), "keys";
         /// How many points each shard has on the ring. A shard of weight 2 has twice as many.
-        major virtual_nodes: u32 = 160, Range::Log(1, 1_000), "virtual nodes", "per shard";
+        major virtual_nodes: u32 = 160, Range::Log(1, 1_000), "virtual nodes", "a shard";
         /// How many shards hold a copy of each key. With 1, lookups fail when the key's owner is
         /// dead.
         major replicas: u32 = 1, Range::Linear(1, 5), "replication factor";

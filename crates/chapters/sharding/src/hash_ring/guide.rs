@@ -30,7 +30,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Do("add:1")],
         Look::Stage,
-        "Shard s4 joins, so each hash is divided by 4. Most remainders change. Moving keys to their new shards is rebalancing. Here three keys in four must move.",
+        "Shard s4 joins, so each hash is divided by 4. Most remainders change. Moving keys to their new shards is \
+         rebalancing. Here three keys in four must move.",
     ),
     Stop::new(
         &[

@@ -42,7 +42,8 @@ const STORY: &[Stop] = &[
             Do("request 2"),
         ],
         Look::Topic("made"),
-        "Five new rows each need an id, their primary key. A UUIDv4 is random. A UUIDv7 and a Snowflake id begin with the time. A server, the writer, makes them alone.",
+        "Five new rows each need an id, their primary key. A UUIDv4 is random. A UUIDv7 and a Snowflake id begin \
+         with the time. A server, the writer, makes them alone.",
     ),
     Stop::new(
         &[Rest, Skip],
@@ -68,7 +69,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Look::Topic("servers"),
-        "A central counter, like a database’s auto-increment, adds a round trip to every request. With leased ranges, writer 1 fetches five numbers at once, and waits only once.",
+        "A central counter, like a database’s auto-increment, adds a round trip to every request. With leased \
+         ranges, writer 1 fetches five numbers at once, and waits only once.",
     ),
     Stop::new(
         &[
@@ -96,7 +98,8 @@ const STORY: &[Stop] = &[
             Said("Central counter*no id"),
         ],
         Look::Named("Central counter"),
-        "The counter is a single point of failure: its server crashes, and request 3 gets no id. Writer 1 still has leased numbers. The other four schemes do not need that server.",
+        "The counter is a single point of failure: its server crashes, and request 3 gets no id. Writer 1 still \
+         has leased numbers. The other four schemes do not need that server.",
     ),
 ];
 

@@ -35,7 +35,8 @@ lab_kit::presets! { super::knobs::KNOBS;
         "request-every=0&network=200&service=0&range=2&skew=0&set-back=200&time-out=5000&\
          repair=0&shards=1&writers=1&keeps=in-memory&seed=1&cues=A7X_.4abkF_F2_F1_F1_A_.4abkF_F_\
          A_A7X_.4abkF_F_F_F_F_F_.4abkF1",
-        "The counter and the coordinator keep their numbers in memory. This is the shortest counterexample: a request, a crash, a restart, a request.";
+        "The counter and the coordinator keep their numbers in memory. This is the shortest counterexample: a \
+         request, a crash, a restart, a request.";
     "hurried-shard", "The shortest collision of shards",
         "request-every=0&network=200&service=0&range=2&skew=0&set-back=200&time-out=5000&\
          repair=0&shards=1&writers=1&seed=1&cues=A7X_A7X_.4abkF_F_F_F_F_F_F_F_F_F_A5_A8X1_.4abkF_\

@@ -15,8 +15,7 @@ impl Lab for Snowflake {
     const CARD: Card = Card {
         slug: "snowflake",
         title: lesson::TITLE,
-        question: "Can many machines make unique ids in the order of time without asking each \
-                   other?",
+        question: "Can many machines make unique, time-ordered ids without coordination?",
         chapter: crate::TITLE,
         sabotage: "Gives worker B the worker id of worker A",
         check: Some(

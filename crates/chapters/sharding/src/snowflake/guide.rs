@@ -22,12 +22,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Do("ask:1"), Do("ask:1"), Skip, Do("ask:1")],
         Look::Topic("bits"),
-        "A server, the worker, builds a Snowflake id alone: a timestamp, its worker id, and a counter, the sequence number. The worker id has 5 bits here, and 10 at Twitter.",
+        "A server, the worker, builds a Snowflake id alone: a timestamp, its worker id, and a counter, the \
+         sequence number. The worker id has 5 bits here, and 10 at Twitter.",
     ),
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Skip, Do("ask:0"), Do("ask:1"), Said("made")],
         Look::Topic("ids"),
-        "Within one millisecond, the sequence number or the worker id keeps two ids apart. The timestamp comes first, so a later id is greater.",
+        "Within one millisecond, the sequence number or the worker id keeps two ids apart. The timestamp comes \
+         first, so a later id is greater.",
     ),
     Stop::new(
         &[From("two-clocks"), Said("clients request"), Skip, Said("worker B made")],
@@ -38,12 +40,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Clock(SLOW_MOTION), Said("behind an earlier id")],
         Look::Topic("order"),
-        "B’s clock is three ticks ahead of A’s. This difference is clock skew. B makes the id 132. Later, A makes the smaller id 80: the ids are out of order.",
+        "B’s clock is three ticks ahead of A’s. This difference is clock skew. B makes the id 132. Later, A makes \
+         the smaller id 80: the ids are out of order.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Touch(&GESTURE), Said("stepped by NTP"), Main, Said("refused")],
         Look::Topic("last-id"),
-        "NTP, which synchronises clocks, removes the skew: B’s clock goes back. B could now repeat an id. But it remembers its last id, 132, and refuses the next request.",
+        "NTP, which synchronises clocks, removes the skew: B’s clock goes back. B could now repeat an id. But it \
+         remembers its last id, 132, and refuses the next request.",
     ),
     Stop::new(
         &[Clock(SLOW_MOTION), Said("worker B made")],

@@ -23,7 +23,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("eight-names"), Said("ann is signed up")],
         Stage,
-        "A Bloom filter is a bit array: a row of bits, all 0 at first. The user ann signs up. Three hash functions turn the name into three \
+        "A Bloom filter is a bit array: a row of bits, all 0 at first. The user ann signs up. Three hash functions \
+         turn the name into three \
          numbers. Those bits become 1.",
     ),
     Stop::new(
@@ -67,7 +68,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("million"), Reaches(FREE, 49_900.0), Skip, Reaches(FREE, 50_000.0), Said("has a 0")],
         Topic("size"),
-        "A million names, with 10 bits per name and 7 hashes, take 1.25 MB. The false positive rate is 0.8 %: only that share of the free names reaches the database.",
+        "A million names, with 10 bits per name and 7 hashes, take 1.25 MB. The false positive rate is 0.8 %: only \
+         that share of the free names reaches the database.",
     ),
 ];
 

@@ -42,17 +42,20 @@ const STORY: &[Stop] = &[
             Said("UUIDv4*1 page split"),
         ],
         Look::Topic("random"),
-        "A random key, a UUIDv4, may belong in any leaf. A full leaf is divided into two leaves with free space: a page split.",
+        "A random key, a UUIDv4, may belong in any leaf. A full leaf is divided into two leaves with free space: a \
+         page split.",
     ),
     Stop::new(
         &[From(SMALL_POOL), Said("UUIDv4: row 37,"), Skip, Said("UUIDv4*row*, 1 page read")],
         Look::Topic("pool"),
-        "The buffer pool keeps only 8 pages of each tree in memory here. The last leaf is always among them. The leaf of a random key must often be read from disk first.",
+        "The buffer pool keeps only 8 pages of each tree in memory here. The last leaf is always among them. The \
+         leaf of a random key must often be read from disk first.",
     ),
     Stop::new(
         &[From("four-keys"), Reaches("auto_pages", 187.0), Skip, Rest],
         Look::Stage,
-        "The bars are leaves. After 2,000 rows, random keys have cost about 1,500 reads from disk. Sequential keys, and \
+        "The bars are leaves. After 2,000 rows, random keys have cost about 1,500 reads from disk. Sequential \
+         keys, and \
          ids that begin with the time, have cost none.",
     ),
     Stop::new(
@@ -216,7 +219,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Random keys became slow when their index outgrew the buffer pool. Nearly every small row then cost the write of a whole page: write amplification.",
+    ending: "Random keys became slow when their index outgrew the buffer pool. Nearly every small row then cost \
+             the write of a whole page: write amplification.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

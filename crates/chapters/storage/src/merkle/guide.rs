@@ -22,12 +22,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("small"), Said("misses")],
         Stage,
-        "Two replicas, A and B, hold copies of 16 keys. B misses one write. Neither knows which key differs. A background repair, called anti-entropy, must find it.",
+        "Two replicas, A and B, hold copies of 16 keys. B misses one write. Neither knows which key differs. A \
+         background repair, called anti-entropy, must find it.",
     ),
     Stop::new(
         &[Said("level 0")],
         Stage,
-        "Each replica computes a hash, a short fingerprint, of every key. It hashes these in pairs, up to one root hash: a Merkle tree. The roots differ, so some key differs.",
+        "Each replica computes a hash, a short fingerprint, of every key. It hashes these in pairs, up to one root \
+         hash: a Merkle tree. The roots differ, so some key differs.",
     ),
     Stop::new(
         &[Touch(&GESTURE), Said("level 1")],
@@ -37,7 +39,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[SENT],
         Stage,
-        "B follows the hashes that differ down to one leaf. A sends that one key, and the replicas are equal again. The tree still shows the path that B took.",
+        "B follows the hashes that differ down to one leaf. A sends that one key, and the replicas are equal \
+         again. The tree still shows the path that B took.",
     ),
     Stop::new(
         &[From("million"), Said("level 0"), Skip, SENT],
@@ -47,7 +50,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("big-leaves"), Said("level 12"), Skip, SENT],
         Stage,
-        "That tree has two million nodes. A smaller tree saves memory, but each leaf covers more keys. Here A sends 32 keys to repair one, which is called overstreaming.",
+        "That tree has two million nodes. A smaller tree saves memory, but each leaf covers more keys. Here A \
+         sends 32 keys to repair one, which is called overstreaming.",
     ),
     Stop::new(
         &[From("everything"), Said("misses"), Skip, Said("level 4")],

@@ -26,7 +26,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("menu"), Said("text 4 is written"), Skip, ALL_WRITTEN],
         Topic("index"),
-        "Reading every text, or document, for each query is slow. So each word, or term, gets a posting list: the texts that have it. These lists are an inverted index.",
+        "Reading every text, or document, for each query is slow. So each word, or term, gets a posting list: the \
+         texts that have it. These lists are an inverted index.",
     ),
     Stop::new(
         &[Said("text 1 is not in the list"), Skip, Said("text 3 is a hit")],
@@ -43,12 +44,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("ranking"), Said("text 6 is a hit"), Skip, RANKED],
         Topic("scores"),
-        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so its weight, the idf, is higher. Text 3 beats text 6 because it is shorter.",
+        "Thai OR soup has five hits. The formula BM25 ranks them. Thai is rarer than soup, so its weight, the idf, \
+         is higher. Text 3 beats text 6 because it is shorter.",
     ),
     Stop::new(
         &[From("stuffed"), Said("text 7 is a hit"), Skip, RANKED],
         Topic("scores"),
-        "Text 7 says soup 100 times. That count, the term frequency, would put it first. In BM25, each repeat adds less, and length counts against a text. Text 7 comes last.",
+        "Text 7 says soup 100 times. That count, the term frequency, would put it first. In BM25, each repeat adds \
+         less, and length counts against a text. Text 7 comes last.",
     ),
     Stop::new(
         &[

@@ -34,7 +34,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("race"), RACE, Said("gets the stale")],
         Stage,
-        "A writer writes v2, then deletes the cached key: cache invalidation. But a slow reader has already read v1, and stores it \
+        "A writer writes v2, then deletes the cached key: cache invalidation. But a slow reader has already read \
+         v1, and stores it \
          after the delete. The cache stays stale.",
     ),
     Stop::new(
@@ -77,7 +78,8 @@ const STORY: &[Stop] = &[
             until!(CacheStrategies, |state| state.requests.len() == 31),
         ],
         Stage,
-        "With request coalescing, or single flight, only the first miss fetches. The other 30 reads wait for its value. The database gets one \
+        "With request coalescing, or single flight, only the first miss fetches. The other 30 reads wait for its \
+         value. The database gets one \
          query instead of 31.",
     ),
 ];

@@ -36,17 +36,20 @@ const STORY: &[Stop] = &[
             Said("Raj gets*273 ms"),
         ],
         Look::Stage,
-        "A CDN puts caches, its edges, near the visitors. Raj’s edge lacks his picture: a cache miss. With the trip to the origin, the site’s own server, it takes 273 ms.",
+        "A CDN puts caches, its edges, near the visitors. Raj’s edge lacks his picture: a cache miss. With the \
+         trip to the origin, the site’s own server, it takes 273 ms.",
     ),
     Stop::new(
         &[PACE, Do("ask 3 1"), Said("Mei gets*32 ms")],
         Look::Stage,
-        "The edge has kept a copy. Mei gets the same picture from there: a cache hit. Her wait, the latency, is only 32 ms. The miss took eight times as long.",
+        "The edge has kept a copy. Mei gets the same picture from there: a cache hit. Her wait, the latency, is \
+         only 32 ms. The miss took eight times as long.",
     ),
     Stop::new(
         &[Do("publish 1"), Do("ask 4 1"), PACE, Said("Raj gets*hit")],
         Look::Stage,
-        "The origin publishes version 2, but Raj still gets version 1. The copy’s time to live (TTL) is 60 s. After that the copy is stale, and the edge must ask the origin again.",
+        "The origin publishes version 2, but Raj still gets version 1. The copy’s time to live (TTL) is 60 s. \
+         After that the copy is stale, and the edge must ask the origin again.",
     ),
     Stop::new(
         &[PACE, Do("purge 1"), Touch(&GESTURE), Said("has removed")],
@@ -57,7 +60,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[PACE, Do("ask 4 1"), Do("ask 3 1"), Rest],
         Look::Stage,
-        "Raj and Mei miss together. The edge fetches version 2 once for both: request coalescing. This spares the origin a thundering herd: many identical requests at once.",
+        "Raj and Mei miss together. The edge fetches version 2 once for both: request coalescing. This spares the \
+         origin a thundering herd: many identical requests at once.",
     ),
     Stop::new(
         &[
@@ -77,7 +81,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("six-edges"), Reaches("loads", 126.0), Skip, PACE, Reaches("loads", 135.0)],
         Look::Stage,
-        "A real CDN has edges all over the world, each with the popular objects. The share of hits, the hit ratio, is high. Only misses travel to the origin.",
+        "A real CDN has edges all over the world, each with the popular objects. The share of hits, the hit ratio, \
+         is high. Only misses travel to the origin.",
     ),
 ];
 
@@ -103,12 +108,14 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("scan"), Said("Somebody in Europe"), Skip, Said("Frankfurt asks for*76")],
         Look::Named("Frankfurt"),
-        "A scan pushes popular objects out. Watch Frankfurt: in the next second, its hit ratio averages 45 % under LRU and 62 % under S3-FIFO.",
+        "A scan pushes popular objects out. Watch Frankfurt: in the next second, its hit ratio averages 45 % under \
+         LRU and 62 % under S3-FIFO.",
     ),
     Stop::new(
         &[From("modulo"), Said("A machine in"), Skip, Said("Frankfurt asks")],
         Look::Named("Frankfurt"),
-        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hit ratio averages 61 % by modulo and 79 % on the ring.",
+        "One of an edge’s four machines stops. Watch Frankfurt: in the next second, its hit ratio averages 61 % by \
+         modulo and 79 % on the ring.",
     ),
     Stop::new(
         &[From("origin-down&cues="), Said("revalidated"), Skip, Do("down"), Said(": stale")],
@@ -239,7 +246,9 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The second visitor was eight times faster, because the first one left a copy nearby. A longer TTL gives more cache hits, but serves an old version for longer. A personal response must never be shared.",
+    ending: "The second visitor was eight times faster, because the first one left a copy nearby. A longer TTL \
+             gives more cache hits, but serves an old version for longer. A personal response must never be \
+             shared.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

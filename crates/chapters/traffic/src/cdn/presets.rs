@@ -2,9 +2,11 @@
 
 lab_kit::presets! { super::knobs::KNOBS;
     "six-edges", "Six edges, all empty", "seed=1",
-        "The first requests of each region travel to the origin in Virginia. The edges cache the responses, and the next requests are answered from there.";
+        "The first requests of each region travel to the origin in Virginia. The edges cache the responses, and \
+         the next requests are answered from there.";
     "no-edge", "Without a CDN", "edges=0&seed=1",
-        "Everybody asks the origin in Virginia, every time. Compare Oceania’s latency with that in “Six edges, all empty”.";
+        "Everybody asks the origin in Virginia, every time. Compare Oceania’s latency with that in “Six edges, all \
+         empty”.";
     "shield", "An origin shield", "shield=on&seed=1",
         "One more cache, the shield, stands before the origin. Six edges ask the shield for the \
          same object, and the origin is asked once.";
@@ -13,16 +15,19 @@ lab_kit::presets! { super::knobs::KNOBS;
          that response.",
         &[(40, 60_000, "crowd")];
     "stampede", "A thundering herd", "collapsing=off&seed=2",
-        "Without request coalescing, every request that comes before the first response goes on to the origin. The origin serves four at a time, and the rest queue.",
+        "Without request coalescing, every request that comes before the first response goes on to the origin. The \
+         origin serves four at a time, and the rest queue.",
         &[(40, 60_000, "crowd")];
     "short-lifetime", "A TTL of one second", "lifetime=1&requests=60&seed=1",
-        "After a second a copy is stale. The edge revalidates it: it asks the origin whether the object has changed. That is a long round trip for a short response.";
+        "After a second a copy is stale. The edge revalidates it: it asks the origin whether the object has \
+         changed. That is a long round trip for a short response.";
     "stale-while-revalidate", "Stale-while-revalidate",
         "lifetime=1&requests=60&stale=30&changes=1&seed=1",
         "The same TTL, but nobody waits while the edge asks the origin. People get the stale \
          copy, which may have been replaced.";
     "scan", "A scan through LRU", "seed=1",
-        "Somebody in Europe reads sixty objects that nobody else wants. For each of them Frankfurt evicts an object that many ask for. Turn “Eviction” to S3-FIFO and compare.",
+        "Somebody in Europe reads sixty objects that nobody else wants. For each of them Frankfurt evicts an \
+         object that many ask for. Turn “Eviction” to S3-FIFO and compare.",
         &[(700, 1_200_000, "scan")];
     "modulo", "One machine of four, by modulo", "machines=4&placement=modulo&objects=20&seed=1",
         "The machine for an object is its hash modulo the number of machines. One of four machines \

@@ -32,7 +32,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[TIME_LAPSE, Said("sends GET 61 "), Events, Said("GET 61 waits")],
         Look::Stage,
-        "Server 1 is slow, but it still gets every fourth request. Its queue grows in this time-lapse. So does tail latency: the time that the slowest requests take.",
+        "Server 1 is slow, but it still gets every fourth request. Its queue grows in this time-lapse. So does \
+         tail latency: the time that the slowest requests take.",
     ),
     Stop::new(
         &[
@@ -43,7 +44,8 @@ const STORY: &[Stop] = &[
             Said("sends GET 60 "),
         ],
         Look::Stage,
-        "The same requests again. Now the balancer picks the server with the fewest open connections: least connections. The slow server’s queue stays short.",
+        "The same requests again. Now the balancer picks the server with the fewest open connections: least \
+         connections. The slow server’s queue stays short.",
     ),
     Stop::new(
         &[
@@ -74,7 +76,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("old-counts&policy=two-choices"), REFRESH, Skip, SLOW_MOTION, Said("sends GET 84 ")],
         Look::Stage,
-        "Now the balancer draws two servers at random and takes the emptier: the power of two choices. With stale counts it is sometimes wrong, but the requests spread out.",
+        "Now the balancer draws two servers at random and takes the emptier: the power of two choices. With stale \
+         counts it is sometimes wrong, but the requests spread out.",
     ),
 ];
 
@@ -88,7 +91,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("sleeping"), Reaches("longest", 6.0)],
         Look::Law(BUSIEST),
-        "A new server stands beside three with idle connections. Watch requests queue there while the others have no work.",
+        "A new server stands beside three with idle connections. Watch requests queue there while the others have \
+         no work.",
     ),
     Stop::new(
         &[From("by-hand&cues=Sget"), Said("sends GET 1"), Do("crash 1"), Judged(SAVED)],

@@ -32,7 +32,7 @@ pub const FORMULAS: &[Formula] = &[
     },
     Formula {
         metric: "redelivered",
-        name: "Work that outlasts the timeout",
+        name: "Work that outlasts the time-out",
         gives: "the share e^(−x) of messages that are delivered again",
         assumptions: RACE,
         source: BY_TIME_OUT,

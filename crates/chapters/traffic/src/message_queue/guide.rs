@@ -21,7 +21,8 @@ pub(super) const STORY: &[Stop] = &[
     Stop::new(
         &[From("workers=1&keys=1&messages=2&work=3000&seed=1"), Said("deletes ann 1")],
         ONE_KEY,
-        "A producer puts ann’s payments into a message queue. A worker, the consumer, receives ann 1, charges it, then deletes it. Meanwhile, the queue keeps ann 1 hidden.",
+        "A producer puts ann’s payments into a message queue. A worker, the consumer, receives ann 1, charges it, \
+         then deletes it. Meanwhile, the queue keeps ann 1 hidden.",
     ),
     Stop::new(
         &[
@@ -92,7 +93,8 @@ pub(super) const STORY: &[Stop] = &[
             Said("charges ann 3"),
         ],
         ONE_KEY,
-        "This queue keeps order by hashing the partition key, ann, to one of two queue partitions. Add a third, and the key moves from number 0 to 2. So ann 3 overtakes ann 2.",
+        "This queue keeps order by hashing the partition key, ann, to one of two queue partitions. Add a third, \
+         and the key moves from number 0 to 2. So ann 3 overtakes ann 2.",
     ),
 ];
 

@@ -20,7 +20,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("one-burst&algorithm=token-bucket"), Reaches("sent", 8.0)],
         Stage,
-        "The rate limit is 5 requests in 5 seconds. A token bucket holds 5 tokens, and gains one a second. Each request \
+        "The rate limit is 5 requests in 5 seconds. A token bucket holds 5 tokens, and gains one a second. Each \
+         request \
          takes a token. Of 8 at once, 5 pass and 3 are refused.",
     ),
     Stop::new(

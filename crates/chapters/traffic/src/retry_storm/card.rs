@@ -110,7 +110,8 @@ const TRIALS: &[Trial] = &[
         seeds: 1,
         value: 243.0,
         assumptions: &[
-            "A request passes five layers. Each layer makes three attempts, and the database answers no attempt in time.",
+            "A request passes five layers. Each layer makes three attempts, and the database answers no attempt in \
+             time.",
             "One request arrives each second, so the attempts per second are the attempts per request.",
         ],
         source: AMAZON,

@@ -22,7 +22,8 @@ const STORM: &[&str] = &[
      if they exceed the capacity.",
     "The limit is Theorem 2 of Huang and others: a load below the capacity divided by the amplification is stable. \
      With random arrivals, a few runs above it still escape by luck.",
-    "A full queue refuses attempts, which makes the retries come in waves. A short measurement can be a few percent off.",
+    "A full queue refuses attempts, which makes the retries come in waves. A short measurement can be a few \
+     percent off.",
 ];
 
 const ONE_QUEUE: &[&str] = &[

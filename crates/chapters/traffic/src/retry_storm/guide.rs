@@ -31,7 +31,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("storm&arrivals=steady"), Until(ms::<1_000>), Skip, SLOW_MOTION, Until(ms::<3_900>)],
         Look::Stage,
-        "Clients send 30 requests a second. The server can do 100. A client waits 1 s for a response: its timeout. Then it makes a new attempt, with up to three retries.",
+        "Clients send 30 requests a second. The server can do 100. A client waits 1 s for a response: its timeout. \
+         Then it makes a new attempt, with up to three retries.",
     ),
     Stop::new(
         &[SLOW_MOTION, Touch(&GESTURE), Said("the server pauses"), Until(ms::<6_950>)],
@@ -43,7 +44,8 @@ const STORY: &[Stop] = &[
         // A longer queue is drawn with smaller squares, and would seem to shrink.
         &[RESUMES, Skip, Clock(0.7), Until(ms::<11_500>)],
         Look::Stage,
-        "The pause is over, but every response is too late. So each request makes four attempts: 120 a second. Goodput, the useful throughput, is zero. This is a retry storm.",
+        "The pause is over, but every response is too late. So each request makes four attempts: 120 a second. \
+         Goodput, the useful throughput, is zero. This is a retry storm.",
     ),
     Stop::new(
         &[From("recovers"), RESUMES, Skip, Clock(2.0), Said("caught up"), Until(ms::<24_000>)],
@@ -66,12 +68,14 @@ const STORY: &[Stop] = &[
             Until(ms::<7_100>),
         ],
         Look::Stage,
-        "At 70 % load, a circuit breaker opens after ten failures in a row. No attempts pass, so the queue stops growing. Later, one successful probe closes the breaker.",
+        "At 70 % load, a circuit breaker opens after ten failures in a row. No attempts pass, so the queue stops \
+         growing. Later, one successful probe closes the breaker.",
     ),
     Stop::new(
         &[Skip],
         Look::Topic(CURES),
-        "Six fixes face the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes that work all shed some load.",
+        "Six fixes face the same pause. At 70 % load, backoff (waiting before a retry) is not enough. The fixes \
+         that work all shed some load.",
     ),
 ];
 
@@ -163,7 +167,8 @@ const CHALLENGES: &[Challenge] = &[
             yes: Goal::AtMost("recovery", 12.0),
         }),
         hint: "In a storm, each request makes 1 + retries attempts. The server can do 100 a second.",
-        why: "With one retry, 40 requests make at most 80 attempts a second. The rest of the capacity empties the queue.",
+        why: "With one retry, 40 requests make at most 80 attempts a second. The rest of the capacity empties the \
+              queue.",
     },
     Challenge {
         key: "start-a-storm",
@@ -283,7 +288,9 @@ pub(super) const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The pause only started the outage. Retries kept it going, because the server worked on attempts that nobody waited for. Such a self-sustaining outage is a metastable failure. A fix must send fewer attempts, or skip the late ones.",
+    ending: "The pause only started the outage. Retries kept it going, because the server worked on attempts that \
+             nobody waited for. Such a self-sustaining outage is a metastable failure. A fix must send fewer \
+             attempts, or skip the late ones.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

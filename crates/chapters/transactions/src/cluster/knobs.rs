@@ -53,7 +53,7 @@ impl Ground {
     /// # Panics
     /// When there are not as many.
     pub fn read(values: &[i64]) -> Ground {
-        assert_eq!(values.len(), GROUND.len(), "as many values as knobs");
+        assert_eq!(values.len(), GROUND.len(), "as many values as parameters");
         let Values { delay, jitter, loss, copies, links, disk, repair } = Values::read(values);
         Ground {
             wire: (delay, delay + jitter),

@@ -34,7 +34,8 @@ impl Lab for CommitRace {
     const PRESETS: &'static [Preset] = presets::PRESETS;
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "split",
-        "In two-phase commit, a participant that has voted yes never decides alone. It keeps its lock until the partition heals, and then does what the coordinator has decided.",
+        "In two-phase commit, a participant that has voted yes never decides alone. It keeps its lock until the \
+         partition heals, and then does what the coordinator has decided.",
     )];
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;
     const LESSON: Lesson = lesson::LESSON;

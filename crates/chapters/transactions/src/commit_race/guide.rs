@@ -32,7 +32,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(one_order!()), EVENLY, Said("3PC*has committed"), Said("3PC*has committed")],
         Look::Stage,
-        "Three shops get one order, which must be atomic: dish and rider, or neither. Two-phase and three-phase commit lock both. The saga takes one after the other.",
+        "Three shops get one order, which must be atomic: dish and rider, or neither. Two-phase and three-phase \
+         commit lock both. The saga takes one after the other.",
     ),
     Stop::new(
         &[Rest, Skip],
@@ -43,7 +44,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(one_order!("riders=0")), EVENLY, Rest],
         SAGA,
-        "You want isolation, so that no order is seen half done? Locks win. No rider is free here. Only the saga takes a dish, and must put it back: a compensation.",
+        "You want isolation, so that no order is seen half done? Locks win. No rider is free here. Only the saga \
+         takes a dish, and must put it back: a compensation.",
     ),
     Stop::new(
         &[
@@ -56,12 +58,14 @@ const STORY: &[Stop] = &[
             Said("2PC: Delivery*is in doubt"),
         ],
         TWO,
-        "Each coordinator crashes. The saga is lucky: it has sent its last step. Two-phase commit is blocking: its participants are in doubt, and keep their locks.",
+        "Each coordinator crashes. The saga is lucky: it has sent its last step. Two-phase commit is blocking: its \
+         participants are in doubt, and keep their locks.",
     ),
     Stop::new(
         &[EVENLY, Said("3PC: Delivery*has aborted")],
         THREE,
-        "You want a decision without the coordinator? Three-phase commit wins. Its participants agree to abort, and release their locks.",
+        "You want a decision without the coordinator? Three-phase commit wins. Its participants agree to abort, \
+         and release their locks.",
     ),
     Stop::new(
         &[
@@ -74,13 +78,15 @@ const STORY: &[Stop] = &[
             Judged(THREE_IS_WHOLE),
         ],
         Look::Law(THREE_IS_WHOLE),
-        "Now a network partition separates the DeliveryService from the others. Three-phase commit mistakes the silence for a \
+        "Now a network partition separates the DeliveryService from the others. Three-phase commit mistakes the \
+         silence for a \
          crash. One side commits, and the other aborts.",
     ),
     Stop::new(
         &[Do("rejoin 2"), EVENLY, Said("2PC: Delivery*has committed")],
         TWO,
-        "You want locks and agreement on any network? Two-phase commit wins. Its participant has waited, and commits when the partition heals.",
+        "You want locks and agreement on any network? Two-phase commit wins. Its participant has waited, and \
+         commits when the partition heals.",
     ),
 ];
 
@@ -113,7 +119,8 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Saga: Order 1 is confirmed"),
         ],
         SAGA,
-        "The order needs five participants. Watch the saga ask one after the other, so that its customer gets the response last.",
+        "The order needs five participants. Watch the saga ask one after the other, so that its customer gets the \
+         response last.",
     ),
     Stop::new(
         &[From("bad-network"), Tab("many")],
@@ -202,7 +209,8 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "A request and its response take more than 500 ms.",
-        why: "The timeout must be longer than a round trip. Locks are then held for several long round trips, so distant services often use sagas.",
+        why: "The timeout must be longer than a round trip. Locks are then held for several long round trips, so \
+              distant services often use sagas.",
     },
 ];
 
@@ -231,7 +239,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Each wish had another winner. Choose a protocol by the price that you can accept: blocking, disagreement in a partition, or visible half-done orders.",
+    ending: "Each wish had another winner. Choose a protocol by the price that you can accept: blocking, \
+             disagreement in a partition, or visible half-done orders.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -5,7 +5,9 @@ lab_kit::presets! { super::knobs::KNOBS;
         "Nothing fails: compare what each protocol spends on the same orders. Then press “Break \
          it”. A crashed server restarts after some seconds.";
     "coordinator-crashes", "The coordinator crashes", "repair=4000&seed=3",
-        "All three coordinators crash at the same time, and restart after some seconds. In two-phase commit, the decision is already sent, so no participant is blocked. In three-phase commit, a backup coordinator decides. In the saga, order 2 stays half done until the restart.",
+        "All three coordinators crash at the same time, and restart after some seconds. In two-phase commit, the \
+         decision is already sent, so no participant is blocked. In three-phase commit, a backup coordinator \
+         decides. In the saga, order 2 stays half done until the restart.",
         &[(60, 1_500_000, "crash 0")];
     "cut-off", "A participant is partitioned", "detector=time-outs&time-out=200&repair=4000&seed=4",
         "The DeliveryService is partitioned after its vote. In two-phase commit it waits and keeps its \

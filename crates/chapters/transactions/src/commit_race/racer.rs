@@ -42,6 +42,6 @@ pub fn is_whole<P: Racer>(cluster: &Cluster<P>, state: &State<P>) -> Holds {
         Some(Test::State(test)) => {
             P::OF_STATE.unwrap_or(*test)(cluster, state, &Bag::of(&Agenda::default()))
         }
-        _ => unreachable!("each protocol has such a law of states"),
+        _ => unreachable!("each protocol has such a property of states"),
     }
 }

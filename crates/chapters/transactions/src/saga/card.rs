@@ -53,7 +53,8 @@ impl Lab for Saga {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "twice",
-        "The coordinator cannot tell a late response from a lost request, so it resends the request. The participant does not recognise the duplicate, and takes a second dish.",
+        "The coordinator cannot tell a late response from a lost request, so it resends the request. The \
+         participant does not recognise the duplicate, and takes a second dish.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] =

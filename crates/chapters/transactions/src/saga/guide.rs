@@ -21,12 +21,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("one-order&stock=1&riders=1"), Said("has done its step")],
         Look::Stage,
-        "An order needs a dish and a rider, from two services: the participants. In a saga, each step is a local transaction, which commits at once. The dish is taken.",
+        "An order needs a dish and a rider, from two services: the participants. In a saga, each step is a local \
+         transaction, which commits at once. The dish is taken.",
     ),
     Stop::new(
         &[Said("is confirmed")],
         Look::Stage,
-        "The coordinator logs its progress and asks for the rider. One server leads all steps: this is orchestration. That step succeeds too, \
+        "The coordinator logs its progress and asks for the rider. One server leads all steps: this is \
+         orchestration. That step succeeds too, \
          so the order is done.",
     ),
     Stop::new(
@@ -80,7 +82,8 @@ const STORY: &[Stop] = &[
             Said("Order 1 is refused"),
         ],
         Look::Stage,
-        "A correct coordinator resends the compensation until it is acknowledged. The compensation is idempotent: a duplicate changes nothing. The dish is back.",
+        "A correct coordinator resends the compensation until it is acknowledged. The compensation is idempotent: \
+         a duplicate changes nothing. The dish is back.",
     ),
 ];
 
@@ -95,12 +98,14 @@ pub(super) const TRIES: &[Stop] = &[
             Said("lost"),
         ],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you restart the participant.",
+        "The DeliveryService crashes during an order. No lock is held. Watch the order stay half done until you \
+         restart the participant.",
     ),
     Stop::new(
         &[From("one-order&style=choreographed&services=3&refusals=0"), Rest],
         Look::Stage,
-        "This saga uses choreography. Watch each participant tell the next one. The coordinator leads only the first step.",
+        "This saga uses choreography. Watch each participant tell the next one. The coordinator leads only the \
+         first step.",
     ),
     Stop::new(
         &[From("keyless"), Judged(STEPS_ONCE)],
@@ -110,7 +115,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("no-tombstone"), Judged(WHAT_ENDED_IS_WHOLE), Rest],
         Look::Law(WHAT_ENDED_IS_WHOLE),
-        "A compensation overtakes its step, and the participant keeps no tombstone. Watch it take a dish for a cancelled order.",
+        "A compensation overtakes its step, and the participant keeps no tombstone. Watch it take a dish for a \
+         cancelled order.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
@@ -150,12 +156,14 @@ const CHALLENGES: &[Challenge] = &[
             steps: 50,
         },
         guess: Some(Guess {
-            ask: "These participants do not recognise a resent request. A response is late, but no message is lost. Is a step done twice?",
+            ask: "These participants do not recognise a resent request. A response is late, but no message is \
+                  lost. Is a step done twice?",
             scene: "keyless",
             yes: Goal::Break(STEPS_ONCE),
         }),
         hint: "The coordinator resends a request when no response comes. Was the step done by then?",
-        why: "The coordinator cannot tell a lost request from a lost response. It must resend, so each step must be idempotent.",
+        why: "The coordinator cannot tell a lost request from a lost response. It must resend, so each step must \
+              be idempotent.",
     },
     Challenge {
         key: "abandoned",

@@ -16,7 +16,8 @@ lab_kit::presets! { super::rules::KNOBS;
     "choreographed", "Choreographed",
         "style=choreographed&services=3&riders=1&order-every=900&back-after=2500&refusals=0\
          &seed=4",
-        "The same orders without a leader. Each participant tells the next, and compensations travel back the same way.";
+        "The same orders without a leader. Each participant tells the next, and compensations travel back the same \
+         way.";
     "refused-for-nothing", "Refused for nothing",
         "dishes=1&stock=1&riders=2&order-every=0&patience=0&back-after=0&refusals=100&seed=20",
         "Order 1 takes the last dish, but the DeliveryService refuses it. Meanwhile order 2 is \
@@ -26,7 +27,8 @@ lab_kit::presets! { super::rules::KNOBS;
         "One message in ten is lost, one in twenty arrives twice, and late ones are overtaken. \
          Servers resend a message until it is answered, and do each step only once.";
     "gives-up", "Giving up", "retry=200&give-up=350&order-every=1200&jitter=400&loss=150&seed=6",
-        "If a step is not answered in time, the coordinator undoes the order. Sometimes the compensation overtakes the step. Then the participant must not do that step any more.";
+        "If a step is not answered in time, the coordinator undoes the order. Sometimes the compensation overtakes \
+         the step. Then the participant must not do that step any more.";
     "crashes", "Crashes and repairs", "order-every=700&repair=2000&seed=5",
         "Crash any server, and it restarts after a while. Until then, orders that need it stay \
          half done, but no order waits for a lock.";
@@ -36,7 +38,8 @@ lab_kit::presets! { super::rules::KNOBS;
         &[(1, 0, "order ramen")];
     "keyless", "No idempotency key",
         one_order!("mistake=keyless&refusals=100&seed=1&cues=A_.n5cF_F_.n5cFX_.5sc0F1_F_.n5cFX_F"),
-        "A response is late, so the coordinator resends its request. The participant does not look at the order’s number, and takes a second dish.";
+        "A response is late, so the coordinator resends its request. The participant does not look at the order’s \
+         number, and takes a second dish.";
     "one-try", "One attempt",
         one_order!("mistake=one-try&refusals=100&seed=1&cues=A_.n5cF_F_.n5cFX_F_.n5cF_F_.n5cFX1_F\
                     _.n5cF_F_D"),
@@ -50,7 +53,8 @@ lab_kit::presets! { super::rules::KNOBS;
     "no-tombstone", "Overtaken",
         one_order!("give-up=900&mistake=no-tombstone&refusals=100&seed=1&cues=A_.n5cF_F_.jag0F2\
                     _F1_.n5cF1_FX_.n5cF1_F1"),
-        "The coordinator gives up on a step, and its compensation overtakes that step. The participant finds nothing to undo and keeps no tombstone. Then the step arrives and is done.";
+        "The coordinator gives up on a step, and its compensation overtakes that step. The participant finds \
+         nothing to undo and keeps no tombstone. Then the step arrives and is done.";
     "forgetful", "A forgetful coordinator",
         "mistake=forgetful&dishes=1&stock=2&riders=2&at-once=1&order-every=0&back-after=0\
          &refusals=100&seed=1&cues=A_.n5cF_.n5cFX_F_A",

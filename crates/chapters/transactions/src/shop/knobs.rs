@@ -60,7 +60,7 @@ pub const SHOP: [Knob; 9] = *Values::KNOBS.first_chunk().unwrap();
 
 /// A lab's own knobs, then those of the shop, then those of the ground.
 pub const fn after<const OWN: usize, const ALL: usize>(own: [Knob; OWN]) -> [Knob; ALL] {
-    assert!(ALL == OWN + SHOP.len() + GROUND.len(), "all knobs are as many as there are");
+    assert!(ALL == OWN + SHOP.len() + GROUND.len(), "all parameters are as many as there are");
     let mut knobs = [SHOP[0]; ALL];
     let mut at = 0;
     while at < ALL {
@@ -96,7 +96,7 @@ impl Shop {
     /// # Panics
     /// When there are not as many.
     pub fn read(values: &[i64]) -> Shop {
-        assert_eq!(values.len(), SHOP.len(), "as many values as knobs");
+        assert_eq!(values.len(), SHOP.len(), "as many values as parameters");
         let knob = Values::read(values);
         Shop {
             services: knob.services,

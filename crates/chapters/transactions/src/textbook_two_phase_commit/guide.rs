@@ -20,7 +20,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(TWO), Do("prepare:1"), Do("prepare:2")],
         Look::Stage,
-        "This is two-phase commit as it is specified in the language TLA+. The participants are called resource managers. Each prepares: it votes yes with a message.",
+        "This is two-phase commit as it is specified in the language TLA+. The participants are called resource \
+         managers. Each prepares: it votes yes with a message.",
     ),
     Stop::new(
         &[Do("hear:1"), Do("hear:2"), Do("tm-commit")],
@@ -58,7 +59,8 @@ const STORY: &[Stop] = &[
             Do("commit:1"),
         ],
         Look::Law(CONSISTENT),
-        "Without the rule, manager 1 commits, though manager 2 has aborted. That violates an invariant, which must hold in every state. Such a run is a counterexample.",
+        "Without the rule, manager 1 commits, though manager 2 has aborted. That violates an invariant, which must \
+         hold in every state. Such a run is a counterexample.",
     ),
     Stop::new(
         &[From("the-seed-draws"), Rest],
@@ -193,7 +195,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "One rule kept the managers together: commit only when all are prepared. One counterexample disproves a protocol, but a proof needs every reachable state.",
+    ending: "One rule kept the managers together: commit only when all are prepared. One counterexample disproves \
+             a protocol, but a proof needs every reachable state.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

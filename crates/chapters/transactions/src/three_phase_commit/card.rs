@@ -46,7 +46,8 @@ impl Lab for ThreePhaseCommit {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "commit-without-it",
-        "No participant is pre-committed, so no server can have committed. The backup coordinator finds all participants uncertain, and aborts the order.",
+        "No participant is pre-committed, so no server can have committed. The backup coordinator finds all \
+         participants uncertain, and aborts the order.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const ILLUSTRATIONS: &[lab_kit::Illustration] = lesson::ILLUSTRATIONS;

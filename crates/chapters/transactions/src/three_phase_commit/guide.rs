@@ -24,22 +24,26 @@ const STORY: &[Stop] = &[
             Said("votes yes"),
         ],
         Look::Stage,
-        "An order needs a dish and a rider, both or neither. Each server, a participant, locks its part and votes yes. It does not know the other’s vote: it is uncertain.",
+        "An order needs a dish and a rider, both or neither. Each server, a participant, locks its part and votes \
+         yes. It does not know the other’s vote: it is uncertain.",
     ),
     Stop::new(
         &[Said("Delivery*pre-commit” on disk")],
         Look::Stage,
-        "In three-phase commit, the coordinator does not commit yet. It first tells both participants that all voted yes. This extra phase is the pre-commit.",
+        "In three-phase commit, the coordinator does not commit yet. It first tells both participants that all \
+         voted yes. This extra phase is the pre-commit.",
     ),
     Stop::new(
         &[Touch(&GESTURE), Do("crash 0"), Judged(COMMITTED), Rest],
         Look::Stage,
-        "The coordinator crashes. The participants compare their states: the termination protocol. Both are pre-committed, so all voted yes, and both commit.",
+        "The coordinator crashes. The participants compare their states: the termination protocol. Both are \
+         pre-committed, so all voted yes, and both commit.",
     ),
     Stop::new(
         &[From("all-uncertain"), Said("yes to order 1 arrived"), Skip, Rest],
         Look::Stage,
-        "Now the crash comes before a pre-commit is sent. Both participants are uncertain, so no server can have committed. They abort and release their locks.",
+        "Now the crash comes before a pre-commit is sent. Both participants are uncertain, so no server can have \
+         committed. They abort and release their locks.",
     ),
     Stop::new(
         &[
@@ -49,7 +53,8 @@ const STORY: &[Stop] = &[
             Said("decides to commit"),
         ],
         Look::Stage,
-        "But a real failure detector sees only silence. Here a network partition isolates the DeliveryService before its pre-commit. Each side declares the other crashed.",
+        "But a real failure detector sees only silence. Here a network partition isolates the DeliveryService \
+         before its pre-commit. Each side declares the other crashed.",
     ),
     Stop::new(
         &[Judged(ALL_AGREE)],
@@ -63,7 +68,8 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("one-is-ahead"), Said("is partitioned"), Skip, Rest],
         Look::Stage,
-        "The coordinator crashes between two pre-commits. Watch one participant bring the other to pre-committed, so that both commit.",
+        "The coordinator crashes between two pre-commits. Watch one participant bring the other to pre-committed, \
+         so that both commit.",
     ),
     Stop::new(
         &[From("alone"), Said("is partitioned"), Skip, Judged(ALL_AGREE)],
@@ -73,12 +79,14 @@ pub(super) const TRIES: &[Stop] = &[
     Stop::new(
         &[From("known-to-be-up"), Said("is partitioned"), Skip, Judged(COMMITTED)],
         Look::Stage,
-        "A participant is partitioned, and the failure detector is never wrong. Watch all servers wait until the partition heals, and agree.",
+        "A participant is partitioned, and the failure detector is never wrong. Watch all servers wait until the \
+         partition heals, and agree.",
     ),
     Stop::new(
         &[From("one-order"), Tab("check")],
         Look::Stage,
-        "The failure detector is perfect here. The model checker proves that no running server has to wait for a crashed one.",
+        "The failure detector is perfect here. The model checker proves that no running server has to wait for a \
+         crashed one.",
     ),
     Stop::new(
         &[From("one-order&detector=time-outs"), Tab("check")],
@@ -158,7 +166,8 @@ const CHALLENGES: &[Challenge] = &[
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "mistake=none",
-        say: "After a crash, the running participants compare their states and decide together. The pre-commit shows them whether any server can have committed.",
+        say: "After a crash, the running participants compare their states and decide together. The pre-commit \
+              shows them whether any server can have committed.",
         offer: "Let each participant decide alone",
         without: TRIES[1],
     },
@@ -196,7 +205,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "The pre-commit let the participants finish without their coordinator: the protocol is non-blocking. But when they mistook a partition for a crash, they did half an order.",
+    ending: "The pre-commit let the participants finish without their coordinator: the protocol is non-blocking. \
+             But when they mistook a partition for a crash, they did half an order.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

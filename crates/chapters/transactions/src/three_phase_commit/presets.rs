@@ -14,13 +14,16 @@ const BETWEEN: &[(u64, u64, &str)] =
 
 lab_kit::presets! { super::rules::KNOBS;
     "three-phase", "Three-phase commit", "repair=3000&seed=2",
-        "The coordinator asks for votes, sends a pre-commit, and then commits. Crash it in any phase: the running participants decide without it.";
+        "The coordinator asks for votes, sends a pre-commit, and then commits. Crash it in any phase: the running \
+         participants decide without it.";
     "one-order", "One order, by hand", one_order!("ask-every=0&refusals=100&seed=2"),
         "A single order, and nothing fails by itself. Crash any server at any step. Then let Check \
          prove that no running server has to wait for a crashed one.",
         &[(1, 0, "order ramen")];
     "all-uncertain", "Crash after the votes", one_order!("ask-every=0&refusals=100&seed=2"),
-        "All participants have voted yes, but none of them knows how the others voted: they are uncertain. A server commits only when all running participants are pre-committed. None is, so they can safely abort without the coordinator.",
+        "All participants have voted yes, but none of them knows how the others voted: they are uncertain. A \
+         server commits only when all running participants are pre-committed. None is, so they can safely abort \
+         without the coordinator.",
         &[(1, 0, "order ramen"), (13, 250_000, "crash 0")];
     "one-is-ahead", "Crash between two pre-commits", one_order!("ask-every=0&refusals=100&seed=2"),
         "The link to the DeliveryService is partitioned, so its pre-commit is lost. Then the coordinator \
@@ -28,11 +31,15 @@ lab_kit::presets! { super::rules::KNOBS;
          first brings the second to pre-committed, and both commit.",
         BETWEEN;
     "alone", "Each decides alone", one_order!("ask-every=0&mistake=alone&refusals=100&seed=2"),
-        "The same partition and the same crash, but each participant decides alone: one commits, the other aborts. A third phase is not enough. The participants also need rules for deciding together, the termination protocol.",
+        "The same partition and the same crash, but each participant decides alone: one commits, the other aborts. \
+         A third phase is not enough. The participants also need rules for deciding together, the termination \
+         protocol.",
         BETWEEN;
     "taken-for-crashed", "Wrongly declared crashed",
         one_order!("detector=time-outs&ask-every=0&refusals=100&seed=2"),
-        "The servers use timeouts, and the DeliveryService is partitioned in the second phase. No server crashes. But each side declares the other crashed, and half of the order is done. The customer is told “confirmed”, but no rider comes.",
+        "The servers use timeouts, and the DeliveryService is partitioned in the second phase. No server crashes. \
+         But each side declares the other crashed, and half of the order is done. The customer is told \
+         “confirmed”, but no rider comes.",
         &[(1, 0, "order ramen"), (16, 305_000, "isolate 2")];
     "known-to-be-up", "Partition, but no crash", one_order!("refusals=100&seed=2"),
         "The same partition, with a perfect failure detector. It reports no crash, so the servers \
@@ -42,12 +49,16 @@ lab_kit::presets! { super::rules::KNOBS;
     "silence", "Only silence",
         one_order!("detector=time-outs&ask-every=0&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F\
                     _.n5cF1_F_.n5cFX_F1X_F_F_.n5cF_.7xhsF3_F_.8kn4F3_F1_F2_.8kn4F6_F6"),
-        "The shortest run in which servers disagree. No server crashes and no message is lost. The coordinator and a participant each mistake the other’s silence for a crash. The coordinator commits, and both participants abort.";
+        "The shortest run in which servers disagree. No server crashes and no message is lost. The coordinator and \
+         a participant each mistake the other’s silence for a crash. The coordinator commits, and both \
+         participants abort.";
     "hasty", "A hasty backup",
         one_order!("ask-every=0&mistake=hasty&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F_.n5cF1_F\
                     _.n5cFX_F1X_F_F_.n5cF_F_F_.n5cF_F_A_.8kn4F2_F2_.n5cF2_F1_A1_.8kn4F4_F2"),
-        "A backup coordinator is pre-committed, and commits before the other participant is pre-committed too. Then it crashes. The other participant is uncertain, and aborts.";
+        "A backup coordinator is pre-committed, and commits before the other participant is pre-committed too. \
+         Then it crashes. The other participant is uncertain, and aborts.";
     "slow-network", "Slow network and timeouts",
         "detector=time-outs&time-out=500&refusals=0&jitter=300&seed=2",
-        "No message is lost and no server crashes. But some messages take longer than the timeout. The first two orders are refused. Order 3 is committed at one participant and aborted at the other.";
+        "No message is lost and no server crashes. But some messages take longer than the timeout. The first two \
+         orders are refused. Order 3 is committed at one participant and aborted at the other.";
 }

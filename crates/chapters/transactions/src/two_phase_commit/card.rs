@@ -59,7 +59,8 @@ impl Lab for TwoPhaseCommit {
     ];
     const ANSWERS: &'static [(&'static str, &'static str)] = &[(
         "locks-stay-held",
-        "The timeout that aborts an order runs at the coordinator, which is down. The participants have voted yes, so they may only ask again and keep their locks.",
+        "The timeout that aborts an order runs at the coordinator, which is down. The participants have voted yes, \
+         so they may only ask again and keep their locks.",
     )];
     const COUNTEREXAMPLES: &'static [PinnedTrace] = presets::COUNTEREXAMPLES;
     const PRICES: &'static [(&'static str, &'static str)] = &[(

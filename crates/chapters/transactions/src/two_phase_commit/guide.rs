@@ -25,22 +25,26 @@ const STORY: &[Stop] = &[
             Judged(ALL_AGREE),
         ],
         Look::Stage,
-        "An order needs a dish and a rider, from two servers. One takes the dish, but the other crashes. Half of the order is done: it is not atomic.",
+        "An order needs a dish and a rider, from two servers. One takes the dish, but the other crashes. Half of \
+         the order is done: it is not atomic.",
     ),
     Stop::new(
         &[From(ONE_ORDER), Said("locked"), Said("locked")],
         Look::Stage,
-        "The same order, with two-phase commit. A coordinator leads the two servers, its participants. They take nothing yet: they only lock dish and rider.",
+        "The same order, with two-phase commit. A coordinator leads the two servers, its participants. They take \
+         nothing yet: they only lock dish and rider.",
     ),
     Stop::new(
         &[Said("votes yes"), Said("votes yes")],
         Look::Stage,
-        "Phase one: the coordinator sends “prepare”. Each participant writes “prepared” to its log on disk. Then it votes yes, which is a promise.",
+        "Phase one: the coordinator sends “prepare”. Each participant writes “prepared” to its log on disk. Then \
+         it votes yes, which is a promise.",
     ),
     Stop::new(
         &[Said("Coordinator has*commit” on disk"), Clock(0.035), Rest],
         Look::Stage,
-        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That write is the commit point. Then both participants commit.",
+        "Phase two: when both votes have arrived, the coordinator writes “commit” to its log. That write is the \
+         commit point. Then both participants commit.",
     ),
     Stop::new(
         &[
@@ -66,12 +70,14 @@ const STORY: &[Stop] = &[
             Said("is in doubt"),
         ],
         Look::Law(NO_LOCK_STAYS),
-        "The price is blocking: the coordinator crashes after both votes. The participants are in doubt: they may not decide alone. Both locks stay held.",
+        "The price is blocking: the coordinator crashes after both votes. The participants are in doubt: they may \
+         not decide alone. Both locks stay held.",
     ),
     Stop::new(
         &[Do("restart 0"), Rest],
         Look::Law(ALL_AGREE),
-        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both participants release their locks. The customer retries, and is refused.",
+        "The coordinator restarts and finds no decision in its log, so it answers “abort”. Both participants \
+         release their locks. The customer retries, and is refused.",
     ),
 ];
 
@@ -96,12 +102,14 @@ pub(super) const TRIES: &[Stop] = &[
             Said("Inventory*has aborted"),
         ],
         Look::Stage,
-        "The coordinator crashes. Watch the participants ask each other: one has not voted yet, so both can safely abort.",
+        "The coordinator crashes. Watch the participants ask each other: one has not voted yet, so both can safely \
+         abort.",
     ),
     Stop::new(
         &[From("hasty"), Said("Delivery*is in doubt"), Skip, Judged(ALL_AGREE)],
         Look::Law(ALL_AGREE),
-        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell the second participant to abort.",
+        "The coordinator sends “commit” before it is on disk, and crashes. Watch it forget its decision, and tell \
+         the second participant to abort.",
     ),
     Stop::new(
         &[From("one-order&mistake=forgetful"), Tab("check")],
@@ -159,7 +167,8 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "impatient",
-        ask: "These participants abort when the decision takes too long. Lose one message so that half of the order is done.",
+        ask: "These participants abort when the decision takes too long. Lose one message so that half of the \
+              order is done.",
         task: Task {
             from: "one-order&refusals=0&mistake=impatient",
             goals: &[Goal::Break(ALL_AGREE)],
@@ -169,7 +178,8 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "One participant must learn the decision, and the other must not.",
-        why: "To a participant, a lost “commit” looks the same as a lost “abort”. So no timeout can safely end its doubt.",
+        why: "To a participant, a lost “commit” looks the same as a lost “abort”. So no timeout can safely end its \
+              doubt.",
     },
     Challenge {
         key: "twelve-messages",
@@ -192,13 +202,15 @@ const CHALLENGES: &[Challenge] = &[
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "protocol=none",
-        say: "Only luck protected the shop. Without a protocol, a participant that crashes during an order leaves it half done.",
+        say: "Only luck protected the shop. Without a protocol, a participant that crashes during an order leaves \
+              it half done.",
         offer: "Crash a participant during an order",
         without: STORY[0],
     },
     Shield {
         under: "mistake=none",
-        say: "A participant that has voted yes waits for the decision, however long that takes. So a crash can block an order, but cannot leave it half done.",
+        say: "A participant that has voted yes waits for the decision, however long that takes. So a crash can \
+              block an order, but cannot leave it half done.",
         offer: "Try it without waiting",
         without: Stop::new(
             &[
@@ -210,7 +222,8 @@ const SHIELDS: &[Shield] = &[
                 Judged(ALL_AGREE),
             ],
             Look::Law(ALL_AGREE),
-            "The coordinator crashes, and only one participant receives “commit”. The other stops waiting and aborts. Half of the order is done.",
+            "The coordinator crashes, and only one participant receives “commit”. The other stops waiting and \
+             aborts. Half of the order is done.",
         ),
     },
     Shield {
@@ -247,7 +260,8 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Without a protocol, one crash left half an order. With two-phase commit the participants always agreed, but they had to wait for a crashed coordinator.",
+    ending: "Without a protocol, one crash left half an order. With two-phase commit the participants always \
+             agreed, but they had to wait for a crashed coordinator.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

@@ -160,7 +160,10 @@ fn Costs(props: &CostsProps) -> Html {
     };
     tag!(figure, class: "commit-costs")
         .child(tag!(figcaption).text(
-            "What one order costs when nothing fails, for each presumed outcome. First come the records that the coordinator and each participant write. Brackets show how many of them are forced to disk. Then come the messages to and from a participant that votes yes. All are counted by running one order. Those of a commit are the published ones (Mohan, Lindsay and Obermarck, 1986).",
+            "What one order costs when nothing fails, for each presumed outcome. First come the records that the \
+             coordinator and each participant write. Brackets show how many of them are forced to disk. Then come \
+             the messages to and from a participant that votes yes. All are counted by running one order. Those of \
+             a commit are the published ones (Mohan, Lindsay and Obermarck, 1986).",
         ))
         .child(
             tag!(table)

@@ -91,7 +91,8 @@ impl Lab for Whiteboard {
     };
     const MEASURE: Length = Length::after(Span::ZERO, Span::secs(90), 5_000);
     const SMALL: Option<Small> = Some(Small {
-        parts: "single requests for one key, with at most two machines of each component, and without bytes or deadlines",
+        parts: "single requests for one key, with at most two machines of each component, and without bytes or \
+                deadlines",
         preset: None,
         knobs: &[("traffic", 0)],
         budgets: &[],
@@ -123,7 +124,7 @@ impl Lab for Whiteboard {
     fn summary(&self, state: &State) -> String {
         let bottleneck = || state.gauges.0.bottleneck.map(|it| causes::bottleneck_words(self, it));
         let headline = causes::first(self, state).map(|guilt| guilt.headline).or_else(bottleneck);
-        headline.unwrap_or_else(|| "No request has ended yet".to_owned()) + "."
+        headline.unwrap_or_else(|| "Nothing to report yet".to_owned()) + "."
     }
 
     fn speed(&self) -> Option<f64> {

@@ -27,12 +27,14 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("overload"), Clock(1.0), Reaches("answered", 2_000.0)],
         Topic("diagram"),
-        "The load triples to 600 requests a second. Throughput, the rate of requests served, cannot pass 500. The database sets that limit: it is the bottleneck.",
+        "The load triples to 600 requests a second. Throughput, the rate of requests served, cannot pass 500. The \
+         database sets that limit: it is the bottleneck.",
     ),
     Stop::new(
         &[From("overload&example=large-cache"), Clock(1.0), Reaches("answered", 2_400.0)],
         Topic("diagram"),
-        "The cache hot serves three of four reads. Throughput now matches the load, and the database is idle most of the time.",
+        "The cache hot serves three of four reads. Throughput now matches the load, and the database is idle most \
+         of the time.",
     ),
     Stop::new(
         &[From("example=seats&traffic=manual&seed=1"), Do("send buy"), Do("send buy"), Rest],
@@ -48,7 +50,8 @@ const STORY: &[Stop] = &[
             Rest,
         ],
         Stage,
-        "With a conditional write, the database checks and writes in one step. Ann gets the seat, and Bob is told “taken”.",
+        "With a conditional write, the database checks and writes in one step. Ann gets the seat, and Bob is told \
+         “taken”.",
     ),
     Stop::new(
         &[From("likes"), Clock(1.0), Touch(&GESTURE), Said("dies"), Reaches("lag", 2.5)],
@@ -59,7 +62,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Clock(1.0), Said("takes over"), Said("the run ends")],
         Topic("diagram"),
-        "The replica takes over, and the queue empties. No like is lost. None counts twice: its idempotency key lets db recognise a retry.",
+        "The replica takes over, and the queue empties. No like is lost. None counts twice: its idempotency key \
+         lets db recognise a retry.",
     ),
 ];
 
@@ -72,7 +76,8 @@ pub const TRIES: &[Stop] = &[
     Stop::new(
         &[From("example=short-links&seed=1"), Clock(1.0), Reaches("answered", 4_000.0)],
         Stage,
-        "One link gets a fifth of all clicks. Watch its writes wait for one lock, while cores of the database are idle.",
+        "One link gets a fifth of all clicks. Watch its writes wait for one lock, while cores of the database are \
+         idle.",
     ),
     Stop::new(
         &[From("example=payments&seed=1"), Clock(1.0), Judged(ONCE)],
@@ -128,7 +133,8 @@ const CHALLENGES: &[Challenge] = &[
         ..challenge(
             briefs::ALL[3],
             "example=search&seed=1",
-            "Each query asks 50 shards, and now and then one stalls. Change the design so that the p99 latency stays below \
+            "Each query asks 50 shards, and now and then one stalls. Change the design so that the p99 latency \
+             stays below \
              80 ms.",
         )
     },
@@ -146,7 +152,8 @@ const CHALLENGES: &[Challenge] = &[
     challenge(
         briefs::ALL[5],
         "example=chat&seed=1",
-        "A WebSocket gateway with 1,000 users dies. Change the design so that each message arrives, and sending stays fast.",
+        "A WebSocket gateway with 1,000 users dies. Change the design so that each message arrives, and sending \
+         stays fast.",
     ),
     challenge(
         briefs::ALL[6],
@@ -193,7 +200,8 @@ pub const PLAY: Play = Play {
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own on Play, or solve a design problem on Practice.",
+    ending: "A design is judged by each SLO (service level objective), such as 99 % availability. Draw your own on \
+             Play, or solve a design problem on Practice.",
     tries: TRIES,
     challenges: CHALLENGES,
     // The knobs do not know the design of a link, so these words are true of every design.

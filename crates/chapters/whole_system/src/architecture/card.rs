@@ -27,7 +27,8 @@ macro_rules! real {
 
 lab_kit::presets! { Design::KNOBS;
     "small", "Ten million users", real!("database-cores=2&shards=2&seed=1"),
-        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a component to size it or to kill it.";
+        "Three servers, a cache and two shards serve users who send 7 requests a day each. Press a component to \
+         size it or to kill it.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
         "The example of the estimation sheet: 20,255 requests a second, and 625 GB of cache on nine machines.";
@@ -188,7 +189,8 @@ impl Lab for Architecture {
         (laws::FREE, caveats::FREE_REPLICAS),
     ];
     const SMALL: Option<Small> = Some(Small {
-        parts: "your design with single requests and no other load. The first two machines of a component stand for all",
+        parts: "your design with single requests and no other load. The first two machines of a component stand \
+                for all",
         preset: None,
         knobs: &[("traffic", 0), ("fault", 0)],
         budgets: &[],

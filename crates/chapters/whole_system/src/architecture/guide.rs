@@ -63,17 +63,20 @@ const STORY: &[Stop] = &[
     Stop::new(
         grown!("users=125000&spike=2", "balancers=0&servers=1&caches=0"),
         Look::Topic(DESIGNS[0]),
-        "One server serves 125,000 daily users. Then the users double. The server is the bottleneck: its queue grows, and so does latency, the time until a response.",
+        "One server serves 125,000 daily users. Then the users double. The server is the bottleneck: its queue \
+         grows, and so does latency, the time until a response.",
     ),
     Stop::new(
         grown!("users=250000&spike=2", "servers=4&caches=0"),
         Look::Topic(DESIGNS[1]),
-        "A load balancer and four server instances raise the throughput: the requests served a second. The users double again. The database gets every read, and is overloaded.",
+        "A load balancer and four server instances raise the throughput: the requests served a second. The users \
+         double again. The database gets every read, and is overloaded.",
     ),
     Stop::new(
         grown!("users=500000&spike=2", "servers=4"),
         Look::Topic(DESIGNS[2]),
-        "A cache answers nine of ten reads, which relieves the database. One million users overload the four servers. Availability, the share of requests that succeed, falls.",
+        "A cache answers nine of ten reads, which relieves the database. One million users overload the four \
+         servers. Availability, the share of requests that succeed, falls.",
     ),
     Stop::new(
         grown!("users=1000000&spike=2", "servers=4&cdn=on"),
@@ -93,7 +96,8 @@ const STORY: &[Stop] = &[
             Touch(&GESTURE), Said("dies"); Until(secs::<8>)
         ),
         Look::Topic(DESIGNS[5]),
-        "The machine of one of two shards dies: an outage. Half of the writes fail, so their error rate is about 50 %. That machine is a single point of failure.",
+        "The machine of one of two shards dies: an outage. Half of the writes fail, so their error rate is about \
+         50 %. That machine is a single point of failure.",
     ),
     Stop::new(
         grown!(
@@ -238,7 +242,8 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
 const SHIELDS: &[Shield] = &[
     Shield {
         under: "caches=0",
-        say: "A dead database machine violates no property if a replica takes over, or if few requests need that machine.",
+        say: "A dead database machine violates no property if a replica takes over, or if few requests need that \
+              machine.",
         offer: "Try it without a replica",
         without: Stop::new(
             &[From("seed=1&caches=0&database-cores=8&fault=database"), Judged(DATABASE)],
@@ -248,7 +253,8 @@ const SHIELDS: &[Shield] = &[
     },
     Shield {
         under: "",
-        say: "The database answers the reads of the dead cache machine. A property is violated only if this overloads a \
+        say: "The database answers the reads of the dead cache machine. A property is violated only if this \
+              overloads a \
               system that was healthy.",
         offer: "Try it with a smaller database",
         without: Stop::new(
@@ -277,7 +283,9 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "The system serves 32 times as many users as at first. Each new component removed one bottleneck, and the \
-             next one appeared. The CDN, the load balancer and the queue are still single points of failure. An SLO (service level objective) says what is good enough, such as 99 % availability. Each user sends 50 requests a day here, 7 on Play.",
+             next one appeared. The CDN, the load balancer and the queue are still single points of failure. An \
+             SLO (service level objective) says what is good enough, such as 99 % availability. Each user sends 50 \
+             requests a day here, 7 on Play.",
     tries: TRIES,
     challenges: BRIEFS,
     shields: SHIELDS,

@@ -1,11 +1,11 @@
 //! The budgets of a lab by name, and the limits that a search starts with.
 
-use crate::released_names::{label};
 use super::mistakes;
 use crate::Entry;
 use crate::check::Budgets;
 use crate::check::coverage::pairs;
 use crate::check::small::Small;
+use crate::released_names::label;
 use kernel::Budget;
 
 /// One budget of a lab, with its names.
@@ -68,8 +68,7 @@ pub fn budgets(entry: &Entry) -> Vec<NamedBudget> {
 pub fn read_limits(entry: &Entry, mut limits: Budgets, text: &str) -> Result<Budgets, String> {
     let all = budgets(entry);
     for (name, value) in pairs(text) {
-        let released = all.iter().find(|budget| budget.name == name || budget.label == name);
-        let Some(named) = released.or_else(|| all.iter().find(|budget| label(budget.label) == name)) else {
+        let Some(named) = all.iter().find(|it| it.name == name || it.label == name) else {
             let numbered = |number| all.iter().find(|it| usize::from(it.budget.0) == number);
             let names: Vec<_> =
                 (0..Budget::KINDS).filter_map(numbered).map(|it| &*it.name).collect();

@@ -15,13 +15,13 @@ pub mod ticks;
 
 pub use budgets::{NamedBudget, budgets, default_limits, read_limits};
 
-use crate::released_names::{label};
 use crate::Entry;
 use crate::check::Budgets;
 use crate::check::coverage::{Mistake, pairs};
 use crate::check::grid::Grid;
 use crate::check::small::Small;
 use crate::lab::applied::labelled;
+use crate::released_names::label;
 use kernel::decimal::thousands;
 use kernel::sweep::{Axis, Dial, Plan};
 use kernel::{Budget, Knob, Range};
@@ -168,7 +168,7 @@ impl Scope {
             ("Size", list(&self.size)),
             ("Settings", list(&self.settings)),
             ("User actions", self.actions.clone().unwrap_or_default()),
-            ("Work allowed", list(&self.workload)),
+            ("Workload", list(&self.workload)),
             ("Faults allowed", faults),
             ("Not tried", list(&not_tried)),
         ];

@@ -1,11 +1,11 @@
 //! The settings that a proof rests on. Each search turns one switch or choice to another value.
 
-use crate::released_names::{label};
 use super::mistakes;
 use crate::Entry;
 use crate::check::findings::{Answer, Counterexample, End, Findings, From, Order, Verdict};
 use crate::check::small::Small;
 use crate::check::words;
+use crate::released_names::label;
 use kernel::{Kind, Knob, LawInfo, Range, Recipe, link};
 
 /// The limit on states in the first round. Most counterexamples are short, so that round finds them before any
@@ -164,9 +164,11 @@ impl RestsOn {
         let other = if self.broken().next().is_some() { "other " } else { "" };
         match self.harmless().count() {
             0 => {}
-            1 => sentences.push(format!("1 {other}change violates no proved property within this scope.")),
-            count => sentences
-                .push(format!("{count} {other}changes violate no proved property within this scope.")),
+            1 => sentences
+                .push(format!("1 {other}change violates no proved property within this scope.")),
+            count => sentences.push(format!(
+                "{count} {other}changes violate no proved property within this scope."
+            )),
         }
         let undecided: Vec<_> = self.undecided().map(|it| it.changed.as_str()).collect();
         if !undecided.is_empty() {

@@ -1,11 +1,11 @@
 //! The limits of a tick. A search has a small system and budgets, and a run with the same settings has neither.
 //! So a few such runs follow each search, and a law that one of them breaks names the difference.
 
-use crate::released_names::{label};
 use super::budgets;
 use crate::check::findings::{Answer, End, Findings, From, Order};
 use crate::check::small::Small;
 use crate::check::words::Words;
+use crate::released_names::label;
 use crate::{Data, Entry};
 use kernel::{Deed, Kind, LawInfo, Recipe, Run, Span, Stop, Time, Tone, Verdict, link};
 
@@ -103,7 +103,8 @@ pub fn qualify(mut words: Words, is_small: bool, broken: Option<&BrokenInRun>) -
 
 /// The sentence that qualifies a verdict, where a run breaks a ticked law.
 pub fn warning(laws: &[LawInfo], broken: &[BrokenInRun]) -> Option<String> {
-    let names: Vec<_> = broken.iter().map(|it| ["“", label(laws[it.law].name), "”"].concat()).collect();
+    let names: Vec<_> =
+        broken.iter().map(|it| ["“", label(laws[it.law].name), "”"].concat()).collect();
     (!names.is_empty()).then(|| {
         format!(
             "A run with your settings goes beyond these bounds, and violates {}.",
@@ -161,7 +162,8 @@ impl Runs<'_> {
         for (index, knob) in entry.knobs.iter().enumerate() {
             let (own, theirs) = (entry.setting(knob, chosen.knobs[index]), searched.knobs[index]);
             if chosen.knobs[index] != theirs {
-                let name = format!("{own} (the model checker has {})", entry.in_words(knob, theirs));
+                let name =
+                    format!("{own} (the model checker has {})", entry.in_words(knob, theirs));
                 try_without(name, &|it| it.knobs[index] = theirs);
             } else if entry.coverage.fault_knobs.iter().any(|it| it.0 == knob.key) {
                 let name = format!("{own} (the model checker has its budgets instead)");

@@ -96,7 +96,8 @@ fn trouble(wire: &Wire, (x, y): (f64, f64)) -> String {
 
 /// A wire in words.
 fn said(shown: &Shown, wire: &Wire) -> String {
-    let [there, back] = carries(wire).map(|way| ["works", "is partitioned", "is stalled"][way as usize]);
+    let [there, back] =
+        carries(wire).map(|way| ["works", "is partitioned", "is stalled"][way as usize]);
     let how = match there == back {
         _ if !wire.trouble.is_empty() => wire.trouble.clone(),
         true => there.to_owned(),

@@ -93,7 +93,7 @@ fn of_formulas(
         let assumptions = formula.assumptions.iter().map(|it| (*it).to_owned());
         Some(Comparison {
             origin: Origin::Formula,
-            what: formula.name.to_owned(),
+            what: lab_kit::released_names::label(formula.name).to_owned(),
             setting: format!("{} · {}", capital(label), setting(entry, scene)),
             theirs: Found::Mean { mean, margin: 0.0, digits, unit: "" },
             task: Task::Mean { scene, metric, seeds, digits },
@@ -143,7 +143,8 @@ fn of_grid(entry: &Entry, grid: &Grid) -> Comparison {
         assumptions: vec![
             format!("The law is “{}”.", grid.law),
             format!("We read the source so: {}.", grid.claim.text),
-            "For each combination, the model checker tries every execution of a small system.".to_owned(),
+            "For each combination, the model checker tries every execution of a small system."
+                .to_owned(),
         ],
     }
 }

@@ -5,7 +5,7 @@ mod key_terms;
 use crate::terms::has;
 use key_terms::KEY_TERMS;
 use lab_kit::Entry;
-use lab_kit::released_names::{BUDGETS, PROPERTIES};
+use lab_kit::released_names::{BUDGETS, FORMULAS, PROPERTIES};
 use labs::finder;
 
 tests! {
@@ -23,7 +23,7 @@ fn each_story_says_its_key_terms_and_terms_and_search_know_them() {
         for term in terms.split(", ") {
             let mut story = labs::stories::of(slug).chain([entry.guide.ending]);
             let places = [
-                ("story", story.any(|text| has(text, term))),
+                ("story", story.any(|text| has(text, term) || has(text, &format!("{term}s")))),
                 ("list of terms", labs::terms::find(term).is_some()),
                 ("search", searched.matches(term)),
             ];
@@ -39,9 +39,10 @@ fn each_label_is_for_a_released_name() {
     for entry in labs::entries() {
         let machine = entry.machine(&entry.recipe(&entry.presets[0]), None).unwrap();
         names.extend(machine.laws().iter().map(|law| law.name));
+        names.extend(entry.formulas.iter().map(|formula| formula.name));
         names.extend(entry.allowances.iter().map(|allowance| allowance.label));
     }
-    for (name, label) in PROPERTIES.iter().chain(BUDGETS) {
+    for (name, label) in PROPERTIES.iter().chain(BUDGETS).chain(FORMULAS) {
         assert!(names.contains(name), "programs match the name “{name}”");
         assert!(label.chars().count() <= 50, "{label}");
     }
@@ -49,7 +50,8 @@ fn each_label_is_for_a_released_name() {
 
 /// The headline of *Check* is “Not with a replica. Without a replica, it can happen.”
 fn each_variant_is_named_by_its_condition(entry: &'static Entry) {
-    const FIRST_WORDS: &str = "After As At Before By From If In On Over Under When While With Without";
+    const FIRST_WORDS: &str =
+        "After As At Before By From If In On Over Under When While With Without";
     let cures = entry.questions.check.iter().flat_map(|question| question.cures);
     for name in cures.flat_map(|cure| cure.variants) {
         let is_condition = FIRST_WORDS.split(' ').any(|word| name.split(' ').next() == Some(word));

@@ -38,7 +38,8 @@ impl Case<'_> {
             .find(|bar| model.plan.op(bar.op).options.is_if_free && self.part(bar.op) != store)
         {
             format!(
-                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs a conditional write (“if-free”) too.",
+                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs a \
+                 conditional write (“if-free”) too.",
                 self.part(hold.op)
             )
         } else if let Some(read) = last.bars.iter().rfind(is_read).filter(|read| {
@@ -95,7 +96,8 @@ impl Case<'_> {
                 name(read)
             ),
             Some(Need::Stored(data)) => format!(
-                "The cache {} got {} before a database or queue had it. If that write fails, the cache shows what was never saved.",
+                "The cache {} got {} before a database or queue had it. If that write fails, the cache shows what \
+                 was never saved.",
                 self.part(op),
                 name(data)
             ),
@@ -124,7 +126,8 @@ impl Case<'_> {
             (
                 Some(op),
                 format!(
-                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add “else” and the database.",
+                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add \
+                     “else” and the database.",
                     model.op_name(op),
                     self.part(op)
                 ),

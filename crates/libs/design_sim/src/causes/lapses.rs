@@ -38,7 +38,7 @@ impl Case<'_> {
         {
             let reason = self
                 .lagging(trace)
-                .or_else(|| self.slowest(&trace.critical_path(plan), "One request"));
+                .or_else(|| self.slowest(&trace.critical_path(plan), "A traced request"));
             (format!("A {name} of host {} waited over {fresh}", count(key + 1)), reason?)
         } else {
             let receivers =

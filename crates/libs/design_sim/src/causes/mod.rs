@@ -109,7 +109,7 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
             let headline = format!("The p99 latency is {}", time(nanos(p99)));
             (
                 headline,
-                case.slowest(&trace.critical_path(&model.plan), "One request")?,
+                case.slowest(&trace.critical_path(&model.plan), "A traced request")?,
                 vec![trace.clone()],
             )
         }
@@ -367,7 +367,7 @@ impl Case<'_> {
                     ),
                 )
             }
-            _ => self.slowest(&path, "One request")?,
+            _ => self.slowest(&path, "A traced request")?,
         };
         Some((
             format!("{} of “{name}” failed", percentage(1.0 - share)),

@@ -114,7 +114,8 @@ fn a_verdict_searches_the_faults_that_its_design_names() {
             &format!("faults = ['{fault} at 99s']"),
         )
     };
-    let scope = "The model checker tried every order of 2 requests and 1 fault, for one key. Its faults: an instance of api dies.";
+    let scope = "The model checker tried every order of 2 requests and 1 fault, for one key. Its faults: an \
+                 instance of api dies.";
     assert_eq!(under("kill api"), (Some("proved"), scope.to_owned()));
     assert_eq!(
         (under("slow db 2x").0, under("kill each store").0),

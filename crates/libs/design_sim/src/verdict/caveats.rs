@@ -30,7 +30,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         (!design.actions.is_empty(), "An action always succeeds here, and what it adds is free."),
         (
             has_step(|it| it.options.is_single_flight),
-            "Request coalescing spans all instances here, without a call. In reality each instance often coalesces alone.",
+            "Request coalescing spans all instances here, without a call. In reality each instance often coalesces \
+             alone.",
         ),
         (
             has_step(|it| it.options.is_once),

@@ -42,7 +42,7 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
             Some("unfinished") => ", not proved: model checking did not finish",
             _ => "",
         };
-        writeln!(text, "  {verdict:<8} {}: {}{search}", goal.text, goal.value)?;
+        writeln!(text, "  {verdict:<8} {}: {}{search}", goal.label, goal.value)?;
         if !goal.why.is_empty() {
             writeln!(text, "  {:<8} {}", "", goal.why)?;
         }

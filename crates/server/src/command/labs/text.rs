@@ -3,6 +3,7 @@
 use kernel::{Knob, Range};
 use lab_kit::Entry;
 use lab_kit::check::scope::budgets;
+use lab_kit::released_names::label;
 
 use crate::command::faults::budget_name;
 
@@ -32,7 +33,7 @@ pub(super) fn of_lab(entry: &Entry) -> String {
         ),
         section(
             "Budgets of the model checker (--budget NAME=N)",
-            budgets.iter().map(|budget| (budget_name(budget), budget.label.to_owned())),
+            budgets.iter().map(|budget| (budget_name(budget), label(budget.label).to_owned())),
         ),
     ]
     .concat()

@@ -29,14 +29,14 @@ fn text(shift: &Replayed) -> anyhow::Result<String> {
         writeln!(text, "{made}")?;
     }
     let result = match (shift.is_overrun, ending.is_won) {
-        (true, _) => "too large, and stopped early",
+        (true, _) => "is too large, and stopped early",
         (_, true) => "mitigated",
         (_, false) => "not mitigated",
     };
     writeln!(text, "\nthe incident is {result}")?;
     for line in &ending.lines {
         let verdict = if line.is_met { "met" } else { "not met" };
-        writeln!(text, "  {verdict:<8} {}: {}", line.text, line.value)?;
+        writeln!(text, "  {verdict:<8} {}: {}", line.label, line.value)?;
     }
     writeln!(text, "recovered: {}\nfailed requests: {}", shift.recovery(), ending.failed)?;
     if let Some(notice) = &shift.notice {

@@ -12,7 +12,8 @@ pub const EXERCISE: Exercise = Exercise {
     title: "Atomic commit",
     summary: "Make all servers commit an order, or all abort it.",
     task: "The coordinator n1 gets one order. Then all servers must commit it, or all must abort it. An outcome never changes. \
-        If a server has promised to refuse, all must abort. Otherwise an abort needs a crash, or a timeout while a message is missing. \
+        If a server has promised to refuse, all must abort. Otherwise an abort needs a crash, or a timeout while a \
+        message is missing. \
         After each step, an observer sends “read” to each server. \
         Servers may crash and restart. The network may lose messages.",
     hints: &[

@@ -12,7 +12,8 @@ pub const EXERCISE: Exercise = Exercise {
         Once a reply has shown or confirmed a value, every later read has it, in the same place. Answer every request. \
         Servers may crash and restart. One may be dead from the start. The network may lose messages.",
     hints: &[
-        "A server’s own replica may be stale, and n1 may be dead. Raft elects a leader, which copies each request to a majority.",
+        "A server’s own replica may be stale, and n1 may be dead. Raft elects a leader, which copies each request \
+         to a majority.",
         "First, the election. After a random time without a leader, a server raises its term and asks for votes. \
          Each server votes once in a term. Keep term, vote and log in node.disk.",
         "Put the term into every message. A higher term makes the receiver a follower. Ignore a message with a lower term.",

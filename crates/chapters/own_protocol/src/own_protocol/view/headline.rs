@@ -1,6 +1,5 @@
 //! The headline: what is wrong or right, in terms of requests and replies.
 
-use lab_kit::released_names::label;
 use super::traffic::{self, Fate};
 use crate::own_protocol::engine::{Failure, server_name};
 use crate::own_protocol::state::{Event, Fact};
@@ -8,6 +7,7 @@ use crate::own_protocol::step::PATIENCE;
 use crate::own_protocol::{OwnProtocol, laws, words};
 use kernel::{Frame, Tone};
 use lab_kit::measure::numbers::{counted, list};
+use lab_kit::released_names::label;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Headline {

@@ -238,7 +238,7 @@ fn is_cut_off(shown: &Shown, node: Node) -> bool {
 /// A partition, around the service that it cuts off.
 fn fence(column: Rect, canvas: Canvas) -> Tag {
     let around = column.inset(canvas.pick(-4.0, -1.5), -5.0);
-    let words = label(around.at(1.0, 0.0).moved(-4.0, -10.0), "partitioned").end().bold().halo();
+    let words = label(around.at(1.0, 0.0).moved(-4.0, -10.0), "isolated").end().bold().halo();
     tag!(g).child(around.draw("fence", 12.0)).child(words.colour(Colour::Lost))
 }
 

@@ -1,6 +1,5 @@
 //! What the model says of what really happened.
 
-use lab_kit::released_names::{label};
 use super::run::Run;
 use crate::cluster::real::{self, Chain, Entry, Judged};
 use crate::cluster::{Node, Protocol};
@@ -8,6 +7,7 @@ use crate::two_phase_commit::TwoPhaseCommit;
 use crate::two_phase_commit::rules::TwoPhase;
 use kernel::decimal::thousands;
 use kernel::{Kind, LawInfo, Verdict};
+use lab_kit::released_names::label;
 use widgets::tag;
 use widgets::tag::Tag;
 

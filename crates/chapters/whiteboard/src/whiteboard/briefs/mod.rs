@@ -40,7 +40,8 @@ pub const ALL: &[Brief] = &[
         text: Example::ShortLinks.text(),
         hint: "One link gets a fifth of all clicks, and the writes of one key take turns. \
                Make fewer writes of that key, or give it more keys.",
-        why: "A queue merges many clicks of one link into one write. Another solution: a sharded counter has several locks. \
+        why: "A queue merges many clicks of one link into one write. Another solution: a sharded counter has \
+              several locks. \
               Both need an idempotency key, because a dead instance makes work repeat.",
         estimate: &[
             "The most popular link gets 20 % of 2,000 clicks a second: 400.",
@@ -103,7 +104,8 @@ pub const ALL: &[Brief] = &[
         text: Example::Search.text(),
         hint: "A query waits for its slowest shard. Ask a second time when a shard is slow, \
                or answer without that shard.",
-        why: "A hedged request cuts tail latency: it asks again after a short wait, and takes the first response. Another solution: a deadline gives up on the \
+        why: "A hedged request cuts tail latency: it asks again after a short wait, and takes the first response. \
+              Another solution: a deadline gives up on the \
               slowest shards. Neither needs the stall to end.",
         estimate: &[
             "One call in 500 stalls for 300 ms.",
@@ -163,7 +165,8 @@ pub const ALL: &[Brief] = &[
     Brief {
         key: "video",
         text: Example::Video.text(),
-        hint: "An upload holds a thread and a share of the link for 4 s. Keep its bytes away from the instances that serve \
+        hint: "An upload holds a thread and a share of the link for 4 s. Keep its bytes away from the instances \
+               that serve \
                pages. Let viewers fetch clips directly from a cache in their region.",
         why: "With a presigned URL, the client sends its bytes straight to object storage. A CDN brings clips closer, \
               and its bytes cost half as much. Another solution: uploads get instances of their own.",
@@ -187,7 +190,8 @@ pub const ALL: &[Brief] = &[
         text: Example::Rides.text(),
         hint: "The next report replaces a position after 4 s. Must each one reach a disk? \
                Or can one write carry many positions of a cell?",
-        why: "A cache holds the cells in memory, and only rides go to the database. Another solution: a queue merges the reports of \
+        why: "A cache holds the cells in memory, and only rides go to the database. Another solution: a queue \
+              merges the reports of \
               each cell into one write.",
         estimate: &[
             "8,000 drivers / 4 s = 2,000 positions a second.",

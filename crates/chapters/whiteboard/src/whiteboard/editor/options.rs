@@ -50,7 +50,7 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::SingleFlight,
-        words: ("Request coalescing", "Misses of one key share one read (single flight)."),
+        words: ("Request coalescing", "Misses of one key share one read."),
         number: None,
         note: |_| "request coalescing".into(),
     },

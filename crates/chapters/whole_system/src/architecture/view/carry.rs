@@ -21,7 +21,8 @@ fn carry(CarryProps { design }: &CarryProps) -> Html {
     let section = tag!(section, class: "arch-weak", "aria-label": "Your own design")
         .child(tag!(h2).text("Your own design"))
         .child(tag!(p).text(
-            "Here each component has a fixed place. On the whiteboard you add any component, and write the steps of each request.",
+            "Here each component has a fixed place. On the whiteboard you add any component, and write the steps \
+             of each request.",
         ));
     let text = match whiteboard::text(design.values()) {
         Ok(text) => text,

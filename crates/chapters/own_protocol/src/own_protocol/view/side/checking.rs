@@ -1,11 +1,11 @@
 //! *Check*: the judge at work in slices of time, and its verdict in words.
 
-use lab_kit::released_names::{label};
 use crate::own_protocol::exercises::{Exercise, Key};
 use crate::own_protocol::judge::{Judge, Progress, Standing, Verdict};
 use crate::own_protocol::laws::RUNS;
 use gloo::events::EventListener;
 use lab_kit::measure::numbers::{count, counted};
+use lab_kit::released_names::label;
 use lab_kit::web::browser::{now_ms, words};
 use std::ops::ControlFlow;
 use wasm_bindgen::JsValue;

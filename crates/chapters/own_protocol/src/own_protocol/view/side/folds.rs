@@ -1,9 +1,9 @@
 //! The help at the foot of the column: hints, the node's API, and the exercise's requests.
 
-use lab_kit::released_names::label;
 use super::prose;
 use crate::own_protocol::exercises::{Exercise, Key};
 use lab_kit::document;
+use lab_kit::released_names::label;
 use lab_kit::view::side::Request;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -169,7 +169,8 @@ fn requests(exercise: &Exercise) -> Vec<Tag> {
     let kinds = kinds.map(|it| entry(format!("{} → {}", it.request, it.reply), it.meaning));
     let laws = format!(
         "The invariant is “{}”. The liveness property is “{}”.",
-        label(exercise.safety.name), exercise.goal.name
+        label(exercise.safety.name),
+        exercise.goal.name
     );
     vec![tag!(dl).children(kinds), tag!(p).text(laws)]
 }

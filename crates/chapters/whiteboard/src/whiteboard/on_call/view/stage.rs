@@ -30,7 +30,7 @@ impl Stage<'_> {
         let headline = match act {
             Act::Stop => reading.headline.text.clone(),
             _ => format!(
-                "With nobody on call, at {}: {}",
+                "With nobody on call, at {} · {}",
                 clock(session.shown().second()),
                 reading.headline.text
             ),
