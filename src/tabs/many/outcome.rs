@@ -170,7 +170,7 @@ fn left_out(entry: &Entry, sheet: &Sheet, point: u32, info: &MetricInfo) -> f64 
     share.and_then(|share| share.mean(&sheet.of_lab(entry), point)).unwrap_or(0.0)
 }
 
-fn metric_curve(entry: &Entry, sheet: &Sheet, metric: usize, label: &'static str) -> Curve {
+fn metric_curve(entry: &Entry, sheet: &Sheet, metric: usize, title: &'static str) -> Curve {
     let (info, points) = (&sheet.metrics[metric], 0..sheet.plan.points());
     let factor = quantity(info).factor;
     let dot = |point| {
@@ -192,7 +192,7 @@ fn metric_curve(entry: &Entry, sheet: &Sheet, metric: usize, label: &'static str
         let values: Vec<_> = points.clone().map(value).collect();
         values.iter().any(Option::is_some).then_some((label(formula.name), values))
     });
-    Curve { label, formulas: formulas.collect(), dots: points.clone().map(dot).collect() }
+    Curve { label: title, formulas: formulas.collect(), dots: points.clone().map(dot).collect() }
 }
 
 fn law_curve(sheet: &Sheet, law: u32) -> Curve {

@@ -7,7 +7,7 @@
     3, // load-balancing
     3, // retry-storm
     3, // cache-strategies
-    2, // cdn
+    3, // cdn
     3, // rate-limiter
     3, // message-queue
     3, // transport
