@@ -265,10 +265,8 @@ pub const PLAY: Play = Play { preset: "broadcast", knob: "requests", tested_by: 
 
 pub const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Model checking found three short counterexamples. It also checked an invariant, which must always \
-             hold: no server invents a value. Later exercises ask for a linearizable store, in which all servers \
-             act as one. Now write your own protocol: open the tab \
-             Play, change the script, and press “Check”.",
+    ending: "Model checking found three counterexamples. One invariant always held: no server invents a value. \
+             Now write your own protocols in Play, up to a linearizable store.",
     tries: TRIES,
     challenges: CHALLENGES,
     // The knobs do not know the script of a link, so these words are true of every script.

@@ -20,7 +20,7 @@ lab_kit::presets! { Coordination::KNOBS;
         &[(13, 5_000_000, "crash 2")];
     "herd", "The herd effect", "brokers=6&watch=first&partitions=0&crash-after=6&durable=on&seed=1",
         "All brokers watch the first znode. Each crash wakes them all, though only one can take over.";
-    "leaders", "Leaders for a log", "brokers=3&durable=on&seed=1",
+    "leaders", "Partition leaders", "brokers=3&durable=on&seed=1",
         "Broker 2 crashes. The controller sees it leave, and gives its log partition to broker 3.",
         &[(18, 5_000_000, "crash 2")];
     "paused", "Paused, not dead", "brokers=3&epochs=off&durable=on&seed=1",

@@ -42,7 +42,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Said("broker 3 obeys")],
         Topic("sessions"),
-        "Broker 1 resumes and still believes that it is the controller. It sends outdated commands, and broker 3 obeys.",
+        "Broker 1 resumes and still believes that it is the controller. It sends stale commands, and broker 3 obeys.",
     ),
     Stop::new(
         &[
@@ -58,7 +58,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[Rest],
         Topic("epochs"),
-        "Broker 1 learns that its session is over. It takes a new number and waits at the end of the line.",
+        "Broker 1 learns that its session expired. It takes a new number and waits at the end of the line.",
     ),
 ];
 

@@ -45,7 +45,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[SLOWLY, Judged(ACCURATE)],
         Stage,
-        "When the timeout is over, all declare s1 dead. But s1 is alive: a false positive. From outside, slow and \
+        "When the timeout expires, all declare s1 dead. But s1 is alive: a false positive. From outside, slow and \
          dead look the same.",
     ),
     Stop::new(
@@ -171,7 +171,7 @@ const CHALLENGES: &[Challenge] = &[
     },
     Challenge {
         key: "cheap-gossip",
-        ask: "Bring the rumour to at least 98 % of the servers, with at most 5.5 messages a server.",
+        ask: "Bring the rumour to at least 98 % of the servers, with at most 5.5 messages per server.",
         task: Task {
             from: "dies-out&stops=coin&persistence=2",
             goals: &[AtMost("unaware", 2.0), AtMost("gossip", 5.5)],

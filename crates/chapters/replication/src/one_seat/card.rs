@@ -33,7 +33,7 @@ lab_kit::presets! { OneSeat::KNOBS;
         "Buyer A pauses after Redlock's time check. Five servers do no better than one.";
     "race", "Redlock: no majority", "lock=redlock&buyers=3&gap=0&seats=2&seed=1",
         "Three buyers race for five servers. If no buyer gets three, all release their keys and retry.";
-    "crosswise", "Two seats, crosswise", "lock=row&wants=pairs-crosswise&buyers=5&gap=0&seats=4&seed=1",
+    "crosswise", "Two seats: deadlock", "lock=row&wants=pairs-crosswise&buyers=5&gap=0&seats=4&seed=1",
         "Buyers lock the same two seats in opposite orders. Each waits for the other: a deadlock.";
     "stadium", "One lock for the stadium", "lock=row&scope=stadium&wants=different-seats&buyers=4&payment=300&seed=1",
         "Four buyers want different seats, but share one lock. Five minutes a payment make 12 seats an hour.";

@@ -239,7 +239,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "Each wish had another winner. Choose a protocol by the price that you can accept: blocking, \
+    ending: "No protocol wins every time. Choose a protocol by the price that you can accept: blocking, \
              disagreement in a partition, or visible half-done orders.",
     tries: TRIES,
     challenges: CHALLENGES,

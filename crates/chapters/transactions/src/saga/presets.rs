@@ -16,9 +16,9 @@ lab_kit::presets! { super::rules::KNOBS;
     "choreographed", "Choreographed",
         "style=choreographed&services=3&riders=1&order-every=900&back-after=2500&refusals=0\
          &seed=4",
-        "The same orders without a leader. Each participant tells the next, and compensations travel back the same \
+        "The same orders with no orchestrator. Each participant tells the next, and compensations travel back the same \
          way.";
-    "refused-for-nothing", "Refused for nothing",
+    "refused-for-nothing", "No isolation",
         "dishes=1&stock=1&riders=2&order-every=0&patience=0&back-after=0&refusals=100&seed=20",
         "Order 1 takes the last dish, but the DeliveryService refuses it. Meanwhile order 2 is \
          refused because the dish is gone. Then the dish is back.",
@@ -50,12 +50,12 @@ lab_kit::presets! { super::rules::KNOBS;
                     _.n5cF2_F2_A1"),
         "The InventoryService answers that its step is done while its disk is still writing. Then \
          it crashes. The order counts as done, but no dish is taken.";
-    "no-tombstone", "Overtaken",
+    "no-tombstone", "No tombstone",
         one_order!("give-up=900&mistake=no-tombstone&refusals=100&seed=1&cues=A_.n5cF_F_.jag0F2\
                     _F1_.n5cF1_FX_.n5cF1_F1"),
         "The coordinator gives up on a step, and its compensation overtakes that step. The participant finds \
          nothing to undo and keeps no tombstone. Then the step arrives and is done.";
-    "forgetful", "A forgetful coordinator",
+    "forgetful", "Sends before logging",
         "mistake=forgetful&dishes=1&stock=2&riders=2&at-once=1&order-every=0&back-after=0\
          &refusals=100&seed=1&cues=A_.n5cF_.n5cFX_F_A",
         "The coordinator asks for a step before it has written that the order began. Then it \

@@ -66,7 +66,7 @@ const STORY: &[Stop] = &[
         &[From("the-seed-draws"), Rest],
         Look::Topic("states"),
         "With the rule, one good run is no proof: it visits 11 states. Three managers can reach \
-         288. A model checker visits them all, as the tab Check does.",
+         288. A model checker visits them all, as the Check tab does.",
     ),
 ];
 
@@ -195,7 +195,7 @@ pub(super) const PLAY: Play = Play {
 
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
-    ending: "One rule kept the managers together: commit only when all are prepared. One counterexample disproves \
+    ending: "One rule made the commit atomic: commit only when all are prepared. One counterexample disproves \
              a protocol, but a proof needs every reachable state.",
     tries: TRIES,
     challenges: CHALLENGES,

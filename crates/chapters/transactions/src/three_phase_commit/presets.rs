@@ -46,13 +46,13 @@ lab_kit::presets! { super::rules::KNOBS;
          wait until the partition heals. They wait for servers that run, not for crashed ones, so \
          no property is violated. In the end they all agree.",
         &[(1, 0, "order ramen"), (16, 305_000, "isolate 2"), (42, 2_150_000, "rejoin 2")];
-    "silence", "Only silence",
+    "silence", "Timeouts, but no fault",
         one_order!("detector=time-outs&ask-every=0&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F\
                     _.n5cF1_F_.n5cFX_F1X_F_F_.n5cF_.7xhsF3_F_.8kn4F3_F1_F2_.8kn4F6_F6"),
         "The shortest run in which servers disagree. No server crashes and no message is lost. The coordinator and \
          a participant each mistake the other’s silence for a crash. The coordinator commits, and both \
          participants abort.";
-    "hasty", "A hasty backup",
+    "hasty", "Backup commits too early",
         one_order!("ask-every=0&mistake=hasty&refusals=100&seed=2&cues=A_.n5cF_.n5cF1_F_.n5cF1_F\
                     _.n5cFX_F1X_F_F_.n5cF_F_F_.n5cF_F_A_.8kn4F2_F2_.n5cF2_F1_A1_.8kn4F4_F2"),
         "A backup coordinator is pre-committed, and commits before the other participant is pre-committed too. \

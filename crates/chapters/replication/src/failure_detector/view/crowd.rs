@@ -186,7 +186,7 @@ fn first(frame: &Frame<'_>, field: &Field, canvas: Canvas) -> Option<Tag> {
     let reach = field.disc.radius - 72.0;
     let words = Place::new(at.x.max(centre.x - reach).min(centre.x + reach), at.y + down);
     let ground = Rect::around(words, canvas.pick(164.0, 156.0), 40.0);
-    let why = if is_ping { "its ping got no ack" } else { "its timeout is over" };
+    let why = if is_ping { "its ping got no ack" } else { "its timeout expired" };
     let mark = tag!(g)
         .maybe(is_ping.then(|| arrow(field.way(by, 1)).dashed().thick().colour(colour)))
         .child(spotlight(Rect::around(at, 10.0, 10.0), colour))
