@@ -33,7 +33,7 @@ lab_kit::presets! { super::knobs::KNOBS;
          .6fhcF1_F1_.6fhcF1",
         "A user writes a post between two pages. The next page skips as many rows as were read. So it begins with \
          the last row of the first page.";
-    "offset-skips", "Never read",
+    "offset-skips", "A skipped post",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&paging=offset&seed=1&cues=A1_A_.6fhcF1_F2_F_.6fhcF1_F_A1_.6fhcF1_\
          .6fhcF1_F1_.6fhcF1",
@@ -49,7 +49,7 @@ lab_kit::presets! { super::knobs::KNOBS;
         "shards=2&users=2&follows=1&first-posts=0&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&keys=auto-increment&seed=1&cues=A_.6fhcF_A1_.6fhcF",
         "Two shards count by themselves. Each stores one post, and both posts get the id 1.";
-    "stride", "Out of step",
+    "stride", "Strides collide",
         "shards=2&users=2&follows=1&first-posts=3&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&keys=stride&seed=1&cues=A6_.6fhcF_.6fhcF_.6fhcF_A3_.6fhcF",
         "Two shards count in steps of two, so their ids differ. Then a third shard joins and \
@@ -59,12 +59,12 @@ lab_kit::presets! { super::knobs::KNOBS;
          patience=0&tick=30000&moving=switch-first&seed=1&cues=A7_A2_.6fhcF1_.6fhcF",
         "The directory already names the new shard, but the user’s posts are not copied yet. A \
          reader gets a timeline with holes that calls itself complete.";
-    "skew", "Into the past",
+    "skew", "Ids go backwards",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&skew=6&floor=off&seed=1&cues=A7_.6fhcF_.6fhcF_.6fhcF_A3_.6fhcF",
         "A user moves to a shard whose clock is behind. Their next post gets a smaller id than the \
          one before.";
-    "floor", "With the last id",
+    "floor", "Ids keep rising",
         "shards=2&users=2&follows=1&first-posts=2&kept=6&rows=2&writes=0&reads=0&jitter=1500&\
          patience=0&tick=30000&skew=6&seed=1&cues=A7_.6fhcF_.6fhcF_.6fhcF_A3_.6fhcF",
         "The same actions, but the user’s last id moves along. The new shard makes only greater \

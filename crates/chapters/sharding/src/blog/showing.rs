@@ -40,7 +40,7 @@ pub(super) fn figures(_: &Blog, state: &State) -> Vec<Figure> {
         count("fullest", "on the fullest shard", fullest.unwrap_or(0)),
         count("pages", "pages read", tally.pages),
         count("partial", "with a shard missing", tally.partial),
-        count("lacking", "lacking a post", tally.incomplete),
+        count("lacking", "incomplete pages", tally.incomplete),
         count("repeated", "rows repeated", tally.repeated),
         count("skipped", "posts skipped", tally.skipped),
         count("moved", "users moved", tally.moved),

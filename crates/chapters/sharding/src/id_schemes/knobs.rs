@@ -16,7 +16,7 @@ kernel::knobs! {
         /// How long a message takes between a writer and a server.
         major network: Span = 120, Range::Linear(0, 1_000), "network latency", "ms";
         /// How many numbers the coordinator leases to a writer at once.
-        major range: u32 = 5, Range::Log(1, 1_000), "ids a range";
+        major range: u32 = 5, Range::Log(1, 1_000), "range size";
         /// How many secondary indexes the table has. Each of them holds the id of every row once
         /// more.
         major indexes: u8 = 3, Range::Linear(0, 8), "secondary indexes";

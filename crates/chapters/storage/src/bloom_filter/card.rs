@@ -25,7 +25,7 @@ lab_kit::presets! { Settings::KNOBS;
         "Twice the names in the same 32 bits: about every second free name is a false positive.";
     "too-many-hashes", "Too many hashes", "hashes=12&filled=on&seed=1",
         "Twelve hashes for each name set nearly every bit.";
-    "counting", "Names that leave", "kind=counting&filled=on&seed=fbb2e1",
+    "counting", "A counting filter", "kind=counting&filled=on&seed=fbb2e1",
         "A counter for each bit lets ann leave, and bob is still found.", ANN_LEAVES;
     "million", "A million names", "names=1000000&bits=10&hashes=7&seed=1",
         "Ten bits for each name and seven hashes give 0.82 % false positives, in 1.25 MB.";

@@ -1,7 +1,7 @@
 //! Named recipes.
 
 lab_kit::presets! { super::setup::KNOBS;
-    "four-keys", "Four keys", "seed=7",
+    "four-keys", "Four key types", "seed=7",
         "The same rows with four kinds of keys. Three kinds ascend and go to the last page, UUIDv4 \
          goes to any page. Watch its tree outgrow the pool: from then on nearly every row reads \
          and writes a page.";
@@ -14,7 +14,7 @@ lab_kit::presets! { super::setup::KNOBS;
     "neighbours-share", "Neighbours share", "split=shared&seed=7",
         "Full pages share rows with their neighbours before they are split, as in SQLite. Random \
          keys then fill pages to nearly 90 per cent, but still go to any page.";
-    "a-little-late", "A little late", "late=4&page=2048&rows=8000&batch=10&pool=32&seed=7",
+    "a-little-late", "Rows out of order", "late=4&page=2048&rows=8000&batch=10&pool=32&seed=7",
         "Rows arrive a little out of order. A page that was left behind full has no room for a \
          late row, and is split. The leaves of ascending keys stay half empty: set “Fill factor” \
          to 90.";

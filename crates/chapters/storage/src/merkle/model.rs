@@ -26,7 +26,7 @@ kernel::knobs! {
         /// writes, and never reads the disk again.
         major mistake: Mistake = 0, Mistake::RANGE, "Mistake";
         /// Whether the missed writes go to neighbouring keys.
-        minor neighbours: bool = 0, Switch, "Neighbours";
+        minor neighbours: bool = 0, Switch, "Neighbouring keys";
     }
 }
 

@@ -23,13 +23,13 @@ lab_kit::presets! { Settings::KNOBS;
     "noodles", "Noodle or noodles", "seed=1", "The query “noodle” misses “noodles”, unless Analyzer is set to “stemmed”.",
         &[(1, 0, "ask noodle AND soup")];
     "ranking", "Ranking by BM25", "operator=or", "Five texts match. Rare words and short texts score higher.";
-    "stuffed", "The stuffed text", "texts=stuffed",
+    "stuffed", "Keyword stuffing", "texts=stuffed",
         "One text says “soup” 100 times. It wins a plain count, and loses under BM25.";
     "segments", "Buffer and segments", "refresh=3500&segments=2",
         "A new text is found only after the next refresh. Press × to delete a text.";
     "changing", "Texts come and go", "texts=changing&refresh=5000&segments=3&seed=1",
         "Refreshes add segments. Merges join them, and drop deleted texts.";
-    "raw-query", "The query keeps its capital", "mistake=raw-query",
+    "raw-query", "The query is not analyzed", "mistake=raw-query",
         "The index has “thai”, and the query looks up “Thai”.";
     "forgetful", "Deleted texts come back", "texts=changing&refresh=5000&segments=2&writes=14&mistake=merge-forgets-marks&seed=1",
         "A merge copies the texts without their delete marks.";

@@ -419,7 +419,7 @@ impl Model for FullTextSearch {
             figure("hits", "Hits", count(hits.len())),
             figure("best_score", "Best score", hits.first().map(|hit| hit.score)),
             figure("written", "Texts written", count(written)),
-            figure("copies", "Copies of a text by merges", copies),
+            figure("copies", "Merge copies per text", copies),
             figure(
                 "marked",
                 "Deleted texts in the index",

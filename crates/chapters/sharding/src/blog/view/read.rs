@@ -201,7 +201,7 @@ fn keys_of(blog: &Blog, state: &State, number: ShardNo) -> String {
         Scheme::Snowflake if ahead > 0 => format!("time: {} (+{ahead})", blog.clock(state, number)),
         Scheme::Snowflake => format!("time now: {}", blog.clock(state, number)),
         Scheme::AutoIncrement | Scheme::Stride => {
-            format!("own counter: {}", worker.counted)
+            format!("counter: {}", worker.counted)
         }
     }
 }

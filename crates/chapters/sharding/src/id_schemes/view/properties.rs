@@ -6,7 +6,7 @@ use widgets::tag::Tag;
 use crate::id_schemes::scheme::{Properties, Scheme};
 
 const HEADS: [&str; 6] =
-    ["order", "coordination", "fails with", "unique", "reveals", "keys of a million rows"];
+    ["order", "coordination", "depends on", "unique", "reveals", "keys of a million rows"];
 
 /// The table, for a table with so many secondary indexes.
 pub fn table(indexes: u8) -> Tag {

@@ -91,7 +91,7 @@ fn answer(subject: &Subject<'_>) -> Option<&'static str> {
         }
         _ if subject.is_preview => Some("would not be asked: press Ask"),
         Outcome::Taken => Some("asked: the name is here"),
-        Outcome::FalsePositive => Some("asked in vain: the name is not here"),
+        Outcome::FalsePositive => Some("wasted lookup: name not found"),
         Outcome::Free | Outcome::Hidden | Outcome::Trusted | Outcome::Refused => Some("not asked"),
     }
 }
