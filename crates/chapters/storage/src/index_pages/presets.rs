@@ -1,7 +1,7 @@
 //! Named recipes.
 
 lab_kit::presets! { super::setup::KNOBS;
-    "four-keys", "Four key types", "seed=7",
+    "four-keys", "Four keys", "seed=7",
         "The same rows with four kinds of keys. Three kinds ascend and go to the last page, UUIDv4 \
          goes to any page. Watch its tree outgrow the pool: from then on nearly every row reads \
          and writes a page.";

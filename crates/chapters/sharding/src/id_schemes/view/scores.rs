@@ -11,8 +11,7 @@ use crate::id_schemes::IdSchemes;
 use crate::id_schemes::scheme::Scheme;
 use crate::id_schemes::state::State;
 
-const HEADS: [&str; 5] =
-    ["ids", "ids a second", "mean latency", "out of order", "faults"];
+const HEADS: [&str; 5] = ["ids", "ids a second", "mean latency", "out of order", "faults"];
 /// From so many waiting requests on, the wait is a fault.
 const CROWD: usize = 5;
 
