@@ -228,7 +228,7 @@ pub(super) const PLAY: Play = Play {
 pub(super) const GUIDE: Guide = Guide {
     story: STORY,
     ending: "Four threads made the job twice as fast. Shared memory lost an update, a lock \
-             prevented that, and locks in a circle stopped every thread.",
+             prevented that, and a deadlock stopped every thread.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: SHIELDS,

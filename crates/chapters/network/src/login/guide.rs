@@ -76,8 +76,7 @@ const STORY: &[Stop] = &[
         &[From("code-flow&leak=nothing&pkce=off"), Said("Alice is logged in")],
         Topic(CODE_ALONE),
         "A site gets its token by OAuth’s authorization code flow. Accounts redirects the browser back with a \
-         one-time code in \
-         the address. Photos trades it for the token.",
+         one-time code in the URL. Photos trades it for the token.",
     ),
     Stop::new(
         &[
@@ -98,7 +97,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("stolen-code"), Said("issues Alice"), Skip, Judged(NO_TAKEOVER)],
         Law(NO_TAKEOVER),
-        "Now the address with Alice’s code leaks. Mallory begins her own login, with her own state, and brings that \
+        "Now the URL with Alice’s code leaks. Mallory begins her own login, with her own state, and brings that \
          code to Photos first. She is logged in as Alice.",
     ),
     Stop::new(

@@ -43,7 +43,7 @@ impl Lab for WebSocket {
     const GUIDE: Guide = guide::GUIDE;
     const PRACTICE: lab_kit::guide::Practice = guide::PRACTICE;
     const SCENARIO: lab_kit::guide::Scenario = guide::SCENARIO;
-    const FIRST_TRY: (&'static str, &'static str) = ("cut every connection", "Is any news lost?");
+    const FIRST_TRY: (&'static str, &'static str) = ("break every connection", "Is any news lost?");
     const PLAY: lab_kit::guide::Play = guide::PLAY;
     const TRIALS: &'static [Trial] = trials::TRIALS;
     const FAMILIES: &'static [&'static [&'static str]] = metrics::FAMILIES;

@@ -24,7 +24,7 @@ lab_kit::presets! { LoadBalancing::KNOBS;
     "sleeping", "Idle connections", "policy=least-connections&sleeping=10&load=50&seed=1",
         "Three servers hold ten idle connections each. They look busy, so requests queue at server 1.";
     "fails-fast", "A server fails fast", "policy=least-connections&load=90&wire=50&seed=1&cues=Sfail%201",
-        "Server 1 answers errors at once. It has the fewest connections, so it gets the most requests.";
+        "Server 1 returns errors at once. It has the fewest connections, so it gets the most requests.";
     "old-counts", "Stale counts", "policy=least-connections&servers=10&load=90&refresh=5000&wire=0&seed=1",
         "The counts refresh every 5 s. Until then, all requests go to the servers that were emptiest.";
     "hundred", "Two choices, 100 servers", "policy=two-choices&servers=100&load=90&wire=0&seed=1",

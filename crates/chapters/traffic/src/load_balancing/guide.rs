@@ -58,7 +58,7 @@ const STORY: &[Stop] = &[
             Reaches("failed", 30.0),
         ],
         Look::Stage,
-        "Counting has a trap. Here server 1 is broken and answers errors at once. It looks idle, so it gets \
+        "Counting has a trap. Here server 1 is broken and returns errors at once. It looks idle, so it gets \
          the most requests.",
     ),
     Stop::new(

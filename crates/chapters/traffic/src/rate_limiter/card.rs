@@ -138,7 +138,7 @@ impl Lab for RateLimiter {
     const ANSWERS: &'static [(&'static str, &'static str)] = ANSWERS;
     const SCENARIO: Scenario = SCENARIO;
     const FIRST_TRY: (&'static str, &'static str) =
-        ("send two bursts around a window’s end", "Which limiters let both pass?");
+        ("send two bursts around a reset", "Which limiters let both pass?");
     const PLAY: lab_kit::guide::Play = super::guide::PLAY;
     const TRIALS: &'static [Trial] = TRIALS;
     const PRICES: &'static [(&'static str, &'static str)] = &[

@@ -231,7 +231,7 @@ impl<'a> Round<'a> {
                 ))
                 .maybe(bar(
                     self.axis.span(serial..alone, 36.0, high),
-                    "can be shared",
+                    "parallel part",
                     Fill::Tint,
                     Colour::Soft,
                 ))
@@ -305,7 +305,7 @@ impl<'a> Round<'a> {
             .child(figure(
                 card.centre().moved(0.0, -12.0),
                 [&times, "×"].concat(),
-                "as fast as one",
+                "speed-up",
                 Colour::Ok,
             ))
             .maybe(picture.verdict(y, Some((done, Colour::Ink))))

@@ -146,7 +146,7 @@ fn pkce(bench: &Bench, on: &Callback<Command>) -> Tag {
         Some(Err(why)) => line(result, (Tone::Wait, why.clone())),
         None => result,
     };
-    let why = "The challenge travels in the address. The verifier stays with the client until it trades the code. \
+    let why = "The challenge travels in the URL. The verifier stays with the client until it trades the code. \
                Change one letter, and the whole challenge changes.";
     tag!(section, "aria-label": "A PKCE challenge")
         .child(tag!(h2).text("A PKCE challenge"))

@@ -64,7 +64,7 @@ pub fn of(frame: &Frame<'_, Login>, shows_state: bool) -> Vec<Row> {
             Line::Leaked { message, origin } => {
                 let (party, how) = match origin {
                     Some(_) => (Node::Photos, "stolen from the log:"),
-                    None => (Node::Alice, "the address leaks:"),
+                    None => (Node::Alice, "the URL leaks:"),
                 };
                 let mut pieces = reader.content(message, origin);
                 pieces.retain(Piece::is_secret);

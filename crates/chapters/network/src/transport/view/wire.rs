@@ -59,7 +59,7 @@ fn past(panel: &Panel<'_>, part: u32) -> Option<Tag> {
     };
     let at = cell.at(0.5, 1.0).moved(0.0, -24.0);
     let is_repaired = place.was_resent && place.read.is_some();
-    let cause = if place.was_asked_for { "asked for again 3×, so resent" } else { "resent" };
+    let cause = if place.was_asked_for { "3 duplicate ACKs: resent" } else { "resent" };
     let side = if cell.centre().x < panel.network.centre().x { 20.0 } else { -20.0 };
     let way =
         Way::straight(cell.at(0.5, 0.0).moved(side, 0.0), cell.at(0.5, 1.0).moved(side, -14.0));

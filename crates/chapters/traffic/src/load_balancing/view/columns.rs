@@ -46,7 +46,7 @@ pub fn columns(frame: &Frame<'_>, canvas: Canvas) -> Tag {
     let chart = Chart { area, each, most: if is_old { 27 } else { 16 } };
     let words = match (is_old && frame.model.counts(), canvas.is_wide) {
         (true, true) => {
-            "Block: a request. Level line: the balancer’s stale count. +n: requests sent since that count."
+            "Block: a request. Line: the balancer’s stale count. +n: requests sent since that count."
         }
         (true, false) => "Block: a request. Line: the balancer’s stale count.",
         (false, _) => "A column is a server, and a block is a request.",

@@ -9,13 +9,13 @@ const PROXIES: [[&str; 4]; 5] = [
         "Forward proxy",
         "the proxy and the site",
         "one address for the whole office",
-        "block sites, cache, merge equal requests",
+        "block sites, cache, coalesce requests",
     ],
     [
         "Reverse proxy",
         "only the site’s address, which is the proxy",
         "the proxy; the client in X-Forwarded-For",
-        "end TLS, cache, hide even a single server",
+        "terminate TLS, cache, hide even a single server",
     ],
     [
         "Network balancer (layer 4)",
@@ -27,7 +27,7 @@ const PROXIES: [[&str; 4]; 5] = [
         "Application balancer (layer 7)",
         "only the balancer",
         "the balancer; the client in X-Forwarded-For",
-        "choose per request, route by path, resend; it must end TLS",
+        "choose per request, route by path, retry; it terminates TLS",
     ],
 ];
 

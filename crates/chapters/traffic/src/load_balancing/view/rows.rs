@@ -174,7 +174,7 @@ fn totals(frame: &Frame<'_>, longest_s: f64, canvas: Canvas) -> Tag {
         return figure(
             Place::new(96.0, 52.0),
             queue,
-            "at the fullest server",
+            "at the busiest server",
             wait_colour(longest_s),
         )
         .maybe(errors);
