@@ -23,7 +23,7 @@ pub const ONE_POST: &str = "one-post";
 
 const GESTURE: Gesture = Gesture::press(
     Look::Named("Shard 2"),
-    "Here shard 2 of two has the popular posts. It is overloaded: a hot shard.",
+    "Here shard 2 has the popular posts. It is overloaded: a hot shard.",
     "Press shard 2 to split it.",
 );
 
@@ -71,7 +71,7 @@ const STORY: &[Stop] = &[
             A_WHILE,
         ],
         Stage,
-        "Here shard 2 of two has the popular posts: a hot shard. It is split while writes go on: a copy of two \
+        "Here shard 2 has the popular posts: a hot shard. It is split while writes go on: a copy of two \
          rows goes to shard 3, and their changes follow.",
     ),
     Stop::new(

@@ -23,7 +23,7 @@ const CHECK: &[CheckQuestion] = &[
     )
     .between("With caught-up replicas only", "If any replica answers")])
     .with_caveat(
-        "The replica is still late, so other users can read the old value. \
+        "The replica still lags, so other users can read the old value. \
          No machine crashes.",
     ),
     CheckQuestion::new(

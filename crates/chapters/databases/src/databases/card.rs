@@ -16,7 +16,7 @@ lab_kit::presets! { Settings::KNOBS;
         "Each request goes to all nine stores. Press a store to look into its pages.";
     "no-indexes", "Without secondary indexes", "indexes=none&seed=1",
         "Rows and Documents can only look up an id. For every other query they scan.";
-    "few-customers", "An index that does not pay", "per-customer=256&seed=1",
+    "few-customers", "A low-selectivity index", "per-customer=256&seed=1",
         "Each of two customers has orders all over the table. The index only adds pages to read.",
         &[(1, 0, "open-rows"), (2, 0, "ask-customer")];
     "shop", "A shop",

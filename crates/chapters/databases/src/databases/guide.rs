@@ -122,7 +122,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "One customer in wide columns",
         "A word in a text index",
         "A vector index misses",
-        "An index that does not pay",
+        "A low-selectivity index",
         "A forgotten index",
         "Ascending keys",
         "Write amplification and its formula",

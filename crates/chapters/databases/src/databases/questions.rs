@@ -67,7 +67,7 @@ const MANY: &[ManyQuestion] = &[
     )
     .across("sums for every 100 lookups", "mix-sum=0,10,25,50,75,100")
     .showing(
-        Quantity::new("Pages read for one request", ""),
+        Quantity::new("Pages read per request", ""),
         &[
             Curve::new("rows", "", Metric("rows_pages")),
             Curve::new("columns", "", Metric("columns_pages")),

@@ -168,7 +168,7 @@ pub fn summary(lab: &Databases, state: &State) -> String {
                 format!("{} {} (rank {rank})", it.layout.title(), fixed(it.mean(settings), 1))
             })
             .collect();
-        return format!("Mean pages for a request of the mix: {}.", each.join(", "));
+        return format!("Mean pages per request of the mix: {}.", each.join(", "));
     }
     match &state.latest.0 {
         Some(fact) => say(settings, fact).text + ".",

@@ -43,7 +43,7 @@ lab_kit::presets! { KNOBS;
         "Chance picks each statement. On Many runs, “Measure my run from Play” shows how often an update is lost.";
     "higher-level", "A higher level breaks it", "program=locked-booking&level=repeatable-read&order=worst",
         "Bob’s snapshot is older than his lock, so he misses Ann’s booking. Read committed is right.";
-    "same-value", "The same value again",
+    "same-value", "A no-op update",
         "program=same-value&level=repeatable-read&engine=innodb&order=worst",
         "Ann sets x to 70, and then reads 50. InnoDB has added no version for her.";
     "own", "Your own transactions",

@@ -131,7 +131,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Let the database add",
         "Serializable by locks",
         "A higher level breaks it",
-        "The same value again",
+        "A no-op update",
         "Your own transactions",
         "Needless aborts",
         "Three databases compared",

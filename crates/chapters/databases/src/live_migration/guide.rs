@@ -272,7 +272,7 @@ pub(super) const PLAY: Play = Play {
 pub const GUIDE: Guide = Guide {
     story: STORY,
     ending: "A backfill alone misses writes, and dual writes can arrive out of order. One ordered stream keeps two \
-             databases together, for a move or for ever.",
+             databases in sync, for a move or for ever.",
     tries: TRIES,
     challenges: CHALLENGES,
     shields: &[

@@ -71,7 +71,7 @@ kernel::knobs! {
         /// How many rows the table has.
         minor rows: u8 = 6, Linear(1, 8), "Rows";
         /// How many rows the copier reads at once.
-        minor chunk: u8 = 2, Linear(1, 4), "Rows in a chunk";
+        minor chunk: u8 = 2, Linear(1, 4), "Chunk size";
         /// How many changes wait in the stream at the start. Above 0, the rows are already copied.
         minor backlog: u32 = 0, Linear(0, 200), "Backlog";
         /// The share of the users, or of the requests, that the strangler’s proxy sends to the new database.

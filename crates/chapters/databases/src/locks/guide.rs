@@ -36,7 +36,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("not-two-phase&release=after-last-lock"), END],
         Topic("two-phase"),
-        "Two-phase locking prevents that. A growing phase takes all locks, and only then a shrinking phase releases \
+        "Two-phase locking (2PL) stops that. A growing phase takes all locks, and then a shrinking phase releases \
          them. Ann now reads both rows before Bob writes them.",
     ),
     Stop::new(
@@ -48,7 +48,7 @@ const STORY: &[Stop] = &[
             Said("youngest in a deadlock"),
         ],
         Topic("deadlock"),
-        "Strict locking holds every lock until the commit. Here Ann waits for Bob, and Bob for Ann: a deadlock. The \
+        "Strict 2PL holds every lock until the commit. Here Ann waits for Bob, and Bob for Ann: a deadlock. The \
          waits-for graph has a cycle, so Bob is aborted.",
     ),
     Stop::new(
@@ -169,7 +169,7 @@ const CHALLENGES: &[Challenge] = &[
         },
         guess: None,
         hint: "Wait until Ann has released x, and Bob has it. Abort Ann before she commits.",
-        why: "Bob has built on a version that never counted, so he would have to abort too. Strict locking prevents \
+        why: "Bob has built on a version that never counted, so he would have to abort too. Strict 2PL prevents \
               such a cascade: it keeps x locked until Ann has committed or rolled back.",
     },
     Challenge {

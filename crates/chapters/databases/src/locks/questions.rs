@@ -39,7 +39,7 @@ const CHECK: &[CheckQuestion] = &[
         .between("With atomic validate-and-write", "With a gap before the write")]),
 ];
 
-const AT_ONCE: &str = "transactions that run at once";
+const AT_ONCE: &str = "concurrent transactions";
 const COMMITS: Quantity = Quantity::new("Throughput, commits a second", "");
 const CONTROLS: &[Curve] = &[
     Curve::new("locks", "", Metric("throughput")),

@@ -25,7 +25,7 @@ lab_kit::presets! { Settings::KNOBS;
     "no-log", "Without a log", "log=off&seed=1",
         "The power fails between the two pages of the second transfer.", &[(14, 25_500, "cut-lose")];
     "atomicity", "Atomicity: undo", "seed=1",
-        "Half a transfer is on the disk when the power fails. Recovery takes it back.",
+        "Half a transfer is on the disk when the power fails. Recovery rolls it back.",
         &[(7, 10_500, "write-ann"), (11, 17_500, "cut-keep")];
     "consistency", "Consistency: a constraint", "seed=1",
         "A client tries to overdraw Ann’s account, and the database refuses.", &[(6, 9_500, "overdraw")];
@@ -48,7 +48,7 @@ lab_kit::presets! { Settings::KNOBS;
     "torn-page", "A torn page", "seed=1",
         "The power fails while Bob’s page is written. Its image in the log repairs it.",
         &[(14, 21_500, "cut-tear")];
-    "recovery-cut-off", "A recovery is cut off", "seed=1",
+    "recovery-cut-off", "Crash during recovery", "seed=1",
         "The power fails again while recovery writes its pages. The second recovery skips what is done.",
         &[(6, 9_500, "cut-lose"), (12, 19_000, "cut-keep")];
     "wrong-end", "The log is cut at the wrong end", "mistake=wrong-end&seed=1",

@@ -58,7 +58,7 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From("with-log"), Said("transfer 2 is confirmed"), Skip, Said("the checkpoint ends")],
         PLAIN,
-        "A long log makes recovery slow. So a checkpoint stores the changed pages. Recovery can then \
+        "A long log makes recovery slow. So a checkpoint flushes the dirty pages. Recovery can then \
          skip all earlier records, and the log can drop them.",
     ),
     Stop::new(
@@ -130,7 +130,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         "Group commit",
         "A disk that lies",
         "A torn page",
-        "A recovery is cut off",
+        "Crash during recovery",
         "SQLite’s WAL-reset bug",
         "How often to checkpoint",
     ],

@@ -23,7 +23,7 @@ impl Picture<'_> {
         let (title, colour) = match (self.verdict(), self.settings.total_weight()) {
             (wrong @ (_, Colour::Lost), _) => wrong,
             (_, 0) => ("The mix is empty. Press + at a request.".to_owned(), Colour::Ink),
-            _ => ("Mean pages for a request of this mix".to_owned(), Colour::Ink),
+            _ => ("Mean pages per request of this mix".to_owned(), Colour::Ink),
         };
         let title = label(self.canvas.pick(Place::new(4.0, 96.0), Place::new(2.0, 102.0)), title)
             .colour(colour);
@@ -203,7 +203,7 @@ pub fn table(ranking: &Ranking) -> Tag {
          get secondary indexes here. Real products of the other kinds often have some too."
     );
     tag!(section, class: "databases-pages")
-        .child(tag!(h2, id: "mean-pages").text("Mean pages for each request"))
+        .child(tag!(h2, id: "mean-pages").text("Mean pages per request"))
         .child(tag!(div, class: "scrolls", role: "region", "aria-labelledby": "mean-pages", tabindex: "0").child(table))
         .child(tag!(p, class: "soft").text(note))
 }

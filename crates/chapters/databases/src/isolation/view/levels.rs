@@ -14,7 +14,7 @@ const ANOMALIES: [(Example, &str, &str); 6] = [
     (Example::DirtyRead, "dirty read", "sees uncommitted data"),
     (Example::NonRepeatableRead, "non-repeatable read", "a row changes between reads"),
     (Example::LostUpdate, "lost update", "one write erases another"),
-    (Example::Phantom, "phantom", "a search finds a new row"),
+    (Example::Phantom, "phantom", "a query finds a new row"),
     (Example::WriteSkew, "write skew", "both cooks leave"),
     (Example::DoubleBooking, "double booking", "write skew by two inserts"),
 ];

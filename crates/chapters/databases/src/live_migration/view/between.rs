@@ -67,7 +67,7 @@ fn gap(sheet: &Sheet, row: u8) -> Tag {
             (format!("≠ no reverse stream for v{newest}"), Colour::Lost)
         }
         Difference::Diverged => {
-            (format!("≠ {} v{newest}", canvas.pick("nothing will bring", "lacks")), Colour::Lost)
+            (format!("≠ {} v{newest}", canvas.pick("never gets", "lacks")), Colour::Lost)
         }
         Difference::Behind => (format!("v{newest} is on its way"), Colour::Wait),
         Difference::None | Difference::Uncopied => return tag!(g),

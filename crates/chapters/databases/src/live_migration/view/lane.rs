@@ -32,7 +32,7 @@ pub fn draw(sheet: &Sheet) -> Tag {
             format!("Trigger’s table, read only above #{}", state.stream(from).position)
         }
         (_, _, Capture::Trigger) => "Trigger’s table: apply, then delete".to_owned(),
-        _ => "Stream of changes, from the log".to_owned(),
+        _ => "Change stream, from the log".to_owned(),
     };
     let colour = if is_on { SIDES[from as usize] } else { Colour::Soft };
     tag!(g)
