@@ -1,12 +1,10 @@
 //! Readers find every term explained: the labs' texts use each term of the list, and each word of the
 //! field that they use is in it.
 
-use std::collections::BTreeSet;
-
 use kernel::Recipe;
 use lab_kit::{Entry, Lesson, Listing};
 use labs::finder;
-use labs::terms::{TERMS, Told, find, pieces};
+use labs::terms::{TERMS, Term, Told, find, pieces};
 
 tests! {
     each_lab: every_word_of_the_field_is_explained;
@@ -115,14 +113,17 @@ pub(crate) fn has(text: &str, words: &str) -> bool {
 }
 
 fn every_term_is_used() {
-    let texts = labs::entries().flat_map(texts);
-    let explained: BTreeSet<&str> = texts
-        .flat_map(|text| pieces(text, Told::in_a_lab()).0)
-        .filter_map(|piece| piece.term)
-        .map(|term| term.name)
-        .collect();
-    let names = TERMS.iter().filter(|term| !term.is_of_page).map(|term| term.name);
-    let unused: Vec<_> = names.filter(|name| !explained.contains(name)).collect();
+    let texts: Vec<_> = labs::entries().flat_map(texts).map(str::to_lowercase).collect();
+    let is_explained = |term: &Term| {
+        [term.name].iter().chain(term.forms).map(|form| form.to_lowercase()).any(|form| {
+            let candidates = texts.iter().filter(|text| text.contains(&form));
+            candidates
+                .flat_map(|text| pieces(text, Told::in_a_lab()).0)
+                .any(|piece| piece.term == Some(term))
+        })
+    };
+    let unused = TERMS.iter().filter(|term| !term.is_of_page && !is_explained(term));
+    let unused: Vec<_> = unused.map(|term| term.name).collect();
     assert!(unused.is_empty(), "no lab speaks of {unused:?}: drop these terms");
 }
 
