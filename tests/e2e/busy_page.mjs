@@ -47,7 +47,7 @@ const CASES = {
   },
   async "a run with its space-time diagram"(page) {
     await openServers(page, site);
-    await preset(page, "Crashes and repairs");
+    await preset(page, "Crashes and recovery");
     for (let faster = 0; faster < 4; faster += 1) {
       await page.keyboard.press("]");
     }

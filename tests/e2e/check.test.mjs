@@ -19,7 +19,7 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
   const report = page.locator(".check-report");
   await report.waitFor();
   assert.match(await report.innerText(), /can be violated/);
-  const watch = page.getByRole("button", { name: /^Watch how to break/ });
+  const watch = page.getByRole("button", { name: /^Watch how to violate/ });
   const law = (await report.locator("tr", { has: watch }).first().locator("th").innerText()).slice(1).trim();
   // The counterexample plays by itself, beside its verdict.
   await page.waitForFunction(() => /tab=check.*cues=/.test(location.hash));
@@ -45,7 +45,7 @@ test("the search finds how modulo hashing moves keys without need, and shows it"
 test("a small ring is proved, and the report says within what", async () => {
   const { page, close } = await newTab();
   await openCheck(page, site, "shards=2&keys=100&virtual-nodes=2&seed=1");
-  await allow(page, 0, "Changes of the members", "Crashes of shards or zones");
+  await allow(page, 0, "Membership changes", "Crashes of shards or zones");
   await begin(page).click();
   const report = page.locator(".check-report");
   await report.waitFor();
@@ -81,7 +81,7 @@ test("what was seen has a sample, which is watched as a run", async () => {
 test("a search that is too large says so before it stops at its limit", async () => {
   const { page, close } = await newTab();
   await openCheck(page, site, "shards=6&keys=2000&replicas=3&seed=1");
-  await allow(page, 9, "Changes of the members", "Lookups");
+  await allow(page, 9, "Membership changes", "Lookups");
   await page.getByLabel("State limit").selectOption({ label: "1,000,000" });
   await begin(page).click();
   const said = page.locator(".check-said").getByText(/oo large for the limit of 1,000,000 states/);

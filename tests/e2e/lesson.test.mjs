@@ -17,7 +17,7 @@ test("a picture is drawn when it comes into sight, moves no text, and leads to i
   const { page, complaints, close } = await newTab();
   await openLesson(page, "two-phase-commit");
   const figures = page.locator("#app .lesson figure");
-  await figures.first().getByText("All have promised").waitFor();
+  await figures.first().getByText("All are prepared").waitFor();
   const last = figures.last();
   assert.equal(await last.locator("svg").count(), 0);
   const height = async () => (await page.locator("#app .lesson").boundingBox()).height;

@@ -227,7 +227,7 @@ test("two runs are compared under the same seeds", async () => {
   await done(page);
   const row = (name) => page.locator(".many-metrics tr", { hasText: name }).locator(".said");
   assert.match(await row("Keys of the shard that answers").innerText(), /^B has .* ‰ of a fair share more \(95 %: /);
-  assert.equal(await row(/Keys moved(?! at)/).innerText(), "the same in every run");
+  assert.equal(await row(/Keys moved(?! by)/).innerText(), "the same in every run");
   assert.match(await save(page, "Differences as CSV"), /^metric,unit,n,missing,mean,/);
   assert.deepEqual(complaints, []);
   await close();

@@ -78,7 +78,7 @@ test("“Stop” ends the worker and keeps what is computed", async () => {
   assert.equal(await page.getByRole("button", { name: "Cancel" }).count(), 0);
   const computed = await page.getByText("Your tab:").count();
   assert.ok(computed > 0 && computed < (await rows(page).count()));
-  const last = rows(page, "Orders that the database refuses").last();
+  const last = rows(page, "Orders that the database aborts").last();
   await last.getByRole("button", { name: "Compute" }).click();
   await last.getByText("Your tab: 48,").waitFor();
   assert.deepEqual(complaints, []);

@@ -73,7 +73,7 @@ test("a tick says that a run under load breaks its law, and shows that run", asy
   const { page, report, complaints, close } = await openTab(`architecture?${design}`, "check");
   await begin(page).click();
   await report.getByText(/A run with your settings goes beyond these bounds/).waitFor();
-  const row = report.getByRole("row", { name: /proved for the small system.*the search has manual/ });
+  const row = report.getByRole("row", { name: /proved for the small system.*the model checker has manual/ });
   await row.first().getByRole("button", { name: "Watch that run" }).click();
   await page.getByText(/This run violates .* It has/).waitFor();
   assert.deepEqual(complaints, []);

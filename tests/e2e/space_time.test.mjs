@@ -17,7 +17,7 @@ async function openRun(steps, options) {
   const opened = await newTab({ ...options, reducedMotion: "reduce" });
   const { page } = opened;
   await openLab(page, site, "", LAB);
-  await preset(page, "Crashes and repairs");
+  await preset(page, "Crashes and recovery");
   await page.locator(".space-time-panel figure").waitFor();
   const button = page.getByRole("button", { name: "Step", exact: true });
   await button.evaluate((button, length) => Array.from({ length }, () => button.click()), steps);

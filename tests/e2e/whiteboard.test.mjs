@@ -142,7 +142,7 @@ test("Check searches the user's own design and plays its counterexample, and Man
   assert.match(await page.locator(".stage").innerText(), /kiosk/);
   await tab(page, "Many runs");
   await page.locator(".many-panel .answer[data-done]", { hasText: "on average" }).waitFor();
-  assert.match(await page.locator(".many .question").innerText(), /“P99 .* your design/);
+  assert.match(await page.locator(".many .question").innerText(), /“p99 .* your design/);
   await tab(page, "Play");
   await hasInAddress(page, SHOP);
   assert.deepEqual(complaints, []);

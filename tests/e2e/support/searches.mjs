@@ -31,7 +31,7 @@ export async function seenMore(page, than) {
 export async function searchWithoutEnd(page, where) {
   await openCheck(page, where, "shards=8&keys=50000&replicas=3&seed=1");
   await pause(page);
-  await allow(page, 9, "Changes of the members", "Lookups");
+  await allow(page, 9, "Membership changes", "Lookups");
   await page.getByLabel("State limit").selectOption({ label: "4,000,000" });
   await begin(page).click();
   await seenMore(page, 1);

@@ -91,8 +91,8 @@ const STORY: &[Stop] = &[
             Judged(LURE_REFUSED),
         ],
         Stage,
-        "Mallory’s link would log Alice into Mallory’s account: a CSRF attack. But Photos gave Alice a random \
-         value, the state. The link has Mallory’s state, and is refused.",
+        "This link would log Alice in as Mallory: a CSRF attack. But Photos gave Alice a random value, the state. \
+         The link has another state, and is refused.",
     ),
     Stop::new(
         &[From("stolen-code"), Said("issues Alice"), Skip, Judged(NO_TAKEOVER)],

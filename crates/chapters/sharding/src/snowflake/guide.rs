@@ -22,8 +22,8 @@ const STORY: &[Stop] = &[
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Do("ask:1"), Do("ask:1"), Skip, Do("ask:1")],
         Look::Topic("bits"),
-        "A server, the worker, builds a Snowflake id alone: a timestamp, its worker id, and a counter, the \
-         sequence number. The worker id has 5 bits here, and 10 at Twitter.",
+        "A server, the worker, builds a Snowflake id alone: a timestamp, its worker id, and a sequence number. The \
+         worker id has 5 bits here, 10 at Twitter.",
     ),
     Stop::new(
         &[From(PROTOTYPE), Said("made"), Skip, Do("ask:0"), Do("ask:1"), Said("made")],

@@ -151,8 +151,7 @@ fn Costs(props: &CostsProps) -> Html {
         let of = costs.iter().filter(move |cost| cost.outcome == outcome);
         of.map(|cost| row(cost, cost.presumption == props.presumed))
     };
-    let head =
-        ["presumed", "coordinator", "each participant", "to participant", "from participant"];
+    let head = ["presumed", "coordinator", "each participant", "msgs in", "msgs out"];
     let head = head.into_iter().map(|text| tag!(th, scope: "col").text(text));
     let part = |title: &'static str, outcome| {
         let title = tag!(th, scope: "colgroup", colspan: 5_u32).text(title);
