@@ -124,8 +124,8 @@ test("who dies with nothing in hand holds nobody up", async () => {
 });
 
 for (const [victim, fellow, lock] of [
-  ["P1", "P2", "entry"],
-  ["C1", "C2", "exit"],
+  ["P1", "P2", "put"],
+  ["C1", "C2", "get"],
 ]) {
   test(`${victim} dies with the lock: all wait until it is taken over`, async () => {
     const { page, complaints, close } = await newTab();

@@ -55,7 +55,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
             ["◷ ", &name(victim), " runs on to the point where it will be killed."].concat(),
         );
     }
-    for (holder, what) in run.holders().into_iter().zip(["entry", "exit"]) {
+    for (holder, what) in run.holders().into_iter().zip(["put", "get"]) {
         if let Some(holder) = holder.filter(|holder| run.is_dead(*holder)) {
             let threads = 0..plan.producers + plan.consumers;
             let states: Vec<State> = threads.map(|thread| run.seen(thread).state).collect();
@@ -88,7 +88,7 @@ fn tell(run: &Run, aim: Aim) -> (&'static str, String) {
 
 /// A lock has a dead holder. The other side has its own lock, and works on until the queue is empty or full.
 fn stuck(holder: &str, what: &str, states: &[State], producers: u32) -> String {
-    let side = if what == "entry" { "No item can be put in" } else { "No item can be taken out" };
+    let side = if what == "put" { "No item can be put in" } else { "No item can be taken out" };
     let works = |state: &State| matches!(state, State::Starting | State::Running | State::Rests);
     let working: Vec<String> = (0..)
         .zip(states)
@@ -232,11 +232,11 @@ mod tests {
     #[test]
     fn all_threads_are_called_blocked_only_when_none_works() {
         for (holder, lock, states, expected) in [
-            ("P1", "entry", [Killed, WaitsForLock, Rests, Running], ". C1 and C2 are still"),
-            ("P1", "entry", [Killed, Rests, Rests, Rests], ". P2, C1 and C2 are still"),
-            ("P1", "entry", [Killed, WaitsForLock, WaitsForItem, Rests], ". C2 is still"),
-            ("P1", "entry", [Killed, WaitsForLock, WaitsForItem, WaitsForItem], "are blocked"),
-            ("C1", "exit", [WaitsForRoom, Done, Killed, WaitsForLock], "are blocked"),
+            ("P1", "put", [Killed, WaitsForLock, Rests, Running], ". C1 and C2 are still"),
+            ("P1", "put", [Killed, Rests, Rests, Rests], ". P2, C1 and C2 are still"),
+            ("P1", "put", [Killed, WaitsForLock, WaitsForItem, Rests], ". C2 is still"),
+            ("P1", "put", [Killed, WaitsForLock, WaitsForItem, WaitsForItem], "are blocked"),
+            ("C1", "get", [WaitsForRoom, Done, Killed, WaitsForLock], "are blocked"),
         ] {
             let sentence = stuck(holder, lock, &states, 2);
             assert!(sentence.contains(expected), "{sentence}");
