@@ -18,7 +18,7 @@ use flate2::write::GzEncoder;
 const PACK: &str = "FAULTLINE_PACK";
 
 /// What the site is made of.
-const INPUTS: [&str; 17] = [
+const INPUTS: [&str; 18] = [
     "Cargo.lock",
     "Cargo.toml",
     "THIRD-PARTY.txt",
@@ -30,6 +30,7 @@ const INPUTS: [&str; 17] = [
     "crates/labs",
     "crates/lesson_macro",
     "crates/libs",
+    "crates/on_call",
     "crates/widgets",
     "index.html",
     "package-lock.json",

@@ -21,7 +21,7 @@ use crate::run;
 use crate::setup::{Packages, Toolbox};
 
 /// Everything that the site is made of.
-const INPUTS: [&str; 21] = [
+const INPUTS: [&str; 22] = [
     "Cargo.toml",
     "Cargo.lock",
     "build.rs",
@@ -39,6 +39,7 @@ const INPUTS: [&str; 21] = [
     "crates/labs",
     "crates/lesson_macro",
     "crates/libs",
+    "crates/on_call",
     "crates/widgets",
     "bundler",
     "splitter",

@@ -38,7 +38,8 @@ const NO_MODELS: [&str; 11] = [
 const WITH_VIEWS: [&str; 3] = ["lab_kit", "labs", "labs_*"];
 
 /// Their folders.
-const FOLDERS_WITH_VIEWS: [&str; 3] = ["crates/lab_kit/", "crates/labs/", "crates/chapters/"];
+const FOLDERS_WITH_VIEWS: [&str; 4] =
+    ["crates/lab_kit/", "crates/labs/", "crates/chapters/", "crates/on_call/"];
 
 /// Parts of the names of those of the companion's tests that start a server of others, or set a clock.
 const NEED_SERVERS: [&str; 13] = [
@@ -68,8 +69,7 @@ const SEARCHES: [&str; 6] = [
 ];
 
 /// Parts of the names of a single lab's tests that take as long as they.
-const LONG_IN_ONE_LAB: [&str; 5] = [
-    "::on_call::fairness::",
+const LONG_IN_ONE_LAB: [&str; 4] = [
     "frees_eight_more",
     "own-protocol::guides::a_search_solves",
     "own_protocol::judge::tests::mutants::",
@@ -80,10 +80,11 @@ const LONG_IN_ONE_LAB: [&str; 5] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 11] = [
+const PARTS: [(&str, &str); 12] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/chapters/", "the labs' own tests"),
+    ("crates/on_call/", "the labs' own tests"),
     ("crates/labs/tests/golden", "golden traces"),
     ("crates/lesson_macro/", "the kit, and the tests that every lab must pass"),
     ("crates/lab", "the kit, and the tests that every lab must pass"),
@@ -141,7 +142,9 @@ fn needs_server(program: &Program, test: &str) -> bool {
 fn is_long_search(program: &Program, test: &str) -> bool {
     let is_long = program.source.starts_with("crates/labs/tests/")
         && SEARCHES.iter().any(|part| test.contains(part));
-    is_long || LONG_IN_ONE_LAB.iter().any(|part| test.contains(part))
+    let plays_outages =
+        program.source.starts_with("crates/on_call/") && test.starts_with("fairness::");
+    is_long || plays_outages || LONG_IN_ONE_LAB.iter().any(|part| test.contains(part))
 }
 
 /// The tests of the models' build, but for those of the next two stages.

@@ -3,11 +3,12 @@
 use super::{Breach, Source};
 
 /// The code whose texts the page shows.
-const SHOWN: [&str; 5] = [
+const SHOWN: [&str; 6] = [
     "src/",
     "crates/chapters/",
     "crates/lab_kit/src/",
     "crates/libs/design_sim/src/",
+    "crates/on_call/",
     "crates/widgets/src/",
 ];
 

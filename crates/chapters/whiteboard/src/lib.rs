@@ -3,7 +3,7 @@
 mod whiteboard;
 
 #[doc(hidden)]
-pub use whiteboard::{command, on_call};
+pub use whiteboard::{command, for_on_call};
 
 lab_kit::chapter! {
     title: "Your own design",

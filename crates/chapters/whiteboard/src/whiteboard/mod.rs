@@ -7,10 +7,13 @@ mod card;
 pub mod command;
 #[cfg(any(test, feature = "view"))]
 mod editor;
+#[doc(hidden)]
+pub mod for_on_call;
 mod guide;
+// Hidden like `picture`, so that what `for_on_call` takes of them stays internal.
+#[doc(hidden)]
 mod model;
 #[doc(hidden)]
-pub mod on_call;
 #[cfg(any(test, feature = "view"))]
 mod picture;
 mod questions;

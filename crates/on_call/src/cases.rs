@@ -14,10 +14,10 @@ macro_rules! shipped {
         Shipped {
             key: $key,
             version: $version,
-            text: include_str!(concat!("../../../cases/", $key, ".toml")),
+            text: include_str!(concat!("../cases/", $key, ".toml")),
             solutions: [
-                include_str!(concat!("../../../cases/solutions/", $key, "-a.toml")),
-                include_str!(concat!("../../../cases/solutions/", $key, "-b.toml")),
+                include_str!(concat!("../cases/solutions/", $key, "-a.toml")),
+                include_str!(concat!("../cases/solutions/", $key, "-b.toml")),
             ],
         }
     };

@@ -2,13 +2,13 @@
 
 use super::tests::{cases, own};
 use super::{CASES, judge};
-use crate::whiteboard::briefs::judge::begin;
 use design::{Design, Setting};
 use design_sim::case::Case;
 use design_sim::engine::Engine;
 use design_sim::gauges::cost;
 use design_sim::goals;
 use design_sim::simulation::Simulation;
+use labs_whiteboard::for_on_call::begin;
 
 #[test]
 fn only_the_right_way_wins_under_five_seeds() {

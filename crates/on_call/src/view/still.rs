@@ -2,8 +2,8 @@
 
 use super::list::{self, LEAD, QUESTION};
 use super::side;
-use crate::whiteboard::on_call::SLUG;
-use crate::whiteboard::on_call::cases::{CASES, Shipped};
+use crate::SLUG;
+use crate::cases::{CASES, Shipped};
 use widgets::tag;
 use widgets::tag::Tag;
 

@@ -1,13 +1,13 @@
 //! Which charts each act shows.
 
 use super::session::Session;
-use crate::whiteboard::on_call::address::Act;
-use crate::whiteboard::picture::draw::strips::{Line, Row, Strips};
+use crate::address::Act;
 use design::Kind;
 use design_sim::case::{Ending, SECOND, Stop};
 use design_sim::gauges::timeline::Quantity;
 use design_sim::system::events::Fact;
 use kernel::Tone;
+use labs_whiteboard::for_on_call::strips::{Line, Row, Strips};
 
 /// The runs of a review, in its order.
 const COMPARED: [(&str, Tone); 3] =

@@ -13,7 +13,7 @@ use lab_kit::golden;
 
 /// The case that the manual shows.
 pub(super) fn own() -> &'static str {
-    include_str!("../../../../../../docs/on-call.md")
+    include_str!("../../../docs/on-call.md")
         .split("```")
         .find_map(|it| it.strip_prefix("toml\n"))
         .unwrap()
@@ -59,7 +59,7 @@ fn each_case_is_whole_and_has_its_golden_run() {
             "{key} has another run, and links rely on it: raise its version"
         );
     }
-    golden::compare("src/whiteboard/on_call/fingerprints.txt", &lines);
+    golden::compare("src/fingerprints.txt", &lines);
 }
 
 fn settled(playback: &mut Playback) -> &Playback {

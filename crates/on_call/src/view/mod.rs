@@ -15,18 +15,14 @@ pub use session::Host;
 pub use still::{Still, stills};
 
 use super::address::Address;
-use crate::whiteboard::picture::draw::stage::Shared;
 use desk::Desk;
+use labs_whiteboard::for_on_call::{STRIPS_STYLE, STYLE, Shared};
 use list::List;
 use std::rc::Rc;
 use widgets::tag;
 use yew::{Html, html};
 
-pub const STYLES: [&str; 3] = [
-    crate::whiteboard::picture::draw::STYLE,
-    include_str!("../../picture/draw/strips.css"),
-    include_str!("style.css"),
-];
+pub const STYLES: [&str; 3] = [STYLE, STRIPS_STYLE, include_str!("style.css")];
 
 /// The page of an address. Another `visit` begins again.
 pub fn draw(address: &str, visit: u32, host: Host) -> Html {

@@ -1,18 +1,13 @@
 //! The whiteboard's diagram with a symptom for a headline, and the loop of an outage over it.
 
-use crate::whiteboard::model::Whiteboard;
-use crate::whiteboard::picture::draw::reading::Reading;
-use crate::whiteboard::picture::draw::stage::Board;
-use crate::whiteboard::picture::draw::{controls, rect};
-use crate::whiteboard::picture::graph::Thing;
-use crate::whiteboard::picture::headline::Headline;
-use crate::whiteboard::picture::layout::Node;
-use crate::whiteboard::picture::places::pins;
 use design_sim::case::{Shift, Stop};
 use design_sim::gauges::timeline::Quantity;
 use design_sim::system::events::Wrong;
 use kernel::Tone;
 use lab_kit::measure::numbers::counted;
+use labs_whiteboard::for_on_call::{
+    Board, Headline, Node, Reading, Thing, Whiteboard, controls, pins, rect,
+};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Rect, arrow, label};
 use widgets::path::length;

@@ -2,16 +2,13 @@
 
 use super::session::{Press, SPEEDS, Session};
 use super::{board, charts};
-use crate::whiteboard::editor::wording::sentence;
-use crate::whiteboard::on_call::address::Act;
-use crate::whiteboard::picture::draw::reading::Reading;
-use crate::whiteboard::picture::draw::size::Measured;
-use crate::whiteboard::picture::draw::{strips, waterfall};
+use crate::address::Act;
 use design::{Design, Kind, Setting};
 use design_sim::case::{Stop, clock};
 use design_sim::simulation::machine_label;
 use kernel::Tone;
 use lab_kit::measure::numbers::{amount, counted, seconds, things};
+use labs_whiteboard::for_on_call::{Measured, Reading, sentence, strips, waterfall};
 use web_sys::HtmlInputElement;
 use widgets::diagram::{Canvas, Rect};
 use widgets::tag;

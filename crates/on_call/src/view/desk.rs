@@ -3,14 +3,12 @@
 use super::session::{Host, Press, Session};
 use super::side::Side;
 use super::stage::Stage;
-use crate::whiteboard::on_call::address::{Act, Address};
-use crate::whiteboard::picture::draw::size::Measured;
-use crate::whiteboard::picture::draw::stage::Shared;
-use crate::whiteboard::picture::draw::strips;
+use crate::address::{Act, Address};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::clipboard;
+use labs_whiteboard::for_on_call::{Measured, Shared, strips};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use widgets::circle::Place;

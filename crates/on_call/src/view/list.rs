@@ -2,12 +2,12 @@
 
 use super::board;
 use super::session::Host;
-use crate::whiteboard::on_call::SLUG;
-use crate::whiteboard::on_call::cases::{CASES, Shipped};
-use crate::whiteboard::picture::draw::stage::Shared;
+use crate::SLUG;
+use crate::cases::{CASES, Shipped};
 use design_sim::case::{Case, SECOND, Shift};
 use lab_kit::document;
 use lab_kit::web::{download, file};
+use labs_whiteboard::for_on_call::Shared;
 use web_sys::{File, HtmlInputElement};
 use widgets::diagram::Canvas;
 use widgets::tag;

@@ -1,7 +1,7 @@
 //! What a player has done in a case, and what each press does.
 
-use crate::whiteboard::on_call::address::{Act, Address};
-use crate::whiteboard::on_call::playback::Playback;
+use crate::address::{Act, Address};
+use crate::playback::Playback;
 use design_sim::case::review::Review;
 use design_sim::case::{Case, MOVES_MAX, Move, SECOND, Stop};
 use lab_kit::web::browser::now_ms;

@@ -1,9 +1,9 @@
 //! The words and buttons of each act.
 
 use super::session::{Host, Press, Session};
-use crate::whiteboard::on_call::SLUG;
-use crate::whiteboard::on_call::address::Act;
-use crate::whiteboard::on_call::cases::CASES;
+use crate::SLUG;
+use crate::address::Act;
+use crate::cases::CASES;
 use design::Design;
 use design_sim::case::{Case, Ending, Move, clock};
 use design_sim::goals::{Goal, Line};
