@@ -98,7 +98,7 @@ pub(super) fn quoted(text: &str) -> String {
 
 /// The message for a word that is none of the known ones, with the nearest of them or with all.
 pub(super) fn unknown(what: &str, word: &str, known: &[&str]) -> String {
-    const LISTED_MAX: usize = 20;
+    const LISTED_MAX: usize = 25;
     let start = format!("There is no {what} {}.", quoted(word));
     let word = word.to_lowercase();
     let edits_max = (word.chars().count() / 3).clamp(1, 3);

@@ -1,7 +1,7 @@
 //! Numbers, times, sizes, shares and settings, from the words of a file and back. An error is a sentence for the user.
 
 use crate::mistake::{choose, quoted};
-use crate::schema::{POLICIES, Setting, Share, Unit};
+use crate::schema::{POLICIES, REPLICATIONS, Setting, Share, Unit};
 use kernel::{Span, decimal};
 
 /// The units of time, each with the power of ten and the factor that make microseconds of it.
@@ -132,6 +132,7 @@ pub fn read_setting(setting: Setting, text: &str) -> Result<u64, String> {
         Unit::Millionths => read_share(text)?.0.into(),
         Unit::BytesASecond => read_bandwidth(text)?,
         Unit::Switch => read_switch(text)?.into(),
+        Unit::Replication => choose("value", text, &REPLICATIONS)? as u64,
         Unit::Policy => choose("policy", text, &POLICIES.map(|it| it.name()))? as u64,
     };
     check_setting(setting, value).map(|()| value)
@@ -189,6 +190,7 @@ pub fn setting_text(setting: Setting, value: u64) -> String {
         Unit::Millionths => share_text(Share(value as u32)),
         Unit::BytesASecond => size_text(value) + "/s",
         Unit::Switch => (value != 0).to_string(),
+        Unit::Replication => REPLICATIONS[value as usize % REPLICATIONS.len()].to_owned(),
         Unit::Policy => POLICIES[value as usize % POLICIES.len()].name().to_owned(),
     }
 }

@@ -14,11 +14,16 @@ use number_words::{count, duration, seconds};
 pub enum Goal {
     Duplicates,
     Lost,
+    Partial,
+    LostUpdates,
+    DeadLetters,
     Stale,
     OwnStale,
     Late,
     Throttled,
     Answered,
+    /// The availability of one flow.
+    FlowAnswered(FlowId),
     Failed,
     P99(FlowId),
     Lag,
@@ -49,15 +54,25 @@ impl Goal {
         Some(match self {
             Goal::Duplicates => Quantity::Cases(Wrong::Duplicate),
             Goal::Lost => Quantity::Cases(Wrong::Lost),
+            Goal::Partial => Quantity::Cases(Wrong::Partial),
+            Goal::LostUpdates => Quantity::Cases(Wrong::LostUpdate),
+            Goal::DeadLetters => Quantity::Cases(Wrong::DeadLetter),
             Goal::Stale => Quantity::Cases(Wrong::Stale),
             Goal::OwnStale => Quantity::Cases(Wrong::OwnStale),
             Goal::Late => Quantity::Cases(Wrong::Late),
             Goal::Throttled => Quantity::Cases(Wrong::Throttled),
-            Goal::Answered | Goal::Failed | Goal::Recovers => Quantity::Failures,
+            Goal::FlowAnswered(_) | Goal::Answered | Goal::Failed | Goal::Recovers => {
+                Quantity::Failures
+            }
             Goal::P99(flow) => Quantity::P99(Some(flow)),
             Goal::Lag => Quantity::OldestJob,
             Goal::Cost | Goal::Traffic => return None,
         })
+    }
+
+    /// Whether its figure is a share that must be reached. All others must stay below their bounds.
+    pub fn is_availability(self) -> bool {
+        matches!(self, Goal::Answered | Goal::FlowAnswered(_))
     }
 
     /// Its key in the file.
@@ -69,7 +84,10 @@ impl Goal {
             Goal::OwnStale => "own-stale",
             Goal::Late => "late",
             Goal::Throttled => "throttled",
-            Goal::Answered => "answered",
+            Goal::Partial => "partial",
+            Goal::LostUpdates => "lost-updates",
+            Goal::DeadLetters => "dead-letters",
+            Goal::FlowAnswered(_) | Goal::Answered => "answered",
             Goal::Failed => "failed",
             Goal::P99(_) => "p99",
             Goal::Lag => "lag",
@@ -89,7 +107,7 @@ impl Line {
 
     /// A number that grows as the figure gets worse.
     pub fn badness(&self) -> f64 {
-        let sign = if self.goal == Goal::Answered { -1.0 } else { 1.0 };
+        let sign = if self.goal.is_availability() { -1.0 } else { 1.0 };
         self.number.map_or(f64::INFINITY, |number| sign * number)
     }
 }
@@ -101,12 +119,16 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
     let (goals, millis) = (design.run.goals, |nanos: u64| nanos as f64 / 1e6);
     let counted =
         |goal, bound: Option<u32>, number: u32| Some((goal, bound?.into(), Some(number.into())));
-    let has_jobs = design.steps().any(|step| matches!(step.verb, Verb::Send { .. }));
+    let has_jobs = design.steps().any(|step| step.verb.is_message());
     let lapses = state.system.observer.lapses.0;
+    let anomalies = state.system.observer.anomalies.0;
     let under_load = |bound: Option<u32>| bound.filter(|_| !model.plan.is_manual);
     let mut all = vec![
         counted(Goal::Duplicates, goals.duplicates, harm.duplicates),
         counted(Goal::Lost, goals.lost, harm.lost),
+        counted(Goal::Partial, goals.partial, anomalies.partial),
+        counted(Goal::LostUpdates, goals.lost_updates, anomalies.lost_updates),
+        counted(Goal::DeadLetters, under_load(goals.dead_letters), anomalies.dead_letters),
         counted(Goal::Stale, goals.stale, harm.stale),
         counted(Goal::OwnStale, goals.own_stale, lapses.own_stale),
         counted(Goal::Late, goals.late.filter(|_| model.plan.has_users), lapses.late),
@@ -116,6 +138,9 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
             .map(|bound| (Goal::Answered, bound.fraction(), answered(&tally).map(|it| it.1))),
         counted(Goal::Failed, under_load(goals.failed), failed(&tally)),
     ];
+    all.extend((0..).zip(&design.flows).zip(&tally.flows).map(|((id, flow), tally)| {
+        Some((Goal::FlowAnswered(id), flow.answered?.fraction(), tally.share()))
+    }));
     all.extend((0..).zip(&design.flows).zip(&tally.flows).map(|((id, flow), tally)| {
         let p99 = tally.latencies.percentile(99).filter(|_| !model.plan.is_manual);
         Some((Goal::P99(id), millis(nanos(flow.p99?)), p99.map(|it| millis(nanos(it)))))
@@ -134,7 +159,7 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
     all.push(counted(Goal::Traffic, under_load(goals.traffic), cost::traffic(&tally)));
     let line = |(goal, bound, number): (Goal, f64, Option<f64>)| {
         let is_met =
-            number.is_some_and(|it| if goal == Goal::Answered { it >= bound } else { it <= bound });
+            number.is_some_and(|it| if goal.is_availability() { it >= bound } else { it <= bound });
         let none = if goal == Goal::Recovers { "never" } else { "no answer" };
         let value = number.map_or_else(|| none.to_owned(), |it| figure(goal, it, bound));
         let (text, label) = (sentence(design, goal, bound), label(design, goal, bound));
@@ -173,7 +198,7 @@ pub fn recovery(model: &Simulation, state: &State) -> Option<u64> {
 /// A figure with enough digits to tell it from its bound.
 fn figure(goal: Goal, number: f64, bound: f64) -> String {
     match goal {
-        Goal::Answered => {
+        Goal::FlowAnswered(_) | Goal::Answered => {
             // It is rounded down, so a miss never reads like its bound.
             let places = if (number - bound).abs() < 0.001 { 1e5 } else { 1e3 };
             plain((number * places + 1e-9).floor() * 100.0 / places) + " %"
@@ -189,6 +214,7 @@ fn figure(goal: Goal, number: f64, bound: f64) -> String {
         Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::Throttled | Goal::Failed => {
             count(number as u64)
         }
+        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => count(number as u64),
         Goal::OwnStale => count(number as u64) + " stale",
         Goal::Late => count(number as u64) + " late",
     }
@@ -231,6 +257,17 @@ fn sentence(design: &Design, goal: Goal, bound: f64) -> String {
         Goal::OwnStale if bound > 0.0 => at_most("answers without the user’s own write"),
         Goal::Late if bound > 0.0 => at_most("late deliveries or fetches"),
         Goal::Throttled if bound > 0.0 => at_most("calls over a provider’s limit"),
+        Goal::Partial if bound > 0.0 => at_most("partial writes"),
+        Goal::LostUpdates if bound > 0.0 => at_most("lost updates"),
+        Goal::DeadLetters if bound > 0.0 => at_most("dead letters"),
+        Goal::Partial => "No partial writes".into(),
+        Goal::LostUpdates => "No lost updates".into(),
+        Goal::DeadLetters => "No dead letters".into(),
+        Goal::FlowAnswered(flow) => format!(
+            "{}: availability ≥ {} %",
+            design.flows[usize::from(flow)].name,
+            plain(bound * 100.0)
+        ),
         Goal::Failed => at_most("requests fail"),
         Goal::OwnStale => "Users read their own writes".into(),
         Goal::Late => match (received, fetched) {

@@ -133,10 +133,18 @@ impl Simulation {
             plan::Action::Run { .. } if matches!(op.caller, Caller::Part(_)) => {
                 return ("job", endpoint(op));
             }
-            plan::Action::Run { .. } if matches!(op.caller, Caller::Flow(_)) => {
+            plan::Action::Run { .. }
+                if matches!(op.caller, Caller::Flow(_) | Caller::Balancer(_)) =>
+            {
                 return (endpoint(op), "");
             }
             plan::Action::Run { .. } => return ("call", endpoint(op)),
+            plan::Action::Forward(stages) => {
+                let entry = self.plan.endpoints[usize::from(stages)].iter().flatten().last();
+                return (entry.map_or("", |entry| endpoint(self.plan.op(*entry))), "");
+            }
+            plan::Action::Undo(_) => "undo",
+            plan::Action::Send { .. } if op.next.is_none() => "publish",
             plan::Action::Read { .. } => "read",
             plan::Action::Change(change) if change.is_add => "add",
             plan::Action::Change(_) | plan::Action::Apply => "write",
@@ -162,7 +170,9 @@ impl Simulation {
     pub fn caller_name<'a>(&'a self, op: OpId, client: &'a str) -> &'a str {
         match self.plan.op(op).caller {
             Caller::Flow(_) => client,
-            Caller::Step { service: part, .. } | Caller::Part(part) => self.part_name(part),
+            Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => {
+                self.part_name(part)
+            }
         }
     }
 
@@ -199,6 +209,7 @@ pub fn kind_label(kind: Kind) -> &'static str {
         Kind::Outside => "third-party API",
         Kind::Gateway => "WebSocket gateway",
         Kind::Blobs => "object storage",
+        Kind::LoadBalancer => "load balancer",
         Kind::Service | Kind::Cache | Kind::Queue => kind.name(),
     }
 }

@@ -73,6 +73,7 @@ impl Edit {
             Kind::Queue => "jobs",
             Kind::Outside => "provider",
             Kind::Gateway => "edge",
+            Kind::LoadBalancer => "lb",
             Kind::Blobs => "files",
         };
         self.new_part_named(stem, kind)
@@ -197,7 +198,7 @@ impl Edit {
         let (step, stem) =
             (self.step(spot).clone(), self.design.endpoints[spot.endpoint].address.name.clone());
         let to = self.new_endpoint(service, &stem, vec![vec![step]]);
-        *self.step(spot) = Step::plain(Verb::Call(to));
+        *self.step(spot) = Step::plain(Verb::call(to));
         self.place = Some(Place::Step(spot));
     }
 
@@ -206,7 +207,7 @@ impl Edit {
         let step = self.step(spot).clone();
 
         let to = match &step.verb {
-            Verb::Call(to) if step.options.each.is_none() => to.clone(),
+            Verb::Call { to, .. } if step.options.each.is_none() => to.clone(),
             _ => self.new_job(step),
         };
         *self.step(spot) = Step::plain(Verb::Send { to, via });

@@ -8,14 +8,14 @@ impl Verb {
     /// The endpoint that it calls or polls, or to which it sends a job.
     pub fn endpoint(&self) -> Option<&Address> {
         match self {
-            Verb::Call(to) | Verb::Send { to, .. } | Verb::Poll { to, .. } => Some(to),
+            Verb::Call { to, .. } | Verb::Send { to, .. } | Verb::Poll { to, .. } => Some(to),
             _ => None,
         }
     }
 
     pub fn endpoint_mut(&mut self) -> Option<&mut Address> {
         match self {
-            Verb::Call(to) | Verb::Send { to, .. } | Verb::Poll { to, .. } => Some(to),
+            Verb::Call { to, .. } | Verb::Send { to, .. } | Verb::Poll { to, .. } => Some(to),
             _ => None,
         }
     }
@@ -36,7 +36,11 @@ impl Verb {
     pub fn parts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         let (first, second) = match self {
             Verb::Work { .. } | Verb::Limit { .. } => (None, None),
-            Verb::Call(to) | Verb::Poll { to, .. } => (Some(&mut to.service), None),
+            Verb::Call { to, or_else } => {
+                (Some(&mut to.service), or_else.as_mut().map(|fallback| &mut fallback.service))
+            }
+            Verb::Publish { to } => (Some(to), None),
+            Verb::Poll { to, .. } => (Some(&mut to.service), None),
             Verb::Read { from, or_else, .. } => (Some(from), or_else.as_mut()),
             Verb::Write { to, .. } | Verb::Add { to, .. } | Verb::Connect { to, .. } => {
                 (Some(to), None)
@@ -218,7 +222,7 @@ impl Edit {
                             && step.options.each.is_none()
                             && !promises::leads(&before, to, index) =>
                     {
-                        step.verb = Verb::Call(to.clone());
+                        step.verb = Verb::call(to.clone());
                         step.options.delay = None;
                     }
                     _ => {}

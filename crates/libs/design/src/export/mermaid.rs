@@ -39,7 +39,7 @@ pub(super) fn flowchart(design: &Design) -> String {
             Kind::Cache => ("{{", "}}"),
             Kind::Queue => ("[[", "]]"),
             Kind::Outside => ("[/", "/]"),
-            Kind::Gateway => (">", "]"),
+            Kind::Gateway | Kind::LoadBalancer => (">", "]"),
             Kind::Blobs => ("[\\", "/]"),
         };
         let words = format!("{}<br>{}", label(&part.name), size(design, part));
@@ -152,7 +152,7 @@ fn hops(step: &Step) -> Vec<String> {
     let each = step.options.each.map_or(String::new(), |each| format!(", {each}"));
     match &step.verb {
         Verb::Work { .. } | Verb::Limit { .. } => Vec::new(),
-        Verb::Call(to) => vec![format!("call {}{each}", to.name)],
+        Verb::Call { to, .. } => vec![format!("call {}{each}", to.name)],
         Verb::Read { data, .. } => {
             vec![format!("read {data}{each}"), format!("read {data} on a miss")]
         }
@@ -161,6 +161,7 @@ fn hops(step: &Step) -> Vec<String> {
         Verb::Drop { data, .. } => vec![format!("drop {data}{each}")],
         Verb::Connect { data, .. } => vec![format!("connect {data}")],
         Verb::Push { data, .. } => vec![format!("push {data}")],
+        Verb::Publish { .. } => vec![format!("publish{each}")],
         Verb::Poll { to, every } => vec![format!("poll {} every {}", to.name, time_text(*every))],
         Verb::Send { to, .. } => vec![format!("send {}{each}", to.name), to.name.clone()],
     }

@@ -2,14 +2,14 @@
 
 use crate::mistake::{choose, quoted};
 use crate::schema::{
-    Action, Address, Argument, Command, Each, Effect, Excess, Fault, Kind, Need, Options, Probe,
-    Share, Spread, Step, StepOption, Subject, Verb, Victim,
+    Action, Address, Argument, Command, Each, Effect, Excess, Fault, Kind, Need, Options, Part,
+    Probe, Product, Share, Spread, Step, StepOption, Subject, Verb, Victim,
 };
 use crate::values::{is_time_unit, read_count, read_share, read_time};
 use kernel::Span;
 
 /// Each verb, with an example for messages.
-const VERBS: [(&str, &str); 11] = [
+const VERBS: [(&str, &str); 12] = [
     ("work", "work 4ms"),
     ("call", "call api.open"),
     ("read", "read link from db"),
@@ -17,6 +17,7 @@ const VERBS: [(&str, &str); 11] = [
     ("add", "add clicks to db"),
     ("drop", "drop link from hot"),
     ("send", "send tally.count via jobs"),
+    ("publish", "publish to events"),
     ("limit", "limit 500/s"),
     ("connect", "connect inbox to edge"),
     ("push", "push inbox via edge"),
@@ -24,13 +25,15 @@ const VERBS: [(&str, &str); 11] = [
 ];
 
 /// Each fault, with an example for messages.
-const FAULTS: [(&str, &str); 6] = [
+const FAULTS: [(&str, &str); 8] = [
     ("kill", "kill db at 20s for 10s"),
     ("slow", "slow db 10x at 20s for 10s"),
     ("partition", "partition eu at 20s for 10s"),
     ("pause", "pause db at 20s for 5s"),
     ("surge", "surge login 3x at 20s for 10s"),
     ("do", "do throttle at 60s"),
+    ("hang", "hang db at 20s for 5s"),
+    ("deploy", "deploy web at 20s"),
 ];
 
 const COMMANDS: [(&str, &str); 5] = [
@@ -79,6 +82,10 @@ impl<'a> Words<'a> {
         self.next("The data set").map(str::to_owned)
     }
 
+    fn endpoint(&mut self) -> Result<Address, String> {
+        Address::read(self.next("The endpoint")?)
+    }
+
     fn part_after(&mut self, word: &str) -> Result<String, String> {
         self.expect(word)?;
         self.next("The part").map(str::to_owned)
@@ -101,7 +108,11 @@ impl<'a> Words<'a> {
         self.example = VERBS[at].1;
         Ok(match VERBS[at].0 {
             "work" => Verb::Work { mean: self.time()?, spread: self.spread()? },
-            "call" => Verb::Call(Address::read(self.next("The endpoint")?)?),
+            "call" => Verb::Call {
+                to: self.endpoint()?,
+                or_else: self.takes("else").then(|| self.endpoint()).transpose()?,
+            },
+            "publish" => Verb::Publish { to: self.part_after("to")? },
             "read" => {
                 let (data, from) = (self.data()?, self.part_after("from")?);
                 let or_else = self.takes("else").then(|| self.next("The part")).transpose()?;
@@ -114,13 +125,13 @@ impl<'a> Words<'a> {
             "add" => Verb::Add { data: self.data()?, to: self.part_after("to")? },
             "drop" => Verb::Drop { data: self.data()?, from: self.part_after("from")? },
             "send" => {
-                let to = Address::read(self.next("The endpoint")?)?;
+                let to = self.endpoint()?;
                 Verb::Send { to, via: self.part_after("via")? }
             }
             "connect" => Verb::Connect { data: self.data()?, to: self.part_after("to")? },
             "push" => Verb::Push { data: self.data()?, via: self.part_after("via")? },
             "poll" => {
-                let to = Address::read(self.next("The endpoint")?)?;
+                let to = self.endpoint()?;
                 self.expect("every")?;
                 Verb::Poll { to, every: self.time()? }
             }
@@ -248,6 +259,10 @@ impl<'a> Words<'a> {
                 None => options.each = Some(self.each()?),
                 Some(option) => options.set(option, Some(self.argument(option.argument())?)),
             }
+            let is_number = |word: &&str| !word.starts_with(char::is_alphabetic);
+            if known[at] == StepOption::Breaker.name() && self.rest.first().is_some_and(is_number) {
+                options.set(StepOption::BreakerRate, Some(self.argument(Argument::Share)?));
+            }
         }
         Ok(options)
     }
@@ -267,6 +282,19 @@ impl Kind {
     pub(super) fn read(word: &str) -> Result<Kind, String> {
         let names: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
         choose("kind", word, &names).map(|at| Kind::ALL[at])
+    }
+}
+
+impl Part {
+    /// A component without a name, from the word of its kind or product.
+    pub(super) fn read(word: &str) -> Result<Part, String> {
+        let kinds = Kind::ALL.iter().map(|kind| kind.name());
+        let names = Vec::from_iter(kinds.chain(Product::ALL.iter().map(|product| product.name())));
+        let at = choose("kind", word, &names)?;
+        Ok(match Kind::ALL.get(at) {
+            Some(kind) => Part::new("", *kind),
+            None => Product::ALL[at - Kind::ALL.len()].part(""),
+        })
     }
 }
 
@@ -300,10 +328,15 @@ impl Fault {
         let (name, example) =
             FAULTS[choose("fault", words.next("The fault")?, &FAULTS.map(|it| it.0))?];
         words.example = example;
-        let is_all = matches!(name, "kill" | "slow" | "pause")
+        let is_all = matches!(name, "kill" | "slow" | "pause" | "hang")
             && words.takes_prefix("all", (name == "slow").into())
-            && name != "pause";
+            && matches!(name, "kill" | "slow");
         let (victim, effect) = match name {
+            "kill" if !is_all && words.takes_prefix("region", 0) => {
+                (Victim::Region(words.next("The region")?.to_owned()), Effect::Kill)
+            }
+            "hang" => (words.parts(0)?, Effect::Hang),
+            "deploy" => (words.parts(0)?, Effect::Deploy),
             "kill" => (words.parts(0)?, Effect::Kill),
             "slow" => (words.parts(1)?, Effect::Slow(words.factor()?)),
             "pause" => (words.parts(0)?, Effect::Pause),
@@ -361,7 +394,7 @@ impl Probe {
     }
 }
 
-/// The two times of a flow's `backoff`.
+/// The two times of a flow's or queue's `backoff`.
 pub(super) fn backoff(text: &str) -> Result<(Option<Span>, Option<Span>), String> {
     let words = split(text);
     let mut words = Words { rest: &words, example: "1s to 60s" };

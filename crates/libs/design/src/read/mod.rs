@@ -60,8 +60,11 @@ const DATA: [&str; 13] = [
     "links",
     "guess",
 ];
-const FLOW: [&str; 21] = [
+const FLOW: [&str; 24] = [
     "to",
+    "via",
+    "deadline",
+    "answered",
     "rate",
     "arrivals",
     "celebrity",
@@ -84,11 +87,14 @@ const FLOW: [&str; 21] = [
     "guess",
 ];
 const RUN: [&str; 6] = ["seconds", "network", "regions", "distance", "faults", "goals"];
-const GOALS: [&str; 12] = [
+const GOALS: [&str; 15] = [
     "answered",
     "failed",
     "lost",
     "duplicates",
+    "partial",
+    "lost-updates",
+    "dead-letters",
     "stale",
     "own-stale",
     "late",
@@ -217,13 +223,15 @@ impl<'a> Reader<'a> {
             let name = quoted(table.key);
             return Err(table.mistake(format!("{name} needs a kind, such as kind = \"service\".")));
         };
-        let mut part = Part::new(table.key, kind.read(Kind::read)?);
+        let mut part = kind.read(Part::read)?;
+        part.name = table.key.to_owned();
         let settings = part.kind.settings().iter().map(|(setting, _)| *setting);
         let known: Vec<&str> = settings
             .clone()
             .map(|it| it.name())
             .chain(["kind", "region", "guess"])
             .chain((part.kind == Kind::Service).then_some("probe"))
+            .chain(["subscribers", "backoff"].into_iter().filter(|_| part.kind == Kind::Queue))
             .collect();
         let what = format!("{} setting", part.kind.name());
         for field in self.fields(Place::Part(self.design.parts.len()), table, &what, &known)? {
@@ -234,6 +242,12 @@ impl<'a> Reader<'a> {
                 part.location = Location::read(field.text()?);
             } else if field.key == "probe" {
                 part.probe = Some(field.read(Probe::read)?);
+            } else if field.key == "subscribers" {
+                for subscriber in field.items() {
+                    part.subscribers.push(subscriber.read(Address::read)?);
+                }
+            } else if field.key == "backoff" {
+                (part.backoff, part.backoff_cap) = field.read(grammar::backoff)?;
             } else if field.key == "guess" {
                 part.is_guess = field.read(read_switch)?;
             }
@@ -318,6 +332,9 @@ impl<'a> Reader<'a> {
         for field in self.fields(Place::Flow(self.design.flows.len()), table, "key", &FLOW)? {
             match field.key {
                 "to" => flow.to = Some(field.read(Address::read)?),
+                "via" => flow.via = Some(name(field)?),
+                "deadline" => flow.has_deadline = field.read(read_switch)?,
+                "answered" => flow.answered = Some(field.read(read_share)?),
                 "rate" => flow.rate = field.read(|it| read_number(it.trim_end_matches("/s")))?,
                 "arrivals" => {
                     let at = field.read(|it| choose("value", it, &["poisson", "steady"]))?;
@@ -430,6 +447,9 @@ impl<'a> Reader<'a> {
                 "failed" => goals.failed = Some(field.read(read_count)?),
                 "lost" => goals.lost = Some(field.read(read_count)?),
                 "duplicates" => goals.duplicates = Some(field.read(read_count)?),
+                "partial" => goals.partial = Some(field.read(read_count)?),
+                "lost-updates" => goals.lost_updates = Some(field.read(read_count)?),
+                "dead-letters" => goals.dead_letters = Some(field.read(read_count)?),
                 "stale" => goals.stale = Some(field.read(read_count)?),
                 "own-stale" => goals.own_stale = Some(field.read(read_count)?),
                 "late" => goals.late = Some(field.read(read_count)?),

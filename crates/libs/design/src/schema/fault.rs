@@ -28,6 +28,10 @@ pub enum Effect {
     Surge(u32),
     /// `do throttle`: an operator begins an action.
     Do,
+    /// `hang db`: calls that are there or arrive meanwhile never get a reply.
+    Hang,
+    /// `deploy web`: one machine after the other drains and restarts.
+    Deploy,
 }
 
 /// The things that a fault strikes.
@@ -36,6 +40,7 @@ pub enum Victim {
     Part(String),
     /// `kill each store at 20s`: each part of this kind, if there are any.
     Each(Kind),
+    /// `partition eu`, `kill region eu`.
     Region(String),
     Flow(String),
     Action(String),
@@ -55,6 +60,8 @@ impl Effect {
             Effect::Partition => "partition",
             Effect::Surge(_) => "surge",
             Effect::Do => "do",
+            Effect::Hang => "hang",
+            Effect::Deploy => "deploy",
         }
     }
 }

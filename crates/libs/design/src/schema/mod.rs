@@ -6,6 +6,7 @@ mod needs;
 mod options;
 mod part;
 mod places;
+mod product;
 mod regions;
 mod step;
 
@@ -13,9 +14,10 @@ pub use action::{ACTIONS_MAX, Action, Command, Subject};
 pub use fault::{Effect, Fault, Victim};
 pub use needs::Need;
 pub use options::{Argument, Each, Group, Options, StepOption};
-pub use part::{Kind, POLICIES, Part, Probe, Setting, Unit};
+pub use part::{Kind, POLICIES, Part, Probe, QUORUM, REPLICATIONS, Setting, Unit};
 pub use places::{PLACE_MAX, Placed, Places};
-pub use regions::Location;
+pub use product::Product;
+pub use regions::{ANY_REGION, Location};
 pub use step::{Excess, Spread, Step, Verb};
 
 use kernel::Span;
@@ -141,6 +143,13 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
+    /// The latest stage before this one that reads a data set.
+    pub fn read_before(&self, stage: usize, data: &str) -> Option<usize> {
+        let reads =
+            |step: &Step| matches!(&step.verb, Verb::Read { data: read, .. } if read == data);
+        self.stages[..stage].iter().rposition(|steps| steps.iter().any(reads))
+    }
+
     /// The stages that its service runs, and those that the client takes after the answer.
     pub fn turns(&self) -> (&[Vec<Step>], &[Vec<Step>]) {
         let first = self.stages.iter().position(|stage| stage.iter().any(Step::is_by_client));
@@ -162,6 +171,8 @@ pub struct Flow {
     pub name: String,
     /// Without it, all requests fail.
     pub to: Option<Address>,
+    /// The load balancer that its requests pass.
+    pub via: Option<String>,
     /// Requests a second.
     pub rate: f64,
     pub arrivals: Arrivals,
@@ -181,13 +192,17 @@ pub struct Flow {
     pub coverage: Share,
     /// The time for which a client waits for one try.
     pub timeout: Span,
+    /// `deadline`: its timeout travels with each call, and work that is past it is dropped.
+    pub has_deadline: bool,
     pub retries: u16,
     /// `backoff = "1s to 60s"`, as in [`Options`]. It also holds for users who connect again.
     pub backoff: Option<Span>,
     pub backoff_cap: Option<Span>,
     /// The goal for the 99th percentile.
     pub p99: Option<Span>,
-    /// The region of its clients. Without it, they are in the first.
+    /// The SLO for its own availability.
+    pub answered: Option<Share>,
+    /// The region of its clients, or [`ANY_REGION`]. Without it, they are in the first.
     pub region: Option<String>,
     /// `own`: a request's key is its user, who lives in the flow's region.
     pub is_own: bool,
@@ -210,6 +225,9 @@ impl Flow {
         Flow {
             name: name.to_owned(),
             to: None,
+            via: None,
+            has_deadline: false,
+            answered: None,
             rate,
             arrivals: Arrivals::Poisson,
             is_celebrity: false,
@@ -278,6 +296,12 @@ pub struct Goals {
     pub failed: Option<u32>,
     pub lost: Option<u32>,
     pub duplicates: Option<u32>,
+    /// Requests of which some promised writes stand, and others do not.
+    pub partial: Option<u32>,
+    /// Writes that erase a change which another request made after their read.
+    pub lost_updates: Option<u32>,
+    /// Jobs that a queue has set aside.
+    pub dead_letters: Option<u32>,
     pub stale: Option<u32>,
     /// Answers that lack a write of their own user.
     pub own_stale: Option<u32>,
@@ -307,6 +331,30 @@ impl Design {
         self.endpoints.iter().find(|endpoint| endpoint.address == *address)
     }
 
+    /// The endpoints to which a step leads: with its fallback, or all subscribers of its topic.
+    pub fn targets<'a>(&'a self, verb: &'a Verb) -> impl Iterator<Item = &'a Address> {
+        let others = match verb {
+            Verb::Call { or_else, .. } => or_else.as_slice(),
+            Verb::Publish { to } => self.part(to).map_or(&[][..], |topic| &topic.subscribers),
+            _ => &[],
+        };
+        verb.endpoint().into_iter().chain(others)
+    }
+
+    /// The stage and position of the write that commits the `outbox` messages of a stage.
+    pub fn outbox_write(&self, endpoint: &Endpoint, stage: usize) -> Option<(usize, usize)> {
+        let has_other = |steps: &Vec<Step>| steps.iter().any(|step| !step.options.has_outbox);
+        let before = endpoint.stages[..stage].iter().rposition(has_other)?;
+        let commits = |step: &Step| match &step.verb {
+            Verb::Write { to, .. } | Verb::Add { to, .. } => {
+                step.options.each.is_none()
+                    && self.part(to).is_some_and(|part| part.kind == Kind::Store)
+            }
+            _ => false,
+        };
+        Some((before, endpoint.stages[before].iter().rposition(commits)?))
+    }
+
     /// The endpoints to which a request for `start` leads, each with whether it runs later, as a job or poll.
     pub fn reached(&self, start: &Address) -> Vec<(usize, bool)> {
         let (mut found, mut open) = (Vec::new(), vec![(start, false)]);
@@ -317,8 +365,9 @@ impl Design {
             };
             found.push((index, is_job));
             for step in self.endpoints[index].stages.iter().flatten() {
-                let is_job = is_job || matches!(step.verb, Verb::Send { .. } | Verb::Poll { .. });
-                open.extend(step.verb.endpoint().map(|to| (to, is_job)));
+                let is_job =
+                    is_job || step.verb.is_message() || matches!(step.verb, Verb::Poll { .. });
+                open.extend(self.targets(&step.verb).map(|to| (to, is_job)));
             }
         }
         found

@@ -92,6 +92,14 @@ options! {
     Once = "once", is_once: bool, Effect, Argument::Nothing;
     /// `if-free`: a store or cache writes a unique key only if it is free. Otherwise the endpoint answers “taken”.
     IfFree = "if-free", is_if_free: bool, Effect, Argument::Nothing;
+    /// `if-unchanged`: a `write` fails if another request has changed the record since this endpoint read it.
+    IfUnchanged = "if-unchanged", is_if_unchanged: bool, Effect, Argument::Nothing;
+    /// `for-update`: a `read` locks its row at the primary until the endpoint ends.
+    ForUpdate = "for-update", is_for_update: bool, Effect, Argument::Nothing;
+    /// `compensate`: a further call undoes this `write` or `add` if its request fails for good.
+    Compensate = "compensate", is_compensated: bool, Effect, Argument::Nothing;
+    /// `outbox`: a message is committed with the write before it, and a relay sends it later.
+    Outbox = "outbox", has_outbox: bool, Effect, Argument::Nothing;
     /// `split 8`: an `add` to a store goes to one of so many counters. A read of them takes so many times the work.
     Split = "split", split: Option<u32>, Effect, Argument::Count(1, 1_000);
     /// `primary`: a `read` from a store goes to the primary, and never to a replica.
@@ -115,6 +123,9 @@ options! {
     Budget = "budget", has_budget: bool, Failure, Argument::Nothing;
     /// `breaker`: after failures in a row, a calling machine fails its tries at once for a while.
     Breaker = "breaker", has_breaker: bool, Failure, Argument::Nothing;
+    /// `breaker 50% for 5s`: it opens at this failure rate instead, and for this time. The writer leaves “at” out.
+    BreakerRate = "at", breaker_rate: Option<Share>, Failure, Argument::Share;
+    BreakerTime = "for", breaker_time: Option<Span>, Failure, Argument::Wait;
     /// `hedge 20ms`: a second try starts if the first has not answered by then.
     Hedge = "hedge", hedge: Option<Span>, Failure, Argument::Time;
     /// `optional`: the endpoint goes on if the step fails.

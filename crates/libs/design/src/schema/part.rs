@@ -1,6 +1,6 @@
 //! The parts of a design, and one table of their settings for reader, writer and editor.
 
-use super::{Address, Location};
+use super::{Address, Location, Product};
 use balance::Policy;
 use kernel::Span;
 
@@ -14,6 +14,7 @@ kernel::choices! {
         Outside = "outside",
         Gateway = "gateway",
         Blobs = "blobs",
+        LoadBalancer = "load-balancer",
     }
 }
 
@@ -47,6 +48,10 @@ kernel::choices! {
         Put = "put",
         StartUp = "start-up",
         Autoscale = "autoscale",
+        MinMachines = "min-machines",
+        Pool = "pool",
+        Ordered = "ordered",
+        Attempts = "attempts",
     }
 }
 
@@ -61,7 +66,13 @@ pub enum Unit {
     Switch,
     /// An index into [`POLICIES`].
     Policy,
+    /// An index into [`REPLICATIONS`].
+    Replication,
 }
+
+/// The values of `sync`: a write waits for no replica, for all, or for a majority of the copies.
+pub const REPLICATIONS: [&str; 3] = ["false", "true", "quorum"];
+pub const QUORUM: u64 = 2;
 
 /// The ways in which the machines of a service are balanced.
 pub const POLICIES: [Policy; 4] =
@@ -101,6 +112,8 @@ impl Kind {
                 (Bandwidth, GIGABIT),
                 (StartUp, 0),
                 (Autoscale, 0),
+                (MinMachines, 1),
+                (Pool, 0),
             ],
             Kind::Store => &[
                 (Shards, 1),
@@ -113,6 +126,7 @@ impl Kind {
                 (Stalls, 0),
                 (Stall, 200 * MILLI),
                 (Homes, 0),
+                (Connections, 0),
                 (Bandwidth, GIGABIT),
                 (StartUp, 0),
             ],
@@ -129,6 +143,8 @@ impl Kind {
                 (Partitions, 16),
                 (Batch, 1),
                 (Keyed, 1),
+                (Ordered, 1),
+                (Attempts, 0),
                 (Bandwidth, GIGABIT),
                 (StartUp, 0),
             ],
@@ -143,6 +159,14 @@ impl Kind {
             ],
             // The times to the first byte are from sirupsen/napkin-math at revision aae5832.
             Kind::Blobs => &[(Work, 80 * MILLI), (Put, 200 * MILLI), (Bandwidth, 100 * GIGABIT)],
+            Kind::LoadBalancer => &[
+                (Machines, 2),
+                (Cores, 1),
+                (Limit, 0),
+                (Work, 50),
+                (Bandwidth, 10 * GIGABIT),
+                (StartUp, 0),
+            ],
         }
     }
 }
@@ -151,18 +175,19 @@ impl Setting {
     /// Its unit, and its least and greatest value.
     pub fn range(self) -> (Unit, u64, u64) {
         match self {
-            Setting::Machines => (Unit::Count, 1, 200),
+            Setting::Machines | Setting::MinMachines => (Unit::Count, 1, 200),
+            Setting::Attempts => (Unit::Count, 0, 1_000),
             Setting::Autoscale => (Unit::Count, 0, 200),
             Setting::Shards => (Unit::Count, 1, 100),
             Setting::Replicas => (Unit::Count, 0, 5),
             Setting::Cores => (Unit::Count, 1, 128),
             Setting::Threads => (Unit::Count, 1, 100_000),
-            Setting::Backlog => (Unit::Count, 0, 10_000),
+            Setting::Backlog | Setting::Pool => (Unit::Count, 0, 10_000),
             Setting::Balance => (Unit::Policy, 0, POLICIES.len() as u64 - 1),
-            Setting::Sync | Setting::Homes | Setting::Keyed => (Unit::Switch, 0, 1),
+            Setting::Sync => (Unit::Replication, 0, QUORUM),
+            Setting::Ordered | Setting::Homes | Setting::Keyed => (Unit::Switch, 0, 1),
             Setting::Bandwidth => (Unit::BytesASecond, 1_000, 8_000 * GIGABIT),
-            Setting::Limit => (Unit::Count, 0, 100_000),
-            Setting::Connections => (Unit::Count, 1, 100_000),
+            Setting::Limit | Setting::Connections => (Unit::Count, 0, 100_000),
             Setting::Entries => (Unit::Count, 1, 10_000_000),
             Setting::Partitions | Setting::Batch => (Unit::Count, 1, 1_000),
             Setting::Work | Setting::Put | Setting::Jitter | Setting::Lag | Setting::Stall => {
@@ -190,11 +215,17 @@ impl Setting {
 pub struct Part {
     pub name: String,
     pub kind: Kind,
+    pub product: Option<Product>,
     /// `region`.
     pub location: Location,
     /// `guess`: its size was not measured.
     pub is_guess: bool,
     pub probe: Option<Probe>,
+    /// The endpoints that each get what is published to a queue.
+    pub subscribers: Vec<Address>,
+    /// `backoff = "1s to 60s"`: the pause before a queue delivers a failed job again.
+    pub backoff: Option<Span>,
+    pub backoff_cap: Option<Span>,
     values: [u64; Setting::ALL.len()],
 }
 
@@ -215,10 +246,25 @@ impl Part {
             location: Location::First,
             is_guess: false,
             probe: None,
+            product: None,
+            subscribers: Vec::new(),
+            backoff: None,
+            backoff_cap: None,
             values: [0; Setting::ALL.len()],
         };
         kind.settings().iter().for_each(|(setting, default)| part.set(*setting, *default));
         part
+    }
+
+    /// The same kind or product with its defaults.
+    pub fn defaults(&self) -> Part {
+        self.product
+            .map_or_else(|| Part::new(&self.name, self.kind), |product| product.part(&self.name))
+    }
+
+    /// Whether it is a queue without order.
+    pub fn is_work_queue(&self) -> bool {
+        self.kind == Kind::Queue && self.get(Setting::Ordered) == 0
     }
 
     /// The value of a setting, in its [`Unit`]. It is 0 if this kind has no such setting.

@@ -1,6 +1,9 @@
 //! Regions: where parts and clients are.
 
-use super::{Design, Part, Setting};
+use super::{Design, Flow, Part, Setting};
+
+/// The `region` of clients who go to one that answers.
+pub const ANY_REGION: &str = "any";
 
 /// The regions of a part.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -31,6 +34,13 @@ impl Location {
 }
 
 impl Design {
+    /// Whether a flow's clients go to any region that answers. A region that is named “any” keeps its clients.
+    pub fn is_anycast(&self, flow: &Flow) -> bool {
+        flow.region.as_ref().is_some_and(|name| {
+            name.eq_ignore_ascii_case(ANY_REGION) && !self.run.regions.contains(name)
+        })
+    }
+
     /// The position of a region. Without a region's name, it is the first.
     pub fn region(&self, name: Option<&str>) -> u8 {
         self.run.regions.iter().position(|it| Some(it.as_str()) == name).unwrap_or(0) as u8

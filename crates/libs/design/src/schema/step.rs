@@ -14,8 +14,8 @@ pub struct Step {
 pub enum Verb {
     /// `work 4ms`: holds a core.
     Work { mean: Span, spread: Spread },
-    /// `call tally.count`: runs another endpoint, and waits.
-    Call(Address),
+    /// `call tally.count`: runs another endpoint, and waits. After `else` comes a fallback for its last attempt.
+    Call { to: Address, or_else: Option<Address> },
     /// `read link from db`, `read link from hot else db`: after a miss it reads on, and fills the cache.
     Read { data: String, from: String, or_else: Option<String> },
     /// `write link to db`, `write new link to db`: with `new` it inserts a record under a new key.
@@ -26,6 +26,8 @@ pub enum Verb {
     Drop { data: String, from: String },
     /// `send tally.count via jobs`: queues a job, and waits only for the queue.
     Send { to: Address, via: String },
+    /// `publish to events`: queues a job for each subscriber of that queue.
+    Publish { to: String },
     /// `limit 500/s`: takes a token. All machines of the service share the tokens. With `per-key`, each key has its own.
     Limit { rate: u32, is_per_key: bool, excess: Excess },
     /// `connect inbox to edge`: a gateway holds a connection to the request's user from now on.
@@ -66,6 +68,16 @@ impl Step {
 }
 
 impl Verb {
+    /// A call without a fallback.
+    pub fn call(to: Address) -> Verb {
+        Verb::Call { to, or_else: None }
+    }
+
+    /// Whether it queues jobs.
+    pub fn is_message(&self) -> bool {
+        matches!(self, Verb::Send { .. } | Verb::Publish { .. })
+    }
+
     /// The name of its data set.
     pub fn data(&self) -> Option<&str> {
         match self {
@@ -76,8 +88,9 @@ impl Verb {
             | Verb::Connect { data, .. }
             | Verb::Push { data, .. } => Some(data),
             Verb::Work { .. }
-            | Verb::Call(_)
+            | Verb::Call { .. }
             | Verb::Send { .. }
+            | Verb::Publish { .. }
             | Verb::Limit { .. }
             | Verb::Poll { .. } => None,
         }
@@ -87,7 +100,11 @@ impl Verb {
     pub fn parts(&self) -> impl Iterator<Item = &str> {
         let (first, second) = match self {
             Verb::Work { .. } | Verb::Limit { .. } => (None, None),
-            Verb::Call(to) | Verb::Poll { to, .. } => (Some(&to.service), None),
+            Verb::Call { to, or_else } => {
+                (Some(&to.service), or_else.as_ref().map(|fallback| &fallback.service))
+            }
+            Verb::Publish { to } => (Some(to), None),
+            Verb::Poll { to, .. } => (Some(&to.service), None),
             Verb::Read { from, or_else, .. } => (Some(from), or_else.as_ref()),
             Verb::Write { to, .. } | Verb::Add { to, .. } | Verb::Connect { to, .. } => {
                 (Some(to), None)

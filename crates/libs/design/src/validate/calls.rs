@@ -73,17 +73,16 @@ impl Design {
         }
         visits[at] = Visit::Open;
         for (position, step) in self.endpoints[at].stages.iter().flatten().enumerate() {
-            let next = match &step.verb {
-                Verb::Call(to) => self.position(to),
-                Verb::Send { to, .. } if with_sends => self.position(to),
-                _ => None,
-            };
-            let Some(next) = next else { continue };
-            if visits[next] == Visit::Open {
-                return Some(Place::Step(at, position));
+            if !(matches!(step.verb, Verb::Call { .. }) || with_sends && step.verb.is_message()) {
+                continue;
             }
-            if let Some(place) = self.cycle_from(next, with_sends, visits) {
-                return Some(place);
+            for next in self.targets(&step.verb).filter_map(|to| self.position(to)) {
+                if visits[next] == Visit::Open {
+                    return Some(Place::Step(at, position));
+                }
+                if let Some(place) = self.cycle_from(next, with_sends, visits) {
+                    return Some(place);
+                }
             }
         }
         visits[at] = Visit::Done;
@@ -92,7 +91,8 @@ impl Design {
 
     fn events_a_request(&self, to: Option<&Address>, flow: &Flow) -> f64 {
         let mut known = vec![None; self.endpoints.len()];
-        EVENTS_A_CALL + to.map_or(0.0, |to| self.events_at(to, flow, &mut known))
+        let hops = if flow.via.is_some() { 2.0 } else { 1.0 };
+        hops * EVENTS_A_CALL + to.map_or(0.0, |to| self.events_at(to, flow, &mut known))
     }
 
     /// The events of one run of an endpoint. `known` has those of the endpoints that were reached before.
@@ -107,9 +107,12 @@ impl Design {
         for step in self.endpoints[at].stages.iter().flatten() {
             let once = match &step.verb {
                 Verb::Work { .. } | Verb::Limit { .. } => 1.0,
-                Verb::Call(to) | Verb::Send { to, .. } => {
+                Verb::Call { to, .. } | Verb::Send { to, .. } => {
                     EVENTS_A_CALL + self.events_at(to, flow, known)
                 }
+                Verb::Publish { .. } => self
+                    .targets(&step.verb)
+                    .fold(EVENTS_A_CALL, |sum, to| sum + self.events_at(to, flow, known)),
                 _ => EVENTS_A_CALL,
             };
             let chance = step.options.chance.map_or(1.0, |it| it.fraction());

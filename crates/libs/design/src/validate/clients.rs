@@ -1,7 +1,7 @@
 //! The rules for clients that do more than send one request: they transfer bytes, stay online, or start a crawl.
 
 use crate::mistake::{Flaw, Place};
-use crate::schema::{DataSet, Design, Endpoint, Flow, Keys, Options, Setting, Verb};
+use crate::schema::{DataSet, Design, Endpoint, Flow, Keys, Kind, Options, Setting, Verb};
 use crate::values::check_setting;
 use kernel::Span;
 
@@ -30,6 +30,10 @@ impl Design {
         if let Some(bandwidth) = flow.bandwidth {
             check_setting(Setting::Bandwidth, bandwidth)
                 .map_err(|why| place.flaw("bandwidth", why))?;
+        }
+        if let Some(via) = &flow.via {
+            self.known_part(via, &[Kind::LoadBalancer], "A flow’s “via” needs a load balancer.")
+                .map_err(|why| place.flaw("via", why))?;
         }
         place.wait("stays", Some(flow.stays))?;
         let roles = [flow.receives.is_some(), flow.fetches.is_some(), flow.is_own];
@@ -67,12 +71,12 @@ impl Design {
     pub(super) fn check_client_steps(&self, at: usize, endpoint: &Endpoint) -> Result<(), Flaw> {
         let stages = endpoint.stages.iter();
         let steps = stages.flat_map(|stage| stage.iter().map(move |step| (step, stage.len())));
-        let is_called = |verb: &Verb| matches!(verb, Verb::Call(to) | Verb::Send { to, .. } | Verb::Poll { to, .. } if *to == endpoint.address);
+        let is_called = |verb: &Verb| self.targets(verb).any(|to| *to == endpoint.address);
         let mut has_polled = false;
         for (nth, (step, width)) in steps.enumerate().skip_while(|(_, it)| !it.0.is_by_client()) {
             let place = Place::Step(at, nth);
             let rule = "The client takes “direct” steps after the answer, one by one. Only “send” and “poll” may follow: move other steps to a job.";
-            let is_send = matches!(step.verb, Verb::Send { .. });
+            let is_send = step.verb.is_message();
             place.demand(
                 "",
                 (step.is_by_client() || is_send) && width == 1 && !has_polled,

@@ -4,6 +4,7 @@ mod calls;
 mod clients;
 mod names;
 mod operations;
+mod queues;
 mod regions;
 mod steps;
 
@@ -88,7 +89,8 @@ fn check_part(place: Place, part: &Part) -> Result<(), Flaw> {
             return Err(place.flaw(key, format!("This kind has no setting “{key}”.")));
         }
     }
-    Ok(())
+    let has_room = part.kind != Kind::Gateway || part.get(Setting::Connections) > 0;
+    place.demand("connections", has_room, "A gateway needs at least one of “connections”.")
 }
 
 impl DataSet {
@@ -125,6 +127,7 @@ impl Design {
             self.check_data(Place::Data(at), data)?;
         }
         self.check_regions()?;
+        self.check_queues()?;
         self.check_endpoints()?;
         for (at, flow) in self.flows.iter().enumerate() {
             self.check_flow(Place::Flow(at), flow)?;
@@ -212,6 +215,7 @@ impl Design {
             for (position, step) in endpoint.stages.iter().flatten().enumerate() {
                 self.check_step(Place::Step(at, position), step)?;
             }
+            self.check_order(at, endpoint)?;
             self.check_client_steps(at, endpoint)?;
         }
         Ok(())
@@ -266,6 +270,11 @@ impl Design {
         place.wait("timeout", Some(flow.timeout))?;
         place.count("retries", flow.retries.into(), 0..=RETRIES_MAX)?;
         place.backoff(flow.backoff, flow.backoff_cap)?;
+        place.demand(
+            "answered",
+            flow.answered <= Some(Share::ALL),
+            "“answered” is at most 100%.",
+        )?;
         place.time("p99", flow.p99)
     }
 

@@ -63,7 +63,12 @@ impl Design {
         for step in self.endpoints.iter_mut().flat_map(|it| it.stages.iter_mut().flatten()) {
             match &mut step.verb {
                 Verb::Work { .. } | Verb::Limit { .. } => {}
-                Verb::Call(to) | Verb::Poll { to, .. } => fix_address(to),
+                Verb::Publish { to } => parts.fix(to),
+                Verb::Call { to, or_else } => {
+                    fix_address(to);
+                    or_else.iter_mut().for_each(fix_address);
+                }
+                Verb::Poll { to, .. } => fix_address(to),
                 Verb::Send { to, via } => {
                     fix_address(to);
                     parts.fix(via);
@@ -85,6 +90,7 @@ impl Design {
         }
         for flow in &mut self.flows {
             flow.to.iter_mut().for_each(fix_address);
+            flow.via.iter_mut().for_each(|name| parts.fix(name));
             let names = flow.reads.iter_mut().chain(&mut flow.writes).chain(&mut flow.adds);
             names
                 .chain(&mut flow.receives)
@@ -99,6 +105,7 @@ impl Design {
             .iter_mut()
             .flat_map(|it| &mut it.probe)
             .for_each(|it| fix_address(&mut it.endpoint));
+        self.parts.iter_mut().flat_map(|part| &mut part.subscribers).for_each(fix_address);
         for action in &mut self.actions {
             match &mut action.subject {
                 Subject::Part(name) => parts.fix(name),

@@ -28,6 +28,11 @@ impl Design {
                 most == 0 || part.location != Location::Each,
                 "“autoscale” is for a service in one region.",
             )?;
+            place.demand(
+                "min-machines",
+                part.get(Setting::MinMachines) <= most.max(1),
+                "“min-machines” needs an “autoscale” of at least that size.",
+            )?;
             self.check_probe(place, part)?;
         }
         self.actions
@@ -52,7 +57,7 @@ impl Design {
         let is_harmless = steps.all(|it| {
             matches!(
                 it.verb,
-                Verb::Work { .. } | Verb::Limit { .. } | Verb::Call(_) | Verb::Read { .. }
+                Verb::Work { .. } | Verb::Limit { .. } | Verb::Call { .. } | Verb::Read { .. }
             )
         });
         place.demand(
@@ -132,9 +137,9 @@ impl Design {
     fn collide(&self, one: &Fault, other: &Fault) -> bool {
         let is_before = |a: &Fault, b: &Fault| a.lasts.is_some_and(|lasts| a.at + lasts <= b.at);
         let is_same = match one.effect {
-            Effect::Kill | Effect::Do => false,
+            Effect::Kill | Effect::Do | Effect::Deploy => false,
             Effect::Partition | Effect::Surge(_) => one.victim == other.victim,
-            Effect::Slow(_) | Effect::Pause => self
+            Effect::Slow(_) | Effect::Pause | Effect::Hang => self
                 .parts
                 .iter()
                 .any(|part| one.victim.includes(part) && other.victim.includes(part)),
@@ -170,7 +175,21 @@ impl Design {
             (Effect::Do, _) => {
                 place.demand("", fault.lasts.is_none(), "An action has no end. Undo it by another.")
             }
-            (Effect::Pause | Effect::Partition, _) => Ok(()),
+            (Effect::Deploy, kind) => {
+                let is_stateless =
+                    matches!(kind, Some(Kind::Service | Kind::Gateway | Kind::LoadBalancer));
+                place.demand(
+                    "",
+                    is_stateless,
+                    "“deploy” is for a service, a gateway or a load balancer.",
+                )?;
+                place.demand(
+                    "",
+                    fault.lasts.is_none(),
+                    "A deploy ends with its last machine. Leave out “for”.",
+                )
+            }
+            (Effect::Pause | Effect::Partition | Effect::Hang, _) => Ok(()),
         }?;
         place.time("at", Some(fault.at))?;
         place.wait("for", fault.lasts)

@@ -37,7 +37,7 @@ impl Design {
             if let Some(name) = part.location.word().filter(|_| !is_spread || regions.is_empty()) {
                 self.known_region(name).map_err(|why| place.flaw("region", why))?;
             }
-            let rule = "Only a service, a store, a cache or a gateway can be in each region.";
+            let rule = "Only a service, a store, a cache, a gateway or a load balancer can be in each region.";
             place.demand("region", !is_spread || part.kind.can_spread(), rule)?;
             let rule = "“homes” needs region = \"each\".";
             place.demand("homes", is_spread || part.get(Setting::Homes) == 0, rule)?;
@@ -45,6 +45,12 @@ impl Design {
             place.demand("", machines <= MACHINES_MAX, "A design has at most 20,000 machines.")?;
         }
         for (at, flow) in self.flows.iter().enumerate() {
+            if self.is_anycast(flow) && !regions.is_empty() {
+                let rule =
+                    "The users of a flow with “own” or “receives” live in one region. Name it.";
+                Place::Flow(at).demand("region", !flow.is_own && flow.receives.is_none(), rule)?;
+                continue;
+            }
             let known = flow.region.as_deref().map_or(Ok(()), |name| self.known_region(name));
             known.map_err(|why| Place::Flow(at).flaw("region", why))?;
         }

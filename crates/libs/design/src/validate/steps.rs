@@ -2,8 +2,8 @@
 
 use crate::mistake::{Flaw, Place, quoted};
 use crate::schema::{
-    Argument, DataSet, Design, Each, Excess, Keys, Kind, Options, Part, Spread, Step, StepOption,
-    Verb,
+    Argument, DataSet, Design, Each, Endpoint, Excess, Keys, Kind, Options, Part, Share, Spread,
+    Step, StepOption, Verb,
 };
 use kernel::Span;
 
@@ -22,6 +22,30 @@ impl Design {
         self.check_objects(step).map_err(|why| place.flaw("", why))
     }
 
+    /// Checks the options that refer to an earlier step.
+    pub(super) fn check_order(&self, at: usize, endpoint: &Endpoint) -> Result<(), Flaw> {
+        let steps = endpoint
+            .stages
+            .iter()
+            .enumerate()
+            .flat_map(|(stage, steps)| steps.iter().map(move |step| (stage, step)));
+        for (nth, (stage, Step { verb, options })) in steps.enumerate() {
+            let read = || endpoint.read_before(stage, verb.data()?);
+            first_broken(&[
+                (
+                    options.has_outbox && self.outbox_write(endpoint, stage).is_none(),
+                    "“outbox” needs one write to a database just before this step.",
+                ),
+                (
+                    options.is_if_unchanged && read().is_none(),
+                    "“if-unchanged” needs an earlier “read” of this data in the same endpoint.",
+                ),
+            ])
+            .map_err(|why| Place::Step(at, nth).flaw("", why))?;
+        }
+        Ok(())
+    }
+
     fn check_objects(&self, step: &Step) -> Result<(), String> {
         let data = step.verb.data().map(|name| self.known_data(name)).transpose()?;
         let part = self.last_part(&step.verb)?;
@@ -35,9 +59,13 @@ impl Design {
     fn last_part(&self, verb: &Verb) -> Result<Option<&Part>, String> {
         let part = match verb {
             Verb::Work { .. } | Verb::Limit { .. } => return Ok(None),
-            Verb::Call(to) | Verb::Poll { to, .. } => {
-                return self.known_endpoint(to).map(|()| None);
+            Verb::Call { .. } | Verb::Poll { .. } => {
+                return self
+                    .targets(verb)
+                    .try_for_each(|to| self.known_endpoint(to))
+                    .map(|()| None);
             }
+            Verb::Publish { to } => self.known_part(to, &[Kind::Queue], "“publish” needs a queue."),
             Verb::Connect { to: part, .. } | Verb::Push { via: part, .. } => {
                 self.known_part(part, &[Kind::Gateway], "“connect” and “push” need a gateway.")
             }
@@ -167,12 +195,15 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
     let is_read = matches!(verb, Verb::Read { .. });
     let is_write = matches!(verb, Verb::Write { .. });
     let is_add = matches!(verb, Verb::Add { .. });
-    let is_send = matches!(verb, Verb::Send { .. });
+    let is_send = verb.is_message();
     let is_store = kind == Some(Kind::Store);
     let keys = data.map(|data| &data.keys);
     let is_unique = data.is_some_and(|data| data.is_unique || data.keys == Keys::New);
     let (followers, celebrity) = data.map_or((0, 0), DataSet::audience);
     let each = |each| options.each == Some(each);
+    let is_row =
+        is_store && options.each.is_none() && !matches!(keys, Some(Keys::New | Keys::Shards(_)));
+    let is_certain = options.chance.is_none() && options.hedge.is_none() && !options.is_optional;
     first_broken(&[
         (is_local && *options != Options::default(), "Only a remote step has this option."),
         (
@@ -228,6 +259,40 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
                 && (!matches!(verb, Verb::Read { or_else: Some(_), .. }) || each(Each::Shard)),
             "“single-flight” is for a “read” with “else”, and without “each shard”.",
         ),
-        (options.delay.is_some() && !is_send, "“delay” is for “send”."),
+        (options.delay.is_some() && !is_send, "“delay” is for “send” and “publish”."),
+        (
+            options.has_outbox && !(is_send && is_certain && options.each.is_none()),
+            "“outbox” is for a “send” or “publish” without “each”, “chance”, “hedge” or “optional”.",
+        ),
+        (
+            options.is_compensated
+                && (!(is_write || is_add)
+                    || kind == Some(Kind::Cache)
+                    || options.is_direct
+                    || options.each.is_some()),
+            "“compensate” is for one “write” or “add” by a service, and not to a cache.",
+        ),
+        (
+            options.is_if_unchanged
+                && !(is_row && matches!(verb, Verb::Write { is_new: false, .. })),
+            "“if-unchanged” is for a “write” of one existing record to a database.",
+        ),
+        (
+            options.is_for_update && !(is_row && matches!(verb, Verb::Read { or_else: None, .. })),
+            "“for-update” is for a “read” of one existing record from a database, without a cache.",
+        ),
+        (
+            options.is_for_update && !is_certain,
+            "“for-update” takes no “chance”, “hedge” or “optional”.",
+        ),
+        (
+            !options.has_breaker
+                && (options.breaker_rate.is_some() || options.breaker_time.is_some()),
+            "A failure rate and “for” follow “breaker”, as in “breaker 50% for 5s”.",
+        ),
+        (
+            options.breaker_rate == Some(Share(0)),
+            "The failure rate of a “breaker” must be more than 0%.",
+        ),
     ])
 }

@@ -1,8 +1,8 @@
 //! Steps, needs, faults and actions, written in the words of the file.
 
 use crate::schema::{
-    Action, Argument, Command, Each, Excess, Fault, Need, Share, Spread, Step, StepOption, Subject,
-    Verb, Victim,
+    Action, Argument, Command, Each, Effect, Excess, Fault, Need, Share, Spread, Step, StepOption,
+    Subject, Verb, Victim,
 };
 use crate::values::{share_text, time_text};
 use kernel::Span;
@@ -19,7 +19,9 @@ impl fmt::Display for Verb {
                     Spread::Normal(deviation) => write!(out, " spread {}", time_text(*deviation)),
                 }
             }
-            Verb::Call(to) => write!(out, "call {to}"),
+            Verb::Publish { to } => write!(out, "publish to {to}"),
+            Verb::Call { to, or_else: Some(fallback) } => write!(out, "call {to} else {fallback}"),
+            Verb::Call { to, or_else: None } => write!(out, "call {to}"),
             Verb::Read { data, from, or_else: None } => write!(out, "read {data} from {from}"),
             Verb::Read { data, from, or_else: Some(home) } => {
                 write!(out, "read {data} from {from} else {home}")
@@ -65,7 +67,9 @@ impl fmt::Display for Step {
             kernel::order::sorted(StepOption::ALL.to_vec(), |it| (it.group() as u64, *it as u64))
         {
             let Some(value) = self.options.get(option) else { continue };
-            write!(out, " {}", option.name())?;
+            if option != StepOption::BreakerRate {
+                write!(out, " {}", option.name())?;
+            }
             match option.argument() {
                 Argument::Nothing => {}
                 Argument::Count(..) => write!(out, " {value}")?,
@@ -91,13 +95,12 @@ impl fmt::Display for Need {
 
 impl fmt::Display for Fault {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(
-            out,
-            "{} {}{}",
-            self.effect.verb(),
-            if self.is_all { "all " } else { "" },
-            self.victim
-        )?;
+        let prefix = match (self.effect, &self.victim) {
+            (Effect::Kill, Victim::Region(_)) => "region ",
+            _ if self.is_all => "all ",
+            _ => "",
+        };
+        write!(out, "{} {prefix}{}", self.effect.verb(), self.victim)?;
         self.effect.factor().map_or(Ok(()), |factor| write!(out, " {factor}x"))?;
         write!(out, " at {}", time_text(self.at))?;
         self.lasts.map_or(Ok(()), |lasts| write!(out, " for {}", time_text(lasts)))

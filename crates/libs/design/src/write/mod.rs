@@ -4,7 +4,8 @@ mod comments;
 mod display;
 
 use crate::schema::{
-    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Part, Places, Run, Setting, Share, Step, Unit,
+    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Part, Places, Product, QUORUM, Run, Setting,
+    Share, Step, Unit,
 };
 use crate::values::{count_text, setting_text, share_text, size_text, time_text};
 use kernel::{Span, decimal};
@@ -60,22 +61,34 @@ fn one_or_list(texts: &[String]) -> Option<String> {
     if items.len() > 1 { Some(format!("[{}]", items.join(", "))) } else { items.into_iter().next() }
 }
 
+fn backoff(base: Option<Span>, cap: Option<Span>) -> Option<String> {
+    Some(string(&Vec::from_iter([base?].into_iter().chain(cap).map(time_text)).join(" to ")))
+}
+
 fn part_line(part: &Part) -> String {
     let mut fields = vec![
-        ("kind", Some(string(part.kind.name()))),
+        ("kind", Some(string(part.product.map_or(part.kind.name(), Product::name)))),
         ("region", part.location.word().map(string)),
     ];
-    for &(setting, default) in part.kind.settings() {
+    let defaults = part.defaults();
+    for &(setting, _) in part.kind.settings() {
         let text = setting_text(setting, part.get(setting));
-        let is_bare = matches!(setting.range().0, Unit::Count | Unit::Switch);
+        let is_bare = matches!(setting.range().0, Unit::Count | Unit::Switch)
+            || setting == Setting::Sync && part.get(setting) != QUORUM;
         let value = if is_bare { text } else { string(&text) };
-        fields.push((setting.name(), (part.get(setting) != default).then_some(value)));
+        fields
+            .push((setting.name(), (part.get(setting) != defaults.get(setting)).then_some(value)));
     }
     fields.push((
         "probe",
         part.probe.as_ref().map(|it| {
             string(&format!("{}{}", it.endpoint, if it.restarts { " restart" } else { "" }))
         }),
+    ));
+    fields.push(("backoff", backoff(part.backoff, part.backoff_cap)));
+    fields.push((
+        "subscribers",
+        one_or_list(&Vec::from_iter(part.subscribers.iter().map(ToString::to_string))),
     ));
     fields.push(("guess", switch(part.is_guess)));
     table(&part.name, &fields)
@@ -120,6 +133,7 @@ fn flow_line(flow: &Flow) -> String {
     let usual = Flow::new("", 0.0);
     let fields = [
         ("to", flow.to.as_ref().map(|to| string(&to.to_string()))),
+        ("via", flow.via.as_deref().map(string)),
         ("rate", Some(decimal::plain(flow.rate))),
         ("arrivals", (flow.arrivals != Arrivals::Poisson).then(|| string(flow.arrivals.name()))),
         ("celebrity", switch(flow.is_celebrity)),
@@ -136,17 +150,11 @@ fn flow_line(flow: &Flow) -> String {
         ("needs", one_or_list(&Vec::from_iter(flow.needs.iter().map(ToString::to_string)))),
         ("coverage", (flow.coverage != Share::ALL).then(|| string(&share_text(flow.coverage)))),
         ("timeout", (flow.timeout != usual.timeout).then(|| time(flow.timeout))),
+        ("deadline", switch(flow.has_deadline)),
         ("retries", (flow.retries > 0).then(|| flow.retries.to_string())),
-        (
-            "backoff",
-            flow.backoff.map(|base| {
-                string(
-                    &Vec::from_iter([base].into_iter().chain(flow.backoff_cap).map(time_text))
-                        .join(" to "),
-                )
-            }),
-        ),
+        ("backoff", backoff(flow.backoff, flow.backoff_cap)),
         ("p99", flow.p99.map(time)),
+        ("answered", flow.answered.map(|share| string(&share_text(share)))),
         ("guess", switch(flow.is_guess)),
     ];
     table(&flow.name, &fields)
@@ -171,6 +179,9 @@ fn run_lines(run: &Run) -> Vec<String> {
             ("failed", goals.failed.map(count)),
             ("lost", goals.lost.map(count)),
             ("duplicates", goals.duplicates.map(count)),
+            ("partial", goals.partial.map(count)),
+            ("lost-updates", goals.lost_updates.map(count)),
+            ("dead-letters", goals.dead_letters.map(count)),
             ("stale", goals.stale.map(count)),
             ("own-stale", goals.own_stale.map(count)),
             ("late", goals.late.map(count)),

@@ -87,7 +87,7 @@ impl Fit<'_> {
         let (usage, node) = match slot.target {
             Target::Call(callee) => {
                 return (
-                    plain(Verb::Call(self.addresses[callee].clone())),
+                    plain(Verb::call(self.addresses[callee].clone())),
                     self.shapes[callee].duration,
                 );
             }

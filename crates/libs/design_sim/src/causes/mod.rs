@@ -99,6 +99,8 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::OwnStale => case.own_stale(evidence.own_stale.as_ref()?)?,
         Goal::Late => case.late(evidence.late.as_ref()?)?,
         Goal::Throttled => case.throttled(evidence.throttled.as_ref()?)?,
+        Goal::FlowAnswered(flow) => case.unanswered(flow)?,
+        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => return None,
         Goal::Traffic => case.traffic()?,
         Goal::Answered => case.unanswered(goals::answered(&total)?.0)?,
         Goal::P99(flow) => {
@@ -229,6 +231,11 @@ impl Case<'_> {
             format!("{which} of {}", self.model.part_name(part))
         };
         match outage.trouble {
+            Trouble::Hang(part) => format!("{} hung", self.model.part_name(part)),
+            Trouble::Deploy(part) => format!("{} was deployed", self.model.part_name(part)),
+            Trouble::RegionDeath(region) => {
+                format!("all machines in {} died", self.model.region_name(region))
+            }
             Trouble::Pause(part) => format!("{} was paused", self.model.part_name(part)),
             Trouble::Surge(flow, factor) => {
                 format!("“{}” rose to {factor} times its rate", self.model.flow_name(flow))
@@ -311,6 +318,16 @@ impl Case<'_> {
             }
             (_, _, Some(bar)) if bar.timing.barrier.is_some() => {
                 let why = match bar.timing.barrier? {
+                    Barrier::Connections => {
+                        format!("{} accepted no further connection.", self.part(bar.op))
+                    }
+                    Barrier::Pool => {
+                        format!("The connection pool for {} was exhausted.", self.part(bar.op))
+                    }
+                    Barrier::Quorum => format!("{} had no quorum.", self.part(bar.op)),
+                    Barrier::Deadline => {
+                        format!("{} was past its deadline.", model.op_name(bar.op))
+                    }
                     Barrier::Action => {
                         format!("An operator’s load shedding rejected {}.", model.op_name(bar.op))
                     }

@@ -319,7 +319,9 @@ impl Overload<'_> {
                 let who = match model.plan.op(op).caller {
                     Caller::Flow(_) => format!("clients sent {step} again"),
                     Caller::Part(_) => format!("{} delivered a failed job again", case.caller(op)),
-                    Caller::Step { .. } => format!("{} sent {step} again", case.caller(op)),
+                    Caller::Balancer(_) | Caller::Step { .. } => {
+                        format!("{} sent {step} again", case.caller(op))
+                    }
                 };
                 format!(
                     "retries multiplied its load (a retry storm). {} of its calls came because {who}.",

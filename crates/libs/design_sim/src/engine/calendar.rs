@@ -48,6 +48,9 @@ impl Calendar {
                 calendar.book(0, Event::Populate(flow));
             }
         }
+        if plan.sources.iter().any(|source| !source.anycast.is_empty()) {
+            calendar.book(0, Event::CheckRegions);
+        }
         for (nth, outage) in (0..).zip(&plan.outages) {
             calendar.book(outage.at, Event::Fault(nth));
         }

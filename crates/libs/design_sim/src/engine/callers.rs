@@ -10,6 +10,7 @@ use crate::system::call::{
 };
 use crate::system::events::{Event, Fact};
 use crate::system::timing::Timing;
+use crate::system::transaction::Connection;
 use design::Kind;
 use kernel::Aside;
 
@@ -28,6 +29,11 @@ impl Engine<'_> {
         }
         self.system.observer.hold(&batch);
         let lane = batch.lead();
+        let retries = if self.plan.op(op).retry_stage.is_some() {
+            self.retries_so_far(op, parent)
+        } else {
+            0
+        };
         let wait = || Wait {
             step: op,
             op,
@@ -35,7 +41,7 @@ impl Engine<'_> {
             batch,
             key,
             item,
-            tries: Retries(0),
+            tries: Retries(retries),
             calls: [None; 2],
             tried: None,
             deadline: NEVER,
@@ -45,6 +51,9 @@ impl Engine<'_> {
         };
         let id = self.system.waits.insert(lane, wait);
         self.start_try(id);
+        if retries > 0 {
+            self.mark_retry(id);
+        }
         id
     }
 
@@ -79,6 +88,9 @@ impl Engine<'_> {
             deadlines.push_back((self.now + timeout, id));
             calendar.book_deadline(at);
         }
+        if self.plan.op(at).has_deadline {
+            self.pass_deadline_on(id);
+        }
     }
 
     /// Sends a try or its hedge.
@@ -92,7 +104,14 @@ impl Engine<'_> {
             item = self.system.observer.requests[batch.lead()].number % change.split;
         }
         let origin = self.origin(op, parent);
-        let machine = self.route(op, key, item, Route { tried, lane: batch.lead(), origin });
+        let worker = if let Parent::Lease(lease) = parent {
+            self.system.leases.0[lease].worker
+        } else {
+            None
+        };
+        let machine = worker.unwrap_or_else(|| {
+            self.route(op, key, item, Route { tried, lane: batch.lead(), origin })
+        });
         let call = self.open_call(op, batch, machine, Waiter::Wait(id), self.number_of(parent));
         let (is_job, is_in_retry) = match parent {
             Parent::Call(caller) => {
@@ -111,6 +130,9 @@ impl Engine<'_> {
             self.system.calls[call].timing.0.barrier = Some(barrier);
             return self.reply(call, Outcome::Limited);
         }
+        if self.plan.op(op).needs_connection && !self.take_connection(call) {
+            return;
+        }
         // With manual traffic, the work and the way back take their time on the way there.
         let hop = self.plan.hop_to(origin, machine);
         let rest = hop + self.plan.site(self.plan.op(op).part).work;
@@ -121,7 +143,7 @@ impl Engine<'_> {
     fn number_of(&self, parent: Parent) -> u32 {
         match parent {
             Parent::Call(call) => self.system.calls[call].timing.0.number,
-            Parent::Client | Parent::Partition(_) => 0,
+            _ => 0,
         }
     }
 
@@ -156,6 +178,9 @@ impl Engine<'_> {
             transfer: Added::default(),
             slowdown: Added(None),
             thread: Added(0),
+            deadline: Added(None),
+            connection: Added::default(),
+            transaction: Added(None),
             timing: Aside(Timing { number, parent, sent, since: sent, ..Timing::default() }),
         };
         self.system.calls.insert(lane, call)
@@ -163,6 +188,9 @@ impl Engine<'_> {
 
     /// Ends a call, and notes it in the traces of its requests.
     pub(super) fn close_call(&mut self, id: CallId) {
+        if self.system.calls[id].connection.0 != Connection::None {
+            self.leave_pool(id);
+        }
         let (clock, call) = (self.clock(), &mut self.system.calls[id]);
         if let Some(gauges) = &mut self.gauges {
             gauges.end_call(call, clock);
@@ -217,20 +245,23 @@ impl Engine<'_> {
             && self.plan.table(data).shards == 0
         {
             if outcome == Outcome::Miss {
-                return self.read_on(at, next, true);
+                return self.fall_back(at, next, true);
             }
             if self.plan.site(op.part).kind != Kind::Cache {
                 self.fill(Fill { op: next, batch, key, version, origin: origin.0, parent });
+                if self.system.waits[at].flight.0 == Flight::Leads && outcome == Outcome::Done {
+                    self.share(called, data, key, version);
+                }
             }
         }
         self.finish(at, outcome, &got);
     }
 
-    /// A cache that has failed knows of no other reads, so only a miss can wait for one.
-    fn read_on(&mut self, id: WaitId, next: OpId, is_miss: bool) {
+    /// Goes on to what follows `else`.
+    fn fall_back(&mut self, id: WaitId, next: OpId, is_miss: bool) {
         let wait = &mut self.system.waits[id];
         (wait.op, wait.tries, wait.tried) = (next, Retries(0), None);
-        if is_miss && self.joins_flight(id) {
+        if self.joins_flight(id, is_miss) {
             self.set_deadline(id, next)
         } else {
             self.start_try(id)
@@ -242,7 +273,7 @@ impl Engine<'_> {
         let (clock, wait) = (self.clock(), &mut self.system.waits[id]);
         let (calls, op, timer) = (std::mem::take(&mut wait.calls), wait.op, wait.timer);
         (wait.deadline, wait.timer) = (NEVER, NEVER);
-        if wait.flight.0 == Flight::Follows {
+        if matches!(wait.flight.0, Flight::Follows | Flight::Shares) {
             wait.flight.0 = Flight::Followed;
         }
         if let Driver::Kernel(cx) = &mut self.driver
@@ -254,7 +285,7 @@ impl Engine<'_> {
             let call = &mut self.system.calls[id];
             call.waiter = Waiter::Nobody;
             call.timing.0.left = Some((clock, is_late));
-            if call.phase == Phase::Silent {
+            if call.phase == Phase::Silent || matches!(call.connection.0, Connection::Awaited(_)) {
                 self.close_call(id);
             } else {
                 self.abort_transfer(id);
@@ -268,13 +299,20 @@ impl Engine<'_> {
         let wait = &mut self.system.waits[id];
         let (at, op) = (wait.op, self.plan.op(wait.op));
         let is_at_cache = self.plan.site(op.part).kind == Kind::Cache;
-        if let Some(next) = op.next.filter(|_| is_at_cache && self.plan.fan_out(op).is_none()) {
-            self.read_on(id, next, false);
+        if self.is_expired(id) {
+            self.report(id, false);
+            self.finish(id, outcome, &Got::default());
+        } else if let Some(next) =
+            op.next.filter(|_| is_at_cache && self.plan.fan_out(op).is_none())
+        {
+            self.fall_back(id, next, false);
         } else if self.may_retry(id) {
             self.system.waits[id].tries.0 += 1;
             let Wait { tries, parent, .. } = self.system.waits[id];
             let pause = self.backoff(at, tries.0, parent == Parent::Client);
             self.system.waits[id].timer = self.after(pause, Event::Timer(id, at));
+        } else if let (Action::Run { .. }, Some(fallback)) = (op.action, op.next) {
+            self.fall_back(id, fallback, false);
         } else {
             self.finish(id, outcome, &Got::default());
         }
@@ -290,9 +328,14 @@ impl Engine<'_> {
         let (is_hedge, request, op) = (wait.calls[0].is_some(), wait.batch.lead(), wait.op);
         self.tell_by_hand(Fact::Again { request, op, is_hedge });
         if is_hedge {
-            self.launch(id, 1)
+            self.launch(id, 1);
+            if self.plan.op(op).has_deadline {
+                self.pass_deadline_on(id);
+            }
+        } else if let Some(stage) = self.plan.op(op).retry_stage {
+            return self.retry_from(id, stage);
         } else {
-            self.start_try(id)
+            self.start_try(id);
         }
         if is_hedge || self.system.waits[id].tries.0 > 0 {
             self.mark_retry(id);
@@ -341,6 +384,8 @@ impl Engine<'_> {
             Parent::Client => self.client_goes_on(wait.batch.lead(), wait.step, outcome, got),
             Parent::Call(call) => self.step_done(call, wait.step, outcome, got),
             Parent::Partition(partition) => self.delivered(wait.op, partition, outcome),
+            Parent::Lease(lease) => self.end_lease(lease, outcome),
+            Parent::Outbox(shard) => self.relayed(shard, &wait, !outcome.is_failure()),
         }
         self.release(&wait.batch);
     }
@@ -351,6 +396,11 @@ impl Engine<'_> {
         let wait = self.system.waits.remove(id);
         if wait.flight.0 == Flight::Leads {
             self.land(wait.op, wait.key, Outcome::Miss);
+        }
+        match wait.parent {
+            Parent::Lease(lease) => self.end_lease(lease, Outcome::Dead),
+            Parent::Outbox(shard) => self.relayed(shard, &wait, false),
+            _ => {}
         }
         self.release(&wait.batch);
     }

@@ -70,7 +70,7 @@ impl Engine<'_> {
     /// A call of a client has ended. The client takes its next step, or has its answer.
     pub(super) fn client_goes_on(&mut self, id: RequestId, op: OpId, outcome: Outcome, got: &Got) {
         let plan = self.plan;
-        let is_step = |op: &OpId| !matches!(plan.op(*op).action, Action::Run { .. });
+        let is_step = |op: &OpId| plan.op(*op).action.stages().is_none();
         let next = plan.op(op).then.filter(is_step);
         if next.is_none() && !is_step(&op) {
             return self.answer(id, outcome, got);
@@ -177,6 +177,13 @@ impl Engine<'_> {
         } else if !request.answer.is_failure() {
             self.entrust_counts(&request);
         }
+        request.trace.0.partial = request.partial(self.plan);
+        if request.trace.0.partial.is_some() {
+            self.system.observer.anomalies.0.partial += 1;
+            if self.plan.goals.partial.is_some() {
+                self.tell_wrong(Wrong::Partial, self.system.observer.anomalies.0.partial);
+            }
+        }
         if let Some((_, Some(_))) = settlement.claimed {
             self.tell_wrong(Wrong::Duplicate, harm.duplicates);
         }
@@ -185,21 +192,28 @@ impl Engine<'_> {
         }
     }
 
-    /// At the end of a run, settles the requests that are still open. What they have not done counts as lost.
+    /// At the end of a run, settles the requests that are still open. What is left to a job is late, and not lost.
     pub(super) fn settle_all(&mut self) {
+        for id in self.system.waits.select(|wait| matches!(wait.parent, Parent::Outbox(_))) {
+            self.abandon(id);
+        }
+        let jobs = Vec::from_iter(self.system.jobs().chain(self.system.unsent()).cloned());
+        self.system.observer.anomalies.0.unfinished_jobs = jobs.len() as u32;
         let (clock, requests) = (self.clock(), &mut self.system.observer.requests);
         for (_, call) in self.system.calls.iter() {
             for id in call.batch.requests() {
                 requests[*id].trace.0.note_open(self.plan, call, clock);
             }
         }
-        let waiting =
-            self.system.partitions.iter().flat_map(|it| it.taken.iter().chain(&it.waiting));
-        for job in waiting.chain(self.system.delayed.values().flatten()) {
-            let trace = &mut requests[job.request].trace.0;
+        for job in &jobs {
+            let (op, request) = (self.plan.op(job.op), &mut requests[job.request]);
+            if self.plan.source(request.flow).crawl.is_none() {
+                request.extras_mut().deferred.0.0 |= op.stores.0 | op.confirms.0;
+            }
+            let trace = &mut request.trace.0;
             trace.note_job(job, clock, false);
             if let Some(gauges) = &mut self.gauges {
-                gauges.count_job(job.op, clock - job.queued.0);
+                gauges.count_job(job.op, clock - trace.sent);
             }
         }
         let open = requests.select(|_| true);

@@ -2,9 +2,7 @@
 
 use super::Engine;
 use crate::plan::{Change, DataId, MachineId, OpId, PartId};
-use crate::system::call::{
-    Batch, Call, CallId, LogRecord, Outcome, Parent, Phase, RequestId, Waiter,
-};
+use crate::system::call::{Batch, Call, CallId, Got, LogRecord, Outcome, Phase, RequestId, Waiter};
 use crate::system::events::{Event, Fact, Wrong};
 use crate::system::history::Premature;
 use crate::system::timing::Effect;
@@ -54,6 +52,36 @@ impl Engine<'_> {
             self.system.records[usize::from(data)][if is_lagging { REPLICAS } else { PRIMARY }]
                 .get(key)
         };
+        let got = self.observe_read(lead, at, data, (key, item), version);
+        let call = &mut self.system.calls[id];
+        (call.version, call.got) = (version, got);
+        if table.is_updated && call.waiter != Waiter::Nobody {
+            self.note_read(lead, data, key, version);
+        }
+        let request = &self.system.observer.requests[lead];
+        let is_gathered = matches!(op.options.each, Some(Each::Followee | Each::Celebrity));
+        if op.is_guard && version > 0 && !is_gathered {
+            let is_held =
+                site.kind == Kind::Cache && version != request.number && self.has_holds(op.part);
+            return self.turn_away(id, data, is_held);
+        }
+        if table.keys == 0 && !op.is_guard && self.plan.source(request.flow).stored.has(data) {
+            return self.read_own(id, data);
+        }
+        Outcome::Done
+    }
+
+    /// What a read of a version brings its request.
+    #[inline]
+    pub(super) fn observe_read(
+        &self,
+        lead: RequestId,
+        at: OpId,
+        data: DataId,
+        (key, item): (u32, u32),
+        version: Version,
+    ) -> Got {
+        let (op, table) = (self.plan.op(at), self.plan.table(data));
         let request = &self.system.observer.requests[lead];
         let reads = self.plan.source(request.flow).reads;
         let is_gathered = matches!(op.options.each, Some(Each::Followee | Each::Celebrity));
@@ -68,33 +96,35 @@ impl Engine<'_> {
                 ),
                 false => request.owed.iter().any(|owed| owed.0 == data && version < owed.1),
             };
-        let call = &mut self.system.calls[id];
-        call.version = version;
-        call.got.stale = is_stale.then_some((at, key));
+        let mut got = Got { stale: is_stale.then_some((at, key)), ..Got::default() };
         if !is_gathered {
             let mut own = request.extras().into_iter().flat_map(|it| &it.own);
-            call.got.own_stale.0 = own.any(|own| own.0 == data && version < own.1).then_some(at);
+            got.own_stale.0 = own.any(|own| own.0 == data && version < own.1).then_some(at);
             if self.plan.source(request.flow).tracked.has(data) {
-                call.got.versions.0.push((data, version));
+                got.versions.0.push((data, version));
             }
         }
         if is_gathered || op.options.each == Some(Each::Shard) {
-            call.got.set_bit(table.first_bit + item);
+            got.set_bit(table.first_bit + item);
         } else if self.plan.fan_out(op).is_some() {
-            (0..table.shards).for_each(|nth| call.got.set_bit(table.first_bit + nth));
+            (0..table.shards).for_each(|nth| got.set_bit(table.first_bit + nth));
         } else {
-            call.got.reads.insert(data);
-            call.got.feed = table.is_feed.then_some((at, version));
+            got.reads.insert(data);
+            got.feed = table.is_feed.then_some((at, version));
         }
-        if op.is_guard && version > 0 && !is_gathered {
-            let is_held =
-                site.kind == Kind::Cache && version != request.number && self.has_holds(op.part);
-            return self.turn_away(id, data, is_held);
+        got
+    }
+
+    /// Notes whose write a request has read, if it goes on to write that record.
+    pub(super) fn note_read(&mut self, id: RequestId, data: DataId, key: u32, version: Version) {
+        let observer = &mut self.system.observer;
+        let request = &mut observer.requests[id];
+        if self.plan.source(request.flow).updates.has(data)
+            && key == request.key_in(self.plan, data)
+        {
+            let is_current = version >= self.system.records[usize::from(data)][PRIMARY].get(key);
+            request.seen.0.note(data, observer.writers.0.latest(data, key), is_current);
         }
-        if table.keys == 0 && !op.is_guard && self.plan.source(request.flow).stored.has(data) {
-            return self.read_own(id, data);
-        }
-        Outcome::Done
     }
 
     /// A call fetches a record that its own request writes. A record that was never written cannot be read.
@@ -131,6 +161,10 @@ impl Engine<'_> {
         request.is_excused |= is_other && call.is_job;
         if request.is_applied(data) {
             call.got.confirmed.insert(data);
+            call.got.confirmed.0 |= self.plan.table(data).announced.0;
+            if request.extras().is_some_and(|extras| !extras.saga.0.writes.is_empty()) {
+                request.extras_mut().saga.0.has_own_key = true;
+            }
         }
         Outcome::Taken
     }
@@ -146,8 +180,14 @@ impl Engine<'_> {
         };
         let is_known =
             || call.batch.requests().iter().all(|id| requests[*id].keyed.has(change.data));
+        let is_changed = || {
+            self.plan.op(call.op).options.is_if_unchanged
+                && self.is_outdated(call.batch.lead(), change.data, call.key)
+        };
         if change.is_once && is_known() && is_applied() {
             Some(Outcome::Repeated)
+        } else if is_changed() || self.is_aborted(call) || self.is_overtaken(call, change.data) {
+            Some(Outcome::Conflict)
         } else {
             (change.is_if_free && is_taken()).then_some(Outcome::Taken)
         }
@@ -172,9 +212,7 @@ impl Engine<'_> {
         let authors =
             requests.filter(|it| table.is_unique || self.plan.source(it.flow).changes.has(brought));
         let read = || {
-            let Waiter::Wait(wait) = call.waiter else { return None };
-            let Parent::Call(endpoint) = self.system.waits[wait].parent else { return None };
-            self.system.calls[endpoint]
+            self.system.calls[self.endpoint_of(call)?]
                 .got
                 .version(data)
                 .filter(|_| self.plan.site(op.part).kind == Kind::Cache)
@@ -191,6 +229,9 @@ impl Engine<'_> {
         let batch =
             if op.options.each == Some(Each::Follower) { Batch::None } else { batch.clone() };
         if site.kind == Kind::Cache {
+            if table.is_updated && !table.has_home && !change.is_if_free {
+                self.system.calls[id].timing.0.effect = self.note_update(at, change, key, &batch);
+            }
             return self.change_copy(id, change, version);
         }
         let version = version.unwrap_or(0);
@@ -223,6 +264,12 @@ impl Engine<'_> {
                 gauges.count_job(at, clock - trace.sent);
             }
             if is_lagging { request.unreplicated.push(data) } else { request.kept.insert(data) }
+        }
+        if let Some(key) = key.filter(|_| table.is_updated) {
+            effect = self.note_update(at, change, key, &batch).unwrap_or(effect);
+        }
+        if !op.outbox.is_empty() {
+            self.commit_messages(self.shard_of(machine) as u16, at, batch.lead());
         }
         let records = &mut self.system.records[usize::from(data)];
         if let Some(key) = key {
@@ -294,9 +341,11 @@ impl Engine<'_> {
         }
         for id in record.batch.requests() {
             let request = &mut self.system.observer.requests[*id];
-            if let Some(at) = request.unreplicated.iter().position(|it| *it == data) {
-                request.unreplicated.remove(at);
-            }
+            // A compensation may have taken the write back.
+            let Some(at) = request.unreplicated.iter().position(|other| *other == data) else {
+                continue;
+            };
+            request.unreplicated.remove(at);
             if is_kept {
                 request.kept.insert(data);
             } else if self.gauges.is_some() {

@@ -59,10 +59,11 @@ impl<'a> Engine<'a> {
     }
 
     fn stages(&self, id: CallId) -> &'a [Vec<OpId>] {
-        match self.plan.op(self.system.calls[id].op).action {
-            Action::Run { endpoint, .. } => &self.plan.endpoints[usize::from(endpoint)],
-            _ => &[],
-        }
+        self.plan
+            .op(self.system.calls[id].op)
+            .action
+            .stages()
+            .map_or(&[], |at| &self.plan.endpoints[at])
     }
 
     /// Runs a call until it waits. If it ends, its thread goes on with the calls that wait for one.
@@ -75,16 +76,29 @@ impl<'a> Engine<'a> {
             if call.open > 0 {
                 return;
             }
+            if let Some(stage) = call.transaction.0.as_mut().and_then(|own| own.retry_stage.take())
+            {
+                call.stage = stage;
+            }
             let (machine, outcome) = (call.machine, call.outcome);
             if let Some(steps) =
                 stages.get(usize::from(call.stage)).filter(|_| outcome == Outcome::Done)
             {
+                if call.deadline.0.is_some()
+                    && steps.iter().any(|op| !self.plan.op(*op).options.has_outbox)
+                    && self.drops_work(id)
+                {
+                    continue;
+                }
+                let call = &mut self.system.calls[id];
                 call.stage += 1;
                 call.next_items.clear();
                 steps.iter().enumerate().for_each(|(nth, op)| self.start_step(id, nth, *op));
                 continue;
             }
-            if outcome == Outcome::Done && self.sends_bytes(id) {
+            let goes_on =
+                if outcome == Outcome::Done { self.sends_bytes(id) } else { self.compensates(id) };
+            if goes_on {
                 return;
             }
             self.free_thread(id);
@@ -117,7 +131,14 @@ impl<'a> Engine<'a> {
                 self.arrive(work);
             }
             Action::Limit(limit) => self.limit(id, at, &limit),
-            _ => self.start_repetitions(id, nth, at),
+            // The write before it has committed the message.
+            _ if op.options.has_outbox => {}
+            _ => {
+                if op.undo.is_some() {
+                    self.note_compensable(id, at);
+                }
+                self.start_repetitions(id, nth, at);
+            }
         }
     }
 
@@ -146,9 +167,10 @@ impl<'a> Engine<'a> {
         let call = &mut self.system.calls[id];
         call.open += 1;
         let (batch, machine, number) = (call.batch.clone(), call.machine, call.timing.0.number);
-        let is_in_retry = call.timing.0.is_in_retry;
+        let (is_in_retry, deadline) = (call.timing.0.is_in_retry, call.deadline);
         let local = self.open_call(op, batch, machine, Waiter::Call(id), number);
-        self.system.calls[local].timing.0.is_in_retry = is_in_retry;
+        let opened = &mut self.system.calls[local];
+        (opened.timing.0.is_in_retry, opened.deadline) = (is_in_retry, deadline);
         local
     }
 
@@ -197,7 +219,7 @@ impl<'a> Engine<'a> {
     /// One repetition of a step has ended. The endpoint ends with the worst outcome, once its whole stage has.
     pub(super) fn step_done(&mut self, id: CallId, step: OpId, outcome: Outcome, got: &Got) {
         let (plan, stages, op) = (self.plan, self.stages(id), self.plan.op(step));
-        let stage = &stages[usize::from(self.system.calls[id].stage) - 1];
+        let stage = &stages[usize::from(self.system.calls[id].stage).saturating_sub(1)];
         let position =
             || stage.iter().position(|it| *it == step || plan.op(*it).next == Some(step));
         self.system.calls[id].got.merge(got);

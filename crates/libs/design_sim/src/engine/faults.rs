@@ -21,6 +21,7 @@ impl Engine<'_> {
         let (part, slowdown) = match outage.trouble {
             Trouble::Death(part) if !outage.is_all => (part, None),
             Trouble::Slowdown(part, factor) if !outage.is_all => (part, Some(factor)),
+            Trouble::Deploy(part) => return self.deploy(part, self.plan.site(part).machines.start),
             Trouble::Partition(region) => return self.partition(region, outage.lasts),
             _ => return self.switch_fault(nth, true),
         };
@@ -30,14 +31,14 @@ impl Engine<'_> {
             _ if site.kind == Kind::Store => {
                 Some(self.system.shards[usize::from(site.slices.start)].primary)
             }
-            _ => site.machines.clone().find(|id| !self.system.machine(*id).is_dead),
+            _ => site.machines.clone().find(|id| self.system.machine(*id).runs()),
         };
         if let Some(victim) = victim.filter(|id| !self.system.machine(*id).is_dead) {
             let end = if slowdown.is_some() {
                 self.slow_down(victim, slowdown);
                 Event::Recover(victim)
             } else {
-                self.kill(victim);
+                self.crash(victim, outage.lasts);
                 Event::Restart(victim)
             };
             if let Some(lasts) = outage.lasts {
@@ -80,17 +81,22 @@ impl Engine<'_> {
             is_dead: true,
             slowdown: machine.slowdown,
             duty: machine.duty,
+            leases: machine.leases,
             ..Machine::default()
         };
         self.count_open(id);
+        self.drop_locks(id);
+        self.close_pools(id);
         let calls = &self.system.calls;
         let is_leader = matches!(self.system.roles[usize::from(part)], Role::Queue { leader, .. } if leader == id);
         let waits = self.system.waits.select(|wait| match wait.parent {
             Parent::Client => false,
             Parent::Call(call) => calls[call].machine == id,
             Parent::Partition(at) => is_leader && site.slices.contains(&at),
+            Parent::Lease(_) => is_leader && site.slices.contains(&self.plan.op(wait.op).group),
+            Parent::Outbox(shard) => self.system.shards[usize::from(shard)].primary == id,
         });
-        self.system.locks.retain(|_, lock| calls[lock.holder].machine != id);
+
         waits.into_iter().for_each(|wait| self.abandon(wait));
         let struck =
             self.system.calls.select(|call| call.machine == id && call.phase != Phase::Travelling);
@@ -98,6 +104,7 @@ impl Engine<'_> {
             &|event| matches!(event, Event::Done(call, _) if struck.binary_search(call).is_ok()),
         );
         for call in struck {
+            self.system.calls[call].timing.0.is_hung = false;
             match self.system.calls[call].phase {
                 Phase::Replying => self.system.calls[call].outcome = Outcome::Dead,
                 _ => self.reply(call, Outcome::Dead),
@@ -193,11 +200,20 @@ impl Engine<'_> {
         if let Some((balancer, nth)) = self.system.balancer(self.plan, id) {
             balancer.checked(nth, !is_out && is_running, AT_ONCE);
         }
+        self.pull(self.plan.owner(id));
     }
 
     /// A replica takes over from a dead primary. The writes that it has not received are gone.
     pub(super) fn fail_over(&mut self, id: MachineId) {
-        let (shard, Some(heir)) = (self.shard_of(id), self.replicas(id).next()) else { return };
+        if self.plan.site(self.plan.owner(id)).is_quorum {
+            return self.end_election(id);
+        }
+        let Some(heir) = self.replicas(id).next() else { return };
+        self.promote(id, heir);
+    }
+
+    pub(super) fn promote(&mut self, id: MachineId, heir: MachineId) {
+        let shard = self.shard_of(id);
         self.system.shards[shard].primary = heir;
         self.system.machine_mut(id).is_behind = true;
         self.set_out(id, true);
@@ -207,7 +223,10 @@ impl Engine<'_> {
         if !log.is_empty() {
             self.facts.push(Fact::Erased(self.plan.owner(id), log.len() as u32));
         }
-        log.iter().for_each(|record| self.end_record(record, false));
+        for record in &log {
+            self.erase_messages(shard as u16, record);
+            self.end_record(record, false);
+        }
         self.wake_by_hand();
     }
 
@@ -215,7 +234,8 @@ impl Engine<'_> {
     pub fn restart(&mut self, id: MachineId) {
         let part = self.plan.owner(id);
         self.cancel_where(&|event| {
-            [Event::Notice(id), Event::Failover(id), Event::Restart(id)].contains(event)
+            [Event::Notice(id), Event::Failover(id), Event::Restart(id), Event::Replace(id)]
+                .contains(event)
         });
         self.facts.push(Fact::Restarted(id));
         self.system.machine_mut(id).is_dead = false;
@@ -234,6 +254,10 @@ impl Engine<'_> {
     fn rejoin(&mut self, id: MachineId) {
         let (shard, part) = (self.shard_of(id), self.plan.owner(id));
         let (primary, site) = (self.system.shards[shard].primary, self.plan.site(part));
+        if site.is_quorum {
+            self.system.machine_mut(id).is_behind = false;
+            return self.call_elections();
+        }
         if self.system.machine(primary).is_dead {
             return;
         }
@@ -262,5 +286,6 @@ impl Engine<'_> {
     pub(super) fn wake_by_hand(&mut self) {
         let queues = (0..).zip(&self.plan.sites).filter(|(_, site)| site.kind == Kind::Queue);
         queues.filter(|_| self.plan.is_manual).for_each(|(queue, _)| self.wake(queue));
+        (0..self.system.shards.len() as u16).for_each(|shard| self.wake_relay(shard));
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Engine;
 use crate::gauges::timeline::Timeline;
-use crate::plan::{MachineId, PROBE_PERIOD, PartId, nanos};
+use crate::plan::{DETECTION, MachineId, PROBE_PERIOD, PartId, nanos};
 use crate::system::AT_ONCE;
 use crate::system::call::{Batch, CallId, Outcome, Waiter};
 use crate::system::controls::Duty;
@@ -107,13 +107,13 @@ impl Engine<'_> {
             let machine = self.system.machine_mut(id);
             let busy = std::mem::take(&mut machine.watch.0.busy);
             current += u32::from(machine.duty.0 != Duty::Spare);
-            if machine.duty.0 == Duty::Running && !machine.is_dead {
+            if machine.runs() {
                 (total, ready) = (total + busy, ready + 1);
             }
         }
         let percent = (total * 100 / (period * site.cores.machines as u64)) as u32;
         let wanted = autoscaler::wanted(percent, ready, current - ready, autoscaler::TARGET)
-            .clamp(1, site.autoscale.into());
+            .clamp(site.min_machines.into(), site.autoscale.into());
         self.note_wish(part, Some(wanted));
         let autoscaler = self.system.controls.0.autoscalers.entry(part).or_insert_with(|| {
             // The first size counts as a decision, so the first step down waits like any other.
@@ -126,6 +126,29 @@ impl Engine<'_> {
             self.facts.push(Fact::Scaled(part, next));
             self.scale(part, next);
         }
+    }
+
+    /// A fault kills a machine. An autoscaler replaces it, unless the fault ends sooner.
+    pub fn crash(&mut self, id: MachineId, lasts: Option<u64>) {
+        self.kill(id);
+        let site = self.plan.site(self.plan.owner(id));
+        let time = nanos(DETECTION) + site.start_up;
+        if site.autoscale > 0 && lasts.is_none_or(|lasts| lasts > time) {
+            self.after(time, Event::Replace(id));
+        }
+    }
+
+    pub(super) fn replace(&mut self, id: MachineId) {
+        if self.can_scale(self.plan.owner(id)) && self.system.machine(id).is_dead {
+            self.restart(id);
+        }
+    }
+
+    /// Whether an autoscaler is on, in a region that has machines.
+    fn can_scale(&self, part: PartId) -> bool {
+        let (controls, region) =
+            (&self.system.controls.0, self.plan.region(self.plan.site(part).machines.start));
+        controls.unscaled >> part & 1 == 0 && controls.dead_regions >> region & 1 == 0
     }
 
     /// A machine that goes finishes its calls. One that comes needs its start-up.
@@ -153,6 +176,12 @@ impl Engine<'_> {
         let machine = self.system.machine_mut(id);
         (machine.duty.0, machine.is_dead) = (duty, false);
         (machine.watch.0.health, machine.watch.0.probe) = (Health::default(), None);
+        self.close_pools(id);
+        if duty == Duty::Running
+            && self.system.controls.0.dead_regions >> self.plan.region(id) & 1 == 1
+        {
+            return self.kill(id);
+        }
         self.await_probe(id);
     }
 }

@@ -4,10 +4,11 @@
 //! traffic, and a search leaves them out.
 
 use super::{Driver, Engine};
-use crate::plan::{Action, Source};
+use crate::plan::Source;
 use crate::system::Role;
 use crate::system::call::{Call, CallId, Outcome, Parent, Phase, Transfer, Waiter};
 use crate::system::events::Event;
+use crate::system::transaction::Connection;
 use traffic_policies::station::{Capacity, Station};
 
 /// How often each small number occurs.
@@ -54,6 +55,7 @@ impl Engine<'_> {
         self.assert_threads_and_cores();
         self.assert_locks();
         self.assert_links_and_connections();
+        self.assert_pools_and_leases();
         self.assert_callers();
         self.assert_holders();
         self.assert_counts();
@@ -67,7 +69,7 @@ impl Engine<'_> {
 
     fn assert_threads_and_cores(&self) {
         let (plan, system) = (self.plan, &*self.system);
-        let is_endpoint = |call: &Call| matches!(plan.op(call.op).action, Action::Run { .. });
+        let is_endpoint = |call: &Call| plan.op(call.op).action.stages().is_some();
         let threads = system.machines.iter().flat_map(|machine| occupants(&machine.threads));
         Counts::of(threads)
             .assert_are(self.served(is_endpoint), "an endpoint has or awaits one thread");
@@ -109,8 +111,13 @@ impl Engine<'_> {
             let holder = system.calls.get(lock.holder);
             let at_work =
                 holder.filter(|call| matches!(call.phase, Phase::Served | Phase::Syncing));
-            let needed = at_work.and_then(|call| self.lock_key(call));
-            assert_eq!(needed, Some(*key), "the holder of a lock is writing its key");
+            let has_kept = |call: &Call| {
+                call.transaction.0.iter().flat_map(|own| &own.locks).any(|held| held.0 == *key)
+            };
+            assert!(
+                at_work.is_some_and(|call| self.lock_key(call) == Some(*key) || has_kept(call)),
+                "the holder of a lock works on its key"
+            );
         }
         let waiting = system.locks.values().flat_map(|lock| &lock.waiting);
         let counted = (0..).zip(system.machines.iter().map(|machine| machine.locked_out));
@@ -130,6 +137,38 @@ impl Engine<'_> {
         let connections = machines.iter().map(|machine| machine.connections.0);
         Counts::of(sessions.filter_map(|(_, session)| session.gateway.map(u32::from)))
             .assert_are((0..).zip(connections), "a gateway counts its users");
+    }
+
+    fn assert_pools_and_leases(&self) {
+        let (system, mut held, mut awaited) = (&*self.system, 0, 0);
+        for (_, call) in system.calls.iter() {
+            held += usize::from(matches!(call.connection.0, Connection::Held(_)))
+                + call.transaction.0.as_ref().map_or(0, |own| own.connections.len());
+            awaited += usize::from(matches!(call.connection.0, Connection::Awaited(_)));
+        }
+        let pools = || system.controls.0.pools.values();
+        assert_eq!(
+            held,
+            pools().map(|pool| pool.busy as usize).sum(),
+            "a pool counts its busy connections"
+        );
+        assert_eq!(
+            awaited,
+            pools().map(|pool| pool.waiting.len()).sum(),
+            "a pool knows the calls that wait"
+        );
+        for pool in pools() {
+            assert!(pool.busy <= pool.open, "a busy connection is open");
+            assert!(
+                pool.waiting.is_empty() || pool.busy == pool.open && pool.busy > 0,
+                "no call waits for what is free"
+            );
+        }
+        let workers = system.leases.0.iter().filter_map(|(_, lease)| lease.worker.map(u32::from));
+        Counts::of(workers).assert_are(
+            (0..).zip(system.machines.iter().map(|machine| machine.leases.0)),
+            "a worker counts its jobs",
+        );
     }
 
     fn assert_callers(&self) {
@@ -161,14 +200,13 @@ impl Engine<'_> {
 
     fn assert_holders(&self) {
         let system = &*self.system;
-        let queued = system.partitions.iter().flat_map(|it| it.taken.iter().chain(&it.waiting));
-        let jobs = queued.chain(system.delayed.values().flatten());
-        let mut holders: Vec<u32> = jobs.map(|job| job.request).collect();
+        let mut holders: Vec<u32> = system.jobs().map(|job| job.request).collect();
         let counted = system.roles.iter().map(|role| match role {
             Role::Queue { jobs, .. } => *jobs as usize,
             _ => 0,
         });
         assert_eq!(holders.len(), counted.sum::<usize>(), "the queues count their jobs");
+        holders.extend(system.unsent().map(|message| message.request));
 
         holders.extend(system.calls.iter().flat_map(|(_, call)| call.batch.requests()));
         holders.extend(system.waits.iter().flat_map(|(_, wait)| wait.batch.requests()));

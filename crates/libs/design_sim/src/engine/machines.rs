@@ -1,15 +1,14 @@
-//! The called side: how a call waits for a lock and a core, and replies.
+//! The called side: how a call waits for a core, and replies.
 
 use super::Engine;
 use crate::plan::{Action, MachineId, Site, nanos};
 use crate::system::call::{Call, CallId, Got, Outcome, Phase, Waiter};
 use crate::system::events::{Event, Fact};
 use crate::system::timing::{Barrier, Waited};
-use crate::system::{Lock, LockKey};
+
 use design::{Each, Kind, Spread};
 use kernel::Span;
-use std::collections::VecDeque;
-use std::collections::btree_map::Entry;
+
 use std::num::NonZeroU32;
 use traffic_policies::station::Admission;
 
@@ -30,17 +29,22 @@ impl Engine<'_> {
         } else if self.system.machine(machine).is_dead || self.is_deposed(site, op.action, machine)
         {
             self.reply(id, Outcome::Dead);
+        } else if self.meets_hang(id, op.part) {
+            self.withhold_reply(id);
         } else if self.system.machine(machine).watch.0.health.is_out()
             && matches!(op.action, Action::Run { .. })
             && !self.plan.is_probe(at)
         {
             self.system.calls[id].timing.0.barrier = Some(Barrier::Probe);
             self.reply(id, Outcome::Dead);
-        } else if matches!(op.action, Action::Run { .. }) {
+        } else if op.action.stages().is_some() {
             self.tell_by_hand(Fact::Began(request, at, machine));
             self.take_thread(id);
         } else if self.plan.is_manual {
-            self.perform(id);
+            match self.lock_key(&self.system.calls[id]) {
+                Some(key) => self.take_lock(id, key),
+                None => self.perform(id),
+            }
         } else if !self.receives_bytes(id) {
             self.serve(id);
         }
@@ -62,9 +66,10 @@ impl Engine<'_> {
     /// Whether a call went to a machine that has lost its rank, or missed writes, while the call was on its way.
     fn is_deposed(&self, site: &Site, action: Action, machine: MachineId) -> bool {
         match (site.kind, action) {
-            (Kind::Store, Action::Change(_) | Action::Read { is_primary: true, .. }) => {
-                self.system.shards[self.shard_of(machine)].primary != machine
-            }
+            (
+                Kind::Store,
+                Action::Undo(_) | Action::Change(_) | Action::Read { is_primary: true, .. },
+            ) => self.system.shards[self.shard_of(machine)].primary != machine,
             _ => self.system.machine(machine).is_behind,
         }
     }
@@ -108,56 +113,6 @@ impl Engine<'_> {
         }
     }
 
-    /// The lock that a call needs. Nobody competes for a new key.
-    pub(super) fn lock_key(&self, call: &Call) -> Option<LockKey> {
-        let op = self.plan.op(call.op);
-        let Action::Change(change) = op.action else { return None };
-        let is_shared = !change.is_new && self.plan.table(change.data).keys > 0;
-        let counter = if change.split > 1 { call.item } else { 0 };
-        (is_shared && !self.plan.is_manual && self.plan.site(op.part).kind == Kind::Store)
-            .then_some((change.data, call.key, counter))
-    }
-
-    fn take_lock(&mut self, id: CallId, key: LockKey) {
-        let machine = self.system.calls[id].machine;
-        let room = self.plan.site(self.plan.owner(machine)).cores.room;
-        let locked_out = &mut self.system.machines[usize::from(machine)].locked_out;
-        match self.system.locks.entry(key) {
-            Entry::Vacant(free) => {
-                free.insert(Lock { holder: id, waiting: VecDeque::new() });
-                self.take_core(id);
-            }
-            Entry::Occupied(_) if *locked_out as usize >= room => {
-                self.system.calls[id].timing.0.waited = Some((Waited::Lock, 0));
-                self.reply(id, Outcome::Refused);
-            }
-            Entry::Occupied(mut held) => {
-                held.get_mut().waiting.push_back(id);
-                *locked_out += 1;
-            }
-        }
-    }
-
-    /// Hands the lock of a call to the next one that gets a core or a place in the queue for one.
-    fn unlock(&mut self, id: CallId) {
-        let Some(key) = self.lock_key(&self.system.calls[id]) else { return };
-        debug_assert_eq!(self.system.locks[&key].holder, id, "only its holder gives a lock back");
-        while let Entry::Occupied(mut held) = self.system.locks.entry(key) {
-            let Some(next) = held.get_mut().waiting.pop_front() else {
-                held.remove();
-                return;
-            };
-            held.get_mut().holder = next;
-            let machine = self.system.calls[next].machine;
-            self.system.machine_mut(machine).locked_out -= 1;
-            self.end_waiting(next, Waited::Lock);
-            if self.admit(next) {
-                return;
-            }
-            self.reply(next, Outcome::Refused);
-        }
-    }
-
     pub(super) fn take_core(&mut self, id: CallId) {
         if !self.admit(id) {
             self.unlock(id);
@@ -165,9 +120,13 @@ impl Engine<'_> {
         }
     }
 
-    /// Gives a call a core or a place in the queue for one, if there is room.
+    /// Gives a call a core or a place in the queue for one, if there is room. Manual traffic needs none.
     #[inline]
-    fn admit(&mut self, id: CallId) -> bool {
+    pub(super) fn admit(&mut self, id: CallId) -> bool {
+        if self.plan.is_manual {
+            self.perform(id);
+            return true;
+        }
         let machine = self.system.calls[id].machine;
         self.count_busy(machine);
         let capacity = self.system.cores(self.plan, self.plan.owner(machine));
@@ -202,6 +161,9 @@ impl Engine<'_> {
     }
 
     fn start_work(&mut self, id: CallId) {
+        if self.drops_work(id) {
+            return self.end_work_after(id, 0);
+        }
         let call = &self.system.calls[id];
         let op = self.plan.op(call.op);
         let site = self.plan.site(op.part);
@@ -231,7 +193,7 @@ impl Engine<'_> {
         }
     }
 
-    /// The number of records that a call touches. Each user stands for many followers of a celebrity.
+    /// The number of records that a call touches, with its outbox. Each user stands for many followers of a celebrity.
     pub(super) fn weight(&self, call: &Call) -> u32 {
         let op = self.plan.op(call.op);
         match (op.action, op.action.data().map(|data| self.plan.table(data))) {
@@ -244,7 +206,7 @@ impl Engine<'_> {
             {
                 table.celebrity.div_ceil(table.keys)
             }
-            _ => 1,
+            _ => 1 + op.outbox.len() as u32,
         }
     }
 
@@ -260,7 +222,7 @@ impl Engine<'_> {
 
     /// A call's work ends, or its replicas have its write.
     pub(super) fn done(&mut self, id: CallId) {
-        let Call { machine, phase, op, .. } = self.system.calls[id];
+        let Call { machine, phase, op, outcome, .. } = self.system.calls[id];
         self.system.calls[id].slowdown.0 = None;
         let site = self.plan.site(self.plan.owner(machine));
         if phase == Phase::Served && !site.kind.is_managed() {
@@ -271,6 +233,14 @@ impl Engine<'_> {
             self.start_next_work(machine);
         }
         match (self.plan.op(op).action, self.system.calls[id].waiter) {
+            (_, Waiter::Call(endpoint)) if outcome.is_failure() => {
+                self.close_call(id);
+                self.step_done(endpoint, op, outcome, &Got::default());
+            }
+            _ if outcome.is_failure() => {
+                self.unlock(id);
+                self.reply(id, outcome);
+            }
             (Action::Work { mean, .. }, Waiter::Call(endpoint)) => {
                 self.note_success(id, |history| history.work += mean);
                 self.close_call(id);
@@ -288,14 +258,16 @@ impl Engine<'_> {
     /// Does what a call asks for, and replies.
     fn perform(&mut self, id: CallId) {
         let at = self.system.calls[id].op;
+        let site = self.plan.site(self.plan.op(at).part);
         let outcome = match self.plan.op(at).action {
+            _ if site.is_quorum && self.lacks_quorum(id) => Outcome::Dead,
             Action::Change(change) if self.must_sync(id, change) => {
                 if self.is_split(self.system.calls[id].machine) {
                     self.unlock(id);
                     return self.cut_off(id);
                 }
                 self.system.calls[id].phase = Phase::Syncing;
-                let hop = self.plan.replica_hop(self.plan.site(self.plan.op(at).part));
+                let hop = self.plan.replica_hop(site);
                 self.after(2 * hop, Event::Done(id, at));
                 return;
             }
@@ -303,6 +275,7 @@ impl Engine<'_> {
             Action::Read { data, .. } => self.read(id, data),
             Action::Fill(data) | Action::Drop(data) => self.set_copy(id, data),
             Action::Send { delay } => self.enqueue(id, delay),
+            Action::Undo(data) => self.undo(id, data),
             Action::Connect(data) => self.connect(id, data),
             Action::Push(data) => self.push(id, data),
             _ => Outcome::Done,
@@ -314,6 +287,9 @@ impl Engine<'_> {
             self.note_success(id, |history| history.stored.0 |= confirms);
         }
         self.count_forgotten(self.system.calls[id].machine);
+        if self.plan.op(at).options.is_for_update && !outcome.is_failure() {
+            self.keep_lock(id);
+        }
         self.unlock(id);
         if outcome != Outcome::Done || !self.sends_bytes(id) {
             self.reply(id, outcome);
@@ -321,11 +297,17 @@ impl Engine<'_> {
     }
 
     pub(super) fn reply(&mut self, id: CallId, outcome: Outcome) {
+        if self.system.calls[id].transaction.0.is_some() {
+            self.end_transaction(id);
+        }
         let call = &mut self.system.calls[id];
         debug_assert_ne!(call.phase, Phase::Replying, "a call replies once");
         call.outcome = outcome;
         if call.phase == Phase::Muted {
             return self.fall_silent(id);
+        }
+        if call.timing.0.is_hung {
+            return self.withhold_reply(id);
         }
         if !matches!(call.waiter, Waiter::Wait(_)) {
             self.note_probe(id, outcome);

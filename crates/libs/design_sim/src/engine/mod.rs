@@ -20,23 +20,33 @@ mod callers;
 mod clients;
 mod crawl;
 mod data;
+mod deadlines;
+mod deploys;
 mod driver;
 mod endpoints;
 mod faults;
 mod fleet;
+mod hangs;
 #[cfg(debug_assertions)]
 mod invariants;
 mod limits;
+mod locks;
 mod machines;
 mod needs;
 mod operations;
+mod outboxes;
+mod pools;
 mod protections;
 mod queues;
+mod quorums;
 mod regions;
 mod routing;
+mod sagas;
 mod sessions;
 mod state;
 mod transfers;
+mod updates;
+mod work_queues;
 
 pub use state::State;
 
@@ -186,6 +196,14 @@ impl<'a> Engine<'a> {
             Event::Judge(machine) => self.judge_probe(machine),
             Event::Autoscale(part) => self.autoscale(part),
             Event::Ready(machine) => self.set_duty(machine, Duty::Running),
+            Event::Relay(shard) => self.relay(shard),
+            Event::Requeue(queue, lease) => self.requeue(queue, lease),
+            Event::Expire(wait) => self.expire(wait),
+            Event::PoolTimeout(machine, store) => self.time_out_pool(machine, store),
+            Event::Replace(machine) => self.replace(machine),
+            Event::Drain(machine, looks) => self.drain(machine, looks),
+            Event::RollOn(machine) => self.roll_on(machine),
+            Event::CheckRegions => self.check_regions(),
             Event::Slice => {}
         }
     }
@@ -216,7 +234,8 @@ impl<'a> Engine<'a> {
         is_overrun |= self.system.calls.len() + self.stranded_writes() > OPEN_CALLS_MAX;
         let is_drained =
             until >= self.plan.last_request && self.system.observer.requests.is_empty();
-        let is_last = is_overrun || is_drained || until >= self.plan.last_event;
+        let is_last =
+            is_overrun || is_drained || until >= self.plan.last_event && !self.has_time_for_jobs();
         let is_reading = is_last || until.is_multiple_of(nanos(WINDOW));
         #[cfg(debug_assertions)]
         if is_reading {

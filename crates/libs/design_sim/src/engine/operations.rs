@@ -2,7 +2,7 @@
 
 use super::{Driver, Engine};
 use crate::plan::{MachineId, OpId, PartId, Trouble, nanos};
-use crate::system::controls::Duty;
+
 use crate::system::events::{Event, Fact};
 use crate::system::timing::Waited;
 use design::{Command, Kind, Share};
@@ -13,7 +13,7 @@ impl Engine<'_> {
         let outage = self.plan.outages[usize::from(nth)];
 
         match outage.trouble {
-            Trouble::Death(part) if is_on => self.kill_all(part),
+            Trouble::Death(part) if is_on => self.kill_all(part, outage.lasts),
             Trouble::Death(part) => self.revive(part),
             Trouble::Slowdown(part, factor) => self.slow_all(part, is_on.then_some(factor)),
             Trouble::Pause(part) => self.pause(part, is_on),
@@ -21,7 +21,9 @@ impl Engine<'_> {
                 self.system.controls.0.surges.insert(flow, if is_on { factor } else { 1 });
                 self.facts.push(Fact::Surged(flow, is_on.then_some(factor)));
             }
-            Trouble::Partition(_) => {}
+            Trouble::Hang(part) => self.hang(part, is_on),
+            Trouble::RegionDeath(region) => self.kill_region(region, is_on),
+            Trouble::Partition(_) | Trouble::Deploy(_) => {}
         }
         if let Some(lasts) = outage.lasts.filter(|_| is_on) {
             // Just before its instant, so that it cannot end a fault which begins then.
@@ -45,13 +47,12 @@ impl Engine<'_> {
         }
     }
 
-    fn kill_all(&mut self, part: PartId) {
+    fn kill_all(&mut self, part: PartId, lasts: Option<u64>) {
         let machines = &self.plan.site(part).machines;
         self.cancel_where(&|event| matches!(event, Event::Restart(id) if machines.contains(id)));
         self.for_all(part, Fact::AllDied(part), &|engine, id| {
-            let machine = engine.system.machine(id);
-            if !machine.is_dead && machine.duty.0 == Duty::Running {
-                engine.kill(id);
+            if engine.system.machine(id).runs() {
+                engine.crash(id, lasts);
             }
         });
     }
@@ -125,13 +126,14 @@ impl Engine<'_> {
         self.facts.push(Fact::Executed(nth));
         match order.command {
             Command::Restart => {
-                self.kill_all(part);
+                self.kill_all(part, Some(plan.site(part).start_up));
                 self.cancel_where(&|event| *event == Event::Revive(part));
                 self.after(plan.site(part).start_up, Event::Revive(part));
             }
             Command::Mend => {
                 self.slow_all(part, None);
                 self.pause(part, false);
+                self.hang(part, false);
                 self.after(plan.site(part).start_up, Event::Revive(part));
             }
             Command::Pause => self.pause(part, true),
@@ -140,6 +142,7 @@ impl Engine<'_> {
             Command::ProbeOff => self.stop_probes(part),
             Command::AutoscaleOff => {
                 self.cancel_where(&|event| *event == Event::Autoscale(part));
+                self.system.controls.0.unscaled |= 1 << part;
                 self.note_wish(part, None);
             }
             command => order.ops.iter().for_each(|op| self.set(*op, command, order.ops[0])),

@@ -1,13 +1,15 @@
 //! What keeps tries from a part: back-off, a retry budget, a circuit breaker, single flight, and an operator's rules.
 
 use super::Engine;
-use crate::plan::{OpId, nanos, token_bucket};
+use crate::plan::{DataId, OpId, nanos, token_bucket};
 use crate::system::added::Added;
-use crate::system::call::{Flight, Got, Outcome, Parent, WaitId};
+use crate::system::breaker::RateBreaker;
+use crate::system::call::{Flight, Got, Outcome, Parent, Wait, WaitId};
 use crate::system::controls::Guard;
 use crate::system::events::Event;
 use crate::system::timing::Barrier;
-use design::Share;
+use crate::system::versions::Version;
+use design::{Options, Share};
 use kernel::{Span, Time};
 use traffic_policies::limits::{Algorithm, Decision};
 use traffic_policies::retries::{Backoff, Breaker, RetryBudget, Trip};
@@ -20,6 +22,10 @@ const CLIENT_BACKOFF: Backoff =
 const TRIP: Trip = Trip { failures: 6, open_for: Span::secs(60) };
 /// The retries that a full budget has.
 const RESERVE: u8 = 10;
+
+fn trip(options: &Options) -> Trip {
+    Trip { open_for: options.breaker_time.unwrap_or(TRIP.open_for), ..TRIP }
+}
 
 impl Engine<'_> {
     /// The pause before a retry. The first has the number 1.
@@ -40,7 +46,11 @@ impl Engine<'_> {
         } else {
             None
         };
-        let new = Guard { budget: RetryBudget::new(RESERVE), breaker: Breaker::CLOSED };
+        let new = Guard {
+            budget: RetryBudget::new(RESERVE),
+            breaker: Breaker::CLOSED,
+            rate_breaker: RateBreaker::default(),
+        };
         self.system.controls.0.guards.entry((wait.op, caller)).or_insert(new)
     }
 
@@ -52,9 +62,12 @@ impl Engine<'_> {
             self.guard(id).budget.deposit();
         }
         if options.has_breaker {
-            let now = Time::from_micros(self.now / 1_000);
             if !is_hedge {
-                self.system.waits[id].permit.0 = self.guard(id).breaker.admit(now, TRIP);
+                let (now, guard) = (self.now, self.guard(id));
+                self.system.waits[id].permit.0 = match options.breaker_rate {
+                    Some(_) => guard.rate_breaker.admit(now),
+                    None => guard.breaker.admit(Time::from_micros(now / 1_000), trip(options)),
+                };
             }
             if self.system.waits[id].permit.0.is_none() {
                 return Some(Barrier::Breaker);
@@ -72,8 +85,13 @@ impl Engine<'_> {
     #[inline]
     pub(super) fn report(&mut self, id: WaitId, is_success: bool) -> bool {
         let Some(permit) = self.system.waits[id].permit.0.take() else { return false };
-        let now = Time::from_micros(self.now / 1_000);
-        self.guard(id).breaker.report(permit, is_success, now, TRIP);
+        let options = &self.plan.op(self.system.waits[id].op).options;
+        let (now, trip, guard) = (self.now, trip(options), self.guard(id));
+        if let Some(rate) = options.breaker_rate {
+            guard.rate_breaker.report(permit, is_success, rate, now + nanos(trip.open_for));
+        } else {
+            guard.breaker.report(permit, is_success, Time::from_micros(now / 1_000), trip);
+        }
         true
     }
 
@@ -93,27 +111,56 @@ impl Engine<'_> {
                 .is_some()
     }
 
-    /// After a miss: whether the step waits for another read of its key, and makes none itself.
-    pub(super) fn joins_flight(&mut self, id: WaitId) -> bool {
+    /// After a miss or a failure of its cache: whether the step waits for another read of its key, and makes none itself.
+    pub(super) fn joins_flight(&mut self, id: WaitId, is_miss: bool) -> bool {
         let wait = &mut self.system.waits[id];
-        if !self.plan.op(wait.op).options.is_single_flight || wait.flight.0 != Flight::None {
+        if !self.plan.op(wait.op).options.is_single_flight
+            || is_miss && wait.flight.0 != Flight::None
+        {
             return false;
         }
         let flight = self.system.controls.0.flights.entry((wait.op, wait.key)).or_default();
-        wait.flight.0 = if flight.is_empty() { Flight::Leads } else { Flight::Follows };
+        wait.flight.0 = if flight.is_empty() {
+            Flight::Leads
+        } else if is_miss {
+            Flight::Follows
+        } else {
+            Flight::Shares
+        };
         flight.push(id);
-        wait.flight.0 == Flight::Follows
+        wait.flight.0 != Flight::Leads
+    }
+
+    /// The role of a step that may still wait for the read of a key.
+    fn role(&self, id: WaitId, op: OpId, key: u32) -> Option<Flight> {
+        self.system
+            .waits
+            .get(id)
+            .filter(|wait| (wait.op, wait.key) == (op, key))
+            .map(|wait| wait.flight.0)
+    }
+
+    /// The leading read hands its record to the steps whose cache has failed.
+    pub(super) fn share(&mut self, op: OpId, data: DataId, key: u32, version: Version) {
+        for id in self.system.controls.0.flights.get(&(op, key)).cloned().unwrap_or_default() {
+            if self.role(id, op, key) != Some(Flight::Shares) {
+                continue;
+            }
+            self.give_up(id, false);
+            let Wait { item, ref batch, .. } = self.system.waits[id];
+            let request = batch.lead();
+            let got = self.observe_read(request, op, data, (key, item), version);
+            self.note_read(request, data, key, version);
+            self.system.observer.requests[request].history.0.read.insert(data);
+            self.note_fetch(request, op, key);
+            self.finish(id, Outcome::Done, &got);
+        }
     }
 
     /// The leading read has ended. The others share its failure, or else find its record in the cache.
     pub(super) fn land(&mut self, op: OpId, key: u32, outcome: Outcome) {
         for id in self.system.controls.0.flights.remove(&(op, key)).unwrap_or_default() {
-            if self
-                .system
-                .waits
-                .get(id)
-                .is_none_or(|it| (it.op, it.key, it.flight.0) != (op, key, Flight::Follows))
-            {
+            if !matches!(self.role(id, op, key), Some(Flight::Follows | Flight::Shares)) {
                 continue;
             }
             self.give_up(id, false);

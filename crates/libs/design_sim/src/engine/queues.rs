@@ -1,10 +1,12 @@
-//! Queues: each partition delivers its jobs in order, one delivery at a time, and at least once.
+//! Queues: each partition delivers its jobs in order, one delivery at a time, and at least once. Each
+//! subscriber of a topic has partitions of its own.
 
 use super::Engine;
-use crate::plan::{Action, Caller, Limit, OpId, PartId, QUEUE_ROOM, REDELIVERY, nanos};
+use crate::plan::{Action, Caller, Limit, OpId, PartId, REDELIVERY, nanos};
 use crate::system::Role;
-use crate::system::call::{Batch, Call, CallId, Job, Outcome, Parent};
-use crate::system::events::{Event, Fact};
+use crate::system::added::Added;
+use crate::system::call::{Batch, Call, CallId, Job, Outcome, Parent, RequestId};
+use crate::system::events::{Event, Fact, Wrong};
 use design::{Each, Excess};
 use kernel::{Aside, rng};
 
@@ -20,25 +22,33 @@ impl Engine<'_> {
     pub(super) fn enqueue(&mut self, id: CallId, delay: u64) -> Outcome {
         let Call { op: at, mut key, item, ref batch, .. } = self.system.calls[id];
         let (op, mut request) = (self.plan.op(at), batch.lead());
-        let Some(delivery) = op.next.filter(|_| *self.jobs(op.part) < QUEUE_ROOM) else {
+        if *self.jobs(op.part) >= self.plan.site(op.part).room {
             return Outcome::Refused;
-        };
-        if op.options.each == Some(Each::Link) {
+        }
+        if op.options.each == Some(Each::Link) && !op.deliveries.is_empty() {
             let Some(found) = self.follow_link(request, item) else { return Outcome::Repeated };
             (request, key) = (found, self.system.observer.requests[found].key);
         }
-        *self.jobs(op.part) += 1;
-        self.system.observer.hold(&Batch::One(request));
-        let job = Job { request, op: delivery, key, queued: Aside(self.clock()) };
-        if delay > 0 {
-            self.delay_job(job, at, delay);
+        // The wait in an outbox is a part of the lag.
+        let queued = if op.options.has_outbox {
+            self.system.observer.requests[request].trace.0.sent
         } else {
-            self.offer(op.part, job);
+            self.clock()
+        };
+        for &delivery in &op.deliveries {
+            *self.jobs(op.part) += 1;
+            self.system.observer.hold(&Batch::One(request));
+            let job = Job { request, op: delivery, key, queued: Aside(queued), failures: Added(0) };
+            if delay > 0 {
+                self.delay_job(job, at, delay);
+            } else {
+                self.offer(op.part, job);
+            }
         }
         Outcome::Done
     }
 
-    fn delay_job(&mut self, job: Job, step: OpId, delay: u64) {
+    pub(super) fn delay_job(&mut self, job: Job, step: OpId, delay: u64) {
         self.system.delayed.entry(step).or_default().push_back(job);
         self.after(delay, Event::Due(step));
     }
@@ -52,17 +62,21 @@ impl Engine<'_> {
         }
     }
 
-    fn offer(&mut self, queue: PartId, job: Job) {
-        let partitions = &self.plan.site(queue).slices;
+    pub(super) fn offer(&mut self, queue: PartId, job: Job) {
+        let (site, delivery) = (self.plan.site(queue), self.plan.op(job.op));
+        if site.is_work_queue {
+            self.system.partitions[usize::from(delivery.group)].waiting.push_back(job);
+            return self.pull(delivery.part);
+        }
         // A store spreads the same keys by another hash.
         let spread = if self.plan.is_manual {
             job.request.into()
-        } else if self.plan.site(queue).is_keyed {
+        } else if site.is_keyed {
             rng::mix(!u64::from(job.key))
         } else {
-            self.pick(partitions.len() as u32).into()
+            self.pick(site.partitions.into()).into()
         };
-        let at = partitions.start + (spread % partitions.len() as u64) as u16;
+        let at = delivery.group + (spread % u64::from(site.partitions)) as u16;
         let partition = &mut self.system.partitions[usize::from(at)];
         partition.waiting.push_back(job);
         if partition.taken.is_empty() {
@@ -70,14 +84,16 @@ impl Engine<'_> {
         }
     }
 
+    /// Whether a queue delivers nothing now.
+    pub(super) fn is_down(&self, queue: PartId) -> bool {
+        let Role::Queue { leader, .. } = self.system.roles[usize::from(queue)] else { return true };
+        self.system.machine(leader).is_dead || self.system.controls.0.is_paused(queue)
+    }
+
     /// Delivers the jobs that failed, or else the next ones. A batch is the first job, and those with its endpoint and
     /// key among the next so many.
     pub(super) fn deliver(&mut self, queue: PartId, at: u16) {
-        let Role::Queue { leader, .. } = self.system.roles[usize::from(queue)] else { return };
-        let (clock, is_down) = (
-            self.clock(),
-            self.system.machine(leader).is_dead || self.system.controls.0.is_paused(queue),
-        );
+        let (clock, is_down) = (self.clock(), self.is_down(queue));
         let partition = &mut self.system.partitions[usize::from(at)];
         if is_down || partition.is_delivering {
             return;
@@ -116,43 +132,116 @@ impl Engine<'_> {
     /// A consumer has done the jobs of a delivery, or failed.
     pub(super) fn delivered(&mut self, op: OpId, at: u16, outcome: Outcome) {
         let Caller::Part(queue) = self.plan.op(op).caller else { return };
-        let (clock, partition) = (self.clock(), &mut self.system.partitions[usize::from(at)]);
+        let partition = &mut self.system.partitions[usize::from(at)];
         partition.is_delivering = false;
-        if outcome == Outcome::Limited
-            && let request = &mut self.system.observer.requests[partition.taken[0].request]
-            && let Some(step) = request.extras().and_then(|it| it.requeued_by)
-            && let Action::Limit(Limit { excess: Excess::Requeue(delay), .. }) =
-                self.plan.op(step).action
-        {
-            request.extras_mut().requeued_by = None;
-            std::mem::take(&mut partition.taken)
-                .into_iter()
-                .for_each(|job| self.delay_job(job, step, nanos(delay)));
-            return self.deliver(queue, at);
-        }
-        if outcome.is_failure() {
-            // A search would try for ever until the fault is over. There that event wakes the queue.
-            if !(self.plan.is_manual && self.system.is_disturbed()) {
-                self.after(nanos(REDELIVERY), Event::Redeliver(queue, at));
-            }
-            return;
-        }
         let mut jobs = std::mem::take(&mut partition.taken);
-        *self.jobs(queue) -= jobs.len() as u32;
-        for job in jobs.drain(..) {
-            if let Some(gauges) = &mut self.gauges {
-                gauges.count_job(op, clock - job.queued.0);
-                let trace = &mut self.system.observer.requests[job.request].trace.0;
-                trace.lag = trace.lag.max(clock - job.queued.0);
-            }
-            self.release(&Batch::One(job.request));
+        if !outcome.is_failure() {
+            jobs.drain(..).for_each(|job| self.complete_job(queue, &job));
+        } else if let Some((step, delay)) = self.take_requeue(jobs[0].request, outcome) {
+            jobs.drain(..).for_each(|job| self.delay_job(job, step, delay));
+        } else if self.is_spent(&jobs[0]) {
+            jobs.drain(..).for_each(|job| self.set_aside(queue, &job));
+        } else if let Some(pause) = self.redelivery(&mut jobs[0]) {
+            self.after(pause, Event::Redeliver(queue, at));
         }
+        let is_free = jobs.is_empty();
         self.system.partitions[usize::from(at)].taken = jobs;
-        self.deliver(queue, at);
+        if is_free {
+            self.deliver(queue, at);
+        }
+    }
+
+    #[inline]
+    pub(super) fn complete_job(&mut self, queue: PartId, job: &Job) {
+        let clock = self.clock();
+        *self.jobs(queue) -= 1;
+        if let Some(gauges) = &mut self.gauges {
+            gauges.count_job(job.op, clock - job.queued.0);
+            let trace = &mut self.system.observer.requests[job.request].trace.0;
+            trace.lag = trace.lag.max(clock - job.queued.0);
+        }
+        self.release(&Batch::One(job.request));
+    }
+
+    /// The `limit` that has sent a job back, and its delay.
+    pub(super) fn take_requeue(
+        &mut self,
+        request: RequestId,
+        outcome: Outcome,
+    ) -> Option<(OpId, u64)> {
+        let request = &mut self.system.observer.requests[request];
+        let step = request.extras()?.requeued_by.filter(|_| outcome == Outcome::Limited)?;
+        let Action::Limit(Limit { excess: Excess::Requeue(delay), .. }) = self.plan.op(step).action
+        else {
+            return None;
+        };
+        request.extras_mut().requeued_by = None;
+        Some((step, nanos(delay)))
+    }
+
+    fn attempts(&self, job: &Job) -> u16 {
+        if let Caller::Part(queue) = self.plan.op(job.op).caller {
+            self.plan.site(queue).attempts
+        } else {
+            0
+        }
+    }
+
+    /// Whether a job's present delivery is its last.
+    pub(super) fn is_spent(&self, job: &Job) -> bool {
+        self.attempts(job).checked_sub(1) == Some(job.failures.0)
+    }
+
+    pub(super) fn is_last_attempt(&self, delivery: Parent) -> bool {
+        match delivery {
+            Parent::Partition(at) => {
+                self.is_spent(&self.system.partitions[usize::from(at)].taken[0])
+            }
+            Parent::Lease(id) => self.is_spent(&self.system.leases.0[id].job),
+            _ => false,
+        }
+    }
+
+    /// Counts a failed delivery, and returns the pause before the next. A search would try for ever until its fault
+    /// is over. So it gets none, and the fault's end wakes the queue.
+    pub(super) fn redelivery(&mut self, job: &mut Job) -> Option<u64> {
+        if !self.plan.is_manual || self.attempts(job) > 0 {
+            job.failures.0 = job.failures.0.saturating_add(1);
+        }
+        let pause = match self.plan.op(job.op).options.backoff {
+            Some(_) => self.backoff(job.op, job.failures.0.max(1), false),
+            None => nanos(REDELIVERY),
+        };
+        (!(self.plan.is_manual && self.system.is_disturbed())).then_some(pause)
+    }
+
+    /// A job becomes a dead letter.
+    pub(super) fn set_aside(&mut self, queue: PartId, job: &Job) {
+        *self.jobs(queue) -= 1;
+        let request = &mut self.system.observer.requests[job.request];
+        request.trace.0.dead_letter = Some(job.op);
+        let extras = request.extras_mut();
+        extras.deferred.0.0 |= self.plan.op(job.op).stores.0 | extras.saga.0.undone.0;
+        self.system.observer.anomalies.0.dead_letters += 1;
+        self.tell_wrong(Wrong::DeadLetter, self.system.observer.anomalies.0.dead_letters);
+        self.release(&Batch::One(job.request));
+    }
+
+    /// Whether jobs are left that may still meet the SLO `lag`. A crawl ends with its run.
+    pub(super) fn has_time_for_jobs(&self) -> bool {
+        let (plan, system) = (self.plan, &*self.system);
+        let is_relaying = || system.shards.iter().any(|shard| shard.outbox.0.sending > 0);
+        plan.lag_goal.is_some_and(|lag| {
+            self.now <= plan.last_request + lag && system.oldest_job(self.now) <= lag
+        }) && plan.sources.iter().all(|source| source.crawl.is_none())
+            && (system.jobs().chain(system.unsent()).next().is_some() || is_relaying())
     }
 
     /// Lets all partitions of a queue deliver.
     pub(super) fn wake(&mut self, queue: PartId) {
+        if self.plan.site(queue).is_work_queue {
+            return self.wake_workers(queue);
+        }
         self.cancel_where(&|event| matches!(event, Event::Redeliver(it, _) if *it == queue));
         self.plan.site(queue).slices.clone().for_each(|at| self.deliver(queue, at));
     }

@@ -1,22 +1,87 @@
-//! Partitions between regions. A call or reply that meets one is lost without a sign, so its caller times out.
+//! Regions that die or are partitioned, and clients who avoid them. A call or reply that meets a partition is lost
+//! without a sign, so its caller times out.
 
 use super::Engine;
 use super::faults::MANUAL_OUTAGE;
-use crate::plan::{Caller, MachineId, OpId, RegionId, nanos};
+use crate::plan::{Caller, DETECTION, FlowId, MachineId, OpId, RegionId, nanos};
 use crate::system::call::{CallId, Outcome, Parent};
 use crate::system::events::{Event, Fact};
 
 impl Engine<'_> {
     /// The region from which a call is made.
     #[inline]
-    pub(super) fn origin(&self, op: OpId, parent: Parent) -> RegionId {
+    pub(super) fn origin(&mut self, op: OpId, parent: Parent) -> RegionId {
         match (parent, self.plan.op(op).caller) {
             (Parent::Call(call), _) => self.plan.region(self.system.calls[call].machine),
+            (Parent::Outbox(shard), _) => {
+                self.plan.region(self.system.shards[usize::from(shard)].primary)
+            }
+            (_, Caller::Flow(flow)) if !self.plan.source(flow).anycast.is_empty() => {
+                self.any_region(flow)
+            }
             (_, Caller::Flow(flow)) => self.plan.source(flow).region,
-            (_, Caller::Part(part) | Caller::Step { service: part, .. }) => {
-                self.plan.region(self.plan.site(part).machines.start)
+            (
+                _,
+                Caller::Part(part) | Caller::Balancer(part) | Caller::Step { service: part, .. },
+            ) => self.plan.region(self.plan.site(part).machines.start),
+        }
+    }
+
+    /// The region of a client's next attempt. If none is known to answer, it may be any.
+    fn any_region(&mut self, flow: FlowId) -> RegionId {
+        let entry = self.plan.site(self.plan.source(flow).anycast[0]);
+        if entry.spread == 1 {
+            return self.plan.region(entry.machines.start);
+        }
+        let avoided =
+            self.system.controls.0.avoided.get(usize::from(flow)).map_or(0, |known| known[0]);
+        let is_hopeless = avoided.count_ones() == u32::from(entry.spread);
+        let mut regions = (0..entry.spread as RegionId)
+            .filter(|region| is_hopeless || avoided >> region & 1 == 0);
+        let nth = self.pick(regions.clone().count() as u32);
+        regions.nth(nth as usize).unwrap_or(0)
+    }
+
+    /// Checks the health of each region for each flow. Clients learn the result at the next check.
+    pub(super) fn check_regions(&mut self) {
+        let (plan, system) = (self.plan, &mut *self.system);
+        system.controls.0.avoided.resize(plan.sources.len(), [0; 2]);
+        for (flow, source) in plan.sources.iter().enumerate() {
+            let mut down = 0;
+            for site in
+                source.anycast.iter().map(|part| plan.site(*part)).filter(|site| site.spread > 1)
+            {
+                for region in 0..site.spread as RegionId {
+                    let is_down = system.is_cut_off(region)
+                        || !site.near(region).any(|id| system.machine(id).runs());
+                    down |= u8::from(is_down) << region;
+                }
+            }
+            let avoided = &mut system.controls.0.avoided[flow];
+            *avoided = [avoided[1], down];
+        }
+        self.after(nanos(DETECTION), Event::CheckRegions);
+    }
+
+    /// All machines of a region die, or run again.
+    pub(super) fn kill_region(&mut self, region: RegionId, is_on: bool) {
+        let (plan, dead) = (self.plan, &mut self.system.controls.0.dead_regions);
+        *dead = *dead & !(1 << region) | u8::from(is_on) << region;
+        let is_there = |id: &MachineId| {
+            plan.region(*id) == region && !plan.site(plan.owner(*id)).kind.is_managed()
+        };
+        self.facts.push(Fact::RegionDied(region, is_on));
+        self.cancel_where(&|event| matches!(event, Event::Restart(id) if is_there(id)));
+        for id in (0..plan.owners.len() as MachineId).filter(is_there) {
+            let machine = self.system.machine(id);
+            if is_on && machine.runs() {
+                self.kill(id);
+            } else if !is_on && machine.is_dead {
+                self.restart(id);
             }
         }
+        self.facts
+            .retain(|fact| !matches!(fact, Fact::Died(id) | Fact::Restarted(id) if is_there(id)));
     }
 
     /// Whether a partition lies between a call and its caller.
@@ -26,17 +91,20 @@ impl Engine<'_> {
         self.system.is_parted(self.plan, call.origin.0, call.machine)
     }
 
-    /// Whether a partition lies between a primary and one of its replicas.
+    /// Whether a partition lies between a primary and a replica that it cannot do without.
     pub(super) fn is_split(&self, primary: MachineId) -> bool {
         let is_parted =
             |replica| self.system.is_parted(self.plan, self.plan.region(primary), replica);
-        self.system.cut_off.0 != 0 && self.replicas(primary).any(is_parted)
+        self.system.cut_off.0 != 0
+            && !self.plan.site(self.plan.owner(primary)).is_quorum
+            && self.replicas(primary).any(is_parted)
     }
 
-    /// The number of writes that a partition keeps from their replicas.
+    /// The number of writes that a partition keeps from their replicas, and of messages in outboxes.
     pub(super) fn stranded_writes(&self) -> usize {
         let shards = self.system.shards.iter().filter(|shard| self.is_split(shard.primary));
-        shards.map(|shard| shard.log.len()).sum()
+        let unsent = self.system.shards.iter().map(|shard| shard.outbox.0.waiting.len());
+        shards.map(|shard| shard.log.len()).chain(unsent).sum()
     }
 
     pub(super) fn cut_off(&mut self, id: CallId) {
@@ -53,6 +121,7 @@ impl Engine<'_> {
             self.after(lasts, Event::Heal(region));
         }
         self.drop_parted_connections();
+        self.call_elections();
         for call in self
             .system
             .calls
@@ -74,6 +143,8 @@ impl Engine<'_> {
                 self.ship_log(primary);
             }
         }
+        self.call_elections();
+        self.pull_all();
         self.wake_by_hand();
     }
 }

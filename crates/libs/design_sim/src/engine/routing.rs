@@ -27,7 +27,10 @@ impl Engine<'_> {
         let (first, near) = (site.machines.start, site.near(route.origin));
         match &self.system.roles[usize::from(op.part)] {
             _ if site.machines.len() == 1 => first,
-            Role::Service(..) => self.balance(near, route),
+            Role::Service(..) => {
+                let tried = route.tried.filter(|id| near.contains(id));
+                self.balance(near, Route { tried, ..route })
+            }
             Role::Cache(_) => near.start + (key % near.len() as u32) as MachineId,
             Role::Queue { leader, .. } => *leader,
             Role::Plain if site.kind == Kind::Gateway => self.gateway(at, key, route.origin),

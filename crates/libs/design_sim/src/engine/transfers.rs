@@ -36,11 +36,14 @@ impl Engine<'_> {
         let source = || self.plan.source(self.system.observer.requests[call.batch.lead()].flow);
         self.plan.bytes(DataSets(match (op.action, direction) {
             (Action::Change(_), Transfer::Receiving) => op.carries.0,
-            (Action::Run { .. } | Action::Send { .. }, Transfer::Receiving) => {
-                op.carries.0 & source().changes.0
-            }
+            (
+                Action::Run { .. } | Action::Forward(_) | Action::Send { .. },
+                Transfer::Receiving,
+            ) => op.carries.0 & source().changes.0,
             (Action::Read { data, .. }, Transfer::Sending) => 1 << data,
-            (Action::Run { .. }, _) if !call.is_job => call.got.reads.0 & source().reads.0,
+            (Action::Run { .. } | Action::Forward(_), _) if !call.is_job => {
+                call.got.reads.0 & source().reads.0
+            }
             _ => 0,
         }))
     }
@@ -99,7 +102,7 @@ impl Engine<'_> {
         (call.transfer.0, call.outcome) =
             (if has_received { Transfer::Received } else { Transfer::Sent }, outcome);
         match self.plan.op(call.op).action {
-            Action::Run { .. } => self.run_stages(id),
+            Action::Run { .. } | Action::Forward(_) => self.run_stages(id),
             _ if has_received && is_whole => self.serve(id),
             _ => self.reply(id, outcome),
         }

@@ -79,6 +79,9 @@ pub struct Evidence {
     pub own_stale: Option<Rc<Trace>>,
     pub late: Option<Rc<Trace>>,
     pub throttled: Option<Rc<Trace>>,
+    pub partial: Option<Rc<Trace>>,
+    pub lost_update: Option<Rc<Trace>>,
+    pub dead_letter: Option<Rc<Trace>>,
     /// The request whose job took longest.
     pub lagging: Option<Rc<Trace>>,
     /// All requests that are settled, if `keeps_all` is set. Manual traffic sets it.
@@ -251,6 +254,9 @@ impl Gauges {
             (&mut evidence.own_stale, trace.own_stale.is_some()),
             (&mut evidence.late, trace.late.is_some()),
             (&mut evidence.throttled, trace.throttled.is_some()),
+            (&mut evidence.partial, trace.partial.is_some()),
+            (&mut evidence.lost_update, trace.lost_update.is_some()),
+            (&mut evidence.dead_letter, trace.dead_letter.is_some()),
         ] {
             if is_case {
                 first.get_or_insert_with(&mut keep);

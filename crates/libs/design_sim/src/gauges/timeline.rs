@@ -43,7 +43,7 @@ pub struct Sample {
     flow_p99s: Vec<f64>,
     oldest_job: f64,
     /// The counts since the start, by [`Wrong`].
-    cases: [u32; 6],
+    cases: [u32; 9],
     parts: Vec<PartSample>,
 }
 
@@ -139,6 +139,9 @@ impl Quantity {
             Quantity::Cases(Wrong::Stale | Wrong::OwnStale) => "stale so far",
             Quantity::Cases(Wrong::Late) => "late so far",
             Quantity::Cases(Wrong::Throttled) => "throttled so far",
+            Quantity::Cases(Wrong::Partial) => "partial writes so far",
+            Quantity::Cases(Wrong::LostUpdate) => "lost updates so far",
+            Quantity::Cases(Wrong::DeadLetter) => "dead letters so far",
             Quantity::Waiting(_) => "queue depth",
             Quantity::Busy(_) => "CPU",
             Quantity::HitRatio(_) => "hit ratio",
@@ -174,13 +177,20 @@ impl Quantity {
 
 fn is_mark(fact: Fact) -> bool {
     use Fact::*;
-    let of_machine =
-        matches!(fact, Died(_) | Emptied(_) | Slowed(..) | TookOver(_) | Restarted(_) | Probed(..));
-    let of_part =
-        matches!(fact, AllDied(_) | AllRestarted(_) | AllSlowed(..) | Paused(..) | Scaled(..));
+    let of_machine = matches!(
+        fact,
+        Died(_) | Emptied(_) | Slowed(..) | TookOver(_) | Restarted(_) | Probed(..) | Deployed(_)
+    );
+    let of_part = matches!(
+        fact,
+        AllDied(_) | AllRestarted(_) | AllSlowed(..) | Paused(..) | Scaled(..) | Hung(..)
+    );
     of_machine
         || of_part
-        || matches!(fact, Partitioned(_) | Healed(_) | Surged(..) | Executed(_) | Wrong(_))
+        || matches!(
+            fact,
+            Partitioned(_) | Healed(_) | RegionDied(..) | Surged(..) | Executed(_) | Wrong(_)
+        )
 }
 
 /// A failure is worse than any answer, and a slow request is worse than a quick one.
@@ -277,6 +287,7 @@ impl Timeline {
             .zip(&mut self.waiting)
             .for_each(|(part, most)| *most = system.waiting(plan, part).max(*most));
         let (harm, lapses) = (system.observer.harm, system.observer.lapses.0);
+        let anomalies = system.observer.anomalies.0;
         let cases = [
             harm.lost,
             harm.duplicates,
@@ -284,11 +295,15 @@ impl Timeline {
             lapses.own_stale,
             lapses.late,
             lapses.throttled,
+            anomalies.partial,
+            anomalies.lost_updates,
+            anomalies.dead_letters,
         ];
         // The moment in which a run's last calls end is a sample only if it adds a case.
         let has_news = || self.samples.last().is_none_or(|it| it.cases != cases);
-        if !(now.is_multiple_of(self.interval) || now == plan.last_request || is_last && has_news())
-        {
+        // A run that goes on for its jobs has ever longer intervals.
+        let interval = self.interval * now.div_ceil(plan.last_event).next_power_of_two().pow(2);
+        if !(now.is_multiple_of(interval) || now == plan.last_request || is_last && has_news()) {
             return;
         }
         let tally = std::mem::replace(&mut self.open, Rc::new(Tally::new(plan)));

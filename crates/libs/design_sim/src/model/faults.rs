@@ -18,7 +18,7 @@ impl Simulation {
         // A service has no state, so in a verdict its death can wait for the next call.
         let can_wait = |id: MachineId| {
             self.has_only_named_faults
-                && plan.site(plan.owner(id)).kind == Kind::Service
+                && matches!(plan.site(plan.owner(id)).kind, Kind::Service | Kind::LoadBalancer)
                 && system.calls.iter().all(|(_, call)| call.machine != id)
         };
         let can_die = |id: &MachineId| {
@@ -135,24 +135,44 @@ impl Simulation {
         0..Some(self.design.run.regions.len() as RegionId).filter(|it| *it > 1).unwrap_or(0)
     }
 
-    fn can_die(&self, part: PartId) -> bool {
-        let part = &self.design.parts[usize::from(part)];
-        let mut deaths = self.design.run.faults.iter().filter(|it| it.effect == Effect::Kill);
-        !self.has_only_named_faults || deaths.any(|it| it.victim.includes(part))
+    fn can_die(&self, id: PartId) -> bool {
+        let (part, site) = (&self.design.parts[usize::from(id)], self.plan.site(id));
+        let strikes = |fault: &Fault| match &fault.victim {
+            Victim::Region(name) => {
+                !site.kind.is_managed()
+                    && site
+                        .machines
+                        .clone()
+                        .any(|machine| self.region_name(self.plan.region(machine)) == name)
+            }
+            victim => victim.includes(part),
+        };
+        !self.has_only_named_faults
+            || self
+                .design
+                .run
+                .faults
+                .iter()
+                .any(|fault| fault.effect == Effect::Kill && strikes(fault))
     }
 
     fn can_be_cut_off(&self, region: RegionId) -> bool {
         let is_named =
             |it: &Victim| matches!(it, Victim::Region(name) if name == self.region_name(region));
-        !self.has_only_named_faults || self.design.run.faults.iter().any(|it| is_named(&it.victim))
+        !self.has_only_named_faults
+            || self
+                .design
+                .run
+                .faults
+                .iter()
+                .any(|fault| fault.effect == Effect::Partition && is_named(&fault.victim))
     }
 
     /// Work has no longest time, so any `timeout` can pass. Without one, only a fault keeps an answer away for 30 s.
     fn can_be_late(&self, op: &Op) -> bool {
         let part = &self.design.parts[usize::from(op.part)];
         let silences = |it: &Fault| {
-            matches!(it.victim, Victim::Region(_))
-                || it.effect != Effect::Kill && it.victim.includes(part)
+            it.effect == Effect::Partition || it.effect != Effect::Kill && it.victim.includes(part)
         };
         let is_named = || {
             op.options.timeout.is_some()

@@ -69,7 +69,7 @@ impl Simulation {
             Action::Do(nth) => engine.order(nth),
             Action::Wait => engine.pass_time(),
             Action::Empty(id) => engine.empty(id),
-            Action::Kill(id) => engine.kill(id),
+            Action::Kill(id) => engine.crash(id, None),
             Action::Restart(id) => engine.restart(id),
             Action::Late(id, _) => engine.time_out(id),
             Action::Partition(region) => engine.partition(region, None),
@@ -97,6 +97,21 @@ impl Simulation {
                 8 + state.system.machines.len() as u64 / 2 + 2 * calls + calls * calls / 8,
             ));
         }
+    }
+
+    /// What the observer knows of partial writes and lost updates, as far as an SLO or a step depends on it.
+    fn anomalies_fingerprint(&self, state: &State) -> u64 {
+        let (plan, observer) = (&*self.plan, &state.system.observer);
+        let anomalies = observer.anomalies.0;
+        let partial = u64::from(plan.goals.partial == Some(0) && anomalies.partial > 0);
+        if plan.goals.lost_updates != Some(0) && !plan.has_optimistic_writes {
+            return partial;
+        }
+        let known = Fingerprint::of(&(partial, anomalies.lost_updates > 0, &observer.writers.0));
+        observer
+            .requests
+            .iter()
+            .fold(known, |all, (_, request)| Fingerprint::of(&(all, &request.seen.0)))
     }
 
     /// The figures that have a value only in a design with users, sizes, jobs, faults or an autoscaler.
@@ -255,11 +270,10 @@ impl Model for Simulation {
 
     fn history_fingerprint(&self, state: &State) -> u64 {
         let histories = state.system.observer.requests.iter().map(|(id, it)| (id, it.history.0));
-        histories
-            .filter(|it| it.1 != History::default())
-            .fold(Fingerprint::of(&state.system.observer.unripe.0), |all, it| {
-                Fingerprint::of(&(all, it))
-            })
+        histories.filter(|it| it.1 != History::default()).fold(
+            Fingerprint::of(&state.system.observer.unripe.0) ^ self.anomalies_fingerprint(state),
+            |all, it| Fingerprint::of(&(all, it)),
+        )
     }
 
     fn on_action(&self, state: &mut State, action: Action, cx: &mut Cx<'_, Self>) {

@@ -18,7 +18,9 @@ impl Simulation {
             Event::Timer(id, op) => format!("another attempt at {}", of(id, op)),
             Event::Ship(part, _) => format!("a write to the replica of {}", self.part_name(part)),
             Event::Due(op) => format!("the delay of {}", self.op_name(op)),
-            Event::Redeliver(part, _) => format!("another delivery by {}", self.part_name(part)),
+            Event::Redeliver(part, _) | Event::Requeue(part, _) => {
+                format!("another delivery by {}", self.part_name(part))
+            }
             Event::Notice(id) => format!("the health check of {}", self.machine_name(id)),
             Event::Failover(id) => {
                 format!("the failover of {}", self.part_name(self.plan.owner(id)))
@@ -123,6 +125,26 @@ impl Simulation {
             }
             Fact::Wrong(Wrong::Throttled) => {
                 (Tone::Lost, "a call passes a provider’s limit".into())
+            }
+            Fact::Wrong(Wrong::Partial) => {
+                (Tone::Lost, "a request has made only some of its writes".into())
+            }
+            Fact::Wrong(Wrong::LostUpdate) => {
+                (Tone::Lost, "a write erases another request’s update".into())
+            }
+            Fact::Wrong(Wrong::DeadLetter) => (Tone::Wait, "a job becomes a dead letter".into()),
+            Fact::Hung(id, true) => (Tone::Lost, format!("{} hangs", self.part_name(id))),
+            Fact::Hung(id, false) => {
+                (Tone::Ok, format!("{} answers new calls again", self.part_name(id)))
+            }
+            Fact::Deployed(id) => {
+                (Tone::Wait, format!("a deploy restarts {}", self.machine_name(id)))
+            }
+            Fact::RegionDied(id, true) => {
+                (Tone::Lost, format!("all machines in {} die", self.region_name(id)))
+            }
+            Fact::RegionDied(id, false) => {
+                (Tone::Ok, format!("the machines in {} run again", self.region_name(id)))
             }
             Fact::Slowed(id, Some(factor)) => {
                 (Tone::Wait, format!("{} becomes {factor} times as slow", self.machine_name(id)))

@@ -2,11 +2,11 @@
 
 use super::{
     Action, Caller, Change, DRAIN, DataId, DataSets, LINKS, Limit, Op, OpId, PartId, Plan,
-    Popularity, QUERIES, RegionId, SEARCHED_RETRIES, Site, Table, nanos,
+    Popularity, QUERIES, QUEUE_ROOM, RegionId, SEARCHED_RETRIES, Site, Table, nanos,
 };
 use design::{
     Address, Command, DataSet, Design, Each, Flow, Keys, Kind, Location, Need, Options, POLICIES,
-    Part, Setting, Share, Step, Subject, Verb,
+    Part, QUORUM, Setting, Share, Step, Subject, Verb,
 };
 use kernel::Span;
 use traffic_policies::limits::Rule;
@@ -14,6 +14,8 @@ use traffic_policies::station::Capacity;
 
 /// The calls that may wait at one machine of a store, a cache or a queue.
 const MACHINE_ROOM: usize = 2_000;
+/// The open requests of one machine of a load balancer.
+const BALANCER_CONNECTIONS: usize = 10_000;
 /// The repetitions of a step that run in parallel, unless it says otherwise.
 const AT_ONCE: u32 = 100;
 /// The time after which a connection to a silent provider or region breaks.
@@ -48,11 +50,18 @@ impl Plan {
             has_users: !is_manual
                 || design.run.goals.late == Some(0)
                     && design.flows.iter().any(|it| it.receives.is_some()),
+            goals: design.run.goals,
+            has_optimistic_writes: design.steps().any(|step| step.options.is_if_unchanged),
             has_needs: design.flows.iter().any(|flow| !flow.needs.is_empty()),
         };
         let mut builder = Builder { design, plan };
         design.parts.iter().for_each(|part| builder.add_part(part));
         design.data.iter().for_each(|data| builder.add_data(data));
+        for flow in &design.flows {
+            for data in builder.updates(flow).iter() {
+                builder.plan.tables[usize::from(data)].is_updated = true;
+            }
+        }
         (0..design.endpoints.len()).for_each(|nth| builder.add_endpoint(nth));
         for op in 0..builder.plan.ops.len() {
             if matches!(builder.plan.ops[op].action, Action::Send { .. }) {
@@ -61,6 +70,7 @@ impl Plan {
             builder.load_with_bytes(op as OpId);
         }
         design.flows.iter().for_each(|flow| builder.add_flow(flow, load));
+        builder.note_jobs();
         for op in 0..builder.plan.ops.len() {
             if let Action::Read { data, .. } = builder.plan.ops[op].action {
                 let Table { is_unique, keys, .. } = *builder.plan.table(data);
@@ -124,7 +134,10 @@ impl Builder<'_> {
 
     /// Whether a call of a part may leave its caller's region.
     fn may_cross(&self, caller: Caller, part: PartId) -> bool {
-        let (Caller::Step { service: caller, .. } | Caller::Part(caller)) = caller else {
+        let (Caller::Step { service: caller, .. }
+        | Caller::Part(caller)
+        | Caller::Balancer(caller)) = caller
+        else {
             return false;
         };
         let [from, to] = [caller, part].map(|id| self.plan.site(id));
@@ -143,11 +156,17 @@ impl Builder<'_> {
         let is_one_key = part.get(Setting::Keyed) == 1 && self.manual_keys() == 1;
         let roots = if is_one_key { roots } else { 2 };
         let (spread, homes) = (self.design.spread(part) as u16, self.design.homes(part) as u16);
-        let near_copies = self.few(1 + part.get(Setting::Replicas), 2) as u16;
+        let is_quorum = part.get(Setting::Sync) == QUORUM;
+        let near_copies = self
+            .few(1 + part.get(Setting::Replicas), if is_quorum && spread == 1 { 3 } else { 2 })
+            as u16;
         let copies = if part.kind == Kind::Store { near_copies * spread } else { 1 };
-        let slices = homes
-            * (self.few(part.get(Setting::Shards), 1)
-                + self.few(part.get(Setting::Partitions), roots.min(2))) as u16;
+        let partitions = self.few(part.get(Setting::Partitions), roots.min(2)) as u16;
+        let slices = match part.kind {
+            Kind::Queue if part.is_work_queue() => self.consumers(part).len() as u16,
+            Kind::Queue => partitions * (1 + part.subscribers.len() as u16),
+            _ => homes * self.few(part.get(Setting::Shards), 1) as u16,
+        };
         let set = |it| if let Command::Machines(count) = it { count.into() } else { 0 };
         let most = self
             .design
@@ -159,7 +178,9 @@ impl Builder<'_> {
             Kind::Store => slices * copies,
             Kind::Outside | Kind::Blobs => 1,
             Kind::Cache | Kind::Gateway => spread * self.few(part.machines(), 1) as u16,
-            Kind::Service | Kind::Queue => spread * self.few(part.machines(), 2) as u16 + spare,
+            Kind::Service | Kind::Queue | Kind::LoadBalancer => {
+                spread * self.few(part.machines(), 2) as u16 + spare
+            }
         };
         let alike = self.plan.sites.iter().rfind(|site| site.kind == part.kind);
         let (first, first_slice) =
@@ -174,7 +195,9 @@ impl Builder<'_> {
             (location, _) => self.design.region(location.word()),
         }));
         // A service refuses a call for want of a thread, and never for want of a core.
-        let room = if part.kind == Kind::Service { usize::MAX } else { MACHINE_ROOM };
+        let is_balancer = part.kind == Kind::LoadBalancer;
+        let room =
+            if part.kind == Kind::Service || is_balancer { usize::MAX } else { MACHINE_ROOM };
         self.plan.sites.push(Site {
             kind: part.kind,
             machines: first..first + machines,
@@ -184,11 +207,23 @@ impl Builder<'_> {
             homes,
             cores: Capacity { machines: part.cores() as usize, room },
             threads: Capacity {
-                machines: part.get(Setting::Threads) as usize,
+                machines: if is_balancer {
+                    BALANCER_CONNECTIONS
+                } else {
+                    part.get(Setting::Threads) as usize
+                },
                 room: part.get(Setting::Backlog) as usize,
             },
             policy: POLICIES[part.get(Setting::Balance) as usize],
-            is_sync: part.get(Setting::Sync) == 1,
+            is_sync: part.get(Setting::Sync) > 0,
+            is_quorum,
+            is_work_queue: part.is_work_queue(),
+            partitions,
+            room: QUEUE_ROOM * part.subscribers.len().max(1) as u32,
+            attempts: self.few(part.get(Setting::Attempts), SEARCHED_RETRIES.into()) as u16,
+            pool: part.get(Setting::Pool) as u32,
+            backlogs: Vec::new(),
+            min_machines: part.get(Setting::MinMachines) as u16,
             entries: if self.plan.is_manual { u64::MAX } else { part.get(Setting::Entries) },
             batch: part.get(Setting::Batch) as usize,
             work: if part.kind == Kind::Queue { nanos(QUEUE_WORK) } else { time(Setting::Work) },
@@ -248,6 +283,9 @@ impl Builder<'_> {
             is_unique: data.is_unique || keys == 0,
             is_feed: matches!(data.keys, Keys::FeedOf(_)),
             is_watched: false,
+            is_updated: false,
+            is_locked: false,
+            announced: DataSets::default(),
             can_ripen: data.is_durable && self.design.run.goals.stale == Some(0),
             fresh: nanos(data.fresh),
             followers: self.few(followers.into(), 1) as u32,
@@ -256,6 +294,7 @@ impl Builder<'_> {
             first_bit,
             size: data.size,
             is_durable: data.is_durable,
+            has_home: self.design.home(&data.name).is_some(),
             link_chance: Share((links * f64::from(Share::ALL.0 / LINKS)) as u32),
             split: 1,
         });
@@ -273,12 +312,13 @@ impl Builder<'_> {
             };
             stages.push(steps.iter().map(add).collect());
         }
+        self.link_steps(given, &stages);
         self.plan.endpoints.push(stages);
     }
 
     pub(super) fn add_step(
         &mut self,
-        Step { verb, options }: &Step,
+        step @ Step { verb, options }: &Step,
         service: PartId,
         caller: Caller,
     ) -> OpId {
@@ -294,10 +334,17 @@ impl Builder<'_> {
             }
             Verb::Connect { .. } => (Action::Connect(data), None),
             Verb::Push { .. } => (Action::Push(data), None),
-            Verb::Call(to) | Verb::Poll { to, .. } => (self.run(to), None),
-            Verb::Read { or_else: None, .. } => {
-                (Action::Read { data, is_primary: options.is_primary }, None)
+            Verb::Call { to, or_else: Some(other) } => {
+                let timed = Options { timeout: options.timeout, ..plain };
+                let fallback =
+                    self.add_op(self.run(other), caller, self.part(&other.service), &timed, None);
+                (self.run(to), Some(fallback))
             }
+            Verb::Call { to, .. } | Verb::Poll { to, .. } => (self.run(to), None),
+            Verb::Read { or_else: None, .. } => (
+                Action::Read { data, is_primary: options.is_primary || options.is_for_update },
+                None,
+            ),
             Verb::Read { or_else: Some(home), .. } => {
                 self.plan.sites[usize::from(part)].cached.insert(data);
                 let read = Action::Read { data, is_primary: options.is_primary };
@@ -337,10 +384,8 @@ impl Builder<'_> {
                 (Action::Change(change), apply)
             }
             Verb::Drop { .. } => (Action::Drop(data), None),
-            Verb::Send { to, .. } => {
-                let (run, consumer) = (self.run(to), self.part(&to.service));
-                let delivery = self.add_op(run, Caller::Part(part), consumer, &plain, None);
-                (Action::Send { delay: options.delay.map_or(0, nanos) }, Some(delivery))
+            Verb::Send { .. } | Verb::Publish { .. } => {
+                return self.add_message(step, caller, part);
             }
         };
         self.add_op(action, caller, part, options, next)
@@ -366,6 +411,7 @@ impl Builder<'_> {
         let endpoints = &self.design.endpoints;
         let nth = endpoints.iter().position(|it| it.address == *address).expect("it is valid");
         let merges = |step: &Step| match &step.verb {
+            _ if step.options.is_compensated => false,
             Verb::Work { .. } | Verb::Add { .. } | Verb::Drop { .. } => true,
             Verb::Write { data, is_new, .. } => {
                 !is_new && !self.plan.table(self.data(data)).is_unique
@@ -374,6 +420,14 @@ impl Builder<'_> {
         };
         let can_merge = endpoints[nth].stages.iter().flatten().all(merges);
         Action::Run { endpoint: nth as u16, can_merge }
+    }
+
+    /// Whether the timeout of a step may end its request between two writes, in a design that forbids that.
+    fn can_split_writes(&self, caller: Caller, options: &Options) -> bool {
+        self.plan.goals.partial == Some(0)
+            && matches!(caller, Caller::Step { .. })
+            && options.timeout.is_some()
+            && !options.is_optional
     }
 
     pub(super) fn add_op(
@@ -395,6 +449,7 @@ impl Builder<'_> {
             let written = if table.is_feed { self.plan.table(table.root) } else { table };
             let goals = self.design.run.goals;
             table.is_unique
+                || table.is_updated && goals.lost_updates == Some(0)
                 || goals.own_stale == Some(0)
                 || goals.stale == Some(0) && written.fresh == 0
         };
@@ -413,12 +468,15 @@ impl Builder<'_> {
             _ => is_durable && self.design.run.goals.stale == Some(0),
         };
         let is_inert = !is_awaited
+            && !options.is_for_update
+            && !self.can_split_writes(caller, options)
             && action.data().is_some_and(|data| !is_judged(self.plan.table(data)))
-            && (is_copy || !matches!(action, Action::Change(_)));
+            && (is_copy || !matches!(action, Action::Change(_) | Action::Undo(_)));
         // A search evicts the key of a read by itself.
         let is_trusted = options.is_if_free || is_home && is_durable;
         self.plan.sites[usize::from(part)].is_relied_on |= kind == Kind::Cache && is_trusted;
         let may_be_silent = kind == Kind::Outside || self.may_cross(caller, part);
+        let is_limited = matches!(caller, Caller::Step { service, .. } if self.plan.site(service).pool + self.plan.site(part).connections > 0);
         self.plan.ops.push(Op {
             action,
             caller,
@@ -440,6 +498,15 @@ impl Builder<'_> {
                 _ => DataSets::default(),
             },
             then: None,
+            deliveries: Vec::new(),
+            group: 0,
+            stores: DataSets::default(),
+            outbox: Vec::new(),
+            undo: None,
+            retry_stage: None,
+            is_under_lock: false,
+            needs_connection: is_limited && kind == Kind::Store && !self.plan.is_manual,
+            has_deadline: false,
         });
         (self.plan.ops.len() - 1) as OpId
     }

@@ -1,8 +1,10 @@
 //! The flows of a plan, with the steps that their clients take.
 
-use super::build::Builder;
-use super::{Action, Caller, Change, Crawl, DataSets, OpId, Sessions, Source, nanos};
-use design::{Each, Flow, Kind, Need, Options, Setting, Step, Verb};
+use super::build::{Builder, token_bucket};
+use super::{
+    Action, Caller, Change, Crawl, DataSets, Limit, OpId, PartId, Sessions, Source, nanos,
+};
+use design::{Address, Each, Excess, Flow, Kind, Need, Options, Setting, Spread, Step, Verb};
 
 impl Builder<'_> {
     pub(super) fn add_flow(&mut self, flow: &Flow, load: f64) {
@@ -14,9 +16,28 @@ impl Builder<'_> {
             backoff_cap: flow.backoff_cap,
             ..Options::default()
         };
-        let op = (flow.to.as_ref())
-            .map(|to| self.add_op(self.run(to), caller, self.part(&to.service), &options, None));
-        op.into_iter().for_each(|op| self.load_with_bytes(op));
+        let (op, entry) = flow
+            .to
+            .as_ref()
+            .map(|to| match &flow.via {
+                Some(via) => self.add_forward(self.part(via), to, caller, &options),
+                None => {
+                    let op =
+                        self.add_op(self.run(to), caller, self.part(&to.service), &options, None);
+                    (op, op)
+                }
+            })
+            .unzip();
+        op.into_iter().chain(entry).for_each(|op| self.load_with_bytes(op));
+        let awaited = op.map_or_else(Vec::new, |op| self.plan.awaited(op));
+        let has_deadline = flow.has_deadline && !self.plan.is_manual;
+        for op in awaited.iter().filter(|_| has_deadline) {
+            let op = &mut self.plan.ops[usize::from(*op)];
+            op.has_deadline = !matches!(op.action, Action::Undo(_));
+        }
+        let servers =
+            awaited.iter().map(|op| self.plan.op(*op)).filter(|op| op.action.stages().is_some());
+        let anycast = servers.filter(|_| self.design.is_anycast(flow)).map(|op| op.part).collect();
         let poll = op.and_then(|op| self.add_client_steps(flow, op));
         let reached = op.map_or_else(Vec::new, |op| self.plan.reached(op));
         let actions = reached.iter().map(|op| self.plan.op(*op).action);
@@ -52,8 +73,16 @@ impl Builder<'_> {
         };
         let needs = flow.needs.iter().map(need).collect();
         let cache_only = self.rely_on_caches(&reached, reads);
+        let durable = changes
+            .iter()
+            .filter(|data| self.plan.table(*data).is_durable)
+            .fold(0_u16, |all, data| all | 1 << data);
         self.plan.sources.push(Source {
             op,
+            entry,
+            anycast,
+            updates: self.updates(flow),
+            atomic: DataSets(if durable.count_ones() > 1 { durable } else { 0 }),
             gap: (1e9 / (flow.rate * load)).round().clamp(1.0, 1e16) as u64,
             arrivals: flow.arrivals,
             is_celebrity: flow.is_celebrity,
@@ -74,6 +103,43 @@ impl Builder<'_> {
             sessions,
             crawl: flow.fetches.as_ref().map(|name| self.crawl(name, load)),
         });
+    }
+
+    /// Adds a client's call of a load balancer, and the load balancer's call of the endpoint.
+    fn add_forward(
+        &mut self,
+        balancer: PartId,
+        to: &Address,
+        client: Caller,
+        options: &Options,
+    ) -> (OpId, OpId) {
+        let (caller, plain, site) =
+            (Caller::Balancer(balancer), Options::default(), self.plan.site(balancer));
+        let work = Action::Work { mean: site.work, spread: Spread::Exponential };
+        let limit = (site.limit > 0).then(|| {
+            Action::Limit(Limit {
+                rule: token_bucket(site.limit as u32),
+                is_per_key: false,
+                excess: Excess::Refuse,
+            })
+        });
+        let mut stages = Vec::new();
+        for action in [work].into_iter().chain(limit) {
+            // All flows share the op, and so the tokens of the limit.
+            let known =
+                self.plan.ops.iter().position(|op| (op.caller, op.action) == (caller, action));
+            stages.push(vec![known.map_or_else(
+                || self.add_op(action, caller, balancer, &plain, None),
+                |op| op as OpId,
+            )]);
+        }
+        // It waits for as long as its client does. To a search, that is one timeout.
+        let timed = Options { timeout: options.timeout.filter(|_| !self.plan.is_manual), ..plain };
+        let entry = self.add_op(self.run(to), caller, self.part(&to.service), &timed, None);
+        stages.push(vec![entry]);
+        let forward = Action::Forward(self.plan.endpoints.len() as u16);
+        self.plan.endpoints.push(stages);
+        (self.add_op(forward, client, balancer, options, None), entry)
     }
 
     /// Chains the steps that a flow's client takes to its request. Returns the poll among them, with its interval.

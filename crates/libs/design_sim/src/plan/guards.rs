@@ -19,6 +19,12 @@ impl Plan {
         let mut is_seen = vec![false; self.endpoints.len()];
         while let Some(op) = open.pop() {
             later.extend(self.op(op).then);
+            open.extend(
+                self.sources
+                    .iter()
+                    .filter(|source| source.entry == Some(op) && source.op != source.entry)
+                    .filter_map(|source| source.op),
+            );
             let Caller::Step { endpoint, .. } = self.op(op).caller else { continue };
             let stages = self.endpoints[usize::from(endpoint)].iter();
             later.extend(stages.skip_while(|stage| !stage.contains(&op)).skip(1).flatten());

@@ -7,13 +7,15 @@ mod flows;
 mod guards;
 mod operations;
 mod popularity;
+mod queues;
+mod transactions;
 
 pub use build::token_bucket;
 pub use operations::{Order, Outage, Trouble};
 pub use popularity::Popularity;
 
 use balance::Policy;
-use design::{Arrivals, Each, Excess, Kind, Need, Options, Share, Spread};
+use design::{Arrivals, Each, Excess, Goals, Kind, Need, Options, Share, Spread};
 use kernel::Span;
 use std::ops::Range;
 use traffic_policies::limits::Rule;
@@ -35,7 +37,7 @@ pub const REDELIVERY: Span = Span::secs(1);
 pub const DRAIN: Span = Span::secs(30);
 /// The time between two probes of a machine, as in Kubernetes.
 pub const PROBE_PERIOD: Span = Span::secs(10);
-/// The jobs that one queue holds.
+/// The jobs that one queue holds for each subscriber.
 pub const QUEUE_ROOM: u32 = 50_000;
 
 /// The most retries of a step with manual traffic.
@@ -76,7 +78,7 @@ impl DataSets {
 pub struct Plan {
     pub sites: Vec<Site>,
     pub tables: Vec<Table>,
-    /// The stages of each endpoint.
+    /// The stages of each endpoint. Those by which load balancers forward each flow come last.
     pub endpoints: Vec<Vec<Vec<OpId>>>,
     pub ops: Vec<Op>,
     pub sources: Vec<Source>,
@@ -103,6 +105,8 @@ pub struct Plan {
     /// Whether users come online. With manual traffic they do so only for the goal `late`.
     pub has_users: bool,
     pub has_needs: bool,
+    pub has_optimistic_writes: bool,
+    pub goals: Goals,
 }
 
 /// A part.
@@ -122,6 +126,8 @@ pub struct Site {
     pub threads: Capacity,
     pub policy: Policy,
     pub is_sync: bool,
+    /// Whether a majority of the copies is enough for a synchronous write, and needed.
+    pub is_quorum: bool,
     pub entries: u64,
     pub batch: usize,
     pub work: u64,
@@ -137,9 +143,22 @@ pub struct Site {
     pub put: u64,
     /// Whether a job's key chooses its partition.
     pub is_keyed: bool,
+    /// Whether it is a queue without order. Each of its slices then has the jobs of one service.
+    pub is_work_queue: bool,
+    /// The partitions of one consumer group. The jobs of `send` have the first group, and each subscriber another.
+    pub partitions: u16,
+    /// The jobs that it holds.
+    pub room: u32,
+    /// The deliveries after which a failed job is a dead letter, or 0.
+    pub attempts: u16,
+    /// The connections of each machine to each database, or 0 for any number.
+    pub pool: u32,
+    /// The work queues from which it takes jobs, each with the slice that has them.
+    pub backlogs: Vec<(PartId, u16)>,
     /// The calls a second that a provider takes for each key, or 0 for any number.
     pub limit: u64,
-    /// Of a gateway: the connections of each machine, and the longest wait before a user connects again.
+    /// Of a gateway: the connections of each machine, and the longest wait before a user connects again. Of a
+    /// database: the connections that it accepts, or 0 for any number.
     pub connections: u32,
     pub jitter: u64,
     pub start_up: u64,
@@ -147,6 +166,7 @@ pub struct Site {
     pub spare: u16,
     /// The most machines that its autoscaler runs, or 0.
     pub autoscale: u16,
+    pub min_machines: u16,
     /// The op of its probe, and whether a failure restarts the machine.
     pub probe: Option<(OpId, bool)>,
     /// The data sets that a cache is given copies of. It starts warm with them.
@@ -170,6 +190,12 @@ pub struct Table {
     pub is_feed: bool,
     /// Whether a flow's answer has it, so that the observer must know its latest writes.
     pub is_watched: bool,
+    /// Whether some flow reads a record and writes it, so that the observer must know its latest writer.
+    pub is_updated: bool,
+    /// Whether a step reads it `for-update`.
+    pub is_locked: bool,
+    /// What the jobs change whose messages an outbox commits with its write.
+    pub announced: DataSets,
     pub fresh: u64,
     /// Whether a search lets that time pass. Data that is not durable is soon replaced, which two requests cannot show.
     pub can_ripen: bool,
@@ -181,6 +207,8 @@ pub struct Table {
     pub first_bit: u32,
     pub size: u64,
     pub is_durable: bool,
+    /// Whether it lives anywhere but in caches.
+    pub has_home: bool,
     /// The chance of each of the [`LINKS`] of a record.
     pub link_chance: Share,
     /// The greatest `split` of its counters.
@@ -208,13 +236,29 @@ pub struct Op {
     pub is_guard: bool,
     /// The data sets that it changes in a store or at a provider, by itself or by its job.
     pub confirms: DataSets,
-    /// The op that follows from it: the read after a miss, the fill after that read, the delivery of a job, or the
-    /// work of a replica.
+    /// The op that follows from it: the read after a miss, the fill after that read, the delivery of a job, the
+    /// work of a replica, or a fallback.
     pub next: Option<OpId>,
     /// The data sets with a size whose bytes it brings to the called part.
     pub carries: DataSets,
     /// The op that a client takes after this one: a direct transfer, or a poll.
     pub then: Option<OpId>,
+    /// Of a message: the delivery to each consumer. That of a `send` is also its `next`.
+    pub deliveries: Vec<OpId>,
+    /// Of a delivery: the first slice of its consumer group, and the data sets that its job can change.
+    pub group: u16,
+    pub stores: DataSets,
+    /// Of a write: the messages that are committed with it, and the op that compensates it.
+    pub outbox: Vec<OpId>,
+    pub undo: Option<OpId>,
+    /// Of a write `if-unchanged`: the stage at which its retry begins.
+    pub retry_stage: Option<u16>,
+    /// Whether it writes a row that its endpoint has locked.
+    pub is_under_lock: bool,
+    /// Whether a pool or its database limits its connections.
+    pub needs_connection: bool,
+    /// Whether the deadline of a flow can reach it.
+    pub has_deadline: bool,
 }
 
 impl Op {
@@ -240,6 +284,8 @@ pub enum Caller {
     },
     /// A queue that delivers, a store that replicates, or a service that probes itself.
     Part(PartId),
+    /// A load balancer that forwards a request.
+    Balancer(PartId),
 }
 
 /// What the called part does.
@@ -269,6 +315,10 @@ pub enum Action {
     Apply,
     Connect(DataId),
     Push(DataId),
+    /// A load balancer runs these stages of [`Plan::endpoints`]. The last calls the flow’s endpoint.
+    Forward(u16),
+    /// It compensates its request’s write.
+    Undo(DataId),
 }
 
 /// A `limit`.
@@ -291,13 +341,23 @@ pub struct Change {
 }
 
 impl Action {
+    /// Its stages in [`Plan::endpoints`], if it holds a thread and takes steps.
+    #[inline]
+    pub fn stages(self) -> Option<usize> {
+        match self {
+            Action::Run { endpoint, .. } | Action::Forward(endpoint) => Some(endpoint.into()),
+            _ => None,
+        }
+    }
+
     pub fn data(self) -> Option<DataId> {
         match self {
             Action::Read { data, .. }
             | Action::Fill(data)
             | Action::Drop(data)
             | Action::Connect(data)
-            | Action::Push(data) => Some(data),
+            | Action::Push(data)
+            | Action::Undo(data) => Some(data),
             Action::Change(change) => Some(change.data),
             _ => None,
         }
@@ -307,7 +367,9 @@ impl Action {
 /// A flow.
 #[derive(Debug)]
 pub struct Source {
+    /// The call of its clients, and that of its endpoint. They differ behind a load balancer.
     pub op: Option<OpId>,
+    pub entry: Option<OpId>,
     /// The mean time between two requests.
     pub gap: u64,
     pub arrivals: Arrivals,
@@ -323,6 +385,10 @@ pub struct Source {
     pub inserts: DataSets,
     /// Those whose version a request must remember from its read: to copy it to a cache, or to give it to its user.
     pub tracked: DataSets,
+    /// Those that it reads and also writes.
+    pub updates: DataSets,
+    /// The durable ones of its changes, if there are several. They must stand or fall together.
+    pub atomic: DataSets,
     pub needs: Vec<Need<DataId>>,
     /// The durable data sets that it reads from a cache with no store behind it.
     pub cache_only: DataSets,
@@ -330,6 +396,8 @@ pub struct Source {
     pub coverage: Share,
     pub p99: Option<Span>,
     pub region: RegionId,
+    /// If its clients go to any region that answers: the components that must run there.
+    pub anycast: Vec<PartId>,
     /// If its keys are its own users, the number of regions. A user's key leaves the region as its remainder.
     pub own: Option<u32>,
     /// The bytes a second of one client.
@@ -423,7 +491,8 @@ impl Plan {
     /// The ops that an op waits for, and itself. Jobs are none of them.
     pub fn awaited(&self, first: OpId) -> Vec<OpId> {
         self.reached_where(vec![first], &|op| {
-            std::ptr::eq(op, self.op(first)) || !matches!(op.caller, Caller::Part(_))
+            std::ptr::eq(op, self.op(first))
+                || !matches!(op.caller, Caller::Part(_)) && !op.options.has_outbox
         })
     }
 
@@ -438,8 +507,10 @@ impl Plan {
             found.push(id);
             open.extend(self.op(id).then);
             open.extend(self.op(id).next);
-            if let Action::Run { endpoint, .. } = self.op(id).action {
-                open.extend(self.endpoints[usize::from(endpoint)].iter().flatten().rev());
+            open.extend(self.op(id).undo);
+            open.extend(self.op(id).deliveries.iter().rev());
+            if let Some(stages) = self.op(id).action.stages() {
+                open.extend(self.endpoints[stages].iter().flatten().rev());
             }
         }
         found

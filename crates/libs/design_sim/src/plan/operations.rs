@@ -13,6 +13,9 @@ pub enum Trouble {
     Pause(PartId),
     Partition(RegionId),
     Surge(FlowId, u32),
+    Hang(PartId),
+    Deploy(PartId),
+    RegionDeath(RegionId),
 }
 
 /// A fault.
@@ -70,6 +73,9 @@ impl Builder<'_> {
                     orders.filter(|it| it.0.name == *name).for_each(|it| it.1.schedule.push(at));
                     continue;
                 }
+                (Victim::Region(name), Effect::Kill) => {
+                    vec![Trouble::RegionDeath(design.region(Some(name)))]
+                }
                 (Victim::Region(name), _) => vec![Trouble::Partition(design.region(Some(name)))],
                 (Victim::Flow(name), Effect::Surge(factor)) => {
                     vec![Trouble::Surge(self.flow(name), factor)]
@@ -77,6 +83,8 @@ impl Builder<'_> {
                 (_, Effect::Slow(factor)) => {
                     parts.map(|it| Trouble::Slowdown(it, factor)).collect()
                 }
+                (_, Effect::Hang) => parts.map(Trouble::Hang).collect(),
+                (_, Effect::Deploy) => parts.map(Trouble::Deploy).collect(),
                 (_, Effect::Pause) => parts.map(Trouble::Pause).collect(),
                 _ => parts.map(Trouble::Death).collect(),
             };
@@ -99,7 +107,12 @@ impl Builder<'_> {
         let all = || 0..plan.ops.len() as OpId;
         let (part, ops) = match &action.subject {
             Subject::Part(name) => (self.part(name), Vec::new()),
-            Subject::Flow(name) => (0, Vec::from_iter(plan.source(self.flow(name)).op)),
+            Subject::Flow(name) => {
+                let source = plan.source(self.flow(name));
+                let is_shared =
+                    matches!(action.command, Command::Timeout(_)) && source.entry != source.op;
+                (0, source.op.into_iter().chain(source.entry.filter(|_| is_shared)).collect())
+            }
             Subject::Endpoint(address) => {
                 let is_own = |op: &OpId| match plan.op(*op).caller {
                     Caller::Step { endpoint, .. } => {

@@ -5,17 +5,19 @@
 
 use super::added::Added;
 use super::timing::Timing;
+use super::transaction::{Connection, Transaction};
 use super::versions::Version;
 use crate::plan::{DataId, DataSets, MachineId, OpId, RegionId};
 use kernel::Aside;
 use std::hash::{Hash, Hasher};
-use std::num::NonZeroU32;
+use std::num::{NonZeroU32, NonZeroU64};
 use std::rc::Rc;
 use traffic_policies::retries::Permit;
 
 pub type RequestId = u32;
 pub type CallId = u32;
 pub type WaitId = u32;
+pub type LeaseId = u32;
 
 /// An instant that does not come.
 pub const NEVER: u64 = u64::MAX;
@@ -69,10 +71,12 @@ pub enum Outcome {
     Erased,
     /// It has not ended.
     Open,
+    /// Another request has changed the record, or the write's transaction was aborted.
+    Conflict,
 }
 
 impl Outcome {
-    pub const COUNT: usize = Outcome::Open as usize + 1;
+    pub const COUNT: usize = Outcome::Conflict as usize + 1;
 
     #[inline]
     pub fn is_failure(self) -> bool {
@@ -166,6 +170,10 @@ pub struct Call {
     pub slowdown: Added<Option<NonZeroU32>>,
     /// Under load, its position among the busy threads of its machine.
     pub thread: Added<u32>,
+    /// The instant from which its work is dropped.
+    pub deadline: Added<Option<NonZeroU64>>,
+    pub connection: Added<Connection>,
+    pub transaction: Added<Option<Box<Transaction>>>,
     pub timing: Aside<Timing>,
 }
 
@@ -249,6 +257,8 @@ pub enum Flight {
     Follows,
     /// It has waited once, and now reads on by itself.
     Followed,
+    /// Its cache has failed, so it takes the result from the leading read.
+    Shares,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -256,6 +266,10 @@ pub enum Parent {
     Client,
     Call(CallId),
     Partition(u16),
+    /// A job of a work queue.
+    Lease(LeaseId),
+    /// The relay of a shard’s outbox.
+    Outbox(u16),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -265,6 +279,8 @@ pub struct Job {
     pub op: OpId,
     pub key: u32,
     pub queued: Aside<u64>,
+    /// Its failed deliveries, where they decide anything.
+    pub failures: Added<u16>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -291,6 +307,7 @@ impl Outcome {
             Outcome::Incomplete => "incomplete",
             Outcome::Erased => "lost in the failover",
             Outcome::Open => "not finished",
+            Outcome::Conflict => "conflict",
         }
     }
 }

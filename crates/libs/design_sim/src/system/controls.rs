@@ -1,9 +1,10 @@
 //! What actions, faults and protections have changed in a run under load. Manual traffic leaves it empty.
 
+use super::breaker::RateBreaker;
 use super::call::{CallId, WaitId};
 use crate::plan::{FlowId, MachineId, OpId, PartId};
 use balance::Health;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use traffic_policies::autoscaler::Autoscaler;
 use traffic_policies::retries::{Breaker, RetryBudget};
 
@@ -13,6 +14,17 @@ pub struct Controls {
     pub paused: u32,
     /// A bit for each part whose probes are switched off.
     pub unprobed: u32,
+    /// The same for autoscalers, and for components that hang.
+    pub unscaled: u32,
+    pub hung: u32,
+    /// A bit for each region that a fault has killed.
+    pub dead_regions: u8,
+    /// For each flow to any region, a bit for each that is down: as its clients know it, and at the latest check.
+    pub avoided: Vec<[u8; 2]>,
+    /// The pool of each calling machine for each database.
+    pub pools: BTreeMap<(MachineId, PartId), Pool>,
+    /// The open connections of each database.
+    pub connections: BTreeMap<PartId, u32>,
     pub surges: BTreeMap<FlowId, u32>,
     pub overrides: BTreeMap<OpId, Override>,
     /// The cores that the machines of a part have now.
@@ -39,6 +51,17 @@ pub struct Override {
 pub struct Guard {
     pub budget: RetryBudget,
     pub breaker: Breaker,
+    pub rate_breaker: RateBreaker,
+}
+
+/// The connections of one machine to one database.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Pool {
+    pub open: u32,
+    pub busy: u32,
+    pub waiting: VecDeque<CallId>,
+    /// Whether the end of the longest wait is booked.
+    pub has_timer: bool,
 }
 
 /// Whether a machine of a service is in use.

@@ -1,6 +1,6 @@
 //! Events, user actions and facts.
 
-use super::call::{CallId, Outcome, RequestId, WaitId};
+use super::call::{CallId, LeaseId, Outcome, RequestId, WaitId};
 use crate::plan::{DataId, FlowId, MachineId, OpId, PartId, RegionId};
 use kernel::{Allowance, Budget};
 
@@ -62,6 +62,19 @@ pub enum Event {
     Autoscale(PartId),
     /// A further machine has started.
     Ready(MachineId),
+    /// The relay of a shard reads its outbox.
+    Relay(u16),
+    /// The backoff of a failed job of a work queue ends.
+    Requeue(PartId, LeaseId),
+    /// The deadline that a step has from its caller.
+    Expire(WaitId),
+    PoolTimeout(MachineId, PartId),
+    /// An autoscaler's replacement for a dead machine has started.
+    Replace(MachineId),
+    /// A deploy looks whether a machine has drained, with the number of looks so far, and whether it serves again.
+    Drain(MachineId, u16),
+    RollOn(MachineId),
+    CheckRegions,
 }
 
 /// What a user does.
@@ -95,6 +108,9 @@ pub enum Wrong {
     OwnStale,
     Late,
     Throttled,
+    Partial,
+    LostUpdate,
+    DeadLetter,
 }
 
 /// What there is to tell. Under load, single requests are only counted.
@@ -122,6 +138,11 @@ pub enum Fact {
     AllRestarted(PartId),
     AllSlowed(PartId, Option<u32>),
     Paused(PartId, bool),
+    Hung(PartId, bool),
+    /// A deploy restarts a machine.
+    Deployed(MachineId),
+    /// All machines of a region die, or run again.
+    RegionDied(RegionId, bool),
     Surged(FlowId, Option<u32>),
     /// An action begins, and takes effect.
     Ordered(u8),

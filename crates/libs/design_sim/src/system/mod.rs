@@ -1,6 +1,7 @@
 //! The system at one instant: machines, data, and the calls that are under way.
 
 pub mod added;
+pub mod breaker;
 pub mod cache;
 pub mod call;
 pub mod controls;
@@ -11,6 +12,8 @@ pub mod observer;
 pub mod slab;
 pub mod timing;
 pub mod trace;
+pub mod transaction;
+pub mod updates;
 pub mod users;
 pub mod versions;
 
@@ -58,6 +61,8 @@ pub struct System {
     /// With manual traffic, the requests whose writes are due at their users once all is at rest.
     pub awaited: Added<Vec<(DataId, RequestId)>>,
     pub controls: Added<Controls>,
+    /// The jobs of work queues that a worker has, or that wait for their next attempt.
+    pub leases: Added<Slab<Lease>>,
 }
 
 /// The op that is limited, and the key if each has its own limit.
@@ -92,6 +97,8 @@ pub struct Machine {
     pub watch: Added<Watch>,
     /// The arrivals and ends of work that wait for the end of a pause.
     pub held: Added<Vec<Event>>,
+    /// The number of jobs that it has taken from work queues.
+    pub leases: Added<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -113,6 +120,26 @@ pub struct Shard {
     pub primary: MachineId,
     /// The writes that its asynchronous replicas have not received, oldest first.
     pub log: VecDeque<LogRecord>,
+    pub outbox: Added<Outbox>,
+}
+
+/// The messages that a shard has committed, and no queue has confirmed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Outbox {
+    /// Each has the op of its `send` or `publish`.
+    pub waiting: VecDeque<Job>,
+    /// The number that the relay is sending, and whether one of this round has failed.
+    pub sending: u32,
+    pub has_failed: bool,
+    /// Whether the relay's next round is booked.
+    pub is_booked: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Lease {
+    pub job: Job,
+    /// It has none during its backoff.
+    pub worker: Option<MachineId>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -124,6 +151,11 @@ pub struct Partition {
 }
 
 impl Machine {
+    /// Whether it is in use and alive.
+    pub fn runs(&self) -> bool {
+        !self.is_dead && self.duty.0 == Duty::Running
+    }
+
     /// The number of its calls that wait for a core, a thread, a lock, or the end of a pause.
     pub fn waiting(&self) -> usize {
         self.cores.waiting.len()
@@ -136,7 +168,7 @@ impl Machine {
 impl System {
     pub fn new(plan: &Plan, seed: u64) -> System {
         let role = |(part, site): (PartId, &crate::plan::Site)| match site.kind {
-            Kind::Service => {
+            Kind::Service | Kind::LoadBalancer => {
                 let mut balancer = Balancer::new(site.policy, site.near(0).map(|_| 1));
                 for nth in (0..site.machines.len()).rev().take(site.spare.into()) {
                     balancer.checked(nth, false, AT_ONCE);
@@ -174,7 +206,9 @@ impl System {
                 })
                 .collect(),
             roles: (0..).zip(&plan.sites).map(role).collect(),
-            shards: primaries.map(|primary| Shard { primary, log: VecDeque::new() }).collect(),
+            shards: primaries
+                .map(|primary| Shard { primary, log: VecDeque::new(), outbox: Added::default() })
+                .collect(),
             partitions: vec![Partition::default(); partitions],
             records: vec![Default::default(); plan.tables.len()],
             locks: BTreeMap::new(),
@@ -190,6 +224,7 @@ impl System {
             cut_off: Added(0),
             awaited: Added::default(),
             controls: Added::default(),
+            leases: Added(Slab::new(plan.is_manual)),
         }
     }
 
@@ -233,7 +268,10 @@ impl System {
         self.calls.is_empty()
             && self.waits.is_empty()
             && !self.is_disturbed()
-            && self.shards.iter().all(|shard| shard.log.is_empty())
+            && self
+                .shards
+                .iter()
+                .all(|shard| shard.log.is_empty() && shard.outbox.0.waiting.is_empty())
             && !self.roles.iter().any(|role| matches!(role, Role::Queue { jobs: 1.., .. }))
     }
 
@@ -248,10 +286,33 @@ impl System {
         self.cut_off.0 != 0 && from != to() && (self.is_cut_off(from) || self.is_cut_off(to()))
     }
 
+    /// The jobs that queues hold.
+    pub fn jobs(&self) -> impl Iterator<Item = &Job> {
+        let queued = self
+            .partitions
+            .iter()
+            .flat_map(|partition| partition.taken.iter().chain(&partition.waiting));
+        queued
+            .chain(self.delayed.values().flatten())
+            .chain(self.leases.0.iter().map(|(_, lease)| &lease.job))
+    }
+
+    /// The messages that wait in outboxes.
+    pub fn unsent(&self) -> impl Iterator<Item = &Job> {
+        self.shards.iter().flat_map(|shard| &shard.outbox.0.waiting)
+    }
+
     /// The age of the oldest job that is due.
     pub fn oldest_job(&self, now: u64) -> u64 {
         let first = self.partitions.iter().filter_map(|it| it.taken.first().or(it.waiting.front()));
-        first.map(|job| now.saturating_sub(job.queued.0)).max().unwrap_or(0)
+        let leased = self.leases.0.iter().map(|(_, lease)| &lease.job);
+        let unsent = self.shards.iter().filter_map(|shard| shard.outbox.0.waiting.front());
+        first
+            .chain(leased)
+            .chain(unsent)
+            .map(|job| now.saturating_sub(job.queued.0))
+            .max()
+            .unwrap_or(0)
     }
 
     /// The number of calls or jobs that wait at a part.
@@ -260,8 +321,17 @@ impl System {
         if let Role::Queue { jobs, .. } = self.roles[usize::from(part)] {
             let partitions = site.slices.clone().map(|at| &self.partitions[usize::from(at)]);
             let delivered = partitions.filter(|it| it.is_delivering).map(|it| it.taken.len());
-            return jobs as usize - delivered.sum::<usize>();
+            let leased = self.leases.0.iter().filter(|(_, lease)| {
+                lease.worker.is_some() && site.slices.contains(&plan.op(lease.job.op).group)
+            });
+            return jobs as usize - delivered.sum::<usize>() - leased.count();
         }
-        site.machines.clone().map(|id| self.machine(id).waiting()).sum()
+        let pools =
+            self.controls.0.pools.iter().filter(|((caller, _), _)| site.machines.contains(caller));
+        site.machines
+            .clone()
+            .map(|id| self.machine(id).waiting())
+            .chain(pools.map(|(_, pool)| pool.waiting.len()))
+            .sum()
     }
 }

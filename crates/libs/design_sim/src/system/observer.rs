@@ -8,6 +8,7 @@ use super::call::{Batch, Got, Outcome, RequestId};
 use super::history::History;
 use super::slab::Slab;
 use super::trace::{Lack, Trace};
+use super::updates::{Seen, Writers};
 use super::versions::{Version, Versions};
 use crate::plan::{DataId, DataSets, FlowId, LINKS, MachineId, OpId, Plan};
 use design::{Need, Share};
@@ -21,6 +22,9 @@ pub struct Observer {
     pub sent: u32,
     pub harm: Harm,
     pub lapses: Added<Lapses>,
+    /// These two count like a [`History`], in a design whose SLOs or steps depend on them.
+    pub anomalies: Aside<Anomalies>,
+    pub writers: Aside<Writers>,
     ledgers: Vec<Ledger>,
     /// Whether a fault has emptied a cache. A durable record that no step can read from then on is lost.
     pub has_seen_emptying: Added<bool>,
@@ -42,6 +46,16 @@ pub struct Lapses {
     pub own_stale: u32,
     pub late: u32,
     pub throttled: u32,
+}
+
+/// What is counted with or without an SLO.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Anomalies {
+    pub partial: u32,
+    pub lost_updates: u32,
+    pub dead_letters: u32,
+    /// The jobs that were not done when the run ended.
+    pub unfinished_jobs: u32,
 }
 
 /// What clients were told of one data set.
@@ -88,10 +102,11 @@ pub struct Request {
     extras: Added<Option<Box<Extras>>>,
     /// A search tells states apart by it, and the fingerprint of a link does not.
     pub history: Aside<History>,
+    pub seen: Aside<Seen>,
     pub trace: Aside<Trace>,
 }
 
-/// What a request has only in designs with users, direct transfers, crawls, requeued jobs or trusted caches.
+/// What a request has only in designs with users, direct transfers, crawls, sagas, failed jobs or trusted caches.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Extras {
     /// The versions that its own user has written.
@@ -111,6 +126,20 @@ pub struct Extras {
     pub counts: Added<Vec<Count>>,
     /// The data set that it could not read after a cache was emptied.
     pub unreadable: Added<Option<DataId>>,
+    /// What its dead letters and its waiting jobs would change. That is late, and not lost.
+    pub deferred: Added<DataSets>,
+    pub saga: Added<Saga>,
+}
+
+/// A request's writes with `compensate`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Saga {
+    /// Those that have begun, in their order.
+    pub writes: Vec<OpId>,
+    /// The data sets that a compensation has reached.
+    pub undone: DataSets,
+    /// Whether an attempt has found a key taken by an earlier attempt of its own.
+    pub has_own_key: bool,
 }
 
 /// A count that only a cache has.
@@ -162,6 +191,20 @@ impl Request {
         self.kept.has(data) || self.unreplicated.contains(&data)
     }
 
+    /// Whether its change is neither made, nor left to a job that a queue still has.
+    fn is_missing(&self, data: DataId) -> bool {
+        !self.is_applied(data) && !self.extras().is_some_and(|extras| extras.deferred.0.has(data))
+    }
+
+    /// A promised write that stands and one that does not, if it has both.
+    #[inline]
+    pub fn partial(&self, plan: &Plan) -> Option<(DataId, DataId)> {
+        let promised = plan.source(self.flow).atomic;
+        let missing = promised.iter().find(|data| self.is_missing(*data))?;
+        let standing = promised.iter().find(|data| self.is_applied(*data))?;
+        (!self.extras().is_some_and(|extras| extras.is_poll)).then_some((standing, missing))
+    }
+
     /// Its key in a data set. A new key is its number.
     #[inline]
     pub fn key_in(&self, plan: &Plan, data: DataId) -> u32 {
@@ -199,6 +242,8 @@ impl Observer {
             sent: 0,
             harm: Harm::default(),
             lapses: Added::default(),
+            anomalies: Aside::default(),
+            writers: Aside::default(),
             has_seen_emptying: Added(false),
             unripe: Aside::default(),
             ledgers: vec![Ledger::default(); plan.tables.len()],
@@ -229,6 +274,7 @@ impl Observer {
             unreplicated: Vec::new(),
             extras: Added(None),
             history: Aside::default(),
+            seen: Aside::default(),
             trace: Aside::default(),
         };
         for data in plan.source(flow).reads.iter() {
@@ -394,7 +440,7 @@ impl Observer {
                 .filter(|_| !request.extras().is_some_and(is_crawled));
             settlement.lost = uncrawled
                 .map(|crawl| crawl.data)
-                .or_else(|| promised.find(|data| !request.is_applied(*data)))
+                .or_else(|| promised.find(|data| request.is_missing(*data)))
                 .or_else(|| request.history.0.premature?.spoils(plan))
                 .or_else(|| request.extras()?.unreadable.0);
             self.harm.lost += u32::from(settlement.lost.is_some());

@@ -12,6 +12,12 @@ pub struct Slab<T> {
     free: Option<Vec<u32>>,
 }
 
+impl<T> Default for Slab<T> {
+    fn default() -> Self {
+        Slab::new(true)
+    }
+}
+
 impl<T> Slab<T> {
     /// With lanes, a thing's number does not depend on what other lanes hold. Two orders of the events of two
     /// requests then lead to the same state.

@@ -16,10 +16,12 @@ pub enum Waited {
     Token,
     /// Its part is paused.
     Pause,
+    /// All connections of its caller’s pool are busy.
+    Connection,
 }
 
 impl Waited {
-    pub const COUNT: usize = Waited::Pause as usize + 1;
+    pub const COUNT: usize = Waited::Connection as usize + 1;
 }
 
 /// What fails a call before it is served.
@@ -28,6 +30,13 @@ pub enum Barrier {
     Action,
     Breaker,
     Probe,
+    /// Its database accepts no further connection, or its wait for one of the pool has timed out.
+    Connections,
+    Pool,
+    /// Its machine reaches no majority of the copies.
+    Quorum,
+    /// Its deadline has passed, so its work is dropped.
+    Deadline,
 }
 
 /// What a write did to the data.
@@ -38,6 +47,8 @@ pub enum Effect {
     Duplicated,
     /// The request of this number had the unique key.
     Overwrote(Version),
+    /// It has erased what the request of this number wrote after its read.
+    LostUpdate(Version),
 }
 
 /// What a call notes for its bar. All times are nanoseconds.
@@ -58,6 +69,8 @@ pub struct Timing {
     pub has_stalled: bool,
     /// Whether a provider has dropped its answer.
     pub is_dropped: bool,
+    /// Whether it was at a component that hung.
+    pub is_hung: bool,
     /// Whether it has crossed between regions, and whether a partition has swallowed it or its reply.
     pub is_far: bool,
     pub is_cut_off: bool,

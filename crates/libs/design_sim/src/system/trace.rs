@@ -64,6 +64,11 @@ pub struct Trace {
     pub throttled: Option<(OpId, u32)>,
     /// The step that took effect twice.
     pub duplicated: Option<OpId>,
+    /// The write that erased another request's update, and the delivery of a job that became a dead letter.
+    pub lost_update: Option<OpId>,
+    pub dead_letter: Option<OpId>,
+    /// A promised write that stands, and one that does not.
+    pub partial: Option<(DataId, DataId)>,
     /// The longest time from the queueing of one of its jobs to the job's end.
     pub lag: u64,
     /// Whether a job of it was not done when the run ended.

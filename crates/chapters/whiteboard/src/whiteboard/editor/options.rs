@@ -31,6 +31,42 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
         note: |_| "conditional write".into(),
     },
     Row {
+        option: StepOption::IfUnchanged,
+        words: ("Optimistic lock", "It fails if the record has changed."),
+        number: None,
+        note: |_| "optimistic lock".into(),
+    },
+    Row {
+        option: StepOption::ForUpdate,
+        words: ("Row lock", "Held until the endpoint ends."),
+        number: None,
+        note: |_| "row lock".into(),
+    },
+    Row {
+        option: StepOption::Compensate,
+        words: ("Compensation", "It is undone if a later step fails."),
+        number: None,
+        note: |_| "compensation".into(),
+    },
+    Row {
+        option: StepOption::Outbox,
+        words: ("Outbox", "Committed with the write before it."),
+        number: None,
+        note: |_| "outbox".into(),
+    },
+    Row {
+        option: StepOption::BreakerRate,
+        words: ("Failure rate", ""),
+        number: None,
+        note: |_| "failure rate".into(),
+    },
+    Row {
+        option: StepOption::BreakerTime,
+        words: ("Open for", ""),
+        number: None,
+        note: |_| "open for".into(),
+    },
+    Row {
         option: StepOption::Once,
         words: ("Idempotency key", "A repeated write takes effect only once."),
         number: None,

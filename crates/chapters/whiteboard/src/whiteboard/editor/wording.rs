@@ -21,7 +21,10 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
     match verb {
         Verb::Work { mean, spread: Spread::None } => vec![text(&["work exactly ", &time(*mean)])],
         Verb::Work { mean, .. } => vec![text(&["work about ", &time(*mean)])],
-        Verb::Call(to) => vec![text(&["call "]), Endpoint(to), text(&[" in "]), Part(&to.service)],
+        Verb::Publish { to } => vec![text(&["publish to "]), Part(to)],
+        Verb::Call { to, .. } => {
+            vec![text(&["call "]), Endpoint(to), text(&[" in "]), Part(&to.service)]
+        }
         Verb::Read { data, from, or_else } => {
             let behind = or_else.iter().flat_map(|store| [text(&[", else "]), Part(store)]);
             [text(&["read "]), Data(data), text(&[" from "]), Part(from)]

@@ -11,7 +11,7 @@ const PARTS_MAX: usize = 9;
 pub fn centres(plan: &Plan) -> Vec<PartId> {
     let is_centre = |part: PartId, op: &Op| match op.caller {
         Caller::Flow(_) => op.part == part && plan.site(part).kind == Kind::Service,
-        Caller::Step { service: caller, .. } | Caller::Part(caller) => {
+        Caller::Step { service: caller, .. } | Caller::Part(caller) | Caller::Balancer(caller) => {
             caller == part && op.part != part
         }
     };

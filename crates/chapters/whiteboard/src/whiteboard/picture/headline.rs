@@ -162,8 +162,11 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     let leads_nowhere = model.plan.sources.iter().any(|source| source.op.is_none());
     let is_verdict = |goal: &Goal| match goal {
         Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale | Goal::Late => true,
+        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => true,
         _ if model.plan.is_manual => false,
-        Goal::P99(flow) => has_enough(total.flows[usize::from(*flow)].ended()),
+        Goal::FlowAnswered(flow) | Goal::P99(flow) => {
+            has_enough(total.flows[usize::from(*flow)].ended())
+        }
         Goal::Answered => is_tested || leads_nowhere,
         Goal::Traffic => is_tested,
         Goal::Failed | Goal::Recovers | Goal::Throttled | Goal::Lag | Goal::Cost => true,

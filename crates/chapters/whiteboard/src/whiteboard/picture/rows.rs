@@ -352,6 +352,10 @@ impl<'a> Writer<'a> {
             Some(Barrier::Action) => "load shed",
             Some(Barrier::Breaker) => "breaker open",
             Some(Barrier::Probe) => "no healthy instance",
+            Some(Barrier::Connections) => "too many connections",
+            Some(Barrier::Pool) => "pool exhausted",
+            Some(Barrier::Quorum) => "no quorum",
+            Some(Barrier::Deadline) => "deadline exceeded",
             None if timing.is_cut_off => "partitioned",
             None => failure,
         };
@@ -378,6 +382,7 @@ impl<'a> Writer<'a> {
             Some((Waited::Queue, _)) => took,
             Some((Waited::Thread, _)) => "waits for a thread".to_owned(),
             Some((Waited::Lock, _)) => "waits for the lock".to_owned(),
+            Some((Waited::Connection, _)) => "waits for a connection".to_owned(),
             Some((Waited::Core, _)) => "waits for a core".to_owned(),
             Some((Waited::Link, time)) => self.time(time) + " transfer",
             Some((Waited::Pause, _)) => "paused".to_owned(),

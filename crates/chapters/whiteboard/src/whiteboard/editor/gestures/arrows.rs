@@ -106,7 +106,7 @@ impl Choices {
         match (kind, arrow.flow) {
             (Kind::Service, Some(flow)) => {
                 offer!(self, "Put the service in between", [name] move |edit| {
-                    let calls = edit.design.flows[flow].to.take().map(|to| vec![Step::plain(Verb::Call(to))]);
+                    let calls = edit.design.flows[flow].to.take().map(|to| vec![Step::plain(Verb::call(to))]);
                     let stem = edit.design.flows[flow].name.clone();
                     edit.design.flows[flow].to = Some(edit.new_endpoint(&name, &stem, Vec::from_iter(calls)));
                 })

@@ -30,7 +30,7 @@ pub fn make_insert(edit: &mut Edit) {
 
 pub fn call_new(edit: &mut Edit, endpoint: usize, service: &str) {
     let to = edit.new_endpoint(service, "answer", vec![vec![Step::some_work()]]);
-    edit.append(endpoint, Step::plain(Verb::Call(to)));
+    edit.append(endpoint, Step::plain(Verb::call(to)));
 }
 
 impl Choices {
@@ -52,7 +52,7 @@ impl Choices {
         let design = self.board.design.clone();
         let part = &design.parts[part];
         let verb = match part.kind {
-            Kind::Service | Kind::Outside => "call",
+            Kind::Service | Kind::LoadBalancer | Kind::Outside => "call",
             Kind::Queue => "send a job via",
             Kind::Gateway => "push via",
             Kind::Store | Kind::Cache | Kind::Blobs => "read or write",
@@ -65,6 +65,7 @@ impl Choices {
             design.data.iter().filter(is_own).chain(design.data.iter().filter(|it| !is_own(it)));
         match part.kind {
             Kind::Service => self.calls(&design, endpoint, &part.name),
+            Kind::LoadBalancer => {}
             Kind::Queue => self.jobs(&design, endpoint, &part.name),
             Kind::Gateway => self.pushes(&design, endpoint, &part.name),
             Kind::Cache => sets.for_each(|data| self.copies(&design, endpoint, data, &part.name)),
@@ -88,7 +89,7 @@ impl Choices {
 
     fn calls(&mut self, design: &Design, endpoint: usize, service: &str) {
         for to in endpoints(design, service).into_iter().map(|at| &design.endpoints[at].address) {
-            self.step(format!("Call {to}"), endpoint, Step::plain(Verb::Call(to.clone())), None);
+            self.step(format!("Call {to}"), endpoint, Step::plain(Verb::call(to.clone())), None);
         }
         offer!(self, format!("Call a new endpoint in {service}"),
             [service] move |edit| call_new(edit, endpoint, &service));
@@ -128,7 +129,7 @@ impl Choices {
         let can_wait = |spot: &Spot| {
             matches!(
                 spot.step(design).verb,
-                Verb::Work { .. } | Verb::Write { .. } | Verb::Add { .. } | Verb::Call(_)
+                Verb::Work { .. } | Verb::Write { .. } | Verb::Add { .. } | Verb::Call { .. }
             )
         };
         Spot::all(design, endpoint)

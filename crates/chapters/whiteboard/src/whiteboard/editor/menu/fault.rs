@@ -87,6 +87,8 @@ fn fault(form: &mut Form, index: usize) {
         Effect::Partition => ("partitions", "No call enters or leaves.", regions.collect()),
         Effect::Slow(_) => ("slows", if fault.is_all { "" } else { "One machine is slow." }, parts),
         Effect::Kill => ("kills", if fault.is_all { "" } else { "One machine dies." }, parts),
+        Effect::Hang => ("hangs", "Its calls never get a reply.", parts),
+        Effect::Deploy => ("deploys", "One instance after the other restarts.", parts),
         Effect::Pause => ("pauses", "It keeps its calls.", parts),
         Effect::Surge(_) => (
             "multiplies",

@@ -9,6 +9,10 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
     match setting {
         Setting::Machines if kind == Kind::Service => ("Instances", ""),
         Setting::Machines => ("Machines", ""),
+        Setting::MinMachines => ("Minimum instances", ""),
+        Setting::Pool => ("Connection pool", ""),
+        Setting::Ordered => ("Ordered", ""),
+        Setting::Attempts => ("Attempts", ""),
         Setting::Shards => ("Shards", "Each has some of the keys."),
         Setting::Replicas => ("Replicas", "Copies of each shard."),
         Setting::Cores if kind == Kind::Service => ("Cores", "Of each instance."),

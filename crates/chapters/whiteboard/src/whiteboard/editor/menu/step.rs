@@ -232,7 +232,7 @@ fn endpoint(form: &mut Form, spot: Spot) {
     let set = |edit: &mut Edit, via| edit.step(spot).verb = Verb::Send { to: to.clone(), via };
     let mut offers = vec![form.offer("no queue", &|edit| {
         let step = edit.step(spot);
-        (step.verb, step.options.delay) = (Verb::Call(to.clone()), None);
+        (step.verb, step.options.delay) = (Verb::call(to.clone()), None);
     })];
     let queues = design.parts.iter().filter(|it| it.kind == Kind::Queue);
     offers.extend(queues.map(|it| form.offer(&it.name, &|edit| set(edit, it.name.clone()))));

@@ -51,7 +51,7 @@ pub fn colour_of(kind: Kind, nth: usize) -> Colour {
         Kind::Cache => &[2, 4],
         Kind::Queue => &[3, 7],
         Kind::Outside => &[7, 6],
-        Kind::Gateway => &[6, 4],
+        Kind::LoadBalancer | Kind::Gateway => &[6, 4],
         Kind::Blobs => &[1, 5],
     };
     Colour::Owner(owners[nth % owners.len()])

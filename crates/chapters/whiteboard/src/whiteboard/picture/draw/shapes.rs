@@ -38,7 +38,7 @@ pub fn draw(reading: &Reading, group: &Group, area: Rect) -> Tag {
         tag!(path, class: Fill::Tint.class(colour), d: outline, transform: transform)
     };
     let shape = match reading.model.plan.site(group.part).kind {
-        Kind::Service | Kind::Gateway => rack(reading, group, area),
+        Kind::Service | Kind::LoadBalancer | Kind::Gateway => rack(reading, group, area),
         Kind::Store => pair(group, Icon::Database, area, colour),
         Kind::Cache => pair(group, Icon::Cache, area, colour),
         Kind::Queue => queue(group, area, colour),

@@ -37,7 +37,7 @@ pub fn shape(held: Held) -> Tag {
         Kind::Store => shared(Icon::Database).colour(colour).draw(),
         Kind::Cache => shared(Icon::Cache).colour(colour).draw(),
         Kind::Queue => shared(Icon::Queue).colour(colour).draw(),
-        Kind::Gateway => own(PLUG),
+        Kind::LoadBalancer | Kind::Gateway => own(PLUG),
         Kind::Blobs => own(BUCKET),
         Kind::Outside => own(CLOUD),
     }

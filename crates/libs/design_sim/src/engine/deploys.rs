@@ -1,0 +1,55 @@
+//! A rolling deploy, as in Kubernetes with one machine unavailable and none added.
+
+use super::Engine;
+use crate::plan::{MachineId, PartId, nanos};
+use crate::system::controls::Duty;
+use crate::system::events::{Event, Fact};
+use kernel::Span;
+
+/// The time between two looks at a machine.
+const PERIOD: u64 = nanos(Span::millis(100));
+/// The time after which a machine that has not drained is killed: the grace period of Kubernetes.
+const GRACE: u64 = nanos(Span::secs(30));
+
+impl Engine<'_> {
+    /// Takes the next machine that runs out of its balancer.
+    pub(super) fn deploy(&mut self, part: PartId, first: MachineId) {
+        if let Some(id) =
+            (first..self.plan.site(part).machines.end).find(|id| self.system.machine(*id).runs())
+        {
+            self.facts.push(Fact::Deployed(id));
+            self.set_out(id, true);
+            self.drain(id, 0);
+        }
+    }
+
+    pub(super) fn drain(&mut self, id: MachineId, looks: u16) {
+        let part = self.plan.owner(id);
+        if !self.system.machine(id).runs() {
+            return self.deploy(part, id + 1);
+        }
+        if u64::from(looks) * PERIOD < GRACE
+            && self.system.calls.iter().any(|(_, call)| call.machine == id)
+        {
+            self.after(PERIOD, Event::Drain(id, looks + 1));
+            return;
+        }
+        self.kill(id);
+        self.facts.retain(|fact| *fact != Fact::Died(id));
+        self.cancel_where(&|event| *event == Event::Notice(id));
+        self.set_out(id, true);
+        let start_up = self.plan.site(part).start_up;
+        self.after(start_up, Event::Restart(id));
+        self.after(start_up + PERIOD, Event::RollOn(id));
+    }
+
+    /// Goes on once a restarted machine has passed its health check.
+    pub(super) fn roll_on(&mut self, id: MachineId) {
+        let machine = self.system.machine(id);
+        if machine.is_out && machine.duty.0 == Duty::Running {
+            self.after(PERIOD, Event::RollOn(id));
+        } else {
+            self.deploy(self.plan.owner(id), id + 1);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+//! The consumer groups of a plan, and their deliveries.
+
+use super::build::Builder;
+use super::{Action, Caller, OpId, PartId, nanos};
+use design::{Options, Part, Step, Verb};
+use kernel::Span;
+
+/// The time for which the relay of an outbox waits for its queue, unless the step says otherwise.
+const RELAY_TIMEOUT: Span = Span::secs(5);
+
+impl Builder<'_> {
+    /// The services that take jobs from a queue.
+    pub(super) fn consumers(&self, queue: &Part) -> Vec<PartId> {
+        let messages = self
+            .design
+            .steps()
+            .map(|step| &step.verb)
+            .filter(|verb| verb.parts().next() == Some(&queue.name));
+        let mut services = Vec::new();
+        for to in messages.flat_map(|verb| self.design.targets(verb)) {
+            let service = self.part(&to.service);
+            if !services.contains(&service) {
+                services.push(service);
+            }
+        }
+        services
+    }
+
+    /// Adds a `send` or a `publish`.
+    pub(super) fn add_message(
+        &mut self,
+        Step { verb, options }: &Step,
+        caller: Caller,
+        queue: PartId,
+    ) -> OpId {
+        let (design, is_topic) = (self.design, matches!(verb, Verb::Publish { .. }));
+        let part = &design.parts[usize::from(queue)];
+        let redelivery =
+            Options { backoff: part.backoff, backoff_cap: part.backoff_cap, ..Options::default() };
+        let mut deliveries = Vec::new();
+        for (group, to) in (u16::from(is_topic)..).zip(design.targets(verb)) {
+            let consumer = self.part(&to.service);
+            let delivery =
+                self.add_op(self.run(to), Caller::Part(queue), consumer, &redelivery, None);
+            let site = self.plan.site(queue);
+            self.plan.ops[usize::from(delivery)].group = match site.is_work_queue {
+                true => self.backlog(queue, consumer),
+                false => site.slices.start + group * site.partitions,
+            };
+            deliveries.push(delivery);
+        }
+        let timeout = options.timeout.or(options.has_outbox.then_some(RELAY_TIMEOUT));
+        let (send, next) = (
+            Action::Send { delay: options.delay.map_or(0, nanos) },
+            deliveries.first().copied().filter(|_| !is_topic),
+        );
+        let op = self.add_op(send, caller, queue, &Options { timeout, ..*options }, next);
+        self.plan.ops[usize::from(op)].deliveries = deliveries;
+        op
+    }
+
+    /// The slice of a work queue from which a service takes its jobs.
+    fn backlog(&mut self, queue: PartId, consumer: PartId) -> u16 {
+        let consumers = self.consumers(&self.design.parts[usize::from(queue)]);
+        let before = consumers.iter().take_while(|other| **other != consumer).count();
+        let slice = self.plan.site(queue).slices.start + before as u16;
+        let backlogs = &mut self.plan.sites[usize::from(consumer)].backlogs;
+        if !backlogs.contains(&(queue, slice)) {
+            backlogs.push((queue, slice));
+        }
+        slice
+    }
+
+    /// Notes what the jobs of each message can change. A write confirms that for the messages of its outbox.
+    pub(super) fn note_jobs(&mut self) {
+        for at in 0..self.plan.ops.len() {
+            for delivery in self.plan.ops[at].deliveries.clone() {
+                self.plan.ops[usize::from(delivery)].stores = self.stored(delivery);
+            }
+            let write = &self.plan.ops[at];
+            let announced =
+                write.outbox.iter().fold(0, |all, message| all | self.plan.op(*message).confirms.0);
+            if let Some(data) = write.action.data() {
+                self.plan.tables[usize::from(data)].announced.0 |= announced;
+            }
+            self.plan.ops[at].confirms.0 |= announced;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The steps of a plan that refer to other steps: outboxes, compensations, row locks and optimistic writes.
+
+use super::build::Builder;
+use super::{Action, DataSets, Op, OpId};
+use design::{Each, Endpoint, Flow, Options, Verb};
+
+/// The fewest retries of a compensation.
+const UNDO_RETRIES: u16 = 3;
+
+impl Builder<'_> {
+    /// The data sets of which a flow reads the record that it writes.
+    pub(super) fn updates(&self, flow: &Flow) -> DataSets {
+        let (design, mut read, mut written) =
+            (self.design, DataSets::default(), DataSets::default());
+        for (endpoint, _) in flow.to.iter().flat_map(|to| design.reached(to)) {
+            for step in design.endpoints[endpoint].stages.iter().flatten() {
+                let (set, data) = match &step.verb {
+                    Verb::Read { data, .. } => (&mut read, self.data(data)),
+                    Verb::Write { data, is_new: false, .. } => (&mut written, self.data(data)),
+                    _ => continue,
+                };
+                if self.plan.table(data).keys > 0
+                    && matches!(step.options.each, None | Some(Each::Times(_)))
+                {
+                    set.insert(data);
+                }
+            }
+        }
+        DataSets(read.0 & written.0)
+    }
+
+    pub(super) fn link_steps(&mut self, endpoint: &Endpoint, stages: &[Vec<OpId>]) {
+        let mut locked = DataSets::default();
+        for (stage, ops) in stages.iter().enumerate() {
+            let locked_before = locked;
+            for &id in ops {
+                let Op { action, options, .. } = *self.plan.op(id);
+                match action {
+                    Action::Send { .. } if options.has_outbox => {
+                        let (before, nth) =
+                            self.design.outbox_write(endpoint, stage).expect("it is valid");
+                        self.plan.ops[usize::from(stages[before][nth])].outbox.push(id);
+                    }
+                    Action::Read { data, .. } if options.is_for_update => {
+                        locked.insert(data);
+                        self.plan.tables[usize::from(data)].is_locked = true;
+                    }
+                    Action::Change(change) => {
+                        let undo = options
+                            .is_compensated
+                            .then(|| self.add_undo(id, Action::Undo(change.data)));
+                        let read = endpoint
+                            .read_before(stage, &self.design.data[usize::from(change.data)].name);
+                        let op = &mut self.plan.ops[usize::from(id)];
+                        op.undo = undo;
+                        op.retry_stage =
+                            read.filter(|_| options.is_if_unchanged).map(|stage| stage as u16);
+                        op.is_under_lock = locked_before.has(change.data)
+                            && change.split == 1
+                            && options.each != Some(Each::Follower);
+                    }
+                    _ => {}
+                }
+            }
+        }
+    }
+
+    fn add_undo(&mut self, write: OpId, undo: Action) -> OpId {
+        let Op { caller, part, options, .. } = *self.plan.op(write);
+        let Options { timeout, backoff, backoff_cap, takes, spread, .. } = options;
+        let retries = options.retries.max(UNDO_RETRIES);
+        let options =
+            Options { timeout, retries, backoff, backoff_cap, takes, spread, ..Options::default() };
+        self.add_op(undo, caller, part, &options, None)
+    }
+}
