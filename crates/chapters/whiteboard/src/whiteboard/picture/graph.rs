@@ -109,7 +109,7 @@ impl Graph {
                 }
                 None => self.add(Thing::Client(flow), hop.from),
             },
-            Caller::Step { service: part, .. } | Caller::Part(part) => {
+            Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => {
                 self.add(Thing::Part(part), hop.from)
             }
         };
