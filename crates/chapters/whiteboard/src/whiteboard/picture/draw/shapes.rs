@@ -22,6 +22,12 @@ pub const CLOUD: &str = "M-13 15a10.5 10.5 0 0 1-2-20.8a14 14 0 0 1 27-1.7a11.3 
 /// A bucket, in the same square.
 pub const BUCKET: &str =
     "M-20-14l5 30a15 4.5 0 0 0 30 0l5-30a20 6 0 0 0-40 0a20 6 0 0 0 40 0a20 6 0 0 1-40 0Z";
+/// A circle in which one arrow forks into three, in the same square. The strokes go back, so they enclose nothing.
+pub const BALANCER: &str = "M-21 0a21 21 0 0 0 42 0a21 21 0 0 0-42 0ZM-14 0H14l-4-3l4 3l-4 3l4-3H-5\
+    L8-11h-5h5l-1 5l1-5L-5 0L8 11h-5h5l-1-5l1 5L-5 0";
+/// A globe, in the same square.
+pub const GLOBE: &str = "M0-21a21 21 0 0 0 0 42a21 21 0 0 0 0-42a10 21 0 0 0 0 42a10 21 0 0 0 0-42\
+    M-19.5-7.5h39M-19.5 7.5h39";
 /// The rows and columns of a crowd.
 const CROWD: usize = 3;
 /// The most threads that a slab shows.
