@@ -20,6 +20,7 @@ mod menu;
 mod options;
 #[cfg(feature = "view")]
 mod page;
+mod templates;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]
