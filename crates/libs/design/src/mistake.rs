@@ -43,6 +43,7 @@ pub(super) enum Place {
     Run,
     Fault(usize),
     Action(usize),
+    Note(usize),
 }
 
 /// A broken rule, whose message does not name the place yet.
@@ -76,6 +77,7 @@ impl Flaw {
             Place::Step(at, step) => format!("Step {} of {}", step + 1, endpoint(at)),
             Place::Flow(at) => format!("Flow {}", quoted(&design.flows[at].name)),
             Place::Action(at) => format!("Action {}", quoted(&design.actions[at].name)),
+            Place::Note(at) => format!("Note {}", at + 1),
             Place::Fault(at) => format!("Fault {}", at + 1),
         };
         format!("{place}: {}", self.message)

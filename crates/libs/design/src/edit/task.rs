@@ -16,7 +16,7 @@ pub fn new_part(task: &Design, name: &str, kind: Kind) -> Part {
 /// A task without its design: only the providers stay, and what its faults and their actions name.
 pub fn empty_board(task: &Design) -> Design {
     let strikes = |victim| task.run.faults.iter().any(|it| it.victim == victim);
-    let mut board = Design { places: Places::default(), ..task.clone() };
+    let mut board = Design { places: Places::default(), notes: Vec::new(), ..task.clone() };
     board.actions.retain(|it| strikes(Victim::Action(it.name.clone())));
     let is_set = |subject| board.actions.iter().any(|it| it.subject == subject);
     board.endpoints.retain(|it| is_set(Subject::Endpoint(it.address.clone())));

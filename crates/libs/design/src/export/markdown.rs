@@ -1,4 +1,4 @@
-//! A design as a page of Markdown: its diagram, its goals and its file.
+//! A design as a page of Markdown: its diagram, its notes, its goals and its file.
 
 use super::mermaid::flowchart;
 use crate::schema::Design;
@@ -11,6 +11,10 @@ pub fn markdown(design: &Design, goals: &[(bool, String)], link: &str) -> String
     blocks.push(fenced("mermaid", &flowchart(design)));
     if !link.is_empty() {
         blocks.push(format!("[Run this design in Faultline](<{}>)", destination(link)));
+    }
+    if !design.notes.is_empty() {
+        let items = design.notes.iter().map(|note| format!("- {}", escape(&note.text)));
+        blocks.extend(["## Notes".to_owned(), Vec::from_iter(items).join("\n")]);
     }
     if !goals.is_empty() {
         let item = |(is_met, words): &(bool, String)| {

@@ -1,12 +1,13 @@
 //! The reader of format 1.
 
 mod grammar;
+mod places;
 pub(super) mod syntax;
 
 use crate::mistake::{Mistake, Place, choose, is_control, quoted};
 use crate::schema::{
     Action, Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind, Location, Need,
-    PLACE_MAX, Part, Probe, Run, Step,
+    Part, Probe, Run, Step,
 };
 use crate::values::{
     read_bandwidth, read_count, read_number, read_setting, read_share, read_size, read_switch,
@@ -15,7 +16,7 @@ use crate::values::{
 use kernel::Span;
 use syntax::Entry;
 
-const TOP: [&str; 13] = [
+const TOP: [&str; 14] = [
     "format",
     "title",
     "about",
@@ -26,6 +27,7 @@ const TOP: [&str; 13] = [
     "flows",
     "run",
     "places",
+    "notes",
     "actions",
     "case",
     "prevent",
@@ -210,6 +212,7 @@ impl<'a> Reader<'a> {
                 "run" => self.run(field)?,
                 "actions" => field.entries()?.into_iter().try_for_each(|it| self.action(it))?,
                 "places" => self.places(field)?,
+                "notes" => field.items().into_iter().try_for_each(|table| self.note(table))?,
                 "case" => self.case(field)?,
                 "prevent" => self.prevention(field)?,
                 _ => {}
@@ -413,29 +416,6 @@ impl<'a> Reader<'a> {
         let mut own = Reader::default();
         own.run(table)?;
         self.design.prevention = Some(own.design.run).filter(|it| *it != Run::default());
-        Ok(())
-    }
-
-    fn places(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        for field in table.fields("key", &["parts", "flows"])? {
-            let places = &mut self.design.places;
-            let placed = if field.key == "parts" { &mut places.parts } else { &mut places.flows };
-            for entry in field.entries()? {
-                let wrong = || {
-                    entry.mistake(format!("A place is two whole numbers from -{PLACE_MAX} to {PLACE_MAX}, such as [200, 50]."))
-                };
-                let number = |it: Entry<'_>| {
-                    it.text()?
-                        .trim()
-                        .parse()
-                        .ok()
-                        .filter(|it| (-PLACE_MAX..=PLACE_MAX).contains(it))
-                        .ok_or_else(wrong)
-                };
-                let [along, across] = entry.items()[..] else { return Err(wrong()) };
-                placed.push((entry.key.to_owned(), [number(along)?, number(across)?]));
-            }
-        }
         Ok(())
     }
 

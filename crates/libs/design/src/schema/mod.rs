@@ -15,7 +15,7 @@ pub use fault::{Effect, Fault, Victim};
 pub use needs::Need;
 pub use options::{Argument, Each, Group, Options, StepOption};
 pub use part::{Kind, POLICIES, Part, Probe, QUORUM, REPLICATIONS, Setting, Unit};
-pub use places::{PLACE_MAX, Placed, Places};
+pub use places::{NOTE_LETTERS_MAX, NOTES_MAX, Note, PLACE_MAX, Placed, Places};
 pub use product::Product;
 pub use regions::{ANY_REGION, Location};
 pub use step::{Excess, Spread, Step, Verb};
@@ -63,6 +63,7 @@ pub struct Design {
     pub actions: Vec<Action>,
     pub run: Run,
     pub places: Places,
+    pub notes: Vec<Note>,
     /// The table `case`: each key with its texts. They are no part of a run, and `design_sim::case` reads their meaning.
     pub case: Vec<(String, Vec<String>)>,
     /// The table `prevent`: the run that a case's mended design must survive.

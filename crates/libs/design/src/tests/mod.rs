@@ -1,6 +1,7 @@
 //! Files are read and written, also as people save and type them.
 
 mod mistakes;
+mod notes;
 
 use crate::schema::{Design, Kind, Part, Setting, Share, Step};
 use crate::values::{read_count, read_number, read_share, read_time, time_text};

@@ -10,8 +10,9 @@ mod steps;
 
 use crate::mistake::{Flaw, Mistake, Place, is_control, quoted};
 use crate::schema::{
-    ACTIONS_MAX, DATA_MAX, DataSet, Design, FLOWS_MAX, Flow, KEYS_MAX, Keys, Kind, Need, PARTS_MAX,
-    Part, RETRIES_MAX, SECONDS_MAX, STEPS_MAX, Setting, Share,
+    ACTIONS_MAX, DATA_MAX, DataSet, Design, FLOWS_MAX, Flow, KEYS_MAX, Keys, Kind,
+    NOTE_LETTERS_MAX, NOTES_MAX, Need, PARTS_MAX, Part, RETRIES_MAX, SECONDS_MAX, STEPS_MAX,
+    Setting, Share,
 };
 use crate::values::check_setting;
 use kernel::Span;
@@ -24,6 +25,17 @@ const ABOUT_MAX: usize = 4_000;
 const SIZE_MAX: u64 = 10_000_000_000;
 
 impl Place {
+    /// A flaw if a free text is too long, or has a control character.
+    fn text(self, key: &'static str, text: &str, most: usize) -> Result<(), Flaw> {
+        if text.chars().count() > most {
+            return Err(self.flaw(key, format!("“{key}” has at most {most} characters.")));
+        }
+        if text.contains(|letter| is_control(letter) && !matches!(letter, '\n' | '\t')) {
+            return Err(self.flaw(key, format!("“{key}” has a control character.")));
+        }
+        Ok(())
+    }
+
     /// A flaw, unless the number is in its range.
     pub(super) fn count(
         self,
@@ -145,14 +157,17 @@ impl Design {
     }
 
     fn check_texts(&self) -> Result<(), Flaw> {
-        let texts = [("title", &self.title, TITLE_MAX), ("about", &self.about, ABOUT_MAX)];
-        for (key, text, most) in texts {
-            if text.chars().count() > most {
-                return Err(Place::Top.flaw(key, format!("“{key}” has at most {most} characters.")));
-            }
-            if text.contains(|it| is_control(it) && !matches!(it, '\n' | '\t')) {
-                return Err(Place::Top.flaw(key, format!("“{key}” has a control character.")));
-            }
+        Place::Top.text("title", &self.title, TITLE_MAX)?;
+        Place::Top.text("about", &self.about, ABOUT_MAX)?;
+        for (at, note) in self.notes.iter().enumerate() {
+            let place = Place::Note(at);
+            place.demand(
+                "",
+                at < NOTES_MAX,
+                &format!("A design has at most {NOTES_MAX} notes."),
+            )?;
+            place.demand("text", !note.text.trim().is_empty(), "It needs a “text”.")?;
+            place.text("text", &note.text, NOTE_LETTERS_MAX)?;
         }
         Place::Top.demand("title", !self.title.contains('\n'), "“title” must be one line.")?;
         let brief = self.brief.as_deref().map_or(Ok(()), names::check);

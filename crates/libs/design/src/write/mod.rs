@@ -4,8 +4,8 @@ mod comments;
 mod display;
 
 use crate::schema::{
-    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Part, Places, Product, QUORUM, Run, Setting,
-    Share, Step, Unit,
+    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Note, Part, Places, Product, QUORUM, Run,
+    Setting, Share, Step, Unit,
 };
 use crate::values::{count_text, setting_text, share_text, size_text, time_text};
 use kernel::{Span, decimal};
@@ -245,6 +245,9 @@ impl Design {
         let mut file = top.join("\n") + "\n";
         for (name, lines) in tables.iter().filter(|(_, lines)| !lines.is_empty()) {
             file += &format!("\n[{name}]\n{}\n", lines.join("\n"));
+        }
+        for Note { text, place: [along, across] } in &self.notes {
+            file += &format!("\n[[notes]]\ntext = {}\nplace = [{along}, {across}]\n", string(text));
         }
         file
     }

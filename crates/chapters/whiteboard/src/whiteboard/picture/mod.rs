@@ -13,6 +13,7 @@ pub mod layout;
 pub mod places;
 mod route;
 pub mod rows;
+pub mod stickies;
 
 #[cfg(test)]
 mod tests;

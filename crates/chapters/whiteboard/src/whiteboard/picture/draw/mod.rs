@@ -11,6 +11,7 @@ mod regions;
 pub mod shapes;
 pub mod size;
 pub mod stage;
+pub mod stickies;
 pub mod strips;
 pub mod waterfall;
 
