@@ -172,7 +172,7 @@ fn describe(design: &Design, stop: Stop) -> String {
             counted(part.get(Setting::Partitions), "job")
         ),
         Kind::Outside | Kind::Blobs => work,
-        Kind::Store | Kind::Gateway => format!("{size}, and {work}"),
+        Kind::Store | Kind::Gateway | Kind::LoadBalancer => format!("{size}, and {work}"),
     }];
     said.extend(
         part.probe.iter().map(|it| format!("Its health check asks for “{}”", it.endpoint.name)),
