@@ -2,8 +2,10 @@
 //!
 //! Every sentence is read off the trace of a request, or off the sums of the incident in which the goal was missed.
 
+mod anomalies;
 mod data;
 mod delays;
+mod failures;
 mod lapses;
 mod outage;
 mod overload;
@@ -16,10 +18,10 @@ use crate::gauges::bottleneck::{Bottleneck, Cause};
 use crate::gauges::incidents::Incident;
 use crate::gauges::{Gauges, Tally, cost};
 use crate::goals::{self, Goal};
-use crate::plan::{Action, FlowId, OpId, Outage, PartId, Trouble, nanos};
+use crate::plan::{OpId, Outage, PartId, Trouble, nanos};
 use crate::simulation::{Simulation, kind_label};
 use crate::system::call::Outcome;
-use crate::system::timing::Barrier;
+
 use crate::system::trace::{Lack, Trace};
 use number_words::{count, duration, percentage};
 use std::rc::Rc;
@@ -47,10 +49,16 @@ type Reason = (Option<OpId>, String);
 /// A headline, its cause, and the requests that show it.
 type Finding = (String, Reason, Vec<Rc<Trace>>);
 
-/// The explanation of the first missed goal. Lost and duplicate writes are explained without a goal too.
+/// The explanation of the first missed goal. Harm to data is explained without a goal too.
 pub fn first(model: &Simulation, state: &State) -> Option<Guilt> {
     let goals = model.design.run.goals;
-    let unbounded = [(Goal::Duplicates, goals.duplicates), (Goal::Lost, goals.lost)];
+    let unbounded = [
+        (Goal::Duplicates, goals.duplicates),
+        (Goal::Lost, goals.lost),
+        (Goal::Partial, goals.partial),
+        (Goal::LostUpdates, goals.lost_updates),
+        (Goal::DeadLetters, goals.dead_letters),
+    ];
     let unbounded = unbounded.into_iter().filter(|it| it.1.is_none()).map(|it| it.0);
     let missed =
         goals::lines(model, state).into_iter().filter(|line| !line.is_met).map(|line| line.goal);
@@ -100,7 +108,9 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::Late => case.late(evidence.late.as_ref()?)?,
         Goal::Throttled => case.throttled(evidence.throttled.as_ref()?)?,
         Goal::FlowAnswered(flow) => case.unanswered(flow)?,
-        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => return None,
+        Goal::Partial => case.partial(evidence.partial.as_ref()?)?,
+        Goal::LostUpdates => case.lost_update(evidence.lost_update.as_ref()?)?,
+        Goal::DeadLetters => case.dead_letter(evidence.dead_letter.as_ref()?)?,
         Goal::Traffic => case.traffic()?,
         Goal::Answered => case.unanswered(goals::answered(&total)?.0)?,
         Goal::P99(flow) => {
@@ -248,149 +258,6 @@ impl Case<'_> {
                 format!("a partition cut {} off", self.model.region_name(region))
             }
         }
-    }
-
-    fn unanswered(&self, flow: FlowId) -> Option<Finding> {
-        let (model, plan) = (self.model, &self.model.plan);
-        let share = self.total.flows[usize::from(flow)].share()?;
-        let trace = self.state.gauges.0.evidence.commonest_failure(flow, self.total)?;
-        let (outcome, name) = (trace.answer?.0, model.flow_name(flow));
-        let path = trace.critical_path(plan);
-        // The deepest call that failed in this way is the origin.
-        let origin = trace
-            .bars
-            .iter()
-            .filter(|bar| bar.outcome == outcome)
-            .max_by_key(|bar| bar.timing.number);
-        let reason = match (outcome, trace.lack, origin) {
-            (Outcome::Nowhere, ..) => (None, format!("The flow “{name}” leads to no endpoint.")),
-            (_, Some(Lack::Order(step)), _) => self.premature(step),
-            (_, Some(Lack::Work), _) => {
-                let work = time(plan.source(flow).work);
-                (
-                    None,
-                    format!(
-                        "A response to “{name}” needs {work} of work, and its steps did less before they responded."
-                    ),
-                )
-            }
-            (_, Some(Lack::Confirmation(data)), _) => {
-                let left = trace
-                    .bars
-                    .iter()
-                    .find(|bar| plan.op(bar.op).options.is_optional)
-                    .map(|bar| bar.op);
-                let data = model.data_name(data);
-                (
-                    left,
-                    format!(
-                        "The response promised to write {data}, but no database or queue had confirmed that write."
-                    ),
-                )
-            }
-            (_, Some(Lack::Data(data)), _) => {
-                let failed = trace.bars.iter().find(|bar| {
-                    plan.op(bar.op).action.data() == Some(data) && bar.outcome != Outcome::Done
-                });
-                let cause = failed.map_or("no step read it".to_owned(), |bar| {
-                    format!("{} gave none: {}", self.part(bar.op), bar.outcome.word())
-                });
-                (
-                    failed.map(|bar| bar.op),
-                    format!("A response to “{name}” needs {}, and {cause}.", model.data_name(data)),
-                )
-            }
-            (_, Some(Lack::Shards(data, read)), _) => {
-                let (all, needed) =
-                    (plan.table(data).shards, percentage(plan.source(flow).coverage.fraction()));
-                let late = trace
-                    .bars
-                    .iter()
-                    .find(|bar| bar.is_late() || bar.outcome.is_failure())
-                    .map(|bar| bar.op);
-                (
-                    late,
-                    format!(
-                        "The response had {read} of the {all} shards of {}, and needs {needed} of them.",
-                        model.data_name(data)
-                    ),
-                )
-            }
-            (_, _, Some(bar)) if bar.timing.barrier.is_some() => {
-                let why = match bar.timing.barrier? {
-                    Barrier::Connections => {
-                        format!("{} accepted no further connection.", self.part(bar.op))
-                    }
-                    Barrier::Pool => {
-                        format!("The connection pool for {} was exhausted.", self.part(bar.op))
-                    }
-                    Barrier::Quorum => format!("{} had no quorum.", self.part(bar.op)),
-                    Barrier::Deadline => {
-                        format!("{} was past its deadline.", model.op_name(bar.op))
-                    }
-                    Barrier::Action => {
-                        format!("An operator’s load shedding rejected {}.", model.op_name(bar.op))
-                    }
-                    Barrier::Breaker => format!(
-                        "The circuit breaker of {} was open, after failures at {}.",
-                        model.op_name(bar.op),
-                        self.part(bar.op)
-                    ),
-                    Barrier::Probe => format!(
-                        "No instance of {} passed its health check, so none got calls.",
-                        self.part(bar.op)
-                    ),
-                };
-                (Some(bar.op), why)
-            }
-            (Outcome::Dead, _, Some(bar)) => {
-                let machine = bar.machine.map(|it| model.machine_name(it))?;
-                (
-                    Some(bar.op),
-                    format!(
-                        "The step {} went to {machine}, which was dead. It had no retry left.",
-                        model.op_name(bar.op)
-                    ),
-                )
-            }
-            (Outcome::Limited, _, Some(bar)) => {
-                let connect = plan.source(flow).sessions.and_then(|it| it.connect);
-                let herd = match connect.is_some_and(|op| plan.site(plan.op(op).part).jitter == 0) {
-                    true => {
-                        " Without jitter the refused users come back as a thundering herd, so most tokens go unused."
-                    }
-                    false => "",
-                };
-                (
-                    Some(bar.op),
-                    format!("The rate limit in {} had no token left.{herd}", self.part(bar.op)),
-                )
-            }
-            (Outcome::Refused, _, Some(bar))
-                if matches!(plan.op(bar.op).action, Action::Connect(_)) =>
-            {
-                (
-                    Some(bar.op),
-                    format!("The gateway {} had reached its connection limit.", self.part(bar.op)),
-                )
-            }
-            (Outcome::Refused, _, Some(bar)) => {
-                let (op, root) = self.root_cause(self.thread_holder(bar.op));
-                (
-                    op,
-                    format!(
-                        "The queue limit of {} was reached, so it rejected this call. {root}",
-                        self.part(bar.op)
-                    ),
-                )
-            }
-            _ => self.slowest(&path, "A traced request")?,
-        };
-        Some((
-            format!("{} of “{name}” failed", percentage(1.0 - share)),
-            reason,
-            vec![trace.clone()],
-        ))
     }
 
     /// The part whose idle cores cost most.
