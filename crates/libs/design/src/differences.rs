@@ -1,7 +1,7 @@
 //! What one design has and another has not, in a few words. *Compare* writes them above each picture.
 
-use crate::schema::{Design, Endpoint, Part, Step};
-use crate::values::{setting_text, size_text};
+use crate::schema::{Design, Endpoint, Part, Product, Step};
+use crate::values::{setting_text, share_text, size_text, time_text};
 
 /// The most differences that are named.
 const NAMED_MAX: usize = 4;
@@ -35,8 +35,30 @@ fn of_world(own: &Design, other: &Design) -> Vec<String> {
             words.push(format!("{} goes to {to}", flow.name));
             flow.to.clone_from(&theirs.to);
         }
+        if flow.via != theirs.via {
+            words.push(
+                [&flow.name, " via ", flow.via.as_deref().unwrap_or("no load balancer")].concat(),
+            );
+            flow.via.clone_from(&theirs.via);
+        }
+        if flow.has_deadline != theirs.has_deadline {
+            words.push(format!("{}: deadline = {}", flow.name, flow.has_deadline));
+            flow.has_deadline = theirs.has_deadline;
+        }
+        if flow.answered != theirs.answered {
+            let bound = flow.answered.map(|share| ["answered = ", &share_text(share)].concat());
+            words.push(
+                [&flow.name, ": ", bound.as_deref().unwrap_or("no availability SLO")].concat(),
+            );
+            flow.answered = theirs.answered;
+        }
         if flow.region != theirs.region {
-            words.push([&flow.name, " from ", region(own, flow.region.as_deref())].concat());
+            let from = if own.is_anycast(flow) {
+                "any region"
+            } else {
+                region(own, flow.region.as_deref())
+            };
+            words.push([&flow.name, " from ", from].concat());
             flow.region.clone_from(&theirs.region);
         }
     }
@@ -60,6 +82,10 @@ fn of_world(own: &Design, other: &Design) -> Vec<String> {
         (run.goals != theirs.goals, "other goals"),
         ((run.network, run.distance) != (theirs.network, theirs.distance), "other round trips"),
         (run.seconds != theirs.seconds, "another length of the run"),
+        (
+            own.notes.iter().map(|note| &note.text).ne(other.notes.iter().map(|note| &note.text)),
+            "other notes",
+        ),
     ];
     words.extend(rest.into_iter().filter(|it| it.0).map(|it| it.1.to_owned()));
     words
@@ -72,12 +98,31 @@ fn region<'a>(design: &'a Design, name: Option<&'a str>) -> &'a str {
 
 fn of_part(own: &Part, design: &Design, other: &Design) -> Option<String> {
     let Some(theirs) = other.part(&own.name).filter(|part| part.kind == own.kind) else {
-        return Some(["with the ", own.kind.name(), " ", &own.name].concat());
+        return Some(
+            ["with the ", own.product.map_or(own.kind.name(), Product::label), " ", &own.name]
+                .concat(),
+        );
     };
     let settings = own.kind.settings().iter().map(|(setting, _)| *setting);
     let settings = settings.filter(|setting| own.get(*setting) != theirs.get(*setting));
     let mut words: Vec<_> =
         settings.map(|it| [it.name(), " = ", &setting_text(it, own.get(it))].concat()).collect();
+    if own.product != theirs.product {
+        words.insert(0, ["kind = ", own.product.map_or(own.kind.name(), Product::name)].concat());
+    }
+    for (word, has, lacks) in [("with", own, theirs), ("without", theirs, own)] {
+        let subscribers =
+            has.subscribers.iter().filter(|address| !lacks.subscribers.contains(address));
+        words.extend(subscribers.map(|address| format!("{word} the subscriber {address}")));
+    }
+    if (own.backoff, own.backoff_cap) != (theirs.backoff, theirs.backoff_cap) {
+        let times = Vec::from_iter(own.backoff.into_iter().chain(own.backoff_cap).map(time_text));
+        words.push(if times.is_empty() {
+            "no backoff".to_owned()
+        } else {
+            ["backoff = ", &times.join(" to ")].concat()
+        });
+    }
     if own.probe != theirs.probe {
         words.push(if own.probe.is_some() { "its own probe" } else { "no probe" }.to_owned());
     }
@@ -142,6 +187,24 @@ mod tests {
             ["api.create: without “work 4ms”", "api.create: “work 4ms”"]
         );
         assert_eq!(both_ways(&[("rate = 10,", "rate = 20,")]), ["other flows", "other flows"]);
+    }
+
+    #[test]
+    fn products_subscribers_and_the_ways_of_flows_are_named() {
+        let text = include_str!("tests/everything.toml");
+        let all = Design::read(text).unwrap();
+        for (old, new, words) in [
+            ("postgres", "mysql", "pg: kind = mysql"),
+            ("\"quorum\"", "true", "pg: sync = true"),
+            (", \"api.show\"]", "]", "events: without the subscriber api.show"),
+            ("60s\", subscribers", "9s\", subscribers", "events: backoff = 1s to 9s"),
+            ("via = \"lb\", ", "", "ask via no load balancer"),
+            ("deadline = true, ", "", "ask: deadline = false"),
+            ("\"99%\"", "\"90%\"", "ask: answered = 90%"),
+            (" outbox", "", "web.tell: “publish to events”"),
+        ] {
+            assert_eq!(differences(&Design::read(&text.replace(old, new)).unwrap(), &all), words);
+        }
     }
 
     #[test]

@@ -1,10 +1,10 @@
 //! A design as a flowchart of Mermaid. Nodes have numbers as ids, since a name such as `end` is a keyword there.
 
-use crate::schema::{Design, Kind, Location, Part, Setting, Step, Verb};
+use crate::schema::{Design, Kind, Location, Part, Product, QUORUM, Setting, Step, Verb};
 use crate::values::time_text;
 use kernel::decimal;
 
-/// The lines of a call, of a delivery for which no caller waits, and of a client's own transfer.
+/// The lines of a call, of a delivery or a fallback, and of a client's own transfer.
 const CALL: &str = "-->";
 const DELIVERY: &str = "-.->";
 const DIRECT: &str = "==>";
@@ -29,7 +29,12 @@ pub(super) fn flowchart(design: &Design) -> String {
     let mut text = "flowchart LR\n".to_owned();
     for (at, flow) in design.flows.iter().enumerate() {
         let rate = decimal::thousands(&decimal::plain(flow.rate));
-        let words = format!("{}<br>{rate}/s", label(&flow.name));
+        let anywhere = if design.is_anycast(flow) { "<br>any region" } else { "" };
+        let deadline = flow
+            .has_deadline
+            .then(|| format!("<br>deadline {}", time_text(flow.timeout)))
+            .unwrap_or_default();
+        let words = format!("{}<br>{rate}/s{anywhere}{deadline}", label(&flow.name));
         text += &node(&format!("flow{at}"), ("([", "])"), &words, flow.is_guess);
     }
     for (at, part) in design.parts.iter().enumerate() {
@@ -39,11 +44,18 @@ pub(super) fn flowchart(design: &Design) -> String {
             Kind::Cache => ("{{", "}}"),
             Kind::Queue => ("[[", "]]"),
             Kind::Outside => ("[/", "/]"),
-            Kind::Gateway | Kind::LoadBalancer => (">", "]"),
+            Kind::Gateway => (">", "]"),
+            Kind::LoadBalancer => ("((", "))"),
             Kind::Blobs => ("[\\", "/]"),
         };
         let words = format!("{}<br>{}", label(&part.name), size(design, part));
         text += &node(&format!("part{at}"), brackets, &words, part.is_guess);
+    }
+    for (at, note) in design.notes.iter().enumerate() {
+        text += &format!(
+            "  note{at}[\"{}\"]\n  style note{at} fill:#fff5c2,color:#222,stroke:none\n",
+            prose(&note.text)
+        );
     }
     text += &regions(design);
     for Arrow { course: (from, line, to), labels } in arrows(design) {
@@ -65,7 +77,7 @@ fn node(id: &str, (open, close): (&str, &str), words: &str, is_guess: bool) -> S
 fn regions(design: &Design) -> String {
     let names = &design.run.regions;
     let mut members = vec![String::new(); names.len() + 1];
-    for (at, flow) in design.flows.iter().enumerate() {
+    for (at, flow) in design.flows.iter().enumerate().filter(|(_, flow)| !design.is_anycast(flow)) {
         members[usize::from(design.region(flow.region.as_deref()))] += &format!("    flow{at}\n");
     }
     for (at, part) in design.parts.iter().enumerate() {
@@ -84,12 +96,21 @@ fn regions(design: &Design) -> String {
     text
 }
 
-/// The kind of a part, and its machines if it has several.
+/// The product or kind of a part, its machines if it has several, and its limits.
 fn size(design: &Design, part: &Part) -> String {
     let is_direct =
         |step: &Step| step.options.is_direct && step.verb.parts().any(|it| it == part.name);
     let is_cdn = part.kind == Kind::Cache && design.steps().any(is_direct);
-    let mut text = if is_cdn { "CDN" } else { part.kind.name() }.to_owned();
+    let role = match part.kind {
+        _ if is_cdn => Some("CDN"),
+        Kind::LoadBalancer if part.get(Setting::Limit) > 0 => Some("API gateway"),
+        Kind::LoadBalancer => Some("load balancer"),
+        _ if !part.subscribers.is_empty() => Some("topic"),
+        _ if part.is_work_queue() => Some("work queue"),
+        kind => part.product.is_none().then(|| kind.name()),
+    };
+    let mut text =
+        Vec::from_iter(part.product.map(Product::label).into_iter().chain(role)).join(" ");
     let counts = [(Setting::Machines, 2), (Setting::Shards, 2), (Setting::Replicas, 1)];
     for (setting, least) in counts {
         let count = part.get(setting);
@@ -98,6 +119,27 @@ fn size(design: &Design, part: &Part) -> String {
                 if count == 1 { setting.name().trim_end_matches('s') } else { setting.name() };
             text += &format!("<br>{count} {noun}");
         }
+    }
+    let limits = [
+        (Kind::LoadBalancer, Setting::Limit, "limit ", "/s"),
+        (Kind::Service, Setting::Pool, "connection pool of ", ""),
+        (Kind::Store, Setting::Connections, "connection limit ", ""),
+        (Kind::Queue, Setting::Attempts, "dead letter after attempt ", ""),
+    ];
+    for (kind, setting, before, after) in limits {
+        if part.kind == kind && part.get(setting) > 0 {
+            text += &format!("<br>{before}{}{after}", part.get(setting));
+        }
+    }
+    if part.get(Setting::MinMachines) > 1 {
+        text += &format!(
+            "<br>autoscales from {} to {}",
+            part.get(Setting::MinMachines),
+            part.get(Setting::Autoscale)
+        );
+    }
+    if part.get(Setting::Sync) == QUORUM {
+        text += "<br>quorum";
     }
     text
 }
@@ -118,7 +160,11 @@ fn arrows(design: &Design) -> Vec<Arrow> {
     for (at, flow) in design.flows.iter().enumerate() {
         let Some(endpoint) = flow.to.as_ref().and_then(|to| design.endpoint(to)) else { continue };
         let client = || format!("flow{at}");
-        add(client(), CALL, id(&endpoint.address.service), &endpoint.address.name);
+        if let Some(balancer) = &flow.via {
+            add(client(), CALL, id(balancer), &endpoint.address.name);
+        }
+        let caller = flow.via.as_deref().map_or_else(client, id);
+        add(caller, CALL, id(&endpoint.address.service), &endpoint.address.name);
         for step in endpoint.turns().1.iter().flatten() {
             let line = if step.options.is_direct { DIRECT } else { CALL };
             for (to, words) in step.verb.parts().zip(hops(step)) {
@@ -134,14 +180,27 @@ fn arrows(design: &Design) -> Vec<Arrow> {
         }
     }
     for endpoint in &design.endpoints {
-        for step in endpoint.turns().0.iter().flatten() {
+        let stages = endpoint.turns().0.iter().enumerate();
+        for (stage, step) in
+            stages.flat_map(|(stage, steps)| steps.iter().map(move |step| (stage, step)))
+        {
+            let write = design.outbox_write(endpoint, stage).filter(|_| step.options.has_outbox);
+            let outbox =
+                write.and_then(|(stage, nth)| endpoint.stages[stage][nth].verb.parts().next());
             for (hop, (to, words)) in step.verb.parts().zip(hops(step)).enumerate() {
-                let (from, line) = match &step.verb {
-                    Verb::Send { via, .. } if hop == 1 => (via, DELIVERY),
+                let (from, line): (&str, _) = match (&step.verb, outbox) {
+                    (Verb::Send { via, .. }, _) if hop == 1 => (via, DELIVERY),
+                    (Verb::Call { .. }, _) if hop == 1 => (&endpoint.address.service, DELIVERY),
+                    (_, Some(store)) => (store, DELIVERY),
                     _ => (&endpoint.address.service, CALL),
                 };
                 add(id(from), line, id(to), &words);
             }
+        }
+    }
+    for topic in &design.parts {
+        for subscriber in &topic.subscribers {
+            add(id(&topic.name), DELIVERY, id(&subscriber.service), &subscriber.name);
         }
     }
     arrows
@@ -149,21 +208,32 @@ fn arrows(design: &Design) -> Vec<Arrow> {
 
 /// The words for each part that a step reaches.
 fn hops(step: &Step) -> Vec<String> {
-    let each = step.options.each.map_or(String::new(), |each| format!(", {each}"));
+    let options = step.options;
+    let mut how = options.each.map_or(String::new(), |each| format!(", {each}"));
+    let patterns = [
+        (options.has_outbox, ", outbox"),
+        (options.is_for_update, ", for update"),
+        (options.is_if_unchanged, ", if unchanged"),
+        (options.is_compensated, ", undo on failure"),
+    ];
+    how.extend(patterns.into_iter().filter_map(|(is_used, words)| is_used.then_some(words)));
     match &step.verb {
         Verb::Work { .. } | Verb::Limit { .. } => Vec::new(),
-        Verb::Call { to, .. } => vec![format!("call {}{each}", to.name)],
-        Verb::Read { data, .. } => {
-            vec![format!("read {data}{each}"), format!("read {data} on a miss")]
+        Verb::Call { to, or_else } => {
+            let fallback = or_else.iter().map(|other| format!("fallback to {}", other.name));
+            [format!("call {}{how}", to.name)].into_iter().chain(fallback).collect()
         }
-        Verb::Write { data, .. } => vec![format!("write {data}{each}")],
-        Verb::Add { data, .. } => vec![format!("add {data}")],
-        Verb::Drop { data, .. } => vec![format!("drop {data}{each}")],
+        Verb::Read { data, .. } => {
+            vec![format!("read {data}{how}"), format!("read {data} on a miss")]
+        }
+        Verb::Write { data, .. } => vec![format!("write {data}{how}")],
+        Verb::Add { data, .. } => vec![format!("add {data}{how}")],
+        Verb::Drop { data, .. } => vec![format!("drop {data}{how}")],
         Verb::Connect { data, .. } => vec![format!("connect {data}")],
         Verb::Push { data, .. } => vec![format!("push {data}")],
-        Verb::Publish { .. } => vec![format!("publish{each}")],
+        Verb::Publish { .. } => vec![format!("publish{how}")],
         Verb::Poll { to, every } => vec![format!("poll {} every {}", to.name, time_text(*every))],
-        Verb::Send { to, .. } => vec![format!("send {}{each}", to.name), to.name.clone()],
+        Verb::Send { to, .. } => vec![format!("send {}{how}", to.name), to.name.clone()],
     }
 }
 
@@ -171,6 +241,16 @@ fn hops(step: &Step) -> Vec<String> {
 fn label(names: &str) -> String {
     let text = names.replace('_', "#95;");
     text.strip_prefix('-').map_or_else(|| text.clone(), |rest| format!("#45;{rest}"))
+}
+
+/// Any text for a label. Its signs become entities, which neither Mermaid nor its Markdown reads.
+fn prose(text: &str) -> String {
+    let escape = |letter: char| match letter {
+        '\n' => "<br>".to_owned(),
+        _ if letter.is_alphanumeric() || " ,".contains(letter) => letter.to_string(),
+        _ => format!("#{};", u32::from(letter)),
+    };
+    text.trim().chars().map(escape).collect()
 }
 
 /// A text for a YAML string in double quotes, without the signs that Mermaid looks for before it reads the YAML.

@@ -133,3 +133,32 @@ regions = ["end", "_eu_"]
 "##;
     assert_eq!(mermaid(&Design::read(text).unwrap()), expected);
 }
+
+#[test]
+fn balancers_topics_outboxes_and_fallbacks_have_their_arrows() {
+    let chart = mermaid(&Design::read(include_str!("../tests/everything.toml")).unwrap());
+    for words in [
+        r#"part5(("lb<br>API gateway<br>2 machines<br>limit 500/s"))"#,
+        "pg<br>Postgres<br>2 replicas<br>connection limit 100<br>quorum",
+        "events<br>SQS topic<br>",
+        "dead letter after attempt 5",
+        "connection pool of 10<br>autoscales from 3 to 9",
+        r#"flow4 -->|"ask"| part5"#,
+        r#"part5 -->|"ask"| part6"#,
+        r#"part1 -.->|"publish, outbox"| part8"#,
+        r#"part8 -.->|"idle<br>show"| part0"#,
+        r#"part6 -.->|"fallback to idle"| part0"#,
+        "read link, for update<br>write link, if unchanged, undo on failure",
+    ] {
+        assert!(chart.contains(words), "{words}\n{chart}");
+    }
+}
+
+#[test]
+fn a_note_stays_text() {
+    let mut design = Design::read(include_str!("../tests/everything.toml")).unwrap();
+    design.notes[0].text = "\"] <b>\n# é".to_owned();
+    let page = markdown(&design, &[], "");
+    assert!(page.contains(r##"note0["#34;#93; #60;b#62;<br>#35; é"]"##), "{page}");
+    assert!(page.contains(r#"- "\] \<b\> \# é"#), "{page}");
+}

@@ -18,15 +18,21 @@ impl Engine<'_> {
             (first..self.plan.site(part).machines.end).find(|id| self.system.machine(*id).runs())
         {
             self.facts.push(Fact::Deployed(id));
+            self.system.machine_mut(id).is_deploying.0 = true;
             self.set_out(id, true);
             self.drain(id, 0);
         }
     }
 
+    fn deploy_after(&mut self, id: MachineId) {
+        self.system.machine_mut(id).is_deploying.0 = false;
+        self.deploy(self.plan.owner(id), id + 1);
+    }
+
     pub(super) fn drain(&mut self, id: MachineId, looks: u16) {
         let part = self.plan.owner(id);
         if !self.system.machine(id).runs() {
-            return self.deploy(part, id + 1);
+            return self.deploy_after(id);
         }
         if u64::from(looks) * PERIOD < GRACE
             && self.system.calls.iter().any(|(_, call)| call.machine == id)
@@ -49,7 +55,7 @@ impl Engine<'_> {
         if machine.is_out && machine.duty.0 == Duty::Running {
             self.after(PERIOD, Event::RollOn(id));
         } else {
-            self.deploy(self.plan.owner(id), id + 1);
+            self.deploy_after(id);
         }
     }
 }

@@ -223,6 +223,9 @@ impl Engine<'_> {
         let extras = request.extras_mut();
         extras.deferred.0.0 |= self.plan.op(job.op).stores.0 | extras.saga.0.undone.0;
         self.system.observer.anomalies.0.dead_letters += 1;
+        if let Some(gauges) = &mut self.gauges {
+            gauges.count_dead_letter(job.op);
+        }
         self.tell_wrong(Wrong::DeadLetter, self.system.observer.anomalies.0.dead_letters);
         self.release(&Batch::One(job.request));
     }

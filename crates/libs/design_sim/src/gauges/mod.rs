@@ -15,7 +15,7 @@ use crate::system::call::{Call, Outcome};
 use crate::system::controls::Duty;
 use crate::system::events::{Action, Fact};
 use crate::system::observer::Settlement;
-use crate::system::timing::Waited;
+use crate::system::timing::{Barrier, Effect, Waited};
 use crate::system::trace::{Bar, Trace};
 use crate::system::versions::Version;
 use crate::system::{Machine, System};
@@ -159,6 +159,9 @@ impl Gauges {
         op.shed += u64::from(call.outcome == Outcome::Refused && call.stage == 0);
         op.barred += u64::from(timing.barrier.is_some());
         op.far += u64::from(timing.is_far);
+        op.conflicts += u64::from(call.outcome == Outcome::Conflict);
+        op.lost_updates += u64::from(matches!(timing.effect, Some(Effect::LostUpdate(_))));
+        op.unconnected += u64::from(timing.barrier == Some(Barrier::Connections));
         op.retries += u64::from(timing.is_retry);
         op.in_retries += u64::from(timing.is_in_retry);
         op.missed += u64::from(call.outcome == Outcome::Miss);
@@ -175,6 +178,10 @@ impl Gauges {
         if what == Waited::Lock {
             op.hottest = op.hottest.max((length, call.key));
         }
+    }
+
+    pub fn count_dead_letter(&mut self, delivery: OpId) {
+        self.open.ops[usize::from(delivery)].dead_letters += 1;
     }
 
     pub fn count_job(&mut self, delivery: OpId, lag: u64) {
@@ -221,6 +228,7 @@ impl Gauges {
 
     /// Keeps the trace of a settled request if it is evidence.
     pub fn file(&mut self, plan: &Plan, mut trace: Trace, settlement: Settlement) {
+        self.open.flows[usize::from(trace.flow)].partial += u64::from(trace.partial.is_some());
         let Some((outcome, took)) = trace.answer else { return };
         let (evidence, flow, mut shared) = (&mut self.evidence, usize::from(trace.flow), None);
         let mut keep = || Rc::clone(shared.get_or_insert_with(|| Rc::new(trace.clone())));

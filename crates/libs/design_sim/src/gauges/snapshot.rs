@@ -2,8 +2,8 @@
 
 use super::bottleneck::Bottleneck;
 use super::tally::Tally;
-use crate::plan::{Action, MachineId, Plan};
-use crate::system::call::Phase;
+use crate::plan::{Action, MachineId, PartId, Plan};
+use crate::system::call::{Job, Phase};
 use crate::system::controls::Duty;
 use crate::system::{Machine, Role, System};
 
@@ -26,6 +26,34 @@ pub struct Snapshot {
     pub requeued: Vec<u64>,
     /// A bit for each region that a partition cuts off.
     pub cut_off: u8,
+    /// The same for those that a fault has killed.
+    pub dead_regions: u8,
+    /// One for each partition of a queue.
+    pub backlogs: Vec<Backlog>,
+    /// Each machine whose calls wait for a connection, with their database and their number.
+    pub pools: Vec<(MachineId, PartId, u64)>,
+}
+
+/// Jobs or messages that no consumer works on.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Backlog {
+    pub jobs: u64,
+    /// The instant at which the oldest was queued.
+    pub since: Option<u64>,
+}
+
+impl Backlog {
+    fn of<'a>(mut jobs: impl ExactSizeIterator<Item = &'a Job>) -> Backlog {
+        Backlog { jobs: jobs.len() as u64, since: jobs.next().map(|job| job.queued.0) }
+    }
+
+    #[must_use]
+    pub fn with(self, other: Backlog) -> Backlog {
+        Backlog {
+            jobs: self.jobs + other.jobs,
+            since: self.since.into_iter().chain(other.since).min(),
+        }
+    }
 }
 
 /// The state of one machine.
@@ -38,6 +66,8 @@ pub struct Status {
     pub slowdown: Option<u32>,
     pub duty: Duty,
     pub is_paused: bool,
+    pub is_hung: bool,
+    pub is_deploying: bool,
     pub fails_probe: bool,
     pub connections: u64,
     /// Its busy threads, and those of them that wait at a limit.
@@ -47,6 +77,8 @@ pub struct Status {
     pub waiting: u64,
     /// The writes that its replicas lack.
     pub unshipped: u64,
+    /// The messages of its outbox that no queue has confirmed.
+    pub outbox: Backlog,
 }
 
 /// The users of a flow who are online, and those of them whom a gateway holds.
@@ -57,6 +89,8 @@ pub struct Crowd {
     /// The millionths of its tries that an action refuses, and the factor of a surge.
     pub refused: u32,
     pub surge: u32,
+    /// A bit for each region that its clients know to be down.
+    pub avoided: u8,
 }
 
 impl Crowd {
@@ -73,6 +107,7 @@ impl Snapshot {
         let mut crowds = Vec::from_iter((0..).zip(&plan.sources).map(|(flow, source)| Crowd {
             refused: source.op.map_or(0, |op| controls.of(op).refused),
             surge: controls.surges.get(&flow).copied().unwrap_or(1),
+            avoided: controls.avoided.get(usize::from(flow)).map_or(0, |known| known[0]),
             ..Crowd::default()
         }));
         let mut machines = statuses(plan, system);
@@ -90,8 +125,31 @@ impl Snapshot {
                 requeued[usize::from(plan.op(*op).part)] += jobs.len() as u64;
             }
         }
-        Snapshot { machines, crowds, requeued, cut_off: system.cut_off.0 }
+        let pools = controls.pools.iter().filter(|(_, pool)| !pool.waiting.is_empty());
+        Snapshot {
+            machines,
+            crowds,
+            requeued,
+            cut_off: system.cut_off.0,
+            dead_regions: controls.dead_regions,
+            backlogs: backlogs(plan, system),
+            pools: pools
+                .map(|(&(machine, store), pool)| (machine, store, pool.waiting.len() as u64))
+                .collect(),
+        }
     }
+}
+
+fn backlogs(plan: &Plan, system: &System) -> Vec<Backlog> {
+    let mut all = Vec::from_iter(system.partitions.iter().map(|partition| {
+        let failed = if partition.is_delivering { &[] } else { &partition.taken[..] };
+        Backlog::of(partition.waiting.iter()).with(Backlog::of(failed.iter()))
+    }));
+    for (_, lease) in system.leases.0.iter().filter(|(_, lease)| lease.worker.is_none()) {
+        let backlog = &mut all[usize::from(plan.op(lease.job.op).group)];
+        *backlog = backlog.with(Backlog::of(std::iter::once(&lease.job)));
+    }
+    all
 }
 
 fn statuses(plan: &Plan, system: &System) -> Vec<Status> {
@@ -101,8 +159,9 @@ fn statuses(plan: &Plan, system: &System) -> Vec<Status> {
         slowdown: it.slowdown.0,
         duty: it.duty.0,
         is_paused: system.controls.0.is_paused(plan.owner(id)),
+        is_hung: system.controls.0.hung >> plan.owner(id) & 1 == 1,
+        is_deploying: it.is_deploying.0,
         fails_probe: it.watch.0.health.is_out(),
-
         threads: it.threads.serving.len() as u64,
         waiting: it.waiting() as u64,
         ..Status::default()
@@ -111,6 +170,8 @@ fn statuses(plan: &Plan, system: &System) -> Vec<Status> {
     for shard in &system.shards {
         let primary = &mut all[usize::from(shard.primary)];
         (primary.is_leader, primary.unshipped) = (true, shard.log.len() as u64);
+        primary.outbox = Backlog::of(shard.outbox.0.waiting.iter());
+        primary.outbox.jobs += u64::from(shard.outbox.0.sending);
     }
     for (part, role) in (0..).zip(&system.roles) {
         if let Role::Queue { leader, .. } = role {

@@ -29,6 +29,8 @@ pub struct FlowTally {
     pub outcomes: [u64; Outcome::COUNT],
     /// Those of answers and time-outs. An error or a refusal ends a request early, so it is left out.
     pub latencies: Latencies,
+    /// The requests of which only some writes stand.
+    pub partial: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -37,6 +39,13 @@ pub struct OpTally {
     pub ended: u64,
     pub failed: u64,
     pub missed: u64,
+    /// The writes that found their record changed: those that failed, and those that erased the change.
+    pub conflicts: u64,
+    pub lost_updates: u64,
+    /// The calls for which their database had no further connection.
+    pub unconnected: u64,
+    /// Of a delivery: the jobs that were set aside.
+    pub dead_letters: u64,
     /// The calls that a partition has swallowed.
     pub cut_off: u64,
     /// Those that went to another region.
@@ -85,6 +94,7 @@ impl FlowTally {
     pub fn add(&mut self, other: &FlowTally) {
         self.outcomes.iter_mut().zip(other.outcomes).for_each(|(sum, more)| *sum += more);
         self.latencies.add(&other.latencies);
+        self.partial += other.partial;
     }
 }
 
@@ -103,6 +113,10 @@ impl OpTally {
         self.held += other.held;
         self.far += other.far;
         self.barred += other.barred;
+        self.conflicts += other.conflicts;
+        self.lost_updates += other.lost_updates;
+        self.unconnected += other.unconnected;
+        self.dead_letters += other.dead_letters;
         self.retries += other.retries;
         self.in_retries += other.in_retries;
         self.wasted += other.wasted;

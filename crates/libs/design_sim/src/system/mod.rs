@@ -25,6 +25,7 @@ use call::{Call, CallId, Job, LogRecord, RequestId, Wait};
 use controls::{Controls, Duty, Watch};
 use design::{Excess, Kind};
 use events::Event;
+use kernel::Aside;
 use link::Link;
 use observer::Observer;
 use slab::Slab;
@@ -99,6 +100,8 @@ pub struct Machine {
     pub held: Added<Vec<Event>>,
     /// The number of jobs that it has taken from work queues.
     pub leases: Added<u32>,
+    /// Whether a deploy drains or restarts it. Only the picture reads this.
+    pub is_deploying: Aside<bool>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
