@@ -16,13 +16,6 @@ pub fn markdown(design: &Design, goals: &[(bool, String)], link: &str) -> String
         let items = design.notes.iter().map(|note| format!("- {}", escape(&note.text)));
         blocks.extend(["## Notes".to_owned(), Vec::from_iter(items).join("\n")]);
     }
-    if !design.notes.is_empty() {
-        blocks.push("## Notes".to_owned());
-        blocks.push(
-            Vec::from_iter(design.notes.iter().map(|note| format!("- {}", escape(&note.text))))
-                .join("\n"),
-        );
-    }
     if !goals.is_empty() {
         let item = |(is_met, words): &(bool, String)| {
             format!("- {} {}", if *is_met { "[x]" } else { "[ ] Missed:" }, escape(words))
