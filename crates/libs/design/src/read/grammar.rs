@@ -344,7 +344,10 @@ impl Fault {
                 (Victim::Flow(words.next("The flow")?.to_owned()), Effect::Surge(words.factor()?))
             }
             "do" => (Victim::Action(words.next("The action")?.to_owned()), Effect::Do),
-            _ => (Victim::Region(words.next("The region")?.to_owned()), Effect::Partition),
+            _ => {
+                words.takes_prefix("region", 0);
+                (Victim::Region(words.next("The region")?.to_owned()), Effect::Partition)
+            }
         };
         words.expect("at")?;
         let at = words.time()?;

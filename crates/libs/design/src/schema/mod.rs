@@ -345,7 +345,6 @@ impl Design {
     /// The stage and position of the write that commits the `outbox` messages of a stage.
     pub fn outbox_write(&self, endpoint: &Endpoint, stage: usize) -> Option<(usize, usize)> {
         let has_other = |steps: &Vec<Step>| steps.iter().any(|step| !step.options.has_outbox);
-        let before = endpoint.stages[..stage].iter().rposition(has_other)?;
         let commits = |step: &Step| match &step.verb {
             Verb::Write { to, .. } | Verb::Add { to, .. } => {
                 step.options.each.is_none()
@@ -353,6 +352,15 @@ impl Design {
             }
             _ => false,
         };
+        let beside = endpoint.stages.get(stage).and_then(|steps| {
+            steps[..steps.iter().position(|step| step.options.has_outbox)?]
+                .iter()
+                .rposition(commits)
+        });
+        if let Some(nth) = beside {
+            return Some((stage, nth));
+        }
+        let before = endpoint.stages[..stage].iter().rposition(has_other)?;
         Some((before, endpoint.stages[before].iter().rposition(commits)?))
     }
 

@@ -97,7 +97,7 @@ fn things_must_fit_each_other() {
         ("of = \"post\"", "of = \"link\"", "with “followers”"),
         ("per = \"link\"", "per = \"views\"", "a number of “keys”"),
         ("link = { keys", "new = { keys", "Choose another name"),
-        ("api.idle =", "db.idle =", "Only a service"),
+        ("api.idle =", "db.idle = []\napi.idle =", "Only a service"),
         ("celebrity = true, writes = \"post\"", "celebrity = true", "that “writes” data"),
         ("adds = \"views\"", "adds = \"index\"", "only be read"),
         ("adds = \"views\"", "adds = [\"views\", \"Views\"]", "twice"),

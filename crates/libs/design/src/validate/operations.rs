@@ -137,7 +137,8 @@ impl Design {
     fn collide(&self, one: &Fault, other: &Fault) -> bool {
         let is_before = |a: &Fault, b: &Fault| a.lasts.is_some_and(|lasts| a.at + lasts <= b.at);
         let is_same = match one.effect {
-            Effect::Kill | Effect::Do | Effect::Deploy => false,
+            Effect::Kill => matches!(one.victim, Victim::Region(_)) && one.victim == other.victim,
+            Effect::Do | Effect::Deploy => false,
             Effect::Partition | Effect::Surge(_) => one.victim == other.victim,
             Effect::Slow(_) | Effect::Pause | Effect::Hang => self
                 .parts

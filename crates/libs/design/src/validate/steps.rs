@@ -265,12 +265,16 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
             "“outbox” is for a “send” or “publish” without “each”, “chance”, “hedge” or “optional”.",
         ),
         (
+            options.is_compensated && matches!(verb, Verb::Call { .. }),
+            "Put “compensate” on the write in the called endpoint. Its caller then undoes it.",
+        ),
+        (
             options.is_compensated
                 && (!(is_write || is_add)
-                    || kind == Some(Kind::Cache)
+                    || is_add && kind == Some(Kind::Cache)
                     || options.is_direct
                     || options.each.is_some()),
-            "“compensate” is for one “write” or “add” by a service, and not to a cache.",
+            "“compensate” is for one “write” or “add” by a service. A cache cannot undo an “add”.",
         ),
         (
             options.is_if_unchanged

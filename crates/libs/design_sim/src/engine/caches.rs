@@ -43,6 +43,15 @@ impl Engine<'_> {
         self.slot(id, data).and_then(|(cache, slot)| cache.get(slot, now))
     }
 
+    /// Drops a call's key, if its cache has this version of it.
+    pub(super) fn drop_version(&mut self, id: CallId, data: DataId, version: Version) {
+        if self.cached(id, data) == Some(version)
+            && let Some((cache, slot)) = self.slot(id, data)
+        {
+            cache.remove(slot);
+        }
+    }
+
     /// Sends a record to a cache, and does not wait.
     pub(super) fn fill(&mut self, Fill { op, batch, key, version, origin, parent }: Fill) {
         let cache = self.route(op, key, 0, Route { origin, ..Route::default() });

@@ -104,21 +104,24 @@ impl Engine<'_> {
             item = self.system.observer.requests[batch.lead()].number % change.split;
         }
         let origin = self.origin(op, parent);
-        let worker = if let Parent::Lease(lease) = parent {
-            self.system.leases.0[lease].worker
-        } else {
-            None
+        let route = Route { tried, lane: batch.lead(), origin };
+        let machine = match (parent, self.plan.op(op).spreads) {
+            (Parent::Lease(lease), _) => {
+                self.system.leases.0[lease].worker.expect("a worker has the job")
+            }
+            (_, Some(flow)) => {
+                let origin = self.any_region(flow, op);
+                self.route(op, key, item, Route { origin, ..route })
+            }
+            _ => self.route(op, key, item, route),
         };
-        let machine = worker.unwrap_or_else(|| {
-            self.route(op, key, item, Route { tried, lane: batch.lead(), origin })
-        });
         let call = self.open_call(op, batch, machine, Waiter::Wait(id), self.number_of(parent));
         let (is_job, is_in_retry) = match parent {
             Parent::Call(caller) => {
                 let caller = &self.system.calls[caller];
                 (caller.is_job, caller.timing.0.is_in_retry)
             }
-            parent => (parent != Parent::Client, false),
+            parent => (!matches!(parent, Parent::Client | Parent::Machine(_)), false),
         };
         let opened = &mut self.system.calls[call];
         opened.timing.0.is_in_retry = is_in_retry;
@@ -313,7 +316,7 @@ impl Engine<'_> {
             self.system.waits[id].timer = self.after(pause, Event::Timer(id, at));
         } else if let (Action::Run { .. }, Some(fallback)) = (op.action, op.next) {
             self.fall_back(id, fallback, false);
-        } else {
+        } else if !matches!(op.action, Action::Undo(data) if self.resends(id, data)) {
             self.finish(id, outcome, &Got::default());
         }
     }
@@ -383,9 +386,10 @@ impl Engine<'_> {
         match wait.parent {
             Parent::Client => self.client_goes_on(wait.batch.lead(), wait.step, outcome, got),
             Parent::Call(call) => self.step_done(call, wait.step, outcome, got),
-            Parent::Partition(partition) => self.delivered(wait.op, partition, outcome),
+            Parent::Partition(partition) => self.delivered(&wait, partition, outcome),
             Parent::Lease(lease) => self.end_lease(lease, outcome),
             Parent::Outbox(shard) => self.relayed(shard, &wait, !outcome.is_failure()),
+            Parent::Machine(_) => {}
         }
         self.release(&wait.batch);
     }

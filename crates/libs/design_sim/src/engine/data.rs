@@ -184,9 +184,11 @@ impl Engine<'_> {
             self.plan.op(call.op).options.is_if_unchanged
                 && self.is_outdated(call.batch.lead(), change.data, call.key)
         };
-        if change.is_once && is_known() && is_applied() {
+        // A key that can be given back names its owner.
+        let is_owned = || change.is_if_free && self.plan.op(call.op).undo.is_some();
+        if (change.is_once && is_known() || is_owned()) && is_applied() {
             Some(Outcome::Repeated)
-        } else if is_changed() || self.is_aborted(call) || self.is_overtaken(call, change.data) {
+        } else if is_changed() || self.is_aborted(call) || self.is_overtaken(call) {
             Some(Outcome::Conflict)
         } else {
             (change.is_if_free && is_taken()).then_some(Outcome::Taken)
@@ -237,6 +239,13 @@ impl Engine<'_> {
         let version = version.unwrap_or(0);
         match self.obstacle(&self.system.calls[id], change) {
             Some(Outcome::Taken) => return self.turn_away(id, data, false),
+            // The idempotency key may be known from another step, which has not sent these messages.
+            Some(Outcome::Repeated)
+                if !op.outbox.is_empty() && !self.is_announced(at, batch.lead()) =>
+            {
+                self.commit_messages(self.shard_of(machine) as u16, at, batch.lead());
+                return Outcome::Repeated;
+            }
             Some(outcome) => return outcome,
             None => {}
         }

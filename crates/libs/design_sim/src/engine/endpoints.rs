@@ -134,7 +134,7 @@ impl<'a> Engine<'a> {
             // The write before it has committed the message.
             _ if op.options.has_outbox => {}
             _ => {
-                if op.undo.is_some() {
+                if !op.compensable.is_empty() {
                     self.note_compensable(id, at);
                 }
                 self.start_repetitions(id, nth, at);

@@ -91,6 +91,7 @@ impl Engine<'_> {
         let is_leader = matches!(self.system.roles[usize::from(part)], Role::Queue { leader, .. } if leader == id);
         let waits = self.system.waits.select(|wait| match wait.parent {
             Parent::Client => false,
+            Parent::Machine(machine) => machine == id,
             Parent::Call(call) => calls[call].machine == id,
             Parent::Partition(at) => is_leader && site.slices.contains(&at),
             Parent::Lease(_) => is_leader && site.slices.contains(&self.plan.op(wait.op).group),
@@ -282,10 +283,18 @@ impl Engine<'_> {
         }
     }
 
+    /// Whether what has failed gets no timer. A search would try it for ever, so the end of the fault wakes it.
+    pub(super) fn awaits_mending(&self) -> bool {
+        self.plan.is_manual && self.system.is_disturbed()
+    }
+
     /// With manual traffic, a failed job waits for a change of a machine, or for the end of a partition.
     pub(super) fn wake_by_hand(&mut self) {
         let queues = (0..).zip(&self.plan.sites).filter(|(_, site)| site.kind == Kind::Queue);
         queues.filter(|_| self.plan.is_manual).for_each(|(queue, _)| self.wake(queue));
         (0..self.system.shards.len() as u16).for_each(|shard| self.wake_relay(shard));
+        if self.plan.is_manual {
+            self.wake_compensations();
+        }
     }
 }

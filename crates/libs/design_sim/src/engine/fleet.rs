@@ -139,16 +139,10 @@ impl Engine<'_> {
     }
 
     pub(super) fn replace(&mut self, id: MachineId) {
-        if self.can_scale(self.plan.owner(id)) && self.system.machine(id).is_dead {
+        let is_on = self.system.controls.0.unscaled >> self.plan.owner(id) & 1 == 0;
+        if is_on && self.system.machine(id).is_dead && !self.is_in_dead_region(id) {
             self.restart(id);
         }
-    }
-
-    /// Whether an autoscaler is on, in a region that has machines.
-    fn can_scale(&self, part: PartId) -> bool {
-        let (controls, region) =
-            (&self.system.controls.0, self.plan.region(self.plan.site(part).machines.start));
-        controls.unscaled >> part & 1 == 0 && controls.dead_regions >> region & 1 == 0
     }
 
     /// A machine that goes finishes its calls. One that comes needs its start-up.
@@ -177,9 +171,7 @@ impl Engine<'_> {
         (machine.duty.0, machine.is_dead) = (duty, false);
         (machine.watch.0.health, machine.watch.0.probe) = (Health::default(), None);
         self.close_pools(id);
-        if duty == Duty::Running
-            && self.system.controls.0.dead_regions >> self.plan.region(id) & 1 == 1
-        {
+        if duty == Duty::Running && self.is_in_dead_region(id) {
             return self.kill(id);
         }
         self.await_probe(id);

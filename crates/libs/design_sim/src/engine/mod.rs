@@ -234,9 +234,12 @@ impl<'a> Engine<'a> {
         is_overrun |= self.system.calls.len() + self.stranded_writes() > OPEN_CALLS_MAX;
         let is_drained =
             until >= self.plan.last_request && self.system.observer.requests.is_empty();
-        let is_last =
-            is_overrun || is_drained || until >= self.plan.last_event && !self.has_time_for_jobs();
-        let is_reading = is_last || until.is_multiple_of(nanos(WINDOW));
+        let ends_window = until.is_multiple_of(nanos(WINDOW));
+        let may_end = until
+            .checked_sub(self.plan.last_event)
+            .is_some_and(|overtime| ends_window || overtime < nanos(SLICE));
+        let is_last = is_overrun || is_drained || may_end && !self.has_time_for_jobs();
+        let is_reading = is_last || ends_window;
         #[cfg(debug_assertions)]
         if is_reading {
             self.assert_invariants();

@@ -59,7 +59,7 @@ impl Engine<'_> {
 
     pub(super) fn revive(&mut self, part: PartId) {
         self.for_all(part, Fact::AllRestarted(part), &|engine, id| {
-            if engine.system.machine(id).is_dead {
+            if engine.system.machine(id).is_dead && !engine.is_in_dead_region(id) {
                 engine.restart(id);
             }
         });

@@ -24,8 +24,17 @@ impl Engine<'_> {
         Job { request, op, key: sender.key, queued: Aside(sender.trace.0.sent), failures: Added(0) }
     }
 
+    pub(super) fn is_announced(&self, write: OpId, request: RequestId) -> bool {
+        self.system.observer.requests[request]
+            .extras()
+            .is_some_and(|extras| extras.announced.0.contains(&write))
+    }
+
     /// A write takes effect, and so do its messages.
     pub(super) fn commit_messages(&mut self, shard: u16, write: OpId, request: RequestId) {
+        if !self.is_announced(write, request) {
+            self.system.observer.requests[request].extras_mut().announced.0.push(write);
+        }
         for &op in &self.plan.op(write).outbox {
             let message = self.hold_message(op, request);
             self.outbox(shard).waiting.push_back(message);
@@ -93,7 +102,7 @@ impl Engine<'_> {
             waiting.insert(older, message);
             self.retry_round(shard);
         }
-        if !(self.plan.is_manual && self.system.is_disturbed()) {
+        if !self.awaits_mending() {
             self.wake_relay(shard);
         }
     }

@@ -5,7 +5,7 @@ use super::Engine;
 use crate::plan::{Action, Caller, Limit, OpId, PartId, REDELIVERY, nanos};
 use crate::system::Role;
 use crate::system::added::Added;
-use crate::system::call::{Batch, Call, CallId, Job, Outcome, Parent, RequestId};
+use crate::system::call::{Batch, Call, CallId, Job, Outcome, Parent, RequestId, Wait};
 use crate::system::events::{Event, Fact, Wrong};
 use design::{Each, Excess};
 use kernel::{Aside, rng};
@@ -129,9 +129,9 @@ impl Engine<'_> {
         }
     }
 
-    /// A consumer has done the jobs of a delivery, or failed.
-    pub(super) fn delivered(&mut self, op: OpId, at: u16, outcome: Outcome) {
-        let Caller::Part(queue) = self.plan.op(op).caller else { return };
+    /// A consumer has done the jobs of a delivery, or failed. A dead one takes no job, and so uses up no attempt.
+    pub(super) fn delivered(&mut self, wait: &Wait, at: u16, outcome: Outcome) {
+        let Caller::Part(queue) = self.plan.op(wait.op).caller else { return };
         let partition = &mut self.system.partitions[usize::from(at)];
         partition.is_delivering = false;
         let mut jobs = std::mem::take(&mut partition.taken);
@@ -139,6 +139,10 @@ impl Engine<'_> {
             jobs.drain(..).for_each(|job| self.complete_job(queue, &job));
         } else if let Some((step, delay)) = self.take_requeue(jobs[0].request, outcome) {
             jobs.drain(..).for_each(|job| self.delay_job(job, step, delay));
+        } else if wait.tried.is_some_and(|consumer| self.system.machine(consumer).is_dead) {
+            if !self.awaits_mending() {
+                self.after(nanos(REDELIVERY), Event::Redeliver(queue, at));
+            }
         } else if self.is_spent(&jobs[0]) {
             jobs.drain(..).for_each(|job| self.set_aside(queue, &job));
         } else if let Some(pause) = self.redelivery(&mut jobs[0]) {
@@ -202,8 +206,7 @@ impl Engine<'_> {
         }
     }
 
-    /// Counts a failed delivery, and returns the pause before the next. A search would try for ever until its fault
-    /// is over. So it gets none, and the fault's end wakes the queue.
+    /// Counts a failed delivery, and returns the pause before the next.
     pub(super) fn redelivery(&mut self, job: &mut Job) -> Option<u64> {
         if !self.plan.is_manual || self.attempts(job) > 0 {
             job.failures.0 = job.failures.0.saturating_add(1);
@@ -212,7 +215,7 @@ impl Engine<'_> {
             Some(_) => self.backoff(job.op, job.failures.0.max(1), false),
             None => nanos(REDELIVERY),
         };
-        (!(self.plan.is_manual && self.system.is_disturbed())).then_some(pause)
+        (!self.awaits_mending()).then_some(pause)
     }
 
     /// A job becomes a dead letter.

@@ -13,11 +13,12 @@ impl Engine<'_> {
     pub(super) fn origin(&mut self, op: OpId, parent: Parent) -> RegionId {
         match (parent, self.plan.op(op).caller) {
             (Parent::Call(call), _) => self.plan.region(self.system.calls[call].machine),
+            (Parent::Machine(machine), _) => self.plan.region(machine),
             (Parent::Outbox(shard), _) => {
                 self.plan.region(self.system.shards[usize::from(shard)].primary)
             }
             (_, Caller::Flow(flow)) if !self.plan.source(flow).anycast.is_empty() => {
-                self.any_region(flow)
+                self.any_region(flow, self.plan.source(flow).op.unwrap_or(op))
             }
             (_, Caller::Flow(flow)) => self.plan.source(flow).region,
             (
@@ -27,9 +28,9 @@ impl Engine<'_> {
         }
     }
 
-    /// The region of a client's next attempt. If none is known to answer, it may be any.
-    fn any_region(&mut self, flow: FlowId) -> RegionId {
-        let entry = self.plan.site(self.plan.source(flow).anycast[0]);
+    /// The region that gets a flow's next attempt of an op. If none is known to answer, it may be any.
+    pub(super) fn any_region(&mut self, flow: FlowId, op: OpId) -> RegionId {
+        let entry = self.plan.site(self.plan.op(op).part);
         if entry.spread == 1 {
             return self.plan.region(entry.machines.start);
         }
@@ -82,6 +83,10 @@ impl Engine<'_> {
         }
         self.facts
             .retain(|fact| !matches!(fact, Fact::Died(id) | Fact::Restarted(id) if is_there(id)));
+    }
+
+    pub(super) fn is_in_dead_region(&self, id: MachineId) -> bool {
+        self.system.controls.0.dead_regions >> self.plan.region(id) & 1 == 1
     }
 
     /// Whether a partition lies between a call and its caller.

@@ -1,19 +1,31 @@
 //! Compensation: an endpoint that fails for good undoes its writes, the latest first.
 //!
 //! A write that has timed out may stand, so it is undone too. The endpoint of a request or job also undoes the
-//! writes of the request's other endpoints.
+//! writes of the request's other endpoints. A compensation is resent until it is answered, and leaves a tombstone.
 
 use super::Engine;
-use crate::plan::{Action, Caller, DataId, OpId};
-use crate::system::call::{Call, CallId, Outcome, Parent, Waiter};
+use crate::plan::{Action, Caller, DataId, OpId, REDELIVERY, nanos};
+use crate::system::call::{Call, CallId, NEVER, Outcome, Parent, Retries, WaitId, Waiter};
+use crate::system::events::Event;
+use design::Kind;
 
 impl Engine<'_> {
-    /// An endpoint begins a write with `compensate`.
-    pub(super) fn note_compensable(&mut self, endpoint: CallId, write: OpId) {
-        let request = &mut self.system.observer.requests[self.system.calls[endpoint].batch.lead()];
-        let writes = &mut request.extras_mut().saga.0.writes;
-        if !writes.contains(&write) {
-            writes.push(write);
+    /// An endpoint begins a step that makes writes with `compensate`. It takes them over from earlier attempts.
+    pub(super) fn note_compensable(&mut self, endpoint: CallId, step: OpId) {
+        let call = &self.system.calls[endpoint];
+        let is_awaited = self.root_of(call).is_some();
+        let saga = &mut self.system.observer.requests[call.batch.lead()].extras_mut().saga.0;
+        for write in &self.plan.op(step).compensable {
+            if !saga.writes.contains(write) {
+                saga.writes.push(*write);
+            }
+            if let Some(data) = self.plan.op(*write).action.data().filter(|_| is_awaited) {
+                saga.revoked.remove(data);
+            }
+        }
+        if is_awaited && !saga.attempts.contains(&(call.op, endpoint)) {
+            saga.attempts.retain(|(op, _)| *op != call.op);
+            saga.attempts.push((call.op, endpoint));
         }
     }
 
@@ -22,18 +34,28 @@ impl Engine<'_> {
         let Waiter::Wait(wait) = call.waiter else { return None };
         match self.system.waits[wait].parent {
             Parent::Call(endpoint) => self.root_of(&self.system.calls[endpoint]),
+            Parent::Machine(_) => None,
             root => Some(root),
         }
     }
 
     /// The writes that an endpoint must undo, now that it has failed or was told “taken”.
-    fn writes_to_undo(&self, call: &Call) -> Vec<OpId> {
+    fn writes_to_undo(&self, id: CallId) -> Vec<OpId> {
+        let call = &self.system.calls[id];
         let (op, request) =
             (self.plan.op(call.op), &self.system.observer.requests[call.batch.lead()]);
         let (Action::Run { endpoint, .. }, Some(extras)) = (op.action, request.extras()) else {
             return Vec::new();
         };
         let saga = &extras.saga.0;
+        let is_superseded = saga.attempts.iter().any(|&(op, latest)| op == call.op && latest != id);
+        if is_superseded
+            && saga.revoked.0 == 0
+            && !request.is_turned_away
+            && self.root_of(call).is_none()
+        {
+            return Vec::new();
+        }
         let is_for_good = match call.outcome {
             Outcome::Taken => request.is_turned_away || !saga.has_own_key,
             _ => {
@@ -46,11 +68,7 @@ impl Engine<'_> {
             let write = self.plan.op(*write);
             let is_own =
                 matches!(write.caller, Caller::Step { endpoint: own, .. } if own == endpoint);
-            let is_undone = write
-                .action
-                .data()
-                .is_some_and(|data| saga.undone.has(data) && !request.is_applied(data));
-            is_for_good && !is_undone && (is_own || !matches!(op.caller, Caller::Step { .. }))
+            is_for_good && (is_own || !matches!(op.caller, Caller::Step { .. }))
         };
         saga.writes.iter().copied().filter(is_due).collect()
     }
@@ -60,7 +78,7 @@ impl Engine<'_> {
         let call = &self.system.calls[id];
         let batch = call.batch.clone();
         if call.transaction.0.as_ref().is_none_or(|own| own.to_undo.is_none()) {
-            let writes = self.writes_to_undo(call);
+            let writes = self.writes_to_undo(id);
             if writes.is_empty() {
                 return false;
             }
@@ -69,45 +87,96 @@ impl Engine<'_> {
         let Some(write) = self.transaction(id).to_undo.as_mut().and_then(Vec::pop) else {
             return false;
         };
-        let (write, request) = (self.plan.op(write), &self.system.observer.requests[batch.lead()]);
+        let (write, request) =
+            (self.plan.op(write), &mut self.system.observer.requests[batch.lead()]);
         let (Action::Change(change), Some(undo)) = (write.action, write.undo) else { return false };
         let key =
             if change.is_new { request.number } else { request.key_in(self.plan, change.data) };
+        request.extras_mut().saga.0.revoked.insert(change.data);
         self.system.calls[id].open += 1;
         self.begin(undo, Parent::Call(id), batch, key, 0);
         true
     }
 
-    /// Whether a compensation has overtaken an attempt with an idempotency key, for which nobody waits any more.
-    pub(super) fn is_overtaken(&self, call: &Call, data: DataId) -> bool {
-        let (op, requests) = (self.plan.op(call.op), &self.system.observer.requests);
-        op.undo.is_some()
-            && op.options.is_once
-            && requests[call.batch.lead()]
-                .extras()
-                .is_some_and(|extras| extras.saga.0.undone.has(data))
+    /// The attempts of a compensation have failed. Its endpoint goes on, and its machine resends it. A job is
+    /// delivered again instead. Only a write that stands is followed up, so that an outage piles nothing up.
+    pub(super) fn resends(&mut self, id: WaitId, data: DataId) -> bool {
+        let wait = &self.system.waits[id];
+        let (op, parent) = (wait.op, wait.parent);
+        let machine = match parent {
+            Parent::Call(endpoint) if !self.system.calls[endpoint].is_job => {
+                self.system.calls[endpoint].machine
+            }
+            Parent::Machine(machine) => machine,
+            _ => return false,
+        };
+        if !self.system.observer.requests[wait.batch.lead()].is_applied(data) {
+            return false;
+        }
+        let timer = if self.awaits_mending() {
+            NEVER
+        } else {
+            self.after(nanos(REDELIVERY), Event::Timer(id, op))
+        };
+        let wait = &mut self.system.waits[id];
+        (wait.parent, wait.timer, wait.tries) =
+            (Parent::Machine(machine), timer, Retries(wait.tries.0.max(1)));
+        if let Parent::Call(endpoint) = parent {
+            self.step_done(endpoint, op, Outcome::Done, &Default::default());
+        }
+        true
+    }
+
+    /// With manual traffic, a failed compensation waits for the end of its fault.
+    pub(super) fn wake_compensations(&mut self) {
+        let parked = self.system.waits.select(|wait| {
+            matches!(wait.parent, Parent::Machine(_))
+                && wait.timer == NEVER
+                && wait.calls == [None; 2]
+        });
+        for id in parked {
+            self.system.waits[id].timer = self.after(0, Event::Timer(id, self.system.waits[id].op));
+        }
+    }
+
+    /// Whether a compensation has overtaken a write for which nobody waits any more.
+    pub(super) fn is_overtaken(&self, call: &Call) -> bool {
+        let saga = || Some(&self.system.observer.requests[call.batch.lead()].extras()?.saga.0);
+        self.plan.op(call.op).undo.is_some()
+            && saga().is_some_and(|saga| saga.revoked.0 & saga.undone.0 != 0)
             && self.root_of(call).is_none()
     }
 
-    /// A compensation takes effect. A late copy of it leaves a later write alone.
+    /// A compensation takes effect. A late one leaves the write of a later attempt alone.
     pub(super) fn undo(&mut self, id: CallId, data: DataId) -> Outcome {
-        let Call { key, waiter, ref batch, .. } = self.system.calls[id];
-        let request = &mut self.system.observer.requests[batch.lead()];
-        let undone = &mut request.extras_mut().saga.0.undone;
-        if undone.has(data) && waiter == Waiter::Nobody {
+        let call = &self.system.calls[id];
+        let (key, lead, is_late) = (call.key, call.batch.lead(), self.root_of(call).is_none());
+        let request = &mut self.system.observer.requests[lead];
+        if is_late && !request.extras_mut().saga.0.revoked.has(data) {
             return Outcome::Repeated;
         }
-        undone.insert(data);
+        if self.plan.site(self.plan.op(call.op).part).kind == Kind::Cache {
+            let version = request.number;
+            self.drop_version(id, data, version);
+            if self.plan.table(data).has_home {
+                return Outcome::Done;
+            }
+        }
+        let request = &mut self.system.observer.requests[lead];
+        let is_in_log = request.unreplicated.contains(&data);
+        request.extras_mut().saga.0.undone.insert(data);
         request.kept.remove(data);
         request.changed.remove(data);
         request.unreplicated.retain(|other| *other != data);
-        if self.plan.table(data).is_unique {
+        if self.plan.table(data).is_unique && self.plan.table(data).keys > 0 {
             for versions in &mut self.system.records[usize::from(data)] {
                 if versions.get(key) == request.number {
                     versions.set(key, 0);
                 }
             }
-            for record in self.system.shards.iter_mut().flat_map(|shard| &mut shard.log) {
+            for record in
+                self.system.shards.iter_mut().filter(|_| is_in_log).flat_map(|shard| &mut shard.log)
+            {
                 if record.version == request.number
                     && self.plan.op(record.op).action.data() == Some(data)
                 {

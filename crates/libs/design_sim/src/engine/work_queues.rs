@@ -18,7 +18,7 @@ impl Engine<'_> {
                 && (machine.leases.0 as usize) < site.threads.machines
                 && !self.system.is_parted(self.plan, region, *id)
         };
-        site.near(region).filter(is_free).min_by_key(|id| self.system.machine(*id).leases)
+        site.machines.clone().filter(is_free).min_by_key(|id| self.system.machine(*id).leases)
     }
 
     /// Lets the free threads of a service take jobs.

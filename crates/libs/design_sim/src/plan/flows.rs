@@ -29,6 +29,13 @@ impl Builder<'_> {
             })
             .unzip();
         op.into_iter().chain(entry).for_each(|op| self.load_with_bytes(op));
+        if let (Some(op), Some(entry), Caller::Flow(id)) = (op, entry, caller)
+            && op != entry
+            && self.design.is_anycast(flow)
+            && self.plan.site(self.plan.op(op).part).spread == 1
+        {
+            self.plan.ops[usize::from(entry)].spreads = Some(id);
+        }
         let awaited = op.map_or_else(Vec::new, |op| self.plan.awaited(op));
         let has_deadline = flow.has_deadline && !self.plan.is_manual;
         for op in awaited.iter().filter(|_| has_deadline) {

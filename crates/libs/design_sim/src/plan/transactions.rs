@@ -1,11 +1,8 @@
 //! The steps of a plan that refer to other steps: outboxes, compensations, row locks and optimistic writes.
 
 use super::build::Builder;
-use super::{Action, DataSets, Op, OpId};
+use super::{Action, CONNECTION_TIMEOUT, Caller, DataSets, Op, OpId, nanos};
 use design::{Each, Endpoint, Flow, Options, Verb};
-
-/// The fewest retries of a compensation.
-const UNDO_RETRIES: u16 = 3;
 
 impl Builder<'_> {
     /// The data sets of which a flow reads the record that it writes.
@@ -67,10 +64,26 @@ impl Builder<'_> {
 
     fn add_undo(&mut self, write: OpId, undo: Action) -> OpId {
         let Op { caller, part, options, .. } = *self.plan.op(write);
-        let Options { timeout, backoff, backoff_cap, takes, spread, .. } = options;
-        let retries = options.retries.max(UNDO_RETRIES);
+        let Options { timeout, retries, backoff, backoff_cap, takes, spread, .. } = options;
         let options =
             Options { timeout, retries, backoff, backoff_cap, takes, spread, ..Options::default() };
-        self.add_op(undo, caller, part, &options, None)
+        let op = self.add_op(undo, caller, part, &options, None);
+        self.plan.ops[usize::from(op)].timeout.get_or_insert(nanos(CONNECTION_TIMEOUT));
+        op
+    }
+
+    /// Notes what each step may have to undo. A call that times out can still make its writes.
+    pub(super) fn note_sagas(&mut self) {
+        let plan = &mut self.plan;
+        if plan.ops.iter().all(|op| op.undo.is_none()) {
+            return;
+        }
+        for at in 0..plan.ops.len() {
+            if matches!(plan.ops[at].caller, Caller::Step { .. }) {
+                let mut writes = plan.awaited(at as OpId);
+                writes.retain(|op| plan.op(*op).undo.is_some());
+                plan.ops[at].compensable = writes;
+            }
+        }
     }
 }

@@ -270,6 +270,8 @@ pub enum Parent {
     Lease(LeaseId),
     /// The relay of a shard’s outbox.
     Outbox(u16),
+    /// A machine that resends a compensation after its endpoint has ended.
+    Machine(MachineId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

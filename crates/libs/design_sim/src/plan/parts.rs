@@ -1,0 +1,119 @@
+//! The components of a plan, with their machines.
+
+use super::build::Builder;
+use super::{DataSets, PartId, QUEUE_ROOM, RegionId, SEARCHED_RETRIES, Site, nanos};
+use design::{
+    Command, DataSet, Keys, Kind, Location, POLICIES, Part, QUORUM, Setting, Share, Subject,
+};
+use kernel::Span;
+use traffic_policies::station::Capacity;
+
+/// The calls that may wait at one machine of a store, a cache or a queue.
+const MACHINE_ROOM: usize = 2_000;
+/// The open requests of one machine of a load balancer.
+const BALANCER_CONNECTIONS: usize = 10_000;
+/// The mean time that a queue works on a job.
+const QUEUE_WORK: Span = Span::micros(50);
+
+impl Builder<'_> {
+    pub(super) fn add_part(&mut self, part: &Part) {
+        let time = |setting| nanos(part.span(setting));
+        // Two requests may share one key and differ in another, so their jobs need not share a partition.
+        let is_root = |data: &&DataSet| !matches!(data.keys, Keys::Per(_) | Keys::FeedOf(_));
+        let roots = self.design.data.iter().filter(is_root).count().max(1) as u64;
+        let is_one_key = part.get(Setting::Keyed) == 1 && self.manual_keys() == 1;
+        let roots = if is_one_key { roots } else { 2 };
+        let (spread, homes) = (self.design.spread(part) as u16, self.design.homes(part) as u16);
+        let is_quorum = part.get(Setting::Sync) == QUORUM;
+        let near_copies = self
+            .few(1 + part.get(Setting::Replicas), if is_quorum && spread == 1 { 3 } else { 2 })
+            as u16;
+        let copies = if part.kind == Kind::Store { near_copies * spread } else { 1 };
+        let partitions = self.few(part.get(Setting::Partitions), roots.min(2)) as u16;
+        let slices = match part.kind {
+            Kind::Queue if part.is_work_queue() => self.consumers(part).len() as u16,
+            Kind::Queue => partitions * (1 + part.subscribers.len() as u16),
+            _ => homes * self.few(part.get(Setting::Shards), 1) as u16,
+        };
+        let set = |it| if let Command::Machines(count) = it { count.into() } else { 0 };
+        let most = self
+            .design
+            .commands(Subject::Part(part.name.clone()))
+            .map(set)
+            .fold(part.get(Setting::Autoscale), u64::max);
+        let running = part.machines().max(part.get(Setting::MinMachines));
+        let spare = self.few(most.saturating_sub(running), 0) as u16;
+        let machines = match part.kind {
+            Kind::Store => slices * copies,
+            Kind::Outside | Kind::Blobs => 1,
+            Kind::Cache | Kind::Gateway => spread * self.few(part.machines(), 1) as u16,
+            Kind::Service | Kind::Queue | Kind::LoadBalancer => {
+                spread * self.few(running, 2) as u16 + spare
+            }
+        };
+        let alike = self.plan.sites.iter().rfind(|site| site.kind == part.kind);
+        let (first, first_slice) =
+            (self.plan.owners.len() as u16, alike.map_or(0, |site| site.slices.end));
+        let id = self.plan.sites.len() as PartId;
+        self.plan.owners.extend((0..machines).map(|_| id));
+        self.plan.regions.extend((0..machines).map(|nth| match (&part.location, part.kind) {
+            (Location::Each, Kind::Store) => {
+                ((nth / copies % homes + nth % copies / near_copies) % spread) as RegionId
+            }
+            (Location::Each, _) => (nth / (machines / spread)) as RegionId,
+            (location, _) => self.design.region(location.word()),
+        }));
+        // A service refuses a call for want of a thread, and never for want of a core.
+        let is_balancer = part.kind == Kind::LoadBalancer;
+        let room =
+            if part.kind == Kind::Service || is_balancer { usize::MAX } else { MACHINE_ROOM };
+        self.plan.sites.push(Site {
+            kind: part.kind,
+            machines: first..first + machines,
+            slices: first_slice..first_slice + slices,
+            copies,
+            spread,
+            homes,
+            cores: Capacity { machines: part.cores() as usize, room },
+            threads: Capacity {
+                machines: if is_balancer {
+                    BALANCER_CONNECTIONS
+                } else {
+                    part.get(Setting::Threads) as usize
+                },
+                room: part.get(Setting::Backlog) as usize,
+            },
+            policy: POLICIES[part.get(Setting::Balance) as usize],
+            is_sync: part.get(Setting::Sync) > 0,
+            is_quorum,
+            is_work_queue: part.is_work_queue(),
+            partitions,
+            room: QUEUE_ROOM * part.subscribers.len().max(1) as u32,
+            attempts: self.few(part.get(Setting::Attempts), SEARCHED_RETRIES.into()) as u16,
+            pool: part.get(Setting::Pool) as u32,
+            backlogs: Vec::new(),
+            min_machines: part.get(Setting::MinMachines) as u16,
+            entries: if self.plan.is_manual { u64::MAX } else { part.get(Setting::Entries) },
+            batch: part.get(Setting::Batch) as usize,
+            work: if part.kind == Kind::Queue { nanos(QUEUE_WORK) } else { time(Setting::Work) },
+            lag: time(Setting::Lag),
+            failover: time(Setting::Failover),
+            ttl: time(Setting::Ttl),
+            stalls: Share(part.get(Setting::Stalls) as u32),
+            stall: time(Setting::Stall),
+            drops: Share(part.get(Setting::Drops) as u32),
+            bandwidth: part.get(Setting::Bandwidth),
+            put: time(Setting::Put),
+            is_keyed: part.get(Setting::Keyed) == 1,
+            limit: part.get(Setting::Limit),
+            connections: part.get(Setting::Connections) as u32,
+            jitter: time(Setting::Jitter),
+            start_up: time(Setting::StartUp),
+            spare,
+            autoscale: self.few(part.get(Setting::Autoscale), 0) as u16,
+            probe: None,
+            cached: DataSets::default(),
+            is_relied_on: false,
+        });
+    }
+}
