@@ -20,7 +20,7 @@ test("drafts of a design and of a script open whole, and so do the pages of the 
   await page.evaluate((drafts) => Object.assign(localStorage, drafts), DRAFTS);
 
   await loadAnew(page, site, "#/lab/whiteboard?example=empty");
-  await page.getByRole("button", { name: "Go on with your design" }).click();
+  await page.getByRole("button", { name: "Open your last saved design" }).click();
   assert.equal(await page.getByLabel("The design as text").inputValue(), DRAFTS["faultline.whiteboard.1.free.typed"]);
 
   await loadAnew(page, site, "#/lab/own-protocol?task=unique-ids");

@@ -118,9 +118,9 @@ test("a mistake in the text stands at its line, and the draft outlives the page"
   await page.reload();
   assert.equal(await text.inputValue(), wrong);
   await loadAnew(page, site, `#/lab/whiteboard?${linkTo(EMPTY)}`);
-  await button("Go on with your design").waitFor();
+  await button("Open your last saved design").waitFor();
   assert.equal(design(page), EMPTY);
-  await button("Go on with your design").click();
+  await button("Open your last saved design").click();
   await runs(page, "# Mine.");
   assert.equal(await text.inputValue(), wrong);
   await button("Done").click();

@@ -299,8 +299,9 @@ impl Timeline {
             anomalies.lost_updates,
             anomalies.dead_letters,
         ];
-        // The moment in which a run's last calls end is a sample only if it adds a case.
-        let has_news = || self.samples.last().is_none_or(|it| it.cases != cases);
+        // The moment in which a run's last calls end is a sample only if it adds a case, or ends a long interval.
+        let has_news =
+            || now > plan.last_event || self.samples.last().is_none_or(|it| it.cases != cases);
         // A run that goes on for its jobs has ever longer intervals.
         let interval = self.interval * now.div_ceil(plan.last_event).next_power_of_two().pow(2);
         if !(now.is_multiple_of(interval) || now == plan.last_request || is_last && has_news()) {

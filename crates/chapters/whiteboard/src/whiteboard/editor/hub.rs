@@ -37,6 +37,10 @@ pub struct Hub {
     /// Begins to connect the service with this index.
     pub board: Port<usize>,
     pub charts: Port<ToCharts>,
+    /// Begins a verdict.
+    pub judge: Port<()>,
+    /// Shows the templates.
+    pub templates: Port<()>,
 }
 
 impl Hub {

@@ -9,7 +9,7 @@ use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
-use crate::whiteboard::editor::hub::{Hub, ToCharts, ToEditor};
+use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts, ToEditor};
 use design::edit::Edit;
 use design::{Design, Fault};
 use design_sim::goals::Line;
@@ -52,6 +52,7 @@ pub struct ColumnProps {
 
 pub struct Column {
     hub: Rc<Hub>,
+    _presses: Subscription<()>,
     /// The brief whose rules hold.
     brief: Option<&'static Brief>,
     /// The start of the page's task, or else that of the brief.
@@ -90,6 +91,7 @@ impl Component for Column {
         let of_brief = |it: &Brief| Some((Rc::new(Design::read(it.text).ok()?), it.text.into()));
         Column {
             hub: Hub::of(ctx),
+            _presses: Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
             brief,
             start: props.task.clone().or_else(|| brief.and_then(of_brief)),
             judging: None,
@@ -109,7 +111,7 @@ impl Component for Column {
             *self = Component::create(ctx);
         }
         if props.design.is_moved(&old.design) {
-            // The verdict holds wherever the parts stand.
+            // The verdict holds wherever the parts stand, and whatever notes and title say.
             self.judged
                 .iter_mut()
                 .filter(|it| it.0 == old.text)

@@ -3,6 +3,9 @@
 use super::component::Written;
 use super::traces::{self, Import};
 use crate::whiteboard::editor::files;
+use crate::whiteboard::editor::hub::{Hub, Subscription};
+use crate::whiteboard::editor::page::focus;
+use crate::whiteboard::editor::templates::TEMPLATES;
 use crate::whiteboard::model::Whiteboard;
 use design::edit::task::empty_board;
 use design::{Design, export};
@@ -42,6 +45,8 @@ pub enum Fold {
     Export,
 }
 
+const FIRST_TEMPLATE: &str = "board-template";
+
 const FOLDS: [(Fold, &str); 5] = [
     (Fold::Hint, "Hint"),
     (Fold::Estimate, "Estimate"),
@@ -60,11 +65,15 @@ pub struct Tools {
     /// The file that is being imported.
     traces: Option<File>,
     _drops: Vec<EventListener>,
+    /// Whether the first template gets the focus after the next drawing.
+    leads_to_templates: bool,
+    _offers: Subscription<()>,
 }
 
 #[derive(Clone)]
 pub enum Msg {
     Toggle(Fold),
+    ShowTemplates,
     Close,
     /// The board is to have the start of the task, or to be empty.
     Start {
@@ -95,7 +104,11 @@ impl Component for Tools {
             let is_design = file.name().to_ascii_lowercase().ends_with(".toml");
             if is_design { Msg::OpenDesign(file) } else { Msg::OpenTraces(file) }
         });
-        Tools { _drops: traces::listen_for_drops(&on_file), ..Tools::default() }
+        Tools {
+            _drops: traces::listen_for_drops(&on_file),
+            _offers: Hub::of(ctx).templates.listen(ctx.link().callback(|()| Msg::ShowTemplates)),
+            ..Tools::default()
+        }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -104,6 +117,10 @@ impl Component for Tools {
         match msg {
             Msg::Toggle(fold) => {
                 self.open = Some(fold).filter(|fold| self.open != Some(*fold));
+                return true;
+            }
+            Msg::ShowTemplates => {
+                (self.open, self.leads_to_templates) = (Some(Fold::New), true);
                 return true;
             }
             Msg::Read(Err(why)) => {
@@ -142,6 +159,12 @@ impl Component for Tools {
             _ = button.focus();
         }
         true
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if std::mem::take(&mut self.leads_to_templates) {
+            focus::give(&[FIRST_TEMPLATE.to_owned()]);
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -188,6 +211,7 @@ impl Tools {
                 Some(button("Start from an empty board", Msg::Start { is_empty: true })),
                 start
                     .map(|_| button("Go back to the first design", Msg::Start { is_empty: false })),
+                props.start.is_none().then(|| templates(ctx)),
                 Some(files::button("Open a design file", ctx.link().callback(Msg::OpenDesign))),
                 props.start.is_none().then(|| {
                     files::button("Make a design from traces", ctx.link().callback(Msg::OpenTraces))
@@ -217,6 +241,19 @@ impl Tools {
         };
         parts.into_iter().flatten().collect()
     }
+}
+
+/// A button for each template, with the first sentence of its `about`. It opens as a file does, as a new design.
+fn templates(ctx: &Context<Tools>) -> Tag {
+    let buttons = TEMPLATES.into_iter().enumerate().filter_map(|(nth, text)| {
+        let Design { title, about, .. } = Design::read(text).ok()?;
+        let line = tag!(small).text(about.split_inclusive(". ").next()?.to_owned());
+        let button = tag!(button, id: (nth == 0).then_some(FIRST_TEMPLATE)).text(title).child(line);
+        Some(button.clicked(ctx.link().callback(move |_| Msg::Read(Ok(text.to_owned())))))
+    });
+    tag!(div, class: "board-templates", role: "group", "aria-label": "Templates")
+        .child(tag!(small).text("Or from a template. Your edits stay in My designs."))
+        .children(buttons)
 }
 
 fn refusal(file: &File, why: &str) -> Msg {

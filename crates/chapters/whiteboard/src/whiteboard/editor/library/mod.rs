@@ -16,6 +16,7 @@ const PREFIX: &str = "faultline.whiteboard.2.";
 /// Format 1 had one draft for each slot, under `SLOT.text` and `SLOT.typed`.
 const DRAFTS: &str = "faultline.whiteboard.1.";
 pub const NAME_MAX: usize = 80;
+const UNTITLED: &str = "Untitled design";
 
 /// Keys and values that all tabs share, and a clock.
 pub trait Store {
@@ -117,7 +118,7 @@ impl Library<'_> {
     fn free_name(self, wanted: &str, own: Option<u64>) -> String {
         let wanted: String =
             wanted.trim().replace(char::is_control, " ").chars().take(NAME_MAX).collect();
-        let stem = if wanted.is_empty() { "Untitled design" } else { &wanted };
+        let stem = if wanted.is_empty() { UNTITLED } else { &wanted };
         let (all, mut name, mut number) = (self.stored(), stem.to_owned(), 1);
         let numbered = stem.strip_suffix(')').and_then(|stem| stem.rsplit_once(" ("));
         let stem =
@@ -158,9 +159,22 @@ impl Library<'_> {
         };
         match self.get(known.id) {
             Some(stored) if stored.content == content => Ok(stored),
-            Some(stored) if stored.content == known.content => self.put(next(stored)),
+            Some(stored) if stored.content == known.content => {
+                self.put(next(self.retitled(stored, &content.text)))
+            }
             stored => self.insert(next(stored.unwrap_or_else(|| known.clone()))),
         }
+    }
+
+    /// A design with the title of its next text for a name, unless the user has named it.
+    fn retitled(self, saved: Saved, text: &str) -> Saved {
+        let [old, new] = [&saved.content.text, text]
+            .map(|text| Design::read(text).map(|design| design.title).unwrap_or_default());
+        let name = |title| self.free_name(title, Some(saved.id));
+        if old != new && (saved.name.starts_with(UNTITLED) || saved.name == name(&old)) {
+            return Saved { name: name(&new), ..saved };
+        }
+        saved
     }
 
     pub fn rename(self, id: u64, name: &str) -> Result<(), Failure> {

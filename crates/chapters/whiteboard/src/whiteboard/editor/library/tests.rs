@@ -77,3 +77,15 @@ fn a_draft_of_format_1_moves_once_and_opens_even_without_room() {
     let value = store.get("faultline.whiteboard.2.7").unwrap();
     assert_eq!(value, format!("7\nbrief.feed\nGrößer\n{text}\0for\0mat"));
 }
+
+#[test]
+fn a_name_follows_the_title_until_the_user_chooses_one() {
+    let library = Library(&Memory::default());
+    let mut saved = library.add("", "free", content("")).unwrap();
+    for title in ["Shop", "Blog"] {
+        saved = library.update(&saved, "free", content(&format!("title = '{title}'"))).unwrap();
+        assert_eq!(saved.name, title);
+    }
+    library.rename(saved.id, "Mine").unwrap();
+    assert_eq!(library.update(&saved, "free", content("title = 'Wiki'")).unwrap().name, "Mine");
+}

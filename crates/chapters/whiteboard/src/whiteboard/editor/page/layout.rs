@@ -123,7 +123,7 @@ impl Drawing<'_> {
         };
         let Some(warning) = &self.editor.warning else {
             let load = Msg::Board(ToEditor::Load(self.editor.draft.clone()?));
-            let offer = tag!(button).text("Go on with your design").clicked(self.on(load));
+            let offer = tag!(button).text("Open your last saved design").clicked(self.on(load));
             return Some(
                 tag!(div, class: "editor-draft").child(offer).child(hide("Hide this offer")),
             );

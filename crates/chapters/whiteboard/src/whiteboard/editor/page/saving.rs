@@ -65,6 +65,8 @@ impl Editor {
             None => Some(LIBRARY.add(&design.title, &slot, content)),
             Some(known) => Some(LIBRARY.update(known, &slot, content)),
         };
+        // After an edit, the design at hand is the last one.
+        self.draft.take_if(|_| outcome.is_some());
         let before = self.warning.take_if(|warning| matches!(warning, Warning::Unsaved(_)));
         let warning = match outcome {
             None => None,

@@ -15,7 +15,7 @@ pub static WORKSPACE: Chunk<Workspace> = chunk!(page_board_whiteboard: Workspace
     charts: charts::draw,
     end,
     relabel,
-    style: concat!(include_str!("surface/style.css"), include_str!("../../picture/draw/strips.css")),
+    style: concat!(include_str!("surface/style.css"), include_str!("../../picture/draw/strips.css"), include_str!("surface/bar.css")),
 });
 
 fn end(machine: &dyn Machine) -> Time {

@@ -152,9 +152,10 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
         Layer::toned("", line.tone, Shape::Steps(starts.map(|it| it as f64).zip(values).collect()))
     };
     // A wash ties the first line to its own zero, and not to the strip above.
-    let interval = row.lines[0].timeline.interval;
-    let wash = row.lines[0].until(all.end).iter().flat_map(|it| {
-        [(it.end - 1) / interval * interval, it.end].map(|at| (at as f64, 0.0, quantity.of(it)))
+    let mut start = 0;
+    let wash = row.lines[0].until(all.end).iter().flat_map(|sample| {
+        [std::mem::replace(&mut start, sample.end), sample.end]
+            .map(|at| (at as f64, 0.0, quantity.of(sample)))
     });
     let wash = Layer::toned("", row.lines[0].tone, Shape::Band(wash.collect()));
     let peaks = row
@@ -199,7 +200,8 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
 
 /// A title, with shorter terms if it is too wide.
 fn fitting_title(title: &str, width: f64) -> String {
-    const SHORTER: [(&str, &str); 4] = [
+    const SHORTER: [(&str, &str); 5] = [
+        (" so far", ""),
         ("throughput ·", "OK ·"),
         ("queue depth", "queue"),
         ("p99 latency", "p99"),

@@ -73,16 +73,27 @@ pub fn rows(tracks: &[Track], chosen: Option<Thing>) -> Vec<Row> {
     let bounds = [
         (Wrong::Duplicate, goals.duplicates.or(Some(0))),
         (Wrong::Lost, goals.lost.or(Some(0))),
+        (Wrong::Partial, Some(0)),
+        (Wrong::LostUpdate, Some(0)),
+        (Wrong::DeadLetter, Some(0)),
         (Wrong::Stale, goals.stale),
         (Wrong::OwnStale, goals.own_stale),
         (Wrong::Late, goals.late),
         (Wrong::Throttled, goals.throttled),
     ];
     let harms = bounds.into_iter().filter(|it| it.1.is_some()).map(|it| Quantity::Cases(it.0));
-    if let Some(harm) = harms.chain([Quantity::Failures]).find(|it| peak(*it) > 0.0) {
-        rows.truncate(ROWS - usize::from(pressed.is_none()));
-        rows.push(Row::of(model, harm.name().to_owned(), timeline, harm));
+    let mut harms = Vec::from_iter(harms.filter(|harm| peak(*harm) > 0.0).take(ROWS));
+    if harms.is_empty() && peak(Quantity::Failures) > 0.0 {
+        harms.push(Quantity::Failures);
     }
+    // There is room for one more chart. Those of a pressed part give way last.
+    let room = ROWS + usize::from(pressed.is_some() || harms.len() > 1);
+    while rows.len() + harms.len() > room {
+        rows.remove(if pressed.is_some() { 0 } else { rows.len() - 1 });
+    }
+    rows.extend(
+        harms.into_iter().map(|harm| Row::of(model, harm.name().to_owned(), timeline, harm)),
+    );
     rows
 }
 

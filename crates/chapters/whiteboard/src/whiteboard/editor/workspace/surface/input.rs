@@ -1,5 +1,6 @@
 //! From the browser's events to the board's messages.
 
+use super::notes::NoteMsg;
 use super::{Grip, Msg, palette};
 use gloo::events::{EventListener, EventListenerOptions};
 use lab_kit::view::drag;
@@ -30,6 +31,15 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
         listeners.push(EventListener::new(&element, "pointerdown", move |event| {
             if drag::is_drag_pointer(event.unchecked_ref()) {
                 send.emit(Msg::Down(tool, place(event)));
+            }
+        }));
+    }
+    if let Ok(Some(notes)) = root.query_selector(".wb-notes") {
+        let send = send.reform(Msg::Note);
+        listeners.extend(drag::listen(&notes, send.reform(NoteMsg::Drag)));
+        listeners.push(EventListener::new(&notes, "pointerdown", move |event| {
+            if drag::is_drag_pointer(event.unchecked_ref()) {
+                send.emit(NoteMsg::Down(place(event)));
             }
         }));
     }

@@ -5,8 +5,9 @@ use crate::whiteboard::picture::draw::reading::Reading;
 use crate::whiteboard::picture::draw::rect;
 use crate::whiteboard::picture::draw::stage::Board;
 use crate::whiteboard::picture::graph::{Thing, Traffic};
-use crate::whiteboard::picture::layout::{Node, Point};
+use crate::whiteboard::picture::layout::{Area, Node, Point};
 use crate::whiteboard::picture::places::UNIT;
+use crate::whiteboard::picture::stickies::{self, Sticky};
 use design::{Design, Kind, Location, PLACE_MAX, Places};
 use design_sim::simulation::kind_label;
 use widgets::circle::Place;
@@ -21,6 +22,7 @@ pub struct Map {
     pub diagram: Board,
     /// Those of the nodes come first, in the same order.
     pub hotspots: Vec<Hotspot>,
+    stickies: Vec<Sticky>,
 }
 
 pub struct Hotspot {
@@ -98,7 +100,33 @@ impl Map {
             way: Some(nth),
             plus: None,
         });
-        Map { hotspots: nodes.iter().map(of_node).chain(arrows).collect(), diagram }
+        let stickies =
+            stickies::arrange(&design.notes, nodes, diagram.layout.lattice, canvas.is_wide);
+        Map { hotspots: nodes.iter().map(of_node).chain(arrows).collect(), diagram, stickies }
+    }
+
+    pub fn stickies(&self) -> &[Sticky] {
+        &self.stickies
+    }
+
+    /// The room of the diagram with its handles and notes.
+    pub fn extent(&self) -> Rect {
+        let handles = self.hotspots.iter().filter_map(|hotspot| hotspot.plus);
+        let handles =
+            handles.map(|plus| Area::between([plus.x, plus.y], [plus.right(), plus.bottom()]));
+        let notes = self.stickies().iter().map(|sticky| sticky.area);
+        rect(handles.chain(notes).fold(self.diagram.layout.extent, Area::with))
+    }
+
+    /// Where a place of the file is in the diagram.
+    pub fn spot(&self, place: [i16; 2]) -> Place {
+        let (origin, pitch) = self.diagram.layout.lattice;
+        let [x, y] = self
+            .diagram
+            .canvas
+            .pick([0, 1], [1, 0])
+            .map(|axis| origin[axis] + pitch[axis] * f64::from(place[axis]) / UNIT);
+        Place::new(x, y)
     }
 
     /// The nearest of some hotspots within a reach. A name belongs to its node, unless an arrow is near.

@@ -3,9 +3,11 @@
 //! A drag is the same as two presses: one takes a thing into the hand, and one drops it. So touch and keyboard need
 //! no rules of their own.
 
+mod bar;
 mod hand;
 mod input;
 mod map;
+mod notes;
 mod overlays;
 mod palette;
 mod view;
@@ -14,12 +16,14 @@ mod viewport;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::gestures::{Held, Target};
 use crate::whiteboard::editor::hub::{Hub, Subscription, ToEditor};
+use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::model::Whiteboard;
+use crate::whiteboard::picture::draw::place;
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::size::Measured;
 use crate::whiteboard::picture::draw::stage::Shared;
-use crate::whiteboard::picture::draw::{place, rect};
 use crate::whiteboard::picture::places::pins;
+use bar::{BarMsg, Sidebar};
 use design::Places;
 use gloo::events::EventListener;
 use hand::{Holding, Question};
@@ -27,6 +31,7 @@ use kernel::{Machine, World};
 use lab_kit::view::Scene;
 use lab_kit::view::drag::Drag;
 use map::{Map, contains};
+use notes::{NoteMsg, Notes};
 use std::rc::Rc;
 use viewport::Viewport;
 use widgets::circle::Place;
@@ -95,6 +100,8 @@ enum Msg {
     /// Places of the window: of one finger, and of another before and after its move.
     Pinch([Place; 3]),
     Fit,
+    Bar(BarMsg),
+    Note(NoteMsg),
 }
 
 struct Surface {
@@ -116,6 +123,9 @@ struct Surface {
     is_by_key: bool,
     /// The selector of what gets the focus after the next drawing.
     focus: Option<String>,
+    notes: Notes,
+    sidebar: Sidebar,
+    has_charts: bool,
     listeners: Vec<EventListener>,
     hub: Rc<Hub>,
     _messages: Subscription<usize>,
@@ -141,6 +151,9 @@ impl Component for Surface {
             is_touched: false,
             is_by_key: true,
             focus: None,
+            notes: Notes::default(),
+            sidebar: Sidebar::Beside,
+            has_charts: true,
             listeners: Vec::new(),
             _messages: hub.board.listen(ctx.link().callback(Msg::Connect)),
             hub,
@@ -166,11 +179,26 @@ impl Component for Surface {
                 self.viewport = None;
             }
         }
+        self.follow_notes(before.model.design.notes.len());
         true
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
         self.is_touched |= matches!(msg, Msg::Down(..) | Msg::Press(_));
+        if matches!(msg, Msg::Down(..) | Msg::Press(_) | Msg::Cancel) {
+            self.leave_note();
+        }
+        // The drawer stays while one component after the other is pressed.
+        if matches!(
+            msg,
+            Msg::Down(Some(_), _)
+                | Msg::Drag(Drag::Move(..))
+                | Msg::Connect(_)
+                | Msg::Note(_)
+                | Msg::Cancel
+        ) {
+            self.close_drawer();
+        }
         match msg {
             Msg::Resized => {
                 self.size.measure();
@@ -180,7 +208,7 @@ impl Component for Surface {
             Msg::Drag(drag) => self.drag(drag),
             Msg::Press(grip) => self.press(grip, None),
             Msg::Nudge(grip, right, down) => self.nudge(grip, right, down),
-            Msg::Focused(nth) if self.is_in_sight(nth) => return false,
+            Msg::Focused(nth) if !self.is_by_key || self.is_in_sight(nth) => return false,
             Msg::Focused(nth) => {
                 let middle = self.map.hotspots[nth].area.centre();
                 self.viewport =
@@ -214,6 +242,8 @@ impl Component for Surface {
                     Some(self.viewport().pinched(places.map(|it| self.size.within(it))));
             }
             Msg::Fit => self.viewport = None,
+            Msg::Bar(msg) => self.update_bar(msg),
+            Msg::Note(msg) => self.update_notes(msg),
         }
         true
     }
@@ -241,6 +271,11 @@ impl Surface {
 
     /// Sends a message to the editor. It is not kept for a later editor, which may have another design.
     fn send(&mut self, message: ToEditor) {
+        match message {
+            ToEditor::Open(Menu::Step(_), _) | ToEditor::Open(_, true) => self.reveal_sidebar(),
+            ToEditor::Close => self.close_drawer(),
+            _ => {}
+        }
         match self.hub.editor.listener() {
             Some(editor) => editor.emit(message),
             None => {
@@ -252,8 +287,8 @@ impl Surface {
 
     /// The pixels that headline, palette and buttons leave.
     fn room(&self) -> Rect {
-        let (left, top, bottom) =
-            self.map.diagram.canvas.pick((96.0, 42.0, 40.0), (4.0, 34.0, 88.0));
+        let (left, top, bottom) = self.map.diagram.canvas.pick((96.0, 8.0, 40.0), (4.0, 0.0, 88.0));
+        let top = top + self.bar_height();
         Rect::new(
             left,
             top,
@@ -264,13 +299,8 @@ impl Surface {
 
     fn viewport(&self) -> Viewport {
         let diagram = &self.map.diagram;
-        let whole = || {
-            Viewport::fitting(
-                rect(diagram.layout.extent),
-                self.room(),
-                diagram.canvas.pick(1.3, 1.15),
-            )
-        };
+        let whole =
+            || Viewport::fitting(self.map.extent(), self.room(), diagram.canvas.pick(1.3, 1.15));
         self.viewport.unwrap_or_else(whole)
     }
 
@@ -294,6 +324,15 @@ impl Surface {
     }
 
     fn is_in_sight(&self, nth: usize) -> bool {
-        contains(self.room(), self.viewport().pixel(self.middle(nth)))
+        let hotspot = &self.map.hotspots[nth];
+        self.shows(hotspot.area) && hotspot.plus.is_none_or(|plus| self.shows(plus))
+    }
+
+    /// Whether an area of the diagram is seen whole.
+    fn shows(&self, area: Rect) -> bool {
+        let (room, view) = (self.room().inset(-4.0, -8.0), self.viewport());
+        [area.at(0.0, 0.0), area.at(1.0, 1.0)]
+            .into_iter()
+            .all(|corner| contains(room, view.pixel(corner)))
     }
 }

@@ -1,5 +1,6 @@
 //! What lies over the board: its buttons, the line that says what a drop does, a question, and a name's field.
 
+use super::bar::{BarMsg, Sidebar};
 use super::map::name;
 use super::{Grip, Mode, Msg, Surface, input};
 use crate::whiteboard::editor::gestures::{Target, endpoints};
@@ -17,7 +18,7 @@ use yew::html::onblur;
 use yew::{Callback, Event, FocusEvent, KeyboardEvent, TargetCast};
 
 /// The style sheet keeps what stands at a pixel within the board.
-fn at(pixel: Place) -> String {
+pub fn at(pixel: Place) -> String {
     format!("--x:{}px;--y:{}px", length(pixel.x), length(pixel.y))
 }
 
@@ -43,8 +44,12 @@ impl Surface {
                 plain("Move", Msg::Move(nth)),
                 plain("Delete", Msg::Delete(nth)),
             ],
-            None => Vec::new(),
+            None => self.note_actions().into_iter().map(|(name, msg)| plain(name, msg)).collect(),
         };
+        let settings = self
+            .selected
+            .filter(|_| self.sidebar == Sidebar::Folded)
+            .map(|_| plain("Settings", Msg::Bar(BarMsg::Reveal)));
         let is_placed = self.reading.model.design.places != Places::default();
         let general = [
             button("Undo on the board", "↶", Some(Msg::Undo)),
@@ -54,7 +59,7 @@ impl Surface {
             button("Fit the whole design", "Fit", self.viewport.map(|_| Msg::Fit)),
         ];
         tag!(div, class: "wb-buttons")
-            .child(tag!(div, class: "wb-own").children(own))
+            .child(tag!(div, class: "wb-own").children(settings.into_iter().chain(own)))
             .child(tag!(div).children(general))
     }
 
@@ -85,7 +90,7 @@ impl Surface {
             };
             Some(Ok(words.to_owned()))
         });
-        let said = said.or(self.refusal.clone().map(Err));
+        let said = said.or(self.refusal.clone().map(Err)).or(self.note_hint().map(Ok));
         tag!(p, class: "wb-line", role: "status", style: over.map(|it| at(it.0)),
             "data-refused": matches!(said, Some(Err(_))))
         .maybe(said.map(|(Ok(words) | Err(words))| words))

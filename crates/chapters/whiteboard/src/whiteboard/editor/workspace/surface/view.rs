@@ -4,7 +4,7 @@ use super::hand::Holding;
 use super::map::Hotspot;
 use super::{Grip, Mode, Msg, Surface, input, palette};
 use crate::whiteboard::picture::draw::notes::{flow_note, part_note};
-use crate::whiteboard::picture::draw::stage::{headline, key};
+use crate::whiteboard::picture::draw::stage::key;
 use crate::whiteboard::picture::graph::Thing;
 use kernel::decimal::fixed;
 use lab_kit::web::browser::command_key;
@@ -31,8 +31,7 @@ impl Surface {
     pub(super) fn draw(&self, send: &Callback<Msg>, act: &Callback<String>) -> Tag {
         let (Rect { width, height, .. }, view, room) =
             (self.size.area, self.viewport(), self.room());
-        let mut canvas = self.map.diagram.canvas;
-        canvas.width = width.max(100.0);
+        let canvas = self.map.diagram.canvas;
         let ground = tag!(rect, class: "wb-ground", role: "button", tabindex: "0",
             "aria-label": "Empty ground", width: width, height: height);
         let hotspots =
@@ -57,8 +56,8 @@ impl Surface {
             group("", view.origin, view.scale)
                 .child(self.map.diagram.draw(&self.reading, Some(act))),
         )
-        .child(Rect { height: 34.0, ..self.size.area }.draw("wb-banner", 0.0))
-        .child(headline(&self.reading, canvas))
+        .child(self.note_layer(group("", view.origin, view.scale), send))
+        .child(self.banner())
         .maybe(key)
         .maybe(self.map.hotspots.is_empty().then_some(invitation))
         .maybe(self.carried());
@@ -75,11 +74,14 @@ impl Surface {
                 _ => None,
             }
         }))
+        .child(self.bar(send))
         .child(picture)
         .child(palette::draw(self.holding().map(|it| it.held), self.shows_more, send))
         .child(self.buttons(send))
         .child(self.line())
         .maybe(first_try)
+        .maybe(self.template_offer(send))
+        .maybe(self.words_field(send))
         .maybe(self.question(send))
         .maybe(self.name_field(send))
     }
