@@ -10,6 +10,9 @@ use design::{Design, Keys, Verb};
 use kernel::decimal::{fixed, plain};
 use number_words::{count, duration, seconds};
 
+/// The requests that must have ended before a share or a p99 says anything.
+const ENOUGH: u64 = 200;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     Duplicates,
@@ -108,7 +111,30 @@ impl Line {
     /// A number that grows as the figure gets worse.
     pub fn badness(&self) -> f64 {
         let sign = if self.goal.is_availability() { -1.0 } else { 1.0 };
-        self.number.map_or(f64::INFINITY, |number| sign * number)
+        let least = if self.is_met { f64::MIN } else { (sign * self.bound).next_up() };
+        self.number.map_or(f64::INFINITY, |number| least.max(sign * number))
+    }
+}
+
+/// Whether a design or one of its flows has a goal.
+pub fn has_any(design: &Design) -> bool {
+    design.run.goals != Default::default()
+        || design.flows.iter().any(|flow| flow.p99.is_some() || flow.answered.is_some())
+}
+
+/// Whether a run is long enough to show a miss of a goal.
+pub fn is_measured(model: &Simulation, state: &State, goal: Goal) -> bool {
+    let flows = &state.gauges.0.total.flows;
+    let has_enough = |ended: u64| ended >= ENOUGH || state.is_over() && ended > 0;
+    match goal {
+        Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale | Goal::Late => true,
+        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => true,
+        _ if model.plan.is_manual => false,
+        Goal::FlowAnswered(flow) | Goal::P99(flow) => has_enough(flows[usize::from(flow)].ended()),
+        // A flow that leads nowhere needs no statistics.
+        Goal::Answered if model.plan.sources.iter().any(|source| source.op.is_none()) => true,
+        Goal::Answered | Goal::Traffic => has_enough(flows.iter().map(|flow| flow.ended()).sum()),
+        Goal::Failed | Goal::Recovers | Goal::Throttled | Goal::Lag | Goal::Cost => true,
     }
 }
 
@@ -162,6 +188,10 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
             number.is_some_and(|it| if goal.is_availability() { it >= bound } else { it <= bound });
         let none = if goal == Goal::Recovers { "never" } else { "no answer" };
         let value = number.map_or_else(|| none.to_owned(), |it| figure(goal, it, bound));
+        let (is_met, value) = match (goal, anomalies.unfinished_jobs) {
+            (Goal::Lag, jobs @ 1..) => (false, count(jobs) + " not done"),
+            _ => (is_met, value),
+        };
         let (text, label) = (sentence(design, goal, bound), label(design, goal, bound));
         Line { goal, text, label, value, number, bound, is_met }
     };
@@ -196,7 +226,7 @@ pub fn recovery(model: &Simulation, state: &State) -> Option<u64> {
 }
 
 /// A figure with enough digits to tell it from its bound.
-fn figure(goal: Goal, number: f64, bound: f64) -> String {
+pub(crate) fn figure(goal: Goal, number: f64, bound: f64) -> String {
     match goal {
         Goal::FlowAnswered(_) | Goal::Answered => {
             // It is rounded down, so a miss never reads like its bound.

@@ -26,6 +26,8 @@ pub struct Simulation {
     pub seed: u64,
     /// Whether the menu has only the kinds of fault that the design names.
     pub(crate) has_only_named_faults: bool,
+    /// Whether a search counts the write of a dead letter as lost, as it does under a task.
+    pub(crate) forbids_dead_letters: bool,
     /// The work that a search may still do. Without any left, steps change nothing.
     pub(crate) fuel: Option<Rc<Cell<u64>>>,
 }
@@ -63,6 +65,7 @@ impl Simulation {
             plan,
             seed: 0,
             has_only_named_faults: false,
+            forbids_dead_letters: false,
             fuel: None,
         })
     }

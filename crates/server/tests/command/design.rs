@@ -257,3 +257,18 @@ fn several_files_each_get_a_verdict_and_end_with_the_highest_code() {
     assert!(done.code == Some(64) && rows[0]["error"].is_string(), "{rows}");
     assert!(rows[1]["file"] == safe && rows[1]["met"] == true, "{rows}");
 }
+
+#[test]
+fn harm_without_an_slo_is_a_warning_and_a_tick_says_that_no_fault_was_tried() {
+    let text = SHOP.replace("goals = { duplicates = 0 }", "");
+    let done = design("judge", &text, &[]);
+    assert_eq!(done.code, Some(0));
+    for words in
+        ["if nothing fails, with 1 warning", "(no fault was tried)", "warning  Duplicate writes: "]
+    {
+        assert!(done.out.contains(words), "{}", done.out);
+    }
+    let report = design("judge", &text, &["--json"]).json();
+    assert_eq!(number(&report["warnings"][0]["number"]), number(&report["duplicates"]));
+    assert_eq!(report["goals"][0]["note"], "no fault was tried");
+}

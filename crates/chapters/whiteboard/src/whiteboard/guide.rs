@@ -2,7 +2,7 @@
 
 use super::briefs::{self, Brief};
 use super::lesson;
-use design_sim::model::laws::{DELIVERED, FRESH, GOALS, KEPT, ONCE, OWN};
+use design_sim::model::laws::{ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, OWN};
 use lab_kit::guide::Evidence::{Counted, Marked};
 use lab_kit::guide::Go::{Clock, Do, From, Judged, Reaches, Rest, Said, Skip, Touch};
 use lab_kit::guide::Goal::AtLeast;
@@ -194,6 +194,8 @@ pub const PLAY: Play = Play {
         (FRESH, &[Counted("answered", 2)]),
         (OWN, &[Counted("answered", 2)]),
         (DELIVERED, &[Counted("answered", 2)]),
+        (ATOMIC, &[Counted("answered", 2)]),
+        (ISOLATED, &[Counted("answered", 2)]),
         (GOALS, &[Marked("the run ends")]),
     ],
 };

@@ -144,7 +144,7 @@ impl Edit {
         name
     }
 
-    /// Adds clients with an endpoint in a service, and returns that endpoint. The first bring three goals.
+    /// Adds clients with an endpoint in a service, and returns that endpoint. The first bring five goals.
     pub fn new_flow(&mut self, stem: &str, service: &str) -> usize {
         let index = self.design.flows.len();
         let mut flow = Flow::new(&self.name(stem), if index == 0 { RATE } else { RATE / 10.0 });
@@ -152,6 +152,7 @@ impl Edit {
         if index == 0 && *goals == Goals::default() {
             (goals.answered, goals.lost, flow.p99) =
                 (Some(Share(990_000)), Some(0), Some(Span::millis(200)));
+            (goals.partial, goals.lost_updates) = (Some(0), Some(0));
         }
         self.design.flows.push(flow);
         self.serve(index, service);

@@ -7,7 +7,8 @@ pub fn new_part(task: &Design, name: &str, kind: Kind) -> Part {
     let alike = || task.parts.iter().filter(|part| part.kind == kind);
     let mut part = Part::new(name, kind);
     if let Some(given) = alike().find(|part| part.name == name).or(alike().next()) {
-        let settings = kind.settings().iter().map(|it| it.0).filter(|it| it.is_given());
+        let settings =
+            kind.settings().iter().map(|it| it.0).filter(|setting| kind.is_given(*setting));
         settings.for_each(|setting| part.set(setting, given.get(setting)));
     }
     part

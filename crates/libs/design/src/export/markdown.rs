@@ -3,8 +3,16 @@
 use super::mermaid::flowchart;
 use crate::schema::Design;
 
-/// The page of a valid design. `goals` says of each goal whether it is met, and is empty before a verdict.
-pub fn markdown(design: &Design, goals: &[(bool, String)], link: &str) -> String {
+/// The kind of a line of a verdict.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    Met,
+    Missed,
+    Warning,
+}
+
+/// The page of a valid design. `goals` has the lines of its verdict, and is empty before a verdict.
+pub fn markdown(design: &Design, goals: &[(Mark, String)], link: &str) -> String {
     let title = Some(design.title.trim()).filter(|title| !title.is_empty()).unwrap_or("A design");
     let mut blocks = vec![format!("# {}", escape(title))];
     blocks.extend(design.about.lines().filter(|line| !line.trim().is_empty()).map(escape));
@@ -17,8 +25,13 @@ pub fn markdown(design: &Design, goals: &[(bool, String)], link: &str) -> String
         blocks.extend(["## Notes".to_owned(), Vec::from_iter(items).join("\n")]);
     }
     if !goals.is_empty() {
-        let item = |(is_met, words): &(bool, String)| {
-            format!("- {} {}", if *is_met { "[x]" } else { "[ ] Missed:" }, escape(words))
+        let item = |(mark, words): &(Mark, String)| {
+            let mark = match mark {
+                Mark::Met => "[x]",
+                Mark::Missed => "[ ] Missed:",
+                Mark::Warning => "**Warning.**",
+            };
+            format!("- {mark} {}", escape(words))
         };
         blocks.push("## Goals".to_owned());
         blocks.push(goals.iter().map(item).collect::<Vec<_>>().join("\n"));

@@ -5,5 +5,5 @@ mod mermaid;
 #[cfg(test)]
 mod tests;
 
-pub use markdown::markdown;
+pub use markdown::{Mark, markdown};
 pub use mermaid::mermaid;

@@ -65,7 +65,11 @@ flowchart LR
 #[test]
 fn texts_stay_text_in_markdown_and_the_file_stays_whole() {
     let design = Design::read(HOSTILE).unwrap();
-    let goals = [(true, "No data is lost".to_owned()), (false, "__o__ is\n# slow".to_owned())];
+    let goals = [
+        (super::Mark::Met, "No data is lost".to_owned()),
+        (super::Mark::Warning, "Dead letters: 3".to_owned()),
+        (super::Mark::Missed, "__o__ is\n# slow".to_owned()),
+    ];
     let page = markdown(&design, &goals, "https://example.org/a b>#/lab/whiteboard");
     for line in [
         r##"# "\] %%{init: {}}%% \<img src=x\> \#35; \\ \`a\`"##,
@@ -75,6 +79,7 @@ fn texts_stay_text_in_markdown_and_the_file_stays_whole() {
         r"\`\`\`",
         "[Run this design in Faultline](<https://example.org/a%20b%3E#/lab/whiteboard>)",
         "- [x] No data is lost",
+        "- **Warning.** Dead letters: 3",
         r"- [ ] Missed: \_\_o\_\_ is \# slow",
     ] {
         assert!(page.lines().any(|it| it == line), "{line}\n{page}");

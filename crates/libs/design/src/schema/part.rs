@@ -92,6 +92,11 @@ impl Kind {
         matches!(self, Kind::Outside | Kind::Blobs)
     }
 
+    /// Whether a task fixes one of its settings. A load balancer's limit is the designer's choice.
+    pub fn is_given(self, setting: Setting) -> bool {
+        setting.is_given() && (self, setting) != (Kind::LoadBalancer, Setting::Limit)
+    }
+
     /// Whether it can have machines in each region.
     pub fn can_spread(self) -> bool {
         !self.is_managed() && self != Kind::Queue

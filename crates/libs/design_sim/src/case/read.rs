@@ -5,7 +5,7 @@ use crate::gauges::timeline::Quantity;
 use crate::simulation::Simulation;
 use crate::system::events::Wrong;
 use design::values::read_time;
-use design::{Design, Goals, Mistake, Run, choose};
+use design::{Design, Mistake, Run, choose};
 
 const CHARTS_MAX: usize = 3;
 const STOPS_MAX: usize = 6;
@@ -140,10 +140,7 @@ impl Case {
     pub fn read(text: &str) -> Result<Case, String> {
         let model = Simulation::of_text(text)?;
         let design = &*model.design.clone();
-        if design.actions.is_empty()
-            || design.flows.is_empty()
-            || design.run.goals == Goals::default()
-        {
+        if design.actions.is_empty() || design.flows.is_empty() || !crate::goals::has_any(design) {
             return Err("A case needs [flows], [actions], and “goals” in [run].".into());
         }
         let mut buttons: Vec<String> = design.actions.iter().map(|it| it.name.clone()).collect();

@@ -135,7 +135,7 @@ impl Simulation {
         0..Some(self.design.run.regions.len() as RegionId).filter(|it| *it > 1).unwrap_or(0)
     }
 
-    fn can_die(&self, id: PartId) -> bool {
+    pub(crate) fn can_die(&self, id: PartId) -> bool {
         let (part, site) = (&self.design.parts[usize::from(id)], self.plan.site(id));
         let strikes = |fault: &Fault| match &fault.victim {
             Victim::Region(name) => {

@@ -15,6 +15,8 @@ pub const ONCE: &str = "Nothing is written or given out twice";
 pub const FRESH: &str = "No answer has stale data";
 pub const OWN: &str = "Users read their own writes";
 pub const DELIVERED: &str = "Each write reaches its online user";
+pub const ATOMIC: &str = "No request leaves a partial write";
+pub const ISOLATED: &str = "No update is lost";
 pub const GOALS: &str = "The run meets the goals of the design";
 pub const ANSWERED: &str = "A request is answered";
 pub const OVERLOADED: &str = "A part is overloaded";
@@ -23,10 +25,14 @@ pub const PARTITIONED: &str = "A partition cuts a region off";
 pub const ONLINE: &str = "A user is online";
 pub const TOOK_OVER: &str = "A replica or a standby takes over";
 
-pub const fn all<M: Simulated>() -> [Law<M>; 12] {
+pub const fn all<M: Simulated>() -> [Law<M>; 14] {
     [
         Law::always(KEPT, |model: &M, state: &State, _| {
-            harmless(model.simulation(), state, Goal::Lost, state.system.observer.harm.lost)
+            let (model, observer) = (model.simulation(), &state.system.observer);
+            if model.forbids_dead_letters && observer.anomalies.0.unwritten > 0 {
+                return Err("the job of an acknowledged write becomes a dead letter, which the task does not allow".into());
+            }
+            harmless(model, state, Goal::Lost, observer.harm.lost)
         }),
         Law::always(ONCE, |model: &M, state: &State, _| {
             harmless(
@@ -37,15 +43,7 @@ pub const fn all<M: Simulated>() -> [Law<M>; 12] {
             )
         }),
         Law::always(FRESH, |model: &M, state: &State, _| {
-            match concerns(model.simulation(), FRESH) {
-                true => harmless(
-                    model.simulation(),
-                    state,
-                    Goal::Stale,
-                    state.system.observer.harm.stale,
-                ),
-                false => Ok(()),
-            }
+            if_concerned(model.simulation(), state, Goal::Stale, state.system.observer.harm.stale)
         }),
         Law::always(GOALS, |model: &M, state: &State, _| {
             let lines =
@@ -63,31 +61,34 @@ pub const fn all<M: Simulated>() -> [Law<M>; 12] {
             seen(facts.iter().any(|it| matches!(it, Fact::Overloaded(_))))
         }),
         Law::sometimes_told(ENDED, |_, _, facts| seen(facts.contains(&Fact::Ended(End::Finished)))),
-        Law::always(OWN, |model: &M, state: &State, _| match concerns(model.simulation(), OWN) {
-            true => harmless(
+        Law::always(OWN, |model: &M, state: &State, _| {
+            if_concerned(
                 model.simulation(),
                 state,
                 Goal::OwnStale,
                 state.system.observer.lapses.0.own_stale,
-            ),
-            false => Ok(()),
+            )
         }),
         Law::sometimes_told(PARTITIONED, |_, _, facts| {
             seen(facts.iter().any(|it| matches!(it, Fact::Partitioned(_))))
         }),
         Law::always(DELIVERED, |model: &M, state: &State, _| {
-            match concerns(model.simulation(), DELIVERED) {
-                true => harmless(
-                    model.simulation(),
-                    state,
-                    Goal::Late,
-                    state.system.observer.lapses.0.late,
-                ),
-                false => Ok(()),
-            }
+            if_concerned(model.simulation(), state, Goal::Late, state.system.observer.lapses.0.late)
         }),
         Law::sometimes(ONLINE, |_, state: &State, _| {
             seen(state.system.users.0.iter().any(|users| users.online().next().is_some()))
+        }),
+        Law::always(ATOMIC, |model: &M, state: &State, _| {
+            if_concerned(
+                model.simulation(),
+                state,
+                Goal::Partial,
+                state.system.observer.anomalies.0.partial,
+            )
+        }),
+        Law::always(ISOLATED, |model: &M, state: &State, _| {
+            let count = state.system.observer.anomalies.0.lost_updates;
+            if_concerned(model.simulation(), state, Goal::LostUpdates, count)
         }),
     ]
 }
@@ -100,8 +101,16 @@ pub(crate) fn of_goal(goal: Goal) -> Option<&'static str> {
         Goal::Stale => Some(FRESH),
         Goal::OwnStale => Some(OWN),
         Goal::Late => Some(DELIVERED),
+        Goal::Partial => Some(ATOMIC),
+        Goal::LostUpdates => Some(ISOLATED),
         _ => None,
     }
+}
+
+/// The law of a goal that a design may do without.
+fn if_concerned(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds {
+    let is_judged = count > 0 && of_goal(goal).is_some_and(|law| concerns(model, law));
+    if is_judged { harmless(model, state, goal, count) } else { Ok(()) }
 }
 
 fn harmless(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds {
@@ -113,6 +122,8 @@ fn harmless(model: &Simulation, state: &State, goal: Goal, count: u32) -> Holds 
     let plain = match goal {
         Goal::Lost => "a client was told “done”, and no database has the write".into(),
         Goal::Duplicates => model.duplicate_words(),
+        Goal::Partial => "some writes of a request stand, and others do not".into(),
+        Goal::LostUpdates => "a write erases a change that its request has not read".into(),
         Goal::Late => "an online user never gets an acknowledged write".into(),
         _ => "a client got a value that was older than an acknowledged write".into(),
     };
@@ -140,11 +151,13 @@ pub fn concerns(model: &Simulation, law: &str) -> bool {
             design.run.goals.stale == Some(0) && (!plan.is_manual || can_be_due())
         }
         OWN => design.run.goals.own_stale == Some(0) && design.flows.iter().any(|it| it.is_own),
-        GOALS => {
-            let has_goals = design.run.goals != Default::default()
-                || design.flows.iter().any(|it| it.p99.is_some());
-            has_goals && !plan.is_manual
+        ATOMIC => {
+            plan.goals.partial == Some(0) && plan.sources.iter().any(|source| source.atomic.0 != 0)
         }
+        ISOLATED => {
+            plan.goals.lost_updates == Some(0) && plan.tables.iter().any(|table| table.is_updated)
+        }
+        GOALS => goals::has_any(design) && !plan.is_manual,
         DELIVERED | ONLINE => {
             design.run.goals.late == Some(0) && design.flows.iter().any(|it| it.receives.is_some())
         }

@@ -103,11 +103,12 @@ impl Simulation {
     fn anomalies_fingerprint(&self, state: &State) -> u64 {
         let (plan, observer) = (&*self.plan, &state.system.observer);
         let anomalies = observer.anomalies.0;
-        let partial = u64::from(plan.goals.partial == Some(0) && anomalies.partial > 0);
+        let violations = u64::from(plan.goals.partial == Some(0) && anomalies.partial > 0)
+            | u64::from(self.forbids_dead_letters && anomalies.unwritten > 0) << 1;
         if plan.goals.lost_updates != Some(0) && !plan.has_optimistic_writes {
-            return partial;
+            return violations;
         }
-        let known = Fingerprint::of(&(partial, anomalies.lost_updates > 0, &observer.writers.0));
+        let known = Fingerprint::of(&(violations, anomalies.lost_updates > 0, &observer.writers.0));
         observer
             .requests
             .iter()
@@ -331,7 +332,11 @@ impl Model for Simulation {
                 .reduce(f64::max)
                 .filter(|_| tally.length > 0)
         };
-        let entries = tally.of_ops(|op| matches!(plan.op(op).caller, Caller::Flow(_)));
+        let entries = tally.of_ops(|op| match (plan.op(op).caller, plan.op(op).action) {
+            (_, plan::Action::Forward(_)) => false,
+            (Caller::Flow(_), _) | (Caller::Balancer(_), plan::Action::Run { .. }) => true,
+            _ => false,
+        });
         let waits =
             (entries.ended > 0).then(|| entries.waits_for_thread as f64 / entries.ended as f64);
         let has_jobs = plan.ops.iter().any(|op| matches!(op.action, plan::Action::Send { .. }));

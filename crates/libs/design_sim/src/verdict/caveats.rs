@@ -1,13 +1,20 @@
 //! What the model gives a design for free.
 
-use design::{Design, Each, Effect, Kind, Location, Part, Setting, Step, Verb};
+use crate::gauges::Tally;
+use crate::plan::{Action, Plan, nanos};
+use crate::system::timing::Waited;
+use design::{Design, Each, Effect, Kind, Location, Part, QUORUM, Setting, Step, Verb};
+use kernel::Span;
+
+/// The length from which a real scheduler would interrupt work several times.
+const LONG_WORK: u64 = nanos(Span::millis(20));
 
 /// What this design gets for free that costs something in reality, each in a sentence.
 pub fn caveats(design: &Design) -> Vec<&'static str> {
     let has_step = |is_so: fn(&Step) -> bool| design.steps().any(is_so);
     let has_part = |is_so: fn(&Part) -> bool| design.parts.iter().any(is_so);
-    let has_queued_claim = design.data.iter().any(|it| it.is_unique)
-        && has_step(|it| matches!(it.verb, Verb::Send { .. }));
+    let has_queued_claim =
+        design.data.iter().any(|it| it.is_unique) && has_step(|step| step.verb.is_message());
     let has_sizes = design.data.iter().any(|it| it.size > 0);
     let has_death = design.run.faults.iter().any(|it| it.effect == Effect::Kill);
     let is_cache = |name: &str| design.part(name).is_some_and(|it| it.kind == Kind::Cache);
@@ -20,7 +27,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         .iter()
         .flat_map(|it| it.turns().1)
         .flatten()
-        .any(|it| matches!(it.verb, Verb::Send { .. }));
+        .any(|step| step.verb.is_message());
     let caveats = [
         (
             has_part(|it| it.get(Setting::Autoscale) > 0),
@@ -42,9 +49,10 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             "A cache starts warm here, and its memory is free for data without a size.",
         ),
         (
-            has_part(|it| it.kind == Kind::Queue),
+            has_part(|part| part.kind == Kind::Queue && !part.is_work_queue()),
             "A queue never loses a job here, and its partitions are free.",
         ),
+        (has_part(Part::is_work_queue), "A work queue never loses a job here."),
         (
             has_part(|it| it.get(Setting::Stalls) > 0),
             "A stall hits one call here. A real one often stops a whole machine, so a \
@@ -64,7 +72,7 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             design.run.goals.stale.is_some(),
-            "A late write never replaces a newer one in a database here.",
+            "A late write never makes a database’s record stale here.",
         ),
         (has_part(|it| it.get(Setting::Threads) > 200), "Threads need no memory here."),
         (
@@ -81,7 +89,8 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
         ),
         (
             has_death,
-            "A dead machine fails its calls at once here. A real one may stay silent until a timeout.",
+            "A dead machine fails its calls at once here. A real one may stay silent: the fault \
+                “hang” shows that.",
         ),
         (
             has_part(|it| it.kind == Kind::Gateway),
@@ -102,7 +111,11 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             "Traffic between regions is free here for data without a size, and no user travels.",
         ),
         (
-            has_part(|it| it.kind == Kind::Store && it.location == Location::Each),
+            has_part(|it| {
+                it.kind == Kind::Store
+                    && it.location == Location::Each
+                    && it.get(Setting::Sync) != QUORUM
+            }),
             "All replicas get a write together here, and a partition causes no failover.",
         ),
         (
@@ -155,6 +168,120 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             has_cached_write,
             "A cached write is not counted as wrong here if it then fails in the database.",
         ),
+        (
+            has_part(|part| part.product.is_some()),
+            "A product’s name chooses behaviour here, and promises no speed. Set the times \
+                that you have measured.",
+        ),
+        (
+            has_part(|part| part.kind == Kind::LoadBalancer),
+            "A load balancer needs no TLS handshakes here, and its machines share a rate \
+                limit without a call.",
+        ),
+        (
+            has_part(|part| !part.subscribers.is_empty()),
+            "A further subscriber adds no load to its topic here, and consumers never pause \
+                to rebalance.",
+        ),
+        (
+            has_part(Part::is_work_queue),
+            "A work queue notices a dead worker at once here. A real one may wait for a \
+                visibility timeout.",
+        ),
+        (
+            has_part(|part| part.get(Setting::Attempts) > 0),
+            "A dead letter counts as neither lost nor partial. In reality an operator must \
+                still replay it.",
+        ),
+        (
+            has_part(|part| {
+                part.get(Setting::Pool) > 0
+                    || part.kind == Kind::Store && part.get(Setting::Connections) > 0
+            }),
+            "A database connection opens at once here, and an idle one needs no memory.",
+        ),
+        (
+            has_part(|part| part.get(Setting::Sync) == QUORUM),
+            "An election always takes the failover time here, and no copy in the majority is \
+                stale.",
+        ),
+        (
+            has_step(|step| step.options.has_outbox),
+            "An outbox’s relay needs no machine here, and fails only with its database.",
+        ),
+        (
+            has_step(|step| step.options.is_compensated),
+            "A compensation undoes its write fully here. No SLO counts the requests that saw \
+                the write meanwhile.",
+        ),
+        (
+            has_step(|step| step.options.is_for_update),
+            "A row lock ends without a commit here, and its endpoint’s writes are never \
+                rolled back.",
+        ),
+        (
+            has_step(|step| step.options.is_if_unchanged),
+            "Optimistic concurrency compares versions for free here.",
+        ),
+        (
+            has_step(|step| matches!(step.verb, Verb::Call { or_else: Some(_), .. })),
+            "A fallback’s response is as good as any other here, if it has what the flow \
+                promises.",
+        ),
+        (
+            design.flows.iter().any(|flow| flow.has_deadline),
+            "Every component honours a deadline here. Real code must pass it on, and check it.",
+        ),
+        (
+            design.flows.iter().any(|flow| design.is_anycast(flow)),
+            "All clients change their region together here. Real ones keep an old DNS record \
+                for a while.",
+        ),
+        (
+            design.run.faults.iter().any(|fault| fault.effect == Effect::Deploy),
+            "A deployed version has no bug here, and is at full speed after its start-up.",
+        ),
     ];
     caveats.into_iter().filter_map(|(applies, caveat)| applies.then_some(caveat)).collect()
+}
+
+/// The caveats on what has happened in the runs. There the model may be harsher than reality.
+pub(super) fn of_runs(
+    plan: &Plan,
+    total: &Tally,
+    has_partial: bool,
+) -> impl Iterator<Item = &'static str> {
+    let transactions = "There are no transactions here, even within one database. A real \
+        transaction prevents a partial write there, but not across components.";
+    let time_slices = "Long work has delayed short work, because it keeps its core here, as in an \
+        event loop. Real threads share a core in time slices.";
+    has_partial
+        .then_some(transactions)
+        .into_iter()
+        .chain(has_convoy(plan, total).then_some(time_slices))
+}
+
+/// Whether short work has waited for cores, and mostly behind work that is ten times as long.
+fn has_convoy(plan: &Plan, total: &Tally) -> bool {
+    let works = plan.ops.iter().zip(&total.ops).filter_map(|(op, tally)| match op.action {
+        Action::Work { mean, .. } => Some((op.part, mean, tally)),
+        _ if plan.site(op.part).kind == Kind::Store => {
+            Some((op.part, op.work(plan.site(op.part).work).0, tally))
+        }
+        _ => None,
+    });
+    works.clone().any(|(part, short, tally)| {
+        // By Pollaczek and Khinchine, work adds to the mean wait with its rate and the square of its length.
+        let (mut behind_long, mut behind_others) = (0.0, 0.0);
+        for (_, length, other) in works.clone().filter(|(other, ..)| *other == part) {
+            let sum = if length >= LONG_WORK.max(10 * short) {
+                &mut behind_long
+            } else {
+                &mut behind_others
+            };
+            *sum += other.ended as f64 * length as f64 * length as f64;
+        }
+        let mean_wait = tally.waits[Waited::Core as usize] / tally.ended.max(1);
+        behind_long > behind_others && mean_wait > short / 10
+    })
 }

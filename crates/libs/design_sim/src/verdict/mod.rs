@@ -1,12 +1,16 @@
 //! The verdict on a design: its goals under five fixed seeds, and then those on data in a search.
 
 mod caveats;
+mod coverage;
 pub mod report;
 mod search;
 pub mod series;
+mod soak;
 pub mod task;
+pub mod warnings;
 
 pub use caveats::caveats;
+pub use coverage::NO_FAULT;
 pub use search::{Counterexample, Searched};
 
 use crate::causes;
@@ -16,10 +20,13 @@ use crate::gauges::timeline::Timeline;
 use crate::goals::{self, Line};
 use crate::simulation::Simulation;
 use crate::system::events::{End, OVERRUN};
-use crate::system::observer::Harm;
+use crate::system::observer::{Anomalies, Harm};
+use coverage::Coverage;
 use design::Design;
 use search::Search;
+use soak::Soak;
 use std::rc::Rc;
+use warnings::Warning;
 
 /// The seeds under which a design must meet its goals.
 pub const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
@@ -38,6 +45,10 @@ pub struct Verdict {
     pub why: Vec<String>,
     /// For each line, what the search says.
     pub searched: Vec<Searched>,
+    /// For each line, a few words on what it rests on, such as [`NO_FAULT`].
+    pub notes: Vec<Option<String>>,
+    /// Each kind under the seed that was worst for it.
+    pub warnings: Vec<Warning>,
     /// What the search has tried, in sentences. It is empty if there was none.
     pub scope: String,
     /// The sentence for a system that is still down at the end of a run, and that run's seed.
@@ -49,12 +60,18 @@ pub struct Verdict {
     pub total: Tally,
     /// The highest count of each kind in any run.
     pub harm: Harm,
+    pub anomalies: Anomalies,
 }
 
 impl Verdict {
     /// The search's run for the first goal that it has broken.
     pub fn counterexample(&self) -> Option<&Counterexample> {
         self.searched.iter().find_map(Searched::counterexample)
+    }
+
+    /// Whether a goal is met that no fault has tested.
+    pub fn lacks_faults(&self) -> bool {
+        self.notes.iter().flatten().any(|note| note == NO_FAULT)
     }
 
     pub fn is_met(&self) -> bool {
@@ -76,6 +93,10 @@ pub struct Judge {
     harm: Harm,
     outage: Option<(String, u64)>,
     search: Option<Search>,
+    soak: Option<Soak>,
+    is_task: bool,
+    warnings: Vec<Warning>,
+    anomalies: Anomalies,
 }
 
 impl Judge {
@@ -87,7 +108,13 @@ impl Judge {
                 .expect("needs add no events");
         }
         let state = State::new(&model.plan, SEEDS[0]);
+        model.forbids_dead_letters =
+            task.is_some() && model.plan.goals.dead_letters.unwrap_or(0) == 0;
         Judge {
+            soak: task.and_then(|_| Soak::new(&model)),
+            is_task: task.is_some(),
+            warnings: Vec::new(),
+            anomalies: Anomalies::default(),
             model,
             foul,
             run: 0,
@@ -113,6 +140,9 @@ impl Judge {
 
     /// Does about a millisecond of work. The last call gives the verdict, and no call may follow it.
     pub fn advance(&mut self) -> Option<Verdict> {
+        if self.soak.as_mut().is_some_and(Soak::advance) {
+            return None;
+        }
         if let Some(search) = &mut self.search {
             return (!search.advance()).then(|| self.verdict());
         }
@@ -177,6 +207,15 @@ impl Judge {
             duplicates: self.harm.duplicates.max(harm.duplicates),
             stale: self.harm.stale.max(harm.stale),
         };
+        let (most, anomalies) = (self.anomalies, state.system.observer.anomalies.0);
+        self.anomalies = Anomalies {
+            partial: most.partial.max(anomalies.partial),
+            lost_updates: most.lost_updates.max(anomalies.lost_updates),
+            dead_letters: most.dead_letters.max(anomalies.dead_letters),
+            unfinished_jobs: most.unfinished_jobs.max(anomalies.unfinished_jobs),
+            unwritten: most.unwritten.max(anomalies.unwritten),
+        };
+        warnings::note(&mut self.warnings, model, state, SEEDS[self.run]);
         match &mut self.total {
             Some(total) => total.add(tally),
             None => self.total = Some(tally.clone()),
@@ -186,6 +225,7 @@ impl Judge {
     fn verdict(&mut self) -> Verdict {
         let mut worst = std::mem::take(&mut self.worst);
         let missed_seed = worst.iter().find(|worst| !worst.0.is_met).map(|worst| worst.2);
+        let has_searched_faults = self.search.as_ref().is_some_and(Search::has_tried_faults);
         let unsearched = (String::new(), vec![Searched::No; worst.len()]);
         let (scope, searched) =
             self.search.take().map_or(unsearched, |it| (it.scope(), it.results));
@@ -196,8 +236,10 @@ impl Judge {
             }
         }
         let (lines, why) = worst.into_iter().map(|(line, why, _)| (line, why)).unzip();
-        Verdict {
+        let mut verdict = Verdict {
             foul: self.foul.take(),
+            notes: Vec::new(),
+            warnings: std::mem::take(&mut self.warnings),
             lines,
             why,
             searched,
@@ -207,6 +249,34 @@ impl Judge {
             caveats: caveats(&self.model.design),
             total: self.total.take().unwrap_or_default(),
             harm: self.harm,
+            anomalies: self.anomalies,
+        };
+        self.qualify(&mut verdict, has_searched_faults);
+        verdict
+    }
+
+    /// Adds what only all runs together show: the faults behind each goal, and the work that a solution left undone.
+    fn qualify(&self, verdict: &mut Verdict, has_searched_faults: bool) {
+        let coverage = Coverage::new(&self.model, &verdict.total, &self.timelines);
+        for (line, searched) in verdict.lines.iter().zip(&verdict.searched) {
+            verdict
+                .notes
+                .push(coverage.gap(line, has_searched_faults && *searched != Searched::No));
         }
+        if let Some((missed, why, note)) = self.soak.as_ref().and_then(Soak::miss)
+            && let Some(at) =
+                verdict.lines.iter().position(|line| line.goal == missed.goal && line.is_met)
+        {
+            (verdict.lines[at], verdict.why[at]) = (missed, why);
+            (verdict.notes[at], verdict.searched[at]) = (Some(note), Searched::No);
+        }
+        if self.is_task && verdict.is_met() {
+            verdict.foul = task::undone_jobs(self.model.plan.goals, self.anomalies);
+        }
+        let has_partial = self.anomalies.partial > 0
+            || verdict.lines.iter().any(|line| line.goal == goals::Goal::Partial && !line.is_met);
+        verdict
+            .caveats
+            .splice(..0, caveats::of_runs(&self.model.plan, &verdict.total, has_partial));
     }
 }

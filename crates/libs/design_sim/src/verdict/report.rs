@@ -2,6 +2,7 @@
 
 use super::series::Series;
 use super::{Counterexample, Judge, SEEDS};
+use crate::goals::Goal;
 use crate::plan::nanos;
 use crate::simulation::Simulation;
 use kernel::Span;
@@ -18,6 +19,8 @@ pub struct Report {
     pub foul: Option<String>,
     /// Each goal, under the seed that was worst for it.
     pub goals: Vec<GoalReport>,
+    /// What went wrong though no goal forbids it. Each has the key of the goal that would, and fails no design.
+    pub warnings: Vec<GoalReport>,
     /// Each flow, over all runs.
     pub flows: Vec<FlowReport>,
     /// Each part's name, and the share of its cores that were busy. Providers and blobs have none.
@@ -28,6 +31,14 @@ pub struct Report {
     pub duplicates: u32,
     /// The most stale answers of any run.
     pub stale: u32,
+    /// The most partial writes of any run.
+    pub partial: u32,
+    /// The most lost updates of any run.
+    pub lost_updates: u32,
+    /// The most dead letters of any run.
+    pub dead_letters: u32,
+    /// Whether a goal is met only as long as nothing fails, because no fault was tried for it.
+    pub lacks_faults: bool,
     /// What the model gives this design for free.
     pub caveats: Vec<&'static str>,
     /// The number of seeds that a design must pass.
@@ -49,6 +60,8 @@ pub struct Report {
 pub struct GoalReport {
     /// Its key in the file.
     pub key: &'static str,
+    /// The name of its flow, if it is about one.
+    pub flow: Option<String>,
     /// The goal in words.
     pub text: String,
     /// The goal as the page shows it.
@@ -64,6 +77,8 @@ pub struct GoalReport {
     pub why: String,
     /// What the search says: `proved`, `unfinished` or `broken`. Without it, the runs alone have judged the goal.
     pub search: Option<&'static str>,
+    /// A few words on what the figure rests on, such as “no fault was tried”.
+    pub note: Option<String>,
     /// The settings of a link to the search's run. Only the lab can make one.
     #[doc(hidden)]
     pub link: Option<String>,
@@ -123,19 +138,39 @@ pub fn report(
 ) -> Report {
     let verdict = judge.finish();
     let (design, plan, total) = (&judge.model.design, &judge.model.plan, &verdict.total);
-    let goals = verdict.lines.iter().zip(&verdict.why).zip(&verdict.searched).map(
-        |((line, why), searched)| GoalReport {
-            key: line.goal.key(),
-            text: line.text.clone(),
-            label: line.label.clone(),
-            value: line.value.clone(),
-            number: line.number,
-            is_met: line.is_met,
-            why: why.clone(),
-            search: searched.key(),
-            link: searched.counterexample().and_then(|found| link(&judge.model, found)),
-        },
-    );
+    let flow_of = |goal| match goal {
+        Goal::P99(flow) | Goal::FlowAnswered(flow) => Some(judge.model.flow_name(flow).to_owned()),
+        _ => None,
+    };
+    let warnings = verdict.warnings.iter().map(|warning| GoalReport {
+        key: warning.goal.key(),
+        flow: flow_of(warning.goal),
+        text: warning.label.clone(),
+        label: warning.label.clone(),
+        value: warning.value.clone(),
+        number: Some(warning.number),
+        is_met: false,
+        why: warning.why.clone(),
+        search: None,
+        note: None,
+        link: None,
+    });
+    let goals =
+        verdict.lines.iter().zip(&verdict.why).zip(&verdict.searched).zip(&verdict.notes).map(
+            |(((line, why), searched), note)| GoalReport {
+                key: line.goal.key(),
+                flow: flow_of(line.goal),
+                text: line.text.clone(),
+                label: line.label.clone(),
+                value: line.value.clone(),
+                number: line.number,
+                is_met: line.is_met,
+                why: why.clone(),
+                search: searched.key(),
+                note: note.clone(),
+                link: searched.counterexample().and_then(|found| link(&judge.model, found)),
+            },
+        );
     let millis = |time: Span| nanos(time) as f64 / 1e6;
     let flows = design.flows.iter().zip(&total.flows).map(|(flow, tally)| FlowReport {
         name: flow.name.clone(),
@@ -154,11 +189,16 @@ pub fn report(
         is_met: verdict.is_met(),
         foul: verdict.foul.clone(),
         goals: goals.collect(),
+        warnings: warnings.collect(),
         flows: flows.collect(),
         parts: parts.collect(),
         lost: verdict.harm.lost,
         duplicates: verdict.harm.duplicates,
         stale: verdict.harm.stale,
+        partial: verdict.anomalies.partial,
+        lost_updates: verdict.anomalies.lost_updates,
+        dead_letters: verdict.anomalies.dead_letters,
+        lacks_faults: verdict.lacks_faults(),
         caveats: verdict.caveats.clone(),
         seeds: SEEDS.len(),
         seed,

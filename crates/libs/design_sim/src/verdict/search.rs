@@ -6,7 +6,7 @@ use crate::model::laws;
 use crate::plan::SEARCHED_RETRIES;
 use crate::simulation::Simulation;
 use crate::system::events::{Action, FAULTS, REQUESTS};
-use design::{Design, Effect, Fault, Options, Setting};
+use design::{Design, Effect, Fault, Kind, Options, Part, Setting, Victim};
 use kernel::check::{Caps, Checker, Outcome, Witness};
 use kernel::{Cue, Deed, Machine, Model, Nature, Recipe, Run, Span, World};
 use number_words::counted;
@@ -139,6 +139,11 @@ impl Search {
         true
     }
 
+    /// Whether a search with a fault has seen all its states.
+    pub fn has_tried_faults(&self) -> bool {
+        self.finished.iter().any(|(_, faults)| *faults > 0)
+    }
+
     /// What was tried, in sentences. It is empty if no goal was searched.
     pub fn scope(&self) -> String {
         if self.results.iter().all(|it| *it == Searched::No) {
@@ -178,6 +183,10 @@ impl Search {
 fn left_out(design: &Design) -> Vec<&'static str> {
     let has_step = |is_so: fn(&Options) -> bool| design.steps().any(|it| is_so(&it.options));
     let has_fault = |is_so: fn(&Fault) -> bool| design.run.faults.iter().any(is_so);
+    let has_pool = |part: &Part| {
+        part.get(Setting::Pool) > 0
+            || part.kind == Kind::Store && part.get(Setting::Connections) > 0
+    };
     let all = [
         (!design.actions.is_empty(), "actions"),
         (
@@ -185,6 +194,20 @@ fn left_out(design: &Design) -> Vec<&'static str> {
             "the death of all machines at once",
         ),
         (has_fault(|it| matches!(it.effect, Effect::Surge(_))), "surges"),
+        (
+            has_fault(|fault| {
+                fault.effect == Effect::Kill && matches!(fault.victim, Victim::Region(_))
+            }),
+            "the death of a whole region",
+        ),
+        (has_fault(|fault| fault.effect == Effect::Hang), "hangs of calls without a timeout"),
+        (has_fault(|fault| fault.effect == Effect::Deploy), "deploys"),
+        (design.parts.iter().any(has_pool), "connection pools and limits"),
+        (design.flows.iter().any(|flow| flow.has_deadline), "deadlines"),
+        (
+            design.flows.iter().any(|flow| design.is_anycast(flow)),
+            "clients that change their region",
+        ),
         (design.parts.iter().any(|it| it.probe.is_some()), "health checks"),
         (design.parts.iter().any(|it| it.get(Setting::Autoscale) > 0), "autoscaling"),
         (has_step(|it| it.has_breaker), "circuit breakers"),

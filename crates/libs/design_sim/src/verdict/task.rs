@@ -5,12 +5,15 @@
 
 use crate::engine::Engine;
 use crate::plan::{Action, Plan};
+use crate::system::observer::Anomalies;
 use design::edit::task::new_part;
 use design::values::setting_text;
 use design::{
-    Arrivals, Command, Design, Fault, Flow, Kind, Part, Spread, Step, Subject, Verb, Victim,
+    Arrivals, Command, Design, Effect, Fault, Flow, Goals, Kind, Location, Part, Setting, Spread,
+    Step, Subject, Verb, Victim,
 };
 use kernel::Span;
+use number_words::counted;
 
 /// A solution with the needs of its task, if it lacks any. A task that states none has those that its own steps keep.
 pub fn with_needs(solution: &Design, task: &Design) -> Option<Design> {
@@ -41,7 +44,8 @@ fn observe_needs(task: &mut Design) {
 pub fn foul(solution: &Design, task: &Design) -> Option<String> {
     let fixed = |what: &str| Some(format!("The task fixes {what}."));
     let anywhere = |flow: &Flow| {
-        let mut flow = Flow { to: None, needs: Vec::new(), ..flow.clone() };
+        let mut flow =
+            Flow { to: None, via: None, has_deadline: false, needs: Vec::new(), ..flow.clone() };
         // What an operator may set for a while, a solution may set for good.
         for command in task.commands(Subject::Flow(flow.name.clone())) {
             match command {
@@ -59,10 +63,18 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .iter()
         .find(|flow| !solution.flows.iter().any(|it| anywhere(it) == anywhere(flow)))
     {
-        return fixed(&format!("the flow “{}”: only its endpoint may change", flow.name));
+        return fixed(&format!(
+            "the flow “{}”: only its endpoint, load balancer and deadline may change",
+            flow.name
+        ));
     }
     if !solution.flows.iter().map(|it| &it.name).eq(task.flows.iter().map(|it| &it.name)) {
         return fixed("the flows and their order");
+    }
+    let is_bypassed =
+        |(was, is): &(&Flow, &Flow)| was.via.is_some() && is.to.is_some() && is.via.is_none();
+    if let Some((flow, _)) = task.flows.iter().zip(&solution.flows).find(is_bypassed) {
+        return Some(format!("The flow “{}” must still pass a load balancer.", flow.name));
     }
     if let Some(data) = task.data.iter().find(|data| !solution.data.contains(data)) {
         return fixed(&format!("the data “{}”", data.name));
@@ -91,8 +103,22 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| work_foul(solution, task))
         .or_else(|| chance_foul(solution, task))
         .or_else(|| takes_foul(solution, task))
-        .or_else(|| duty_foul(solution, task))
+        .or_else(|| connections_foul(solution, task))
+        .or_else(|| path_foul(solution, task))
         .or_else(|| task.run.faults.iter().find_map(|fault| fault_foul(solution, task, fault)))
+}
+
+/// The rule that a solution breaks by giving jobs up, or by never getting to their writes.
+pub(super) fn undone_jobs(goals: Goals, most: Anomalies) -> Option<String> {
+    if most.dead_letters > 0 && goals.dead_letters.is_none() {
+        let jobs = counted(most.dead_letters, "job");
+        return Some(format!("The task allows no dead letters, and a run set {jobs} aside."));
+    }
+    let waiting = most.unwritten.saturating_sub(most.dead_letters);
+    (waiting > goals.lost.or(goals.partial)?).then(|| {
+        let writes = counted(waiting, "acknowledged write");
+        format!("The task needs its writes done. A run ended with {writes} still queued.")
+    })
 }
 
 fn part_foul(part: &Part, task: &Design) -> Option<String> {
@@ -109,7 +135,8 @@ fn part_foul(part: &Part, task: &Design) -> Option<String> {
     {
         return Some(format!("The task fixes the region of the third-party API “{}”.", part.name));
     }
-    let mut settings = part.kind.settings().iter().map(|it| it.0).filter(|it| it.is_given());
+    let mut settings =
+        part.kind.settings().iter().map(|it| it.0).filter(|setting| part.kind.is_given(*setting));
     let setting = settings.find(|setting| part.get(*setting) != given.get(*setting))?;
     let value = setting_text(setting, given.get(setting));
     Some(format!(
@@ -140,6 +167,16 @@ fn home_foul(solution: &Design, task: &Design) -> Option<String> {
         let home = was.map_or("a database".to_owned(), |was| format!("“{}” or its like", was.name));
         (!is_same)
             .then(|| format!("The task keeps “{}” in {home}, and not in “{}”.", data.name, is.name))
+    })
+}
+
+/// A database's limit on connections stays with its data. More of them would be free.
+fn connections_foul(solution: &Design, task: &Design) -> Option<String> {
+    task.data.iter().find_map(|data| {
+        let (most, home) =
+            (task.home(&data.name)?.get(Setting::Connections), solution.home(&data.name)?);
+        (most > 0 && !(1..=most).contains(&home.get(Setting::Connections)))
+            .then(|| format!("The task limits “{}” to {}.", home.name, counted(most, "connection")))
     })
 }
 
@@ -193,6 +230,31 @@ fn takes_foul(solution: &Design, task: &Design) -> Option<String> {
     Some(format!("The task fixes how long “{}” takes.", step.verb))
 }
 
+/// A design in which each call with a fallback has only its first choice, or only its fallback.
+fn one_path(design: &Design, takes_fallback: bool) -> Design {
+    let mut design = design.clone();
+    for step in
+        design.endpoints.iter_mut().flat_map(|endpoint| endpoint.stages.iter_mut().flatten())
+    {
+        if let Verb::Call { to, or_else } = &mut step.verb
+            && let Some(fallback) = or_else.take().filter(|_| takes_fallback)
+        {
+            *to = fallback;
+        }
+    }
+    design
+}
+
+/// A call may always succeed or always fail, so both its first choice and its fallback must do what is due.
+fn path_foul(solution: &Design, task: &Design) -> Option<String> {
+    let (usual, given) = (one_path(solution, false), one_path(task, false));
+    duty_foul(&usual, &given).or_else(|| {
+        let degraded = (usual != *solution).then(|| one_path(solution, true))?;
+        let foul = duty_foul(&degraded, &given).and(duty_foul(&degraded, &one_path(task, true)))?;
+        Some(foul + " That also holds for a fallback.")
+    })
+}
+
 /// Where a flow names no work or no data, the observer cannot miss them. There the task's own steps say what is due.
 fn duty_foul(solution: &Design, task: &Design) -> Option<String> {
     let (given, made) = (duties(task), duties(solution));
@@ -219,7 +281,9 @@ fn duties(design: &Design) -> Vec<(u64, Vec<(&str, bool)>)> {
         let (mut work, mut data) = (0, Vec::new());
         for op in first.into_iter().flat_map(|op| plan.reached(op)) {
             match plan.op(op).action {
-                Action::Work { mean, .. } => work += mean,
+                Action::Work { mean, .. } if plan.site(plan.op(op).part).kind == Kind::Service => {
+                    work += mean
+                }
                 Action::Read { data: read, .. } => data.push((name(read), false)),
                 Action::Change(change) if plan.site(plan.op(op).part).kind != Kind::Cache => {
                     data.push((name(change.data), true));
@@ -234,8 +298,16 @@ fn duties(design: &Design) -> Vec<(u64, Vec<(&str, bool)>)> {
 
 /// A part that a fault names must go on doing its job, or a copy under another name would dodge the fault.
 fn fault_foul(solution: &Design, task: &Design, fault: &Fault) -> Option<String> {
-    let Victim::Part(name) = &fault.victim else { return None };
-    let is_there = |flow: &Flow| flow.to.as_ref().is_some_and(|to| to.service == *name);
+    let name = match &fault.victim {
+        Victim::Part(name) => name,
+        Victim::Region(region) if fault.effect == Effect::Kill => {
+            return region_foul(solution, task, region);
+        }
+        _ => return None,
+    };
+    let is_there = |flow: &Flow| {
+        flow.via.as_ref() == Some(name) || flow.to.as_ref().is_some_and(|to| to.service == *name)
+    };
     let lives_there =
         |design: &Design, data: &str| design.home(data).is_some_and(|it| it.name == *name);
     let flows =
@@ -243,11 +315,47 @@ fn fault_foul(solution: &Design, task: &Design, fault: &Fault) -> Option<String>
     let data =
         task.data.iter().all(|it| !lives_there(task, &it.name) || lives_there(solution, &it.name));
     let kind = task.part(name)?.kind;
-    let is_used = |part: &str| solution.steps().any(|step| step.verb.parts().any(|it| it == part));
-    let is_replaced = !is_used(name)
+    let is_used = |design: &Design| {
+        design.steps().any(|step| {
+            step.verb.parts().any(|part| part == name)
+                || design.targets(&step.verb).any(|to| to.service == *name)
+        })
+    };
+    let is_demoted = is_used(&one_path(task, false)) && !is_used(&one_path(solution, false));
+    let is_replaced = (!is_used(solution) || is_demoted)
         && !solution.flows.iter().any(is_there)
         && solution.parts.iter().any(|it| it.kind == kind && task.part(&it.name).is_none());
     (!flows || !data || is_replaced).then(|| {
         format!("A fault of the task strikes “{name}”, so that component must keep its job.")
     })
+}
+
+/// What dies with a region may spread to others. It must not move away, because nobody knows which region will die.
+fn region_foul(solution: &Design, task: &Design, region: &str) -> Option<String> {
+    fn entry<'a>(design: &'a Design, flow: &Flow) -> Option<&'a Part> {
+        design.part(&flow.to.as_ref()?.service)
+    }
+    let is_there = |part: &Part| match &part.location {
+        _ if part.kind.is_managed() => false,
+        Location::Each => true,
+        Location::First => task.region(Some(region)) == 0,
+        Location::Region(own) => own == region,
+    };
+    let entries = task
+        .flows
+        .iter()
+        .zip(&solution.flows)
+        .map(|(was, is)| entry(task, was).zip(entry(solution, is)));
+    let homes = task.data.iter().map(|data| task.home(&data.name).zip(solution.home(&data.name)));
+    let spreadable = task.parts.iter().filter(|part| part.kind.can_spread());
+    let namesakes = spreadable.map(|part| Some(part).zip(solution.part(&part.name)));
+    let (_, moved) = entries
+        .chain(homes)
+        .chain(namesakes)
+        .flatten()
+        .find(|(was, is)| is_there(was) && !is_there(is))?;
+    Some(format!(
+        "A fault of the task strikes the region “{region}”, so “{}” must keep machines there.",
+        moved.name
+    ))
 }

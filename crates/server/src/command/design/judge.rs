@@ -16,7 +16,8 @@ use crate::command::output::{BAD_INPUT, BadInput, note, print, print_json, print
 ///
 /// For the SLOs on data, the model checker tries two requests and one of the design's faults. A
 /// missed SLO comes with its cause and a chart, and the link opens its worst moment. A file that
-/// names a design problem must also keep that problem's rules.
+/// names a design problem must also keep that problem's rules. Harm that no SLO forbids is a
+/// warning, and leaves the exit code alone.
 ///
 /// A file with a table `case` is an outage to play. Its SLOs are judged with nobody on call. The
 /// command also prints which strategies mitigate it, and its link.

@@ -28,10 +28,18 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
         writeln!(text, "{}", report.title)?;
     }
     let search = if report.scope.is_empty() { "" } else { " and in model checking" };
+    let condition = if report.lacks_faults { ", if nothing fails" } else { "" };
+    let warnings = match report.warnings.len() {
+        0 => String::new(),
+        1 => ", with 1 warning".to_owned(),
+        count => format!(", with {count} warnings"),
+    };
     match &report.foul {
         Some(foul) => writeln!(text, "NOT MET: {foul}")?,
         None if goals == 0 => writeln!(text, "The design has no SLOs.")?,
-        None if missed == 0 => writeln!(text, "met: every SLO, under {seeds} seeds{search}")?,
+        None if missed == 0 => {
+            writeln!(text, "met: every SLO, under {seeds} seeds{search}{condition}{warnings}")?
+        }
         None => writeln!(text, "NOT MET: {missed} of {goals} SLOs, under {seeds} seeds{search}")?,
     }
     text.extend(report.outage.iter().map(|outage| format!("  {outage}\n")));
@@ -42,13 +50,18 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
             Some("unfinished") => ", not proved: model checking did not finish",
             _ => "",
         };
-        writeln!(text, "  {verdict:<8} {}: {}{search}", goal.label, goal.value)?;
+        let note = goal.note.as_ref().map(|note| format!(" ({note})")).unwrap_or_default();
+        writeln!(text, "  {verdict:<8} {}: {}{search}{note}", goal.label, goal.value)?;
         if !goal.why.is_empty() {
             writeln!(text, "  {:<8} {}", "", goal.why)?;
         }
         if let Some(own) = link_of(goal).filter(|own| own != link) {
             writeln!(text, "  {:<8} {own}", "")?;
         }
+    }
+    for warning in &report.warnings {
+        writeln!(text, "  warning  {}: {}", warning.label, warning.value)?;
+        writeln!(text, "  {:<8} {}", "", warning.why)?;
     }
     text.extend(chart(report));
     if !report.scope.is_empty() {
@@ -117,8 +130,20 @@ pub fn json(report: &Report, link: &str) -> Value {
             "number": goal.number,
             "met": goal.is_met,
             "search": goal.search,
+            "flow": goal.flow,
+            "note": goal.note,
             "link": link_of(goal),
             "why": Some(&goal.why).filter(|why| !why.is_empty()),
+        })
+    });
+    let warnings = report.warnings.iter().map(|warning| {
+        json!({
+            "key": warning.key,
+            "flow": warning.flow,
+            "text": warning.text,
+            "value": warning.value,
+            "number": warning.number,
+            "why": warning.why,
         })
     });
     let flows = report.flows.iter().map(|flow| {
@@ -141,6 +166,10 @@ pub fn json(report: &Report, link: &str) -> Value {
         "lost": report.lost,
         "duplicates": report.duplicates,
         "stale": report.stale,
+        "partial": report.partial,
+        "lost_updates": report.lost_updates,
+        "dead_letters": report.dead_letters,
+        "warnings": warnings.collect::<Vec<_>>(),
         "caveats": report.caveats,
         "seeds": report.seeds,
         "scope": Some(&report.scope).filter(|scope| !scope.is_empty()),

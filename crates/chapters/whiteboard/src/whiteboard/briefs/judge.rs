@@ -11,7 +11,14 @@ use lab_kit::document;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
 
 /// The words beside a goal whose search has not seen all states.
-pub const UNPROVED: &str = "not proved: model checking did not finish";
+const UNPROVED: &str = "not proved: model checking did not finish";
+
+/// The words beside the figure of a verdict's line, on what it rests on.
+pub fn remark(verdict: &Verdict, nth: usize) -> Option<String> {
+    let unproved = (verdict.searched[nth] == Searched::Unfinished).then_some(UNPROVED);
+    let remarks = Vec::from_iter(unproved.into_iter().chain(verdict.notes[nth].as_deref()));
+    (!remarks.is_empty()).then(|| remarks.join("; "))
+}
 
 /// The model of a machine of this lab.
 pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {
@@ -50,6 +57,7 @@ pub fn link_to(model: &Simulation, found: &Counterexample) -> String {
 fn decision(model: &Simulation, verdict: Verdict) -> Decision {
     let found = || verdict.counterexample().map(|found| Missed::Link(link_to(model, found)));
     let missed = verdict.missed_seed.map(Missed::Seed).or_else(found);
+    let lacks_faults = verdict.lacks_faults();
     let goal = |((Line { text, label, value, is_met, .. }, why), searched)| {
         let value =
             if searched == Searched::Unfinished { format!("{value}, {UNPROVED}") } else { value };
@@ -63,6 +71,9 @@ fn decision(model: &Simulation, verdict: Verdict) -> Decision {
         format!("The design ran under {} seeds.", SEEDS.len()),
         verdict.scope,
     ];
+    scope.extend(lacks_faults.then(|| "No fault struck in its runs.".to_owned()));
+    scope
+        .extend(verdict.warnings.iter().map(|warning| format!("Warning. {}", warning.sentences())));
     scope.retain(|sentence| !sentence.is_empty());
     Decision {
         foul: verdict.foul,

@@ -4,6 +4,7 @@
 //! browser, so a test can try every one. `workspace` draws the board and the charts, `page` draws whatever a menu
 //! holds, and `column` puts brief, goals and verdict around it. `library` keeps designs in the browser.
 
+mod agreement;
 mod amount;
 mod board;
 #[cfg(feature = "view")]

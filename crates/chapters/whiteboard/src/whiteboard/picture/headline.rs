@@ -15,8 +15,6 @@ use design_sim::system::events::{End, Fact, OVERRUN};
 use design_sim::system::observer::Harm;
 use kernel::Tone;
 
-/// The requests that must have ended before a share or a p99 is a verdict.
-const ENOUGH: u64 = 200;
 /// The share of answers below which failures are news, in a design without a goal for it.
 const ANSWERED: f64 = 0.99;
 
@@ -100,6 +98,10 @@ impl Headline {
             _ if is_down => plain("The system is down", Tone::Lost),
             _ if is_met && state.is_over() => plain("This run meets every SLO", Tone::Ok),
             _ if is_met => plain("Every SLO is met so far", Tone::Ok),
+            // The component's label has the figure, as a mean of its machines and of the charts' interval.
+            Some(Bottleneck { part, cause: Cause::Busiest, .. }) => {
+                plain(&format!("{} has the highest CPU", model.part_name(part)), Tone::Plain)
+            }
             Some(it) => plain(&named(it), Tone::Plain),
             None if state.is_over() => plain("No machine had work in this run", Tone::Plain),
             None if state.system.observer.sent == 0 => plain("No request is sent yet", Tone::Plain),
@@ -156,36 +158,32 @@ fn took_over<'a>(model: &'a Simulation, state: &State) -> Option<&'a str> {
 /// The first failure that the run is long enough to show, and whether there are goals and all were tested and met.
 fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     let (bounds, total) = (model.design.run.goals, &state.gauges.0.total);
-    let has_enough = |ended: u64| ended >= ENOUGH || state.is_over() && ended > 0;
-    let is_tested = has_enough(total.flows.iter().map(|flow| flow.ended()).sum());
-    // A flow that leads nowhere needs no statistics.
-    let leads_nowhere = model.plan.sources.iter().any(|source| source.op.is_none());
-    let is_verdict = |goal: &Goal| match goal {
-        Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale | Goal::Late => true,
-        Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => true,
-        _ if model.plan.is_manual => false,
-        Goal::FlowAnswered(flow) | Goal::P99(flow) => {
-            has_enough(total.flows[usize::from(*flow)].ended())
-        }
-        Goal::Answered => is_tested || leads_nowhere,
-        Goal::Traffic => is_tested,
-        Goal::Failed | Goal::Recovers | Goal::Throttled | Goal::Lag | Goal::Cost => true,
-    };
+    let is_verdict = |goal: &Goal| goals::is_measured(model, state, *goal);
     let lines = goals::lines(model, state);
     let has_failures = || {
         goals::answered(total).is_some_and(|it| it.1 < ANSWERED)
-            && total.flows.iter().any(|flow| flow.errors() > 0)
+            && total
+                .flows
+                .iter()
+                .zip(&model.design.flows)
+                .any(|(tally, flow)| tally.errors() > 0 && flow.answered.is_none())
     };
     let unbounded = [
         bounds.duplicates.is_none().then_some(Goal::Duplicates),
         bounds.lost.is_none().then_some(Goal::Lost),
         (bounds.stale.is_none() && model.plan.is_manual).then_some(Goal::Stale),
         (bounds.answered.is_none() && has_failures()).then_some(Goal::Answered),
+        bounds.partial.is_none().then_some(Goal::Partial),
+        bounds.lost_updates.is_none().then_some(Goal::LostUpdates),
+        bounds.dead_letters.is_none().then_some(Goal::DeadLetters),
     ];
     let missed = lines.iter().filter(|line| !line.is_met).map(|line| line.goal);
     let mut failures = missed.chain(unbounded.into_iter().flatten()).filter(is_verdict);
     let guilt = failures.find_map(|goal| causes::explain(model, state, goal));
-    (guilt, is_tested && !lines.is_empty() && lines.iter().all(|line| line.is_met))
+    (
+        guilt,
+        is_verdict(&Goal::Answered) && !lines.is_empty() && lines.iter().all(|line| line.is_met),
+    )
 }
 
 /// Words with a capital, unless they begin with the name of a part.

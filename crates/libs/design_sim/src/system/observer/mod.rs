@@ -60,6 +60,8 @@ pub struct Anomalies {
     pub dead_letters: u32,
     /// The jobs that were not done when the run ended.
     pub unfinished_jobs: u32,
+    /// The acknowledged requests whose write is left to such a job, or to a dead letter.
+    pub unwritten: u32,
 }
 
 /// What clients were told of one data set.
@@ -293,6 +295,11 @@ impl Observer {
                 .or_else(|| request.history.0.premature?.spoils(plan))
                 .or_else(|| request.extras()?.unreadable.0);
             self.harm.lost += u32::from(settlement.lost.is_some());
+            if let Some(extras) = request.extras() {
+                let deferred = DataSets(extras.deferred.0.0 & plan.source(request.flow).changes.0);
+                self.anomalies.0.unwritten +=
+                    u32::from(deferred.iter().any(|data| !request.is_applied(data)));
+            }
         }
         let is_shared = |data: &DataId| plan.table(*data).is_unique && plan.table(*data).keys > 0;
         for data in request.changed.iter().filter(is_shared) {

@@ -7,6 +7,7 @@ use super::tools::Tools;
 use crate::whiteboard::briefs::judge;
 use crate::whiteboard::briefs::{self, Brief};
 use crate::whiteboard::editor::Editor;
+use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts, ToEditor};
@@ -36,6 +37,7 @@ pub struct ColumnProps {
     pub task: Option<Written>,
     /// The goals in the picture's run.
     pub lines: Rc<[Line]>,
+    pub observed: Observed,
     /// What is down in that run.
     pub outage: Option<String>,
     pub is_manual: bool,
@@ -219,8 +221,9 @@ impl Column {
             .or(verdict.outage.as_ref().map(|it| Request::ShowEnd(it.1)))
             // A recovery shows only at the end. Before that, the picture may be down beside a “Yes”.
             .or(props.design.run.goals.recovers.map(|_| Request::ShowEnd(SEEDS[0])))
-            // So may a picture with faults that the verdict lacks.
-            .or(props.hand_faults.first().map(|_| Request::ShowEnd(SEEDS[0])));
+            // So may a picture with faults or a load that the verdict lacks.
+            .or(props.hand_faults.first().map(|_| Request::ShowEnd(SEEDS[0])))
+            .or(props.observed.objection(&verdict).map(|_| Request::ShowEnd(SEEDS[0])));
         let solved =
             self.own_brief().filter(|_| verdict.is_met()).map(|it| Request::Solved(it.key));
         shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));

@@ -11,6 +11,7 @@ mod traces;
 
 pub use traces::WORK;
 
+use super::agreement::Observed;
 use crate::whiteboard::briefs::judge::board;
 use crate::whiteboard::model::Whiteboard;
 use component::Column;
@@ -33,10 +34,12 @@ fn draw(machine: &dyn Machine, page: &Surroundings<'_>) -> Html {
         return Html::default();
     };
     let start = page.task.and_then(board);
+    let lines = goals::lines(frame.model, frame.state);
+    let observed = Observed::of(frame.model, frame.state, &lines);
     html! {
         <Column design={frame.model.design.clone()} text={frame.model.text.clone()}
             task={start.map(|it| (it.design.clone(), it.text.clone()))}
-            lines={Rc::<[_]>::from(goals::lines(frame.model, frame.state))}
+            lines={Rc::<[_]>::from(lines)} {observed}
             outage={causes::outage(frame.model, frame.state)} is_manual={frame.model.plan.is_manual}
             has_begun={machine.step() > 0} hand_faults={frame.model.faults_by_hand(frame.state)}
             is_over={frame.state.is_over()}

@@ -1,8 +1,10 @@
 //! How the design stands: the answer in a line, the goals as a list that ticks, and the reasons of a verdict.
 
 use super::component::ColumnProps;
-use crate::whiteboard::briefs::judge::UNPROVED;
+use crate::whiteboard::briefs::judge::remark;
+use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::page::focus::reveal;
+use design::export::Mark;
 use design_sim::goals::{Goal, Line};
 use design_sim::verdict::{SEEDS, Searched, Verdict};
 use lab_kit::view::side::Request;
@@ -27,37 +29,20 @@ pub struct Standing<'a> {
 pub fn standing(shown: &Standing<'_>) -> Tag {
     let verdict = shown.judged.filter(|it| it.1 && !shown.is_judging).map(|it| it.0);
     let rows: Vec<_> = match verdict.filter(|it| !it.lines.is_empty()) {
-        Some(verdict) => verdict
-            .lines
-            .iter()
-            .zip(&verdict.searched)
-            .map(|(line, searched)| {
-                row(
-                    line,
-                    if *searched == Searched::Unfinished {
-                        Certainty::Unproved
-                    } else {
-                        Certainty::Judged
-                    },
-                )
-            })
+        Some(verdict) => (0..verdict.lines.len())
+            .map(|nth| judged_row(verdict, nth, &shown.props.observed))
             .collect(),
-        None => shown.props.lines.iter().map(|line| row(line, so_far(line, shown.props))).collect(),
+        None => shown.props.lines.iter().map(|line| live_row(line, shown)).collect(),
     };
-    let outage = match verdict {
-        Some(verdict) => verdict.outage.clone().map(|it| it.0),
-        None => shown
-            .props
-            .outage
-            .as_ref()
-            .filter(|_| shown.props.is_over)
-            .map(|what| format!("The system is still down at the end: {what}.")),
-    };
+    let outage = verdict.and_then(|verdict| Some(verdict.outage.clone()?.0)).or_else(|| {
+        let what = shown.props.outage.as_ref().filter(|_| shown.props.is_over)?;
+        Some(format!("The system is still down at the end: {what}."))
+    });
     let headline = tag!(p, class: "board-standing", role: "status", tabindex: "-1");
     let headline = headline.node_ref(shown.headline.clone());
     tag!(div)
         .child(match verdict {
-            Some(verdict) => answer(headline, verdict),
+            Some(verdict) => answer(headline, verdict, &shown.props.observed),
             None => headline.text(before_verdict(shown)),
         })
         .child(
@@ -79,23 +64,30 @@ fn before_verdict(shown: &Standing<'_>) -> &'static str {
     }
 }
 
-fn answer(line: Tag, verdict: &Verdict) -> Tag {
+fn answer(line: Tag, verdict: &Verdict, observed: &Observed) -> Tag {
     let missed = verdict.lines.iter().filter(|line| !line.is_met).count();
     let rest = match (&verdict.foul, missed, verdict.lines.len()) {
         (Some(_), ..) => "It breaks a rule of the task.".to_owned(),
         (None, _, 0) => {
             return line.text("There is no SLO to judge. Add some below, under “Faults and SLOs”.");
         }
-        (None, 0, _) if verdict.outage.is_some() => {
-            "It meets every SLO, but does not recover.".to_owned()
+        (None, 0, _) => {
+            let (tone, word, rest) = match (observed.objection(verdict), observed.approval(verdict))
+            {
+                (Some(objection), _) => ("tone-lost", "✕ Not in this run. ", objection),
+                (None, (approval, true)) => ("tone-ok", "✓ Yes. ", approval),
+                (None, (approval, false)) => ("tone-wait", "✓ Yes. ", approval),
+            };
+            return line.child(tag!(b, class: tone).text(word)).text(rest);
         }
-        (None, 0, _) => "It meets every SLO.".to_owned(),
         (None, _, 1) => "It misses its SLO.".to_owned(),
         (None, _, all) => format!("It misses {missed} of {all} SLOs."),
     };
-    let (tone, word) =
-        if verdict.is_met() { ("tone-ok", "✓ Yes. ") } else { ("tone-lost", "✕ No. ") };
-    line.child(tag!(b, class: tone).text(word)).text(rest)
+    let more = match verdict.lines.iter().filter_map(|line| observed.against(line)).count() {
+        0 => String::new(),
+        more => format!(" This run misses {more} more."),
+    };
+    line.child(tag!(b, class: "tone-lost").text("✕ No. ")).text(rest + &more)
 }
 
 /// What a line of the list rests on.
@@ -116,6 +108,30 @@ fn so_far(line: &Line, props: &ColumnProps) -> Certainty {
     if is_known || line.goal == Goal::Cost { Certainty::SoFar } else { Certainty::Unknown }
 }
 
+/// A line of the verdict. The picture's run takes its place where that run contradicts it.
+fn judged_row(verdict: &Verdict, nth: usize, observed: &Observed) -> Tag {
+    let line = &verdict.lines[nth];
+    if let Some(own) = observed.against(line) {
+        let remark = format!("in this run; the verdict had {}", line.value);
+        return row(own, Certainty::SoFar).child(tag!(small).text(remark));
+    }
+    let certainty = if verdict.searched[nth] == Searched::Unfinished {
+        Certainty::Unproved
+    } else {
+        Certainty::Judged
+    };
+    row(line, certainty).maybe(remark(verdict, nth).map(|remark| tag!(small).text(remark)))
+}
+
+/// A line of the picture's run. The remark of an earlier verdict keeps its room, so the editor does not move.
+fn live_row(line: &Line, shown: &Standing<'_>) -> Tag {
+    let earlier = shown.judged.and_then(|(verdict, _)| {
+        remark(verdict, verdict.lines.iter().position(|judged| judged.goal == line.goal)?)
+    });
+    row(line, so_far(line, shown.props))
+        .maybe(earlier.map(|remark| tag!(small, class: "stale").text(remark)))
+}
+
 fn row(line: &Line, certainty: Certainty) -> Tag {
     let (tone, sign, state) = match (certainty, line.is_met) {
         (Certainty::Unknown, _) => ("tone-soft", "○", ", no figure yet"),
@@ -128,26 +144,39 @@ fn row(line: &Line, certainty: Certainty) -> Tag {
     let is_known = certainty != Certainty::Unknown;
     tag!(li, class: (is_known && !line.is_met).then_some(tone))
         .child(tag!(span, class: ["sign ", tone].concat(), "aria-hidden": "true").text(sign))
-        .child(tag!(span).text(if certainty == Certainty::Unproved {
-            format!("{} ({UNPROVED})", line.label)
-        } else {
-            line.label.clone()
-        }))
+        .child(tag!(span).text(line.label.clone()))
         .child(tag!(b).text(if is_known { line.value.clone() } else { "–".to_owned() }))
         .child(tag!(span, class: "unseen").text(state))
 }
 
-/// A verdict for a write-up: whether each goal is met, and its words.
-pub fn in_words(verdict: &Verdict) -> Rc<[(bool, String)]> {
-    let goals = verdict.lines.iter().zip(&verdict.searched).map(|(line, searched)| {
-        let doubt = if *searched == Searched::Unfinished {
-            format!(" ({UNPROVED})")
-        } else {
-            String::new()
-        };
-        (line.is_met, format!("{}: {}{doubt}", line.label, line.value))
-    });
-    goals.chain(verdict.outage.iter().map(|it| (false, format!("Recovery. {}", it.0)))).collect()
+/// The lines of a verdict for a write-up.
+pub fn in_words(verdict: &Verdict) -> Rc<[(Mark, String)]> {
+    let mut lines = Vec::from_iter(verdict.foul.clone().map(|foul| (Mark::Missed, foul)));
+    for (nth, line) in verdict.lines.iter().enumerate() {
+        let remark = remark(verdict, nth).map(|remark| format!(" ({remark})")).unwrap_or_default();
+        let mark = if line.is_met { Mark::Met } else { Mark::Missed };
+        lines.push((mark, format!("{}: {}{remark}", line.label, line.value)));
+    }
+    lines.extend(
+        verdict.outage.iter().map(|(outage, _)| (Mark::Missed, format!("Recovery. {outage}"))),
+    );
+    lines.extend(verdict.warnings.iter().map(|warning| (Mark::Warning, warning.sentences())));
+    lines.into()
+}
+
+/// The warnings of a verdict, and those of the picture's run if that has the same design.
+fn warnings(props: &ColumnProps, verdict: &Verdict, is_fresh: bool) -> Vec<Tag> {
+    let unobserved = Observed::default();
+    let all = if is_fresh { &props.observed } else { &unobserved }.warnings(verdict);
+    Vec::from_iter(all.into_iter().map(|(warning, is_own)| {
+        let (seed, run) = (warning.seed, if is_own { " in this run" } else { "" });
+        let play = props.request.reform(move |_| Request::ShowEnd(seed));
+        let button = tag!(button, class: "plain board-replay", inert: !is_fresh);
+        tag!(p, class: "board-warning")
+            .child(tag!(b).text(format!("Warning. {}{run}: {}. ", warning.label, warning.value)))
+            .text(warning.why.clone())
+            .maybe((!is_own).then(|| button.text("Show its run").clicked(play)))
+    }))
 }
 
 /// The causes of a miss, the scope and the caveats. After an edit they fade and stay, so the editor does not move.
@@ -157,7 +186,7 @@ fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
         let search = if verdict.scope.is_empty() {
             ""
         } else {
-            ". The model checker has also looked for lost, duplicated or stale data"
+            ". The model checker has also judged SLOs on data"
         };
         let text = format!("Each figure is the worst of {} runs{search}.", SEEDS.len());
         if verdict.caveats.is_empty() && verdict.scope.is_empty() {
@@ -191,6 +220,7 @@ fn reasons(shown: &Standing<'_>, (verdict, is_fresh): (&Verdict, bool)) -> Tag {
     tag!(div, class: if is_fresh { "board-reasons" } else { "board-reasons stale" })
         .children(verdict.foul.iter().map(paragraph).chain(causes))
         .children(verdict.lines.iter().any(|line| !line.is_met).then(to_charts))
+        .children(warnings(shown.props, verdict, is_fresh))
         .children(why.map(|why| tag!(p).text(why)))
         .children(scope)
         .children((verdict.is_met() && shown.props.task.is_some()).then_some(onwards))

@@ -25,7 +25,7 @@ pub struct ToolsProps {
     pub design: Rc<Design>,
     pub text: Rc<str>,
     /// Whether each goal is met, and its words. There are none before a verdict on this text.
-    pub goals: Rc<[(bool, String)]>,
+    pub goals: Rc<[(export::Mark, String)]>,
     /// The start of the task.
     pub start: Option<Written>,
     /// The text before the latest change.

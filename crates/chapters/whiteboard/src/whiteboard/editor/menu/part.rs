@@ -125,7 +125,7 @@ pub(super) fn part(form: &mut Form, index: usize) {
         edit.design.parts[index].locate(one.unwrap_or(Location::Each));
     });
     for (it, _) in part.kind.settings() {
-        form.is_fixed = form.is_task() && it.is_given();
+        form.is_fixed = form.is_task() && part.kind.is_given(*it);
         form.is_minor = !part.kind.is_managed()
             && (it.is_given()
                 || matches!(it, Setting::Backlog | Setting::Balance | Setting::Autoscale));

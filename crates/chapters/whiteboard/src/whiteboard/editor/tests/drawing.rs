@@ -90,7 +90,7 @@ pub fn make_any(user: &mut User, draw: &mut dyn FnMut(usize) -> usize) {
 }
 
 #[test]
-fn a_link_shortener_is_drawn_without_a_lack_and_meets_its_three_goals() {
+fn a_link_shortener_is_drawn_without_a_lack_and_meets_its_five_goals() {
     let mut user = User::with_a_store();
     user.put(Held::New(Kind::Cache), "api>db", "from the cache first").put(
         Held::New(Kind::Store),
@@ -116,7 +116,7 @@ fn a_link_shortener_is_drawn_without_a_lack_and_meets_its_three_goals() {
         design_sim::judge(&user.change(&|it| it.design.run.seconds = 2).board.design.write())
             .unwrap();
     report.assert_goals();
-    assert_eq!(report.goals.len(), 3);
+    assert_eq!(report.goals.len(), 5);
 }
 
 #[test]

@@ -1,0 +1,87 @@
+//! The faults on which a met goal rests. One counts if it struck a component in use while clients sent requests.
+
+use crate::gauges::Tally;
+use crate::gauges::timeline::Timeline;
+use crate::goals::{Goal, Line};
+use crate::plan::{Action, PartId};
+use crate::simulation::Simulation;
+use crate::system::events::Fact;
+use design::Design;
+use std::rc::Rc;
+
+/// The note on a goal that no fault has tested.
+pub const NO_FAULT: &str = "no fault was tried";
+
+pub(super) struct Coverage {
+    has_struck: bool,
+    has_searched_fault: bool,
+    /// The databases that a failover could rob of writes and that had none, each with whether a search tries one.
+    spared: Vec<(String, bool)>,
+}
+
+impl Coverage {
+    pub fn new(model: &Simulation, total: &Tally, timelines: &[Rc<Timeline>]) -> Coverage {
+        let plan = &*model.plan;
+        let is_used = |part: PartId| total.of_ops(|op| plan.op(op).part == part).sent > 0;
+        let marks = timelines.iter().flat_map(|timeline| &timeline.marks);
+        let has_struck =
+            marks.clone().filter(|(at, _)| *at < plan.last_request).any(|(_, fact)| match *fact {
+                Fact::Died(machine) | Fact::Slowed(machine, _) | Fact::Deployed(machine) => {
+                    is_used(plan.owner(machine))
+                }
+                Fact::AllDied(part)
+                | Fact::AllSlowed(part, _)
+                | Fact::Paused(part, _)
+                | Fact::Hung(part, _) => is_used(part),
+                Fact::Partitioned(region) | Fact::RegionDied(region, _) => {
+                    let mut machines = plan.regions.iter().zip(&plan.owners);
+                    machines.any(|(own, part)| *own == region && is_used(*part))
+                        || total.of_ops(|_| true).cut_off > 0
+                }
+                Fact::Surged(..) => true,
+                _ => false,
+            });
+        let mut design = Design::clone(&model.design);
+        design.run.faults.retain(|fault| {
+            let mut struck = (0..)
+                .zip(&model.design.parts)
+                .filter(|(_, part)| fault.victim.includes(part))
+                .peekable();
+            struck.peek().is_none() || struck.any(|(id, _)| is_used(id))
+        });
+        let searched =
+            Simulation { design: Rc::new(design), has_only_named_faults: true, ..model.manual() };
+        let is_spared = |&part: &PartId| {
+            let writes = total.of_ops(|op| {
+                plan.op(op).part == part && matches!(plan.op(op).action, Action::Change(_))
+            });
+            let has_failed_over = marks
+                .clone()
+                .any(|(_, fact)| matches!(fact, Fact::TookOver(heir) if plan.owner(*heir) == part));
+            plan.site(part).copies > 1
+                && !plan.site(part).is_sync
+                && writes.sent > 0
+                && !has_failed_over
+        };
+        let spared = (0..plan.sites.len() as PartId).filter(is_spared);
+        Coverage {
+            has_struck,
+            has_searched_fault: !searched.fault_words().is_empty(),
+            spared: spared
+                .map(|part| (model.part_name(part).to_owned(), searched.can_die(part)))
+                .collect(),
+        }
+    }
+
+    /// What a met goal was not tested against. `is_searched` says whether a search with faults has finished for it.
+    pub fn gap(&self, line: &Line, is_searched: bool) -> Option<String> {
+        if !line.is_met || matches!(line.goal, Goal::Cost | Goal::Traffic) {
+            return None;
+        }
+        if !(self.has_struck || is_searched && self.has_searched_fault) {
+            return Some(NO_FAULT.to_owned());
+        }
+        let (store, _) = self.spared.iter().find(|(_, can_die)| !(is_searched && *can_die))?;
+        (line.goal == Goal::Lost).then(|| format!("no failover of {store} was tried"))
+    }
+}
