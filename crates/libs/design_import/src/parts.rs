@@ -38,7 +38,8 @@ pub struct Part {
     pub node: Node,
     /// Its name in the design. It is empty for a part that nothing uses.
     pub name: String,
-    label: Name,
+    /// The name of its service or product.
+    pub label: Name,
     /// The first span that runs in it or calls it.
     pub span: usize,
     /// Whether requests or jobs begin in it.

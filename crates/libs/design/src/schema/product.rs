@@ -20,7 +20,7 @@ kernel::choices! {
 }
 
 impl Product {
-    fn row(self) -> (&'static str, Kind) {
+    const fn row(self) -> (&'static str, Kind) {
         match self {
             Product::Postgres => ("Postgres", Kind::Store),
             Product::Mysql => ("MySQL", Kind::Store),
@@ -41,7 +41,7 @@ impl Product {
         self.row().0
     }
 
-    pub fn kind(self) -> Kind {
+    pub const fn kind(self) -> Kind {
         self.row().1
     }
 

@@ -2,6 +2,7 @@
 
 use super::{look_up, words};
 use design::Kind;
+use design::Product::{Dynamodb, Kafka, Memcached, Mongodb, Mysql, Postgres, Rabbitmq, Redis, Sqs};
 
 #[derive(Clone, Copy, PartialEq)]
 pub struct Product {
@@ -10,10 +11,17 @@ pub struct Product {
     pub name: &'static str,
     /// Its default port, which tracers may leave out, or 0.
     pub port: u16,
+    /// The same product in a design file, if a file can name it.
+    pub in_design: Option<design::Product>,
 }
 
 const fn product(kind: Kind, name: &'static str, port: u16) -> Product {
-    Product { kind, name, port }
+    Product { kind, name, port, in_design: None }
+}
+
+/// A product whose kind and behaviour the design file defines.
+const fn known(product: design::Product, name: &'static str, port: u16) -> Product {
+    Product { kind: product.kind(), name, port, in_design: Some(product) }
 }
 
 pub const DATABASE: Product = product(Kind::Store, "db", 0);
@@ -21,26 +29,26 @@ pub const BROKER: Product = product(Kind::Queue, "queue", 0);
 
 /// Each with the words for it in `db.system.name`, in `messaging.system`, and in the names of spans.
 const PRODUCTS: &[(Product, &str)] = &[
-    (product(Kind::Cache, "redis", 6379), "redis"),
+    (known(Redis, "redis", 6379), "redis"),
     (product(Kind::Cache, "valkey", 6379), "valkey"),
-    (product(Kind::Cache, "memcached", 11211), "memcached memcache mmc"),
+    (known(Memcached, "memcached", 11211), "memcached memcache mmc"),
     (product(Kind::Cache, "cache", 0), "hazelcast geode"),
-    (product(Kind::Store, "postgres", 5432), "postgresql postgres pg"),
-    (product(Kind::Store, "mysql", 3306), "mysql mariadb"),
-    (product(Kind::Store, "mongo", 27017), "mongodb mongo mongoose"),
+    (known(Postgres, "postgres", 5432), "postgresql postgres pg"),
+    (known(Mysql, "mysql", 3306), "mysql mariadb"),
+    (known(Mongodb, "mongo", 27017), "mongodb mongo mongoose"),
     (product(Kind::Store, "cassandra", 9042), "cassandra"),
-    (product(Kind::Store, "dynamodb", 443), "dynamodb"),
+    (known(Dynamodb, "dynamodb", 443), "dynamodb"),
     (product(Kind::Store, "cosmosdb", 443), "cosmosdb"),
     (product(Kind::Store, "cockroachdb", 26257), "cockroachdb"),
     (product(Kind::Store, "clickhouse", 0), "clickhouse"),
     (product(Kind::Store, "search-index", 9200), "elasticsearch opensearch"),
     (DATABASE, "sql mssql sqlite jdbc db database"),
-    (product(Kind::Queue, "kafka", 0), "kafka"),
-    (product(Kind::Queue, "rabbitmq", 0), "rabbitmq amqp"),
+    (known(Kafka, "kafka", 0), "kafka"),
+    (known(Rabbitmq, "rabbitmq", 0), "rabbitmq amqp"),
     (product(Kind::Queue, "activemq", 0), "activemq"),
     (product(Kind::Queue, "rocketmq", 0), "rocketmq"),
     (product(Kind::Queue, "pulsar", 0), "pulsar"),
-    (product(Kind::Queue, "sqs", 0), "sqs amazonsqs"),
+    (known(Sqs, "sqs", 0), "sqs amazonsqs"),
     (product(Kind::Queue, "sns", 0), "sns"),
     (product(Kind::Queue, "pubsub", 0), "pubsub"),
     (product(Kind::Queue, "servicebus", 0), "servicebus"),
@@ -50,4 +58,9 @@ const PRODUCTS: &[(Product, &str)] = &[
 /// The product that one of the first words of a text names.
 pub fn named_in(text: &str) -> Option<Product> {
     words(text).take(8).filter_map(|word| look_up(PRODUCTS, word)).min_by_key(|it| *it == DATABASE)
+}
+
+/// The product of a part, if the part is used as that product's kind. Redis as a broker is a plain queue.
+pub fn in_design(name: &str, kind: Kind) -> Option<design::Product> {
+    PRODUCTS.iter().find(|(product, _)| (product.name, product.kind) == (name, kind))?.0.in_design
 }

@@ -111,7 +111,7 @@ fn size(part: &mut Part, demand: Demand, rate: f64) {
         Kind::Store => &[(Setting::Shards, machines), (Setting::Cores, cores)],
         // The rate suits one machine where it can, so that a fault strikes the whole cache, as it would the traced server.
         Kind::Cache => &[(Setting::Machines, rate * demand.work / BUSY)],
-        Kind::Queue => &[(Setting::Partitions, cores)],
+        Kind::Queue if !part.is_work_queue() => &[(Setting::Partitions, cores)],
         _ => &[],
     };
     for &(setting, need) in needs {

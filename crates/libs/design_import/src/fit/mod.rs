@@ -10,6 +10,7 @@ mod times;
 pub use guesses::EVENTS_A_SECOND;
 pub use times::percentile;
 
+use crate::conventions::products;
 use crate::naming::Namespace;
 use crate::notes::{Heading, Notes};
 use crate::parts::Node;
@@ -142,7 +143,8 @@ impl Fit<'_> {
     fn part(&self, node: Node, notes: &mut Notes) -> Part {
         let traced = &self.system.parts.all[node.index()];
         let (name, span) = (&traced.name, &self.system.spans[traced.span]);
-        let mut part = Part::new(name, node.kind());
+        let mut part = products::in_design(self.system.names.text(traced.label), node.kind())
+            .map_or_else(|| Part::new(name, node.kind()), |product| product.part(name));
         part.is_guess = part.kind != Kind::Outside;
         if holds_data(node) {
             part.set(Setting::Work, time(self.call_time(node) - self.network).as_micros());

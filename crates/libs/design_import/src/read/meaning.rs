@@ -334,7 +334,7 @@ fn peer(
     let is_socket = host != 0 && !attributes.has_any(&[Key::Host, Key::DbConnection, Key::Url]);
     let peer = Peer { host, port, alias, is_socket, ..Peer::default() };
     match product {
-        Some(Product { kind, name, port: default_port }) => {
+        Some(Product { kind, name, port: default_port, .. }) => {
             Peer { kind: Some(kind), name: names.of(name), default_port, ..peer }
         }
         None if role == Role::Client => {
