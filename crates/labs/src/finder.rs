@@ -197,9 +197,11 @@ mod tests {
     fn a_title_ranks_before_a_keyword_and_a_word_before_its_start() {
         let searches = [
             ("CAP", "replicated-store"),
+            ("connection pool", "whiteboard"),
             ("deadlock", "threads"),
             ("idempotency", "saga"),
             ("JWT", "login"),
+            ("load balancer", "load-balancing"),
             ("log", "write-ahead-log"),
             ("message queue", "message-queue"),
             ("saga", "saga"),
@@ -208,7 +210,7 @@ mod tests {
             assert_eq!(found(search)[0], slug, "{search} finds {:?}", found(search));
         }
         assert!(found("deadlock").contains(&"blocking-queue"));
-        assert_eq!(found("Kafka"), ["message-queue", "coordination"]);
+        assert_eq!(found("Kafka"), ["message-queue", "coordination", "whiteboard"]);
     }
 
     #[test]
