@@ -187,6 +187,8 @@ impl Gauges {
     pub fn count_job(&mut self, delivery: OpId, lag: u64) {
         let op = &mut self.open.ops[usize::from(delivery)];
         op.lag = op.lag.max(lag);
+        op.jobs += 1;
+        op.total_lag += lag / 1_000;
     }
 
     /// Counts a machine's busy cores up to now. That must come before their number changes.

@@ -70,6 +70,9 @@ pub struct OpTally {
     pub hottest: (u64, u32),
     /// Of a delivery: the longest time from the queueing of a job to its end.
     pub lag: u64,
+    /// Of a delivery: its jobs, and the sum of those times in microseconds.
+    pub jobs: u64,
+    pub total_lag: u64,
 }
 
 impl FlowTally {
@@ -125,6 +128,8 @@ impl OpTally {
         self.waits_for_thread += other.waits_for_thread;
         self.hottest = self.hottest.max(other.hottest);
         self.lag = self.lag.max(other.lag);
+        self.jobs += other.jobs;
+        self.total_lag += other.total_lag;
     }
 }
 

@@ -116,7 +116,7 @@ impl Simulation {
     }
 
     /// The figures that have a value only in a design with users, sizes, jobs, faults or an autoscaler.
-    fn figures_of_features(&self, state: &State, tally: &Tally) -> [Figure; 8] {
+    fn figures_of_features(&self, state: &State, tally: &Tally) -> [Figure; 9] {
         let (plan, lapses) = (&*self.plan, state.system.observer.lapses.0);
         let has_flow = |is_so: fn(&plan::Source) -> bool| plan.sources.iter().any(is_so);
         let is_link = |op| plan.op(op).options.each == Some(Each::Link);
@@ -130,6 +130,7 @@ impl Simulation {
                 it.duty.0 != Duty::Spare && !plan.site(plan.owner(*id)).kind.is_managed()
             })
             .count();
+        let deliveries = tally.of_ops(|op| matches!(plan.op(op).caller, Caller::Part(_)));
         let (has_users, has_crawl) =
             (has_flow(|it| it.sessions.is_some()), has_flow(|it| it.crawl.is_some()));
         [
@@ -170,6 +171,13 @@ impl Simulation {
                 plan.sites.iter().any(|it| it.autoscale > 0),
                 in_use as f64,
                 "",
+            ),
+            (
+                "mean_lag",
+                "mean consumer lag",
+                deliveries.jobs > 0 && !plan.is_manual,
+                deliveries.total_lag as f64 / 1e3 / deliveries.jobs as f64,
+                "ms",
             ),
         ]
         .map(|(key, label, applies, value, unit)| Figure {
@@ -218,6 +226,7 @@ impl Model for Simulation {
         "recovery",
         "recovered",
         "machines",
+        "mean_lag",
     ];
     const BUDGETS: &'static [Allowance] = BUDGETS;
     const MESSAGES: bool = false;

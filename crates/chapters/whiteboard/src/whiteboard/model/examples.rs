@@ -57,6 +57,8 @@ kernel::choices! {
         Trigger = "trigger",
         MilderTrigger = "milder-trigger",
         ShorterTrigger = "shorter-trigger",
+        Pool = "pool",
+        WorkQueue = "work-queue",
     }
 }
 
@@ -116,6 +118,8 @@ pub const WORDS: &[&str] = &[
     "OSDI 2022: the full trigger",
     "OSDI 2022: a milder trigger",
     "OSDI 2022: a shorter trigger",
+    "a pool of four connections",
+    "a work queue, four threads",
 ];
 
 macro_rules! design {
@@ -181,6 +185,8 @@ impl Example {
             Example::Trigger => design!("trigger"),
             Example::MilderTrigger => design!("milder-trigger"),
             Example::ShorterTrigger => design!("shorter-trigger"),
+            Example::Pool => design!("pool"),
+            Example::WorkQueue => design!("work-queue"),
         }
     }
 }

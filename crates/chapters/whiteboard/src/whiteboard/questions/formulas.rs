@@ -24,9 +24,7 @@ pub const FORMULAS: &[Formula] = &[
         source: JACKSON,
         value: |knobs| {
             let per_ms = 0.2 * load(knobs, Example::Catalogue, 2.25)?;
-            let visit = |work: f64| {
-                work * (1.0 + erlang_c(2, per_ms * work) / (2.0 - per_ms * work)) + 0.25
-            };
+            let visit = |work| mean_time(2, per_ms, work) + 0.25;
             Ok(visit(2.0) + visit(4.0))
         },
     },
@@ -243,6 +241,28 @@ pub const FORMULAS: &[Formula] = &[
     operations::PROBE_FORMULA,
     operations::AUTOSCALE_FORMULA,
     operations::SINGLE_FLIGHT_FORMULA,
+    Formula {
+        metric: "mean_latency",
+        name: "Connection pool as an M/M/c queue",
+        gives: "the mean time of a query with its wait for a connection, by Erlang’s C formula and Little’s law",
+        assumptions: &[
+            RANDOM,
+            "At a load of 100 %, 250 queries a second share four connections. Each takes 10 ms.",
+        ],
+        source: ERLANG,
+        value: |knobs| Ok(mean_time(4, 0.25 * load(knobs, Example::Pool, 1.4)?, 10.0)),
+    },
+    Formula {
+        metric: "mean_lag",
+        name: "Work queue as an M/M/c queue",
+        gives: "the mean time of a job with its wait for a thread, by Erlang’s C formula and Little’s law",
+        assumptions: &[
+            RANDOM,
+            "At a load of 100 %, 250 jobs a second share four threads on two instances. Each takes 10 ms.",
+        ],
+        source: ERLANG,
+        value: |knobs| Ok(mean_time(4, 0.25 * load(knobs, Example::WorkQueue, 1.4)?, 10.0)),
+    },
 ];
 
 /// A value that holds for an example with its own load and faults.
@@ -273,6 +293,11 @@ fn erlang_b(servers: u8, offered: f64) -> f64 {
 fn erlang_c(servers: u8, offered: f64) -> f64 {
     let busy = erlang_b(servers, offered);
     busy / (1.0 - offered / f64::from(servers) * (1.0 - busy))
+}
+
+/// The mean time in an M/M/c queue, with the wait.
+fn mean_time(servers: u8, rate: f64, work: f64) -> f64 {
+    work * (1.0 + erlang_c(servers, rate * work) / (f64::from(servers) - rate * work))
 }
 
 /// The hit ratio of a cache that keeps each key for the one time at which it is just full.

@@ -91,6 +91,8 @@ pub const TRIALS: &[Trial] = &[
         "example=trigger&load=70",
         100.0,
     ),
+    near("example=pool", "mean_latency", 20, 12.13),
+    near("example=work-queue", "mean_lag", 20, 12.13),
 ];
 
 /// The claim that a mean is within 2 % of a value that was computed outside this crate.
