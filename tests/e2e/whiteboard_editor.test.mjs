@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
-import { design, linkTo, onBoard, runs } from "./support/board.mjs";
+import { design, drag, linkTo, onBoard, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
 import { openLab, preset } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
@@ -125,6 +125,60 @@ test("a mistake in the text stands at its line, and the draft outlives the page"
   assert.equal(await text.inputValue(), wrong);
   await button("Done").click();
   await button("Remove api").waitFor();
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+// Each line is one gesture. A name needs no Enter, since the next gesture accepts it.
+const FOOD_DELIVERY = [
+  ["drag", "Load balancer", "Empty ground"],
+  ["type", "orders"],
+  ["drag", "Service", "lb,"],
+  ["type", "menu"],
+  ["drag", "Service", "lb,"],
+  ["type", "couriers"],
+  ["drag", "Database", "orders,"],
+  ["press", "Write an item"],
+  ["type", "postgres"],
+  ["drag", "Cache", "couriers,"],
+  ["press", "Write data of its own"],
+  ["type", "redis"],
+  ["press", "Search"],
+  ["drag", "Payment provider", "orders,"],
+  ["drag", "Queue", "orders,"],
+  ["press", "Send a job to a new worker"],
+  ["type", "kafka"],
+  ["drag", "Service", "jobs,"],
+  ["type", "dispatch\n"],
+];
+
+test("food delivery takes at most 20 gestures, and a question closes when the user leaves the board", async () => {
+  const { page, complaints, close } = await openBoard(EMPTY, { viewport: { width: 1280, height: 800 } });
+  const gestures = {
+    drag: (name, target) => drag(page, name, target),
+    press: (name) => onBoard(page, name).click(),
+    type: (text) => page.locator(".wb-name:focus").pressSequentially(text),
+  };
+  assert.ok(FOOD_DELIVERY.length <= 20);
+  for (const [gesture, ...words] of FOOD_DELIVERY) {
+    await gestures[gesture](...words);
+  }
+  await runs(page, 'subscribers = ["worker.process", "dispatch.process"]');
+  assert.match(design(page), /kind = "postgres".*kind = "redis".*kind = "kafka"/s);
+  assert.match(design(page), /item to postgres.*charge to payments.*publish to kafka.*session to redis/s);
+  assert.equal(design(page).match(/"(orders|menu|couriers)\.\w+", via = "lb"/g).length, 3);
+  assert.equal(await page.locator(".editor-next").count(), 0);
+
+  await gestures.press("Search");
+  await page.keyboard.type("mainframe");
+  await page.getByText("Nothing has that name").waitFor();
+  assert.deepEqual(await violations(page, ".wb-palette"), []);
+  await page.getByLabel("Search components").fill("PostgreSQL");
+  await page.keyboard.press("Enter");
+  await gestures.press("postgres,");
+  await onBoard(page, "Add a replica").waitFor();
+  await page.getByRole("button", { name: "Run and judge" }).click();
+  await page.locator(".wb-question").waitFor({ state: "detached" });
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -11,9 +11,27 @@ use kernel::Span;
 const RATE: f64 = 500.0;
 const WORK: Span = Span::millis(4);
 
-/// `stem`, or else the first of `stem2`, `stem3`, … that is free.
+/// Usual names, each followed by those that stand in for it.
+const NAMES: [&str; 10] = [
+    "visit browse search submit track update",
+    "item record entry detail document profile",
+    "count total tally score",
+    "backend app core internal",
+    "worker consumer handler processor",
+    "session status position token",
+    "file image video attachment",
+    "charge payment refund",
+    "jobs tasks messages",
+    "process handle consume",
+];
+
+/// The first name that is free: `stem`, one that stands in for it, or else `stem2`, `stem3`, …
 fn free_name(stem: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
-    let mut name = stem.to_owned();
+    let mut usual = NAMES
+        .iter()
+        .filter(|names| names.split(' ').next() == Some(stem))
+        .flat_map(|names| names.split(' '));
+    let mut name = usual.find(|name| !is_taken(name)).unwrap_or(stem).to_owned();
     let mut number = 1;
     while is_taken(&name) {
         number += 1;
@@ -31,6 +49,13 @@ impl Step {
     /// The work with which a new endpoint begins.
     pub fn some_work() -> Step {
         Step::plain(Verb::Work { mean: WORK, spread: Spread::default() })
+    }
+}
+
+impl Flow {
+    /// Whether its requests go to an endpoint of a service.
+    pub fn enters(&self, service: &str) -> bool {
+        self.to.as_ref().is_some_and(|to| to.service == service)
     }
 }
 
@@ -54,12 +79,12 @@ impl Edit {
     /// A name that no part, data set, flow or action has.
     pub fn name(&self, stem: &str) -> String {
         let design = &self.design;
-        free_name(stem, &|name| {
-            design.part(name).is_some()
-                || design.data_set(name).is_some()
-                || design.flows.iter().any(|flow| flow.name == name)
-                || design.actions.iter().any(|it| it.name == name)
-        })
+        let parts = design.parts.iter().map(|part| &part.name);
+        let names = parts
+            .chain(design.data.iter().map(|data| &data.name))
+            .chain(design.flows.iter().map(|flow| &flow.name))
+            .chain(design.actions.iter().map(|action| &action.name));
+        free_name(stem, &|name| names.clone().any(|taken| taken.eq_ignore_ascii_case(name)))
     }
 
     /// Adds a part, and returns its name.
@@ -79,7 +104,7 @@ impl Edit {
         self.new_part_named(stem, kind)
     }
 
-    pub(super) fn new_part_named(&mut self, stem: &str, kind: Kind) -> String {
+    pub fn new_part_named(&mut self, stem: &str, kind: Kind) -> String {
         let name = self.name(stem);
         self.design.parts.push(match &self.task {
             Some(task) => task::new_part(task, &name, kind),
@@ -145,6 +170,7 @@ impl Edit {
     }
 
     /// Adds clients with an endpoint in a service, and returns that endpoint. The first bring five goals.
+    /// They pass the load balancer of that service’s other clients.
     pub fn new_flow(&mut self, stem: &str, service: &str) -> usize {
         let index = self.design.flows.len();
         let mut flow = Flow::new(&self.name(stem), if index == 0 { RATE } else { RATE / 10.0 });
@@ -154,6 +180,8 @@ impl Edit {
                 (Some(Share(990_000)), Some(0), Some(Span::millis(200)));
             (goals.partial, goals.lost_updates) = (Some(0), Some(0));
         }
+        let mut others = self.design.flows.iter().filter(|other| other.enters(service));
+        flow.via = others.find_map(|other| other.via.clone());
         self.design.flows.push(flow);
         self.serve(index, service);
         self.design.endpoints.len() - 1
@@ -208,7 +236,7 @@ impl Edit {
         let step = self.step(spot).clone();
 
         let to = match &step.verb {
-            Verb::Call { to, .. } if step.options.each.is_none() => to.clone(),
+            Verb::Call { to, or_else: None } if step.options.each.is_none() => to.clone(),
             _ => self.new_job(step),
         };
         *self.step(spot) = Step::plain(Verb::Send { to, via });

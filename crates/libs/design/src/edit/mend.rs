@@ -1,6 +1,6 @@
 //! Renaming, moving and removing a thing, with all that uses it.
 
-use super::promises::{self, Promise};
+use super::promises::Promise;
 use super::{Edit, Place};
 use crate::schema::{Address, Design, Keys, Kind, Need, Step, Subject, Verb, Victim};
 
@@ -69,6 +69,7 @@ impl Edit {
         replace(design.endpoints.iter_mut().map(|it| &mut it.address.service), old, &new);
         let entries = design.flows.iter_mut().filter_map(|flow| flow.to.as_mut());
         replace(entries.map(|to| &mut to.service), old, &new);
+        replace(design.flows.iter_mut().filter_map(|flow| flow.via.as_mut()), old, &new);
         replace(design.places.parts.iter_mut().map(|it| &mut it.0), old, &new);
         let victims = design.run.faults.iter_mut().map(|fault| &mut fault.victim);
         replace(victims, &Victim::Part(old.clone()), &Victim::Part(new.clone()));
@@ -80,7 +81,7 @@ impl Edit {
         );
     }
 
-    /// The endpoints that probes and actions name.
+    /// The endpoints that probes, topics and actions name.
     fn operated(&mut self) -> impl Iterator<Item = &mut Address> {
         let set = self.design.actions.iter_mut().filter_map(|it| {
             if let Subject::Endpoint(it) = &mut it.subject { Some(it) } else { None }
@@ -88,8 +89,9 @@ impl Edit {
         self.design
             .parts
             .iter_mut()
-            .flat_map(|it| &mut it.probe)
-            .map(|it| &mut it.endpoint)
+            .flat_map(|part| {
+                part.probe.iter_mut().map(|probe| &mut probe.endpoint).chain(&mut part.subscribers)
+            })
             .chain(set)
     }
 
@@ -102,14 +104,15 @@ impl Edit {
         );
     }
 
-    /// Removes the probes, actions and faults whose thing is gone.
+    /// Removes the probes, subscribers, actions and faults whose thing is gone.
     pub(super) fn drop_orphans(&mut self) {
         let Design { parts, endpoints, flows, actions, run, .. } = &mut self.design;
         let has_endpoint = |address: &Address| endpoints.iter().any(|it| it.address == *address);
         let has_flow = |name: &str| flows.iter().any(|it| it.name == name);
-        parts
-            .iter_mut()
-            .for_each(|it| drop(it.probe.take_if(|probe| !has_endpoint(&probe.endpoint))));
+        for part in parts.iter_mut() {
+            part.probe.take_if(|probe| !has_endpoint(&probe.endpoint));
+            part.subscribers.retain(has_endpoint);
+        }
         actions.retain(|action| match &action.subject {
             Subject::Part(name) => parts.iter().any(|it| it.name == *name),
             Subject::Flow(name) => has_flow(name),
@@ -147,10 +150,15 @@ impl Edit {
 
     /// Removes a flow, and its endpoint if nothing else leads there.
     pub fn remove_flow(&mut self, flow: usize) {
-        let to = self.design.flows.remove(flow).to;
-        let is_used = self.design.flows.iter().any(|it| it.to == to)
-            || self.design.steps().any(|it| it.verb.endpoint() == to.as_ref());
-        self.remove_endpoints(&|it| !is_used && Some(it) == to.as_ref());
+        let Some(to) = self.design.flows.remove(flow).to else { return };
+        let design = &self.design;
+        let is_used = design.flows.iter().any(|other| other.to.as_ref() == Some(&to))
+            || design.is_consumer(&to)
+            || design
+                .steps()
+                .flat_map(|step| design.targets(&step.verb))
+                .any(|target| *target == to);
+        self.remove_endpoints(&|address| !is_used && *address == to);
     }
 
     pub fn rename_data(&mut self, data: usize, new: String) {
@@ -174,6 +182,11 @@ impl Edit {
         change(&mut self.design.endpoints[endpoint].address);
         let new = &self.design.endpoints[endpoint].address.clone();
         replace(self.steps().filter_map(|step| step.verb.endpoint_mut()), old, new);
+        let fallbacks = self.steps().filter_map(|step| match &mut step.verb {
+            Verb::Call { or_else, .. } => or_else.as_mut(),
+            _ => None,
+        });
+        replace(fallbacks, old, new);
         replace(self.operated(), old, new);
         replace(self.design.flows.iter_mut().filter_map(|flow| flow.to.as_mut()), old, new);
     }
@@ -192,8 +205,17 @@ impl Edit {
         }
     }
 
+    /// A fallback takes the place of an endpoint that goes.
     fn remove_endpoints(&mut self, is_gone: &dyn Fn(&Address) -> bool) {
         self.design.endpoints.retain(|endpoint| !is_gone(&endpoint.address));
+        for step in self.steps() {
+            if let Verb::Call { to, or_else } = &mut step.verb {
+                or_else.take_if(|fallback| is_gone(fallback));
+                if let Some(fallback) = or_else.take_if(|_| is_gone(to)) {
+                    *to = fallback;
+                }
+            }
+        }
         self.remove_steps(&|step| step.verb.endpoint().is_some_and(is_gone));
         for flow in &mut self.design.flows {
             flow.to.take_if(|to| is_gone(to));
@@ -208,28 +230,19 @@ impl Edit {
 
     /// Removes a part. Without its cache a read goes to the store, and without its queue a job is a call.
     pub fn remove_part(&mut self, part: usize) {
-        let before = self.design.clone();
-        let name = self.design.parts.remove(part).name;
-        for (index, endpoint) in self.design.endpoints.iter_mut().enumerate() {
-            for step in endpoint.stages.iter_mut().flatten() {
-                match &mut step.verb {
-                    Verb::Read { from, or_else, .. } if *from == name => {
-                        *from = or_else.take().unwrap_or_else(|| name.clone());
-                    }
-                    // A cycle and a link must pass a queue.
-                    Verb::Send { to, via }
-                        if *via == name
-                            && step.options.each.is_none()
-                            && !promises::leads(&before, to, index) =>
-                    {
-                        step.verb = Verb::call(to.clone());
-                        step.options.delay = None;
-                    }
-                    _ => {}
-                }
+        let name = self.design.parts[part].name.clone();
+        self.call_consumers(&name);
+        for step in self.steps() {
+            if let Verb::Read { from, or_else, .. } = &mut step.verb
+                && let Some(home) = or_else.take_if(|_| *from == name)
+            {
+                *from = home;
             }
         }
-        if before.parts[part].kind == Kind::Service {
+        for flow in &mut self.design.flows {
+            flow.via.take_if(|via| *via == name);
+        }
+        if self.design.parts.remove(part).kind == Kind::Service {
             self.remove_endpoints(&|address| address.service == name);
         }
         self.remove_steps(&|step| step.verb.parts().any(|it| it == name));

@@ -2,11 +2,13 @@
 
 mod build;
 mod clients;
+mod dependents;
 mod mend;
 mod order;
 pub mod promises;
 mod regions;
 pub mod task;
+mod topics;
 
 use crate::schema::{Design, Step};
 use std::rc::Rc;
@@ -85,7 +87,7 @@ impl Edit {
         edit.design.drop_impossible_needs();
         edit.design.settle_places();
         edit.drop_orphans();
-        edit.design.validate().map_err(|mistake| mistake.to_string())?;
+        edit.settle_options(design)?;
         if edit.task.is_none() {
             promises::follow(design, &mut edit.design);
         }

@@ -12,7 +12,7 @@ impl Edit {
         let poll = stages.iter().take_while(|it| !matches!(it[0].verb, Verb::Poll { .. })).count();
         let stage = match step.verb {
             Verb::Poll { .. } => stages.len(),
-            Verb::Send { .. } => stage.min(poll),
+            Verb::Send { .. } | Verb::Publish { .. } => stage.min(poll),
             _ if step.is_by_client() => stage.max(first_of_client).min(poll),
             _ => stage.min(first_of_client),
         };

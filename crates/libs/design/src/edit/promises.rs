@@ -93,13 +93,60 @@ fn effect<'a>(
 }
 
 /// The promises that the steps of a flow keep.
-fn effects<'a>(design: &'a Design, flow: &'a Flow) -> Vec<(Promise, &'a str)> {
+fn effects<'a>(design: &'a Design, flow: &'a Flow) -> Effects<'a> {
     let mut all = Vec::new();
     for (index, is_job) in flow.to.iter().flat_map(|to| design.reached(to)) {
         let steps = design.endpoints[index].stages.iter().flatten();
         all.extend(steps.filter_map(|step| effect(design, flow, step, is_job)));
     }
     all
+}
+
+/// Promises, each with the name of its data set.
+type Effects<'a> = Vec<(Promise, &'a str)>;
+
+/// The promises that a flow keeps whether or not its calls fall back.
+fn sure_effects<'a>(design: &'a Design, flow: &'a Flow) -> Effects<'a> {
+    let mut known = vec![[None, None]; design.endpoints.len()];
+    flow.to
+        .as_ref()
+        .map(|to| sure_effects_at(design, flow, to, false, &mut known))
+        .unwrap_or_default()
+}
+
+/// The same from one endpoint on. `known` has each endpoint that was reached before, as a call and as a job.
+fn sure_effects_at<'a>(
+    design: &'a Design,
+    flow: &'a Flow,
+    address: &Address,
+    is_job: bool,
+    known: &mut [[Option<Effects<'a>>; 2]],
+) -> Effects<'a> {
+    let index = design.endpoints.iter().take_while(|endpoint| endpoint.address != *address).count();
+    if let Some(effects) = &known[index][usize::from(is_job)] {
+        return effects.clone();
+    }
+    known[index][usize::from(is_job)] = Some(Vec::new());
+    let mut all = Vec::new();
+    for step in design.endpoints[index].stages.iter().flatten() {
+        let is_call = matches!(step.verb, Verb::Call { .. });
+        let branches = Vec::from_iter(
+            design
+                .targets(&step.verb)
+                .map(|to| sure_effects_at(design, flow, to, is_job || !is_call, known)),
+        );
+        let further = branches
+            .iter()
+            .flatten()
+            .copied()
+            .filter(|kept| !is_call || branches.iter().all(|branch| branch.contains(kept)));
+        for kept in further.chain(effect(design, flow, step, is_job)) {
+            if !all.contains(&kept) {
+                all.push(kept);
+            }
+        }
+    }
+    known[index][usize::from(is_job)].insert(all).clone()
 }
 
 /// The first promise of a flow for which it has no step.
@@ -114,21 +161,40 @@ pub fn unkept<'a>(design: &Design, flow: &'a Flow) -> Option<(Promise, &'a str)>
 }
 
 /// Lets each flow promise what its steps do in `after` and did not do in `before`.
+/// A fallback gives a lesser answer, so a new one ends the promises that only the first call keeps.
 pub fn follow(before: &Design, after: &mut Design) {
     let is_renamed = before.data.iter().any(|data| after.data_set(&data.name).is_none());
+    let fallbacks = |design: &Design| {
+        Vec::from_iter(design.steps().filter_map(|step| match &step.verb {
+            Verb::Call { or_else, .. } => or_else.clone(),
+            _ => None,
+        }))
+    };
+    let has_new_fallback = fallbacks(before) != fallbacks(after);
     for index in 0..after.flows.len() {
         let flow = &after.flows[index];
         let old = before.flows.iter().find(|it| it.name == flow.name);
         // A new flow has done nothing before, but a renamed one has.
         let of_new = (index >= before.flows.len()).then(Vec::new);
-        let Some(old) = old.map(|it| effects(before, it)).or(of_new).filter(|_| !is_renamed) else {
+        let Some(old) =
+            old.map(|flow| sure_effects(before, flow)).or(of_new).filter(|_| !is_renamed)
+        else {
             continue;
         };
-        let new = effects(after, flow).into_iter().filter(|it| !old.contains(it));
-        for (promise, data) in new.map(|(it, data)| (it, data.to_owned())).collect::<Vec<_>>() {
-            promise.set(&mut after.flows[index], &data, true);
+        let sure = sure_effects(after, flow);
+        let mut changes = Vec::new();
+        for kept @ (promise, data) in effects(after, flow) {
+            let is_made = sure.contains(&kept);
+            if is_made != old.contains(&kept) && (is_made || has_new_fallback) {
+                changes.push((promise, data.to_owned(), is_made));
+            }
+        }
+        for (promise, data, is_made) in changes {
+            let unchanged = after.flows[index].clone();
+            promise.set(&mut after.flows[index], &data, is_made);
+            after.drop_impossible_needs();
             if after.validate().is_err() {
-                promise.set(&mut after.flows[index], &data, false);
+                after.flows[index] = unchanged;
             }
         }
     }

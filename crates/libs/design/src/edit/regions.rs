@@ -8,10 +8,12 @@ use crate::schema::{Location, Part, REGIONS_MAX, Setting, Verb, Victim};
 const NAMES: [&str; REGIONS_MAX + 1] = ["us", "eu", "asia", "africa", "oceania"];
 
 impl Part {
-    /// Moves it. Only a store in each region can have home regions.
+    /// Moves it. Only a store in each region can have home regions, and only a service in one can autoscale.
     pub fn locate(&mut self, location: Location) {
         if location != Location::Each {
             self.set(Setting::Homes, 0);
+        } else if self.get(Setting::Autoscale) > 0 {
+            self.tune(Setting::Autoscale, 0);
         }
         self.location = location;
     }
@@ -49,7 +51,7 @@ impl Edit {
             }
         }
         for flow in &mut design.flows {
-            flow.region.take_if(|it| *it == gone);
+            flow.region.take_if(|name| *name == gone || design.run.regions.is_empty());
         }
         design.run.faults.retain(|fault| fault.victim != Victim::Region(gone.clone()));
         if design.run.regions.len() == 1 {
@@ -91,7 +93,7 @@ impl Edit {
         let location = if spot.step(design).options.is_direct {
             let flows = promises::flows_through(design, spot.endpoint);
             let region = flows.first().and_then(|flow| flow.region.clone());
-            match flows.iter().all(|flow| flow.region == region) {
+            match flows.iter().all(|flow| flow.region == region && !design.is_anycast(flow)) {
                 true => region.map(Location::Region),
                 false => Some(Location::Each),
             }

@@ -28,7 +28,12 @@ pub fn empty_board(task: &Design) -> Design {
             || is_set(Subject::Part(name.clone()))
             || board.endpoints.iter().any(|it| it.address.service == *name)
     });
-    board.parts.iter_mut().for_each(|it| it.probe = None);
-    board.flows.iter_mut().for_each(|flow| flow.to = None);
+    for part in &mut board.parts {
+        (part.probe, part.subscribers) = (None, Vec::new());
+    }
+    for flow in &mut board.flows {
+        flow.to = None;
+        flow.via.take_if(|via| board.parts.iter().all(|part| part.name != *via));
+    }
     board
 }

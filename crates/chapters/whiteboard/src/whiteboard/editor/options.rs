@@ -7,6 +7,9 @@ use lab_kit::measure::numbers::things;
 pub const RETRIES: Scale = Scale(Measure::Tries, 1, design::RETRIES_MAX as u64);
 pub const REPETITIONS: Scale = Scale(Measure::Many, 1, 1_000);
 
+/// The failure rate at which a new circuit breaker opens, and the time for which it does.
+pub const BREAKER: (u64, u64) = (500_000, 5 * SECOND);
+
 pub struct Row {
     pub option: StepOption,
     /// Its label and its help in the menu.
@@ -53,18 +56,6 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
         words: ("Outbox", "Committed with the write before it."),
         number: None,
         note: |_| "outbox".into(),
-    },
-    Row {
-        option: StepOption::BreakerRate,
-        words: ("Failure rate", ""),
-        number: None,
-        note: |_| "failure rate".into(),
-    },
-    Row {
-        option: StepOption::BreakerTime,
-        words: ("Open for", ""),
-        number: None,
-        note: |_| "open for".into(),
     },
     Row {
         option: StepOption::Once,
@@ -128,9 +119,21 @@ pub static ROWS: [Row; StepOption::ALL.len()] = [
     },
     Row {
         option: StepOption::Breaker,
-        words: ("Circuit breaker", "Six failures stop all attempts for 60 s."),
+        words: ("Circuit breaker", "After many failures, calls fail at once."),
         number: None,
         note: |_| "circuit breaker".into(),
+    },
+    Row {
+        option: StepOption::BreakerRate,
+        words: ("Failure rate", "Otherwise six failures in a row open it."),
+        number: Some((BREAKER.0, Scale(Measure::Millionths, 10_000, 1_000_000))),
+        note: |share| format!("opens at {}", SHARE.write(share)),
+    },
+    Row {
+        option: StepOption::BreakerTime,
+        words: ("Open for", "Otherwise it stays open for 60 s."),
+        number: Some((BREAKER.1, TIME)),
+        note: |time| format!("open for {}", TIME.write(time)),
     },
     Row {
         option: StepOption::Hedge,

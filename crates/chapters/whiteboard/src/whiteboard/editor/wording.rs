@@ -22,8 +22,13 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
         Verb::Work { mean, spread: Spread::None } => vec![text(&["work exactly ", &time(*mean)])],
         Verb::Work { mean, .. } => vec![text(&["work about ", &time(*mean)])],
         Verb::Publish { to } => vec![text(&["publish to "]), Part(to)],
-        Verb::Call { to, .. } => {
-            vec![text(&["call "]), Endpoint(to), text(&[" in "]), Part(&to.service)]
+        Verb::Call { to, or_else } => {
+            let called = ["call ", ", else "].into_iter().zip([to].into_iter().chain(or_else));
+            called
+                .flat_map(|(lead, to)| {
+                    [text(&[lead]), Endpoint(to), text(&[" in "]), Part(&to.service)]
+                })
+                .collect()
         }
         Verb::Read { data, from, or_else } => {
             let behind = or_else.iter().flat_map(|store| [text(&[", else "]), Part(store)]);

@@ -1,21 +1,26 @@
 //! The steps behind an arrow, and what a drop, a press or the key Delete does to them.
 
+use super::front::flows_where;
 use super::{Choices, Target, offer};
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::wording::sentence;
 use design::edit::{Place, Spot, Thing};
-use design::{Design, Kind, Part, Step, Verb};
+use design::{Address, Design, Kind, Part, Step, Verb};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// The flow whose requests it carries to their endpoint.
-    flow: Option<usize>,
-    spots: Vec<Spot>,
+    /// The flows whose requests it carries to their load balancer or their endpoint.
+    pub(super) flows: Vec<usize>,
+    ends_at_balancer: bool,
+    pub(super) spots: Vec<Spot>,
+    /// The subscribers to which it leads, each with its topic.
+    subscriptions: Vec<(usize, Address)>,
 }
 
 impl Arrow {
     /// The calls of a part: from clients, from another part, or from anywhere.
     pub fn between(design: &Design, from: Option<&Target>, to: usize) -> Arrow {
+        let ends_at_balancer = design.parts[to].kind == Kind::LoadBalancer;
         let to = design.parts[to].name.as_str();
         let passes = |spot: &Spot| {
             let (step, address) = (spot.step(design), &design.endpoints[spot.endpoint].address);
@@ -39,10 +44,27 @@ impl Arrow {
                     _ => true,
                 }
         };
-        let flow = if let Some(&Target::Flow(flow)) = from { Some(flow) } else { None };
+        let (mut flows, mut subscriptions) = (Vec::new(), Vec::new());
+        match from {
+            Some(&Target::Flow(at)) => {
+                let flow = &design.flows[at];
+                flows.extend(
+                    flow.via.as_ref().map_or(flow.enters(to), |via| via == to).then_some(at),
+                );
+            }
+            Some(&Target::Part(at)) => {
+                let Part { name, subscribers, .. } = &design.parts[at];
+                flows =
+                    flows_where(design, &|flow| flow.via.as_ref() == Some(name) && flow.enters(to));
+                let reached = subscribers.iter().filter(|subscriber| subscriber.service == to);
+                subscriptions.extend(reached.map(|subscriber| (at, subscriber.clone())));
+            }
+            _ => {}
+        }
         Arrow {
-            flow: flow
-                .filter(|at| design.flows[*at].to.as_ref().is_some_and(|it| it.service == to)),
+            flows,
+            ends_at_balancer,
+            subscriptions,
             spots: (0..design.endpoints.len())
                 .flat_map(|it| Spot::all(design, it))
                 .filter(passes)
@@ -60,8 +82,12 @@ impl Choices {
     /// The menus that have the time-outs and retries of an arrow.
     pub fn opening(board: &Board, arrow: &Arrow) -> Choices {
         let mut choices = Choices::none(board, "Choose the step to change");
-        if let Some(flow) = arrow.flow {
-            offer!(choices, "The requests of the clients",
+        if let Some(&(topic, _)) = arrow.subscriptions.first() {
+            offer!(choices, "The deliveries of the topic",
+                [] move |edit| edit.place = Some(Place::Panel(Thing::Part(topic))));
+        }
+        for &flow in &arrow.flows {
+            offer!(choices, format!("The requests of {}", board.design.flows[flow].name),
                 [] move |edit| edit.place = Some(Place::Panel(Thing::Flow(flow))));
         }
         for &spot in &arrow.spots {
@@ -85,11 +111,25 @@ impl Choices {
                     [] move |edit| edit.remove_part(at))
             }
             Target::Arrow(ref arrow) => {
-                if let Some(flow) = arrow.flow {
-                    offer!(choices, "Disconnect the clients",
-                        [] move |edit| edit.design.flows[flow].to = None);
+                for &flow in &arrow.flows {
+                    let name = &design.flows[flow].name;
+                    if arrow.ends_at_balancer {
+                        offer!(choices, format!("Let {name} bypass the load balancer"),
+                            [] move |edit| edit.design.flows[flow].via = None);
+                    } else {
+                        offer!(choices, format!("Disconnect {name}"),
+                            [] move |edit| edit.design.flows[flow].to = None);
+                    }
+                }
+                for (topic, subscriber) in &arrow.subscriptions {
+                    offer!(choices, format!("Unsubscribe {subscriber}"),
+                        [topic, subscriber] move |edit| edit.unsubscribe(topic, &subscriber));
                 }
                 for &spot in &arrow.spots {
+                    if let Verb::Call { to, or_else: Some(fallback) } = &spot.step(design).verb {
+                        offer!(choices, format!("Delete only the fallback {fallback}"),
+                            [to] move |edit| edit.step(spot).verb = Verb::call(to.clone()));
+                    }
                     offer!(choices, format!("Delete in {}", named(design, spot)),
                         [] move |edit| drop(edit.take(spot)));
                 }
@@ -103,12 +143,15 @@ impl Choices {
         let design = self.board.design.clone();
         let (Part { name, kind, .. }, spots) = (&design.parts[part], &arrow.spots);
         self.question = "Choose the step".into();
-        match (kind, arrow.flow) {
-            (Kind::Service, Some(flow)) => {
-                offer!(self, "Put the service in between", [name] move |edit| {
-                    let calls = edit.design.flows[flow].to.take().map(|to| vec![Step::plain(Verb::call(to))]);
-                    let stem = edit.design.flows[flow].name.clone();
-                    edit.design.flows[flow].to = Some(edit.new_endpoint(&name, &stem, Vec::from_iter(calls)));
+        let flows = &arrow.flows;
+        match (kind, flows.first()) {
+            (Kind::Service, Some(_)) => {
+                offer!(self, "Put the service in between", [name, flows] move |edit| {
+                    for &flow in &flows {
+                        let calls = edit.design.flows[flow].to.take().map(|to| vec![Step::plain(Verb::call(to))]);
+                        let stem = edit.design.flows[flow].name.clone();
+                        edit.design.flows[flow].to = Some(edit.new_endpoint(&name, &stem, Vec::from_iter(calls)));
+                    }
                 })
             }
             (Kind::Service, None) if !spots.is_empty() => {
@@ -121,7 +164,9 @@ impl Choices {
             (Kind::Queue, None) => {
                 spots.iter().for_each(|it| self.queue_for(*it, name, spots.len() > 1))
             }
-            (Kind::Cache, Some(flow)) => self.cache_for_flow(flow, name),
+            (Kind::Cache, Some(_)) => {
+                flows.iter().for_each(|flow| self.cache_for_flow(*flow, name))
+            }
             (Kind::Queue, Some(_)) => {
                 self.refuse("Put it in between", "Clients send their requests to a service.")
             }
@@ -188,7 +233,9 @@ impl Choices {
             Verb::Read { .. } | Verb::Connect { .. } | Verb::Limit { .. } => {
                 self.refuse(label, "The response needs this step, so it cannot wait.")
             }
-            Verb::Send { .. } => self.refuse(label, "This is a job already."),
+            Verb::Send { .. } | Verb::Publish { .. } => {
+                self.refuse(label, "This is a job already.")
+            }
             _ => offer!(self, label, [queue] move |edit| edit.defer(spot, queue.clone())),
         }
     }

@@ -1,13 +1,10 @@
 //! The steps with which a service can use a part. The data of its requests comes first, and new data last.
 
-use super::{Choices, endpoints, is_used, offer};
+use super::{Choices, Held, endpoints, offer};
 use design::edit::promises::{Promise, flows_through};
-use design::edit::{Edit, Place, Spot};
-use design::{DataSet, Design, Each, Keys, Kind, Part, Setting, Step, Verb};
+use design::edit::{Edit, Place};
+use design::{DataSet, Design, Each, Keys, Kind, Part, Step, Verb};
 use kernel::Span;
-
-/// The time to live of a new hold.
-const HOLD: Span = Span::secs(600);
 
 pub fn is_counter(design: &Design, data: &str) -> bool {
     design.flows.iter().flat_map(|it| &it.adds).any(|it| it == data)
@@ -29,7 +26,8 @@ pub fn make_insert(edit: &mut Edit) {
 }
 
 pub fn call_new(edit: &mut Edit, endpoint: usize, service: &str) {
-    let to = edit.new_endpoint(service, "answer", vec![vec![Step::some_work()]]);
+    let stem = edit.design.endpoints[endpoint].address.name.clone();
+    let to = edit.new_endpoint(service, &stem, vec![vec![Step::some_work()]]);
     edit.append(endpoint, Step::plain(Verb::call(to)));
 }
 
@@ -42,18 +40,44 @@ impl Choices {
         let chosen = own.iter().find(|it| **it == wanted).or(own.first()).copied();
         self.endpoint = chosen.filter(|_| own.len() > 1);
         chosen.or_else(|| {
-            self.prepare(&|edit| drop(edit.new_endpoint(name, "answer", Vec::new())))
+            self.prepare(&|edit| drop(edit.new_endpoint(name, "handle", Vec::new())))
                 .then_some(design.endpoints.len())
         })
     }
 
-    pub(super) fn connect(&mut self, service: usize, part: usize, wanted: usize) {
+    /// A new worker, topic or payment provider on a service. Each has one meaning there.
+    pub(super) fn attach(&mut self, held: Held, service: usize, wanted: usize) {
+        let Some(endpoint) = self.choose_endpoint(service, wanted) else { return };
+        match held {
+            Held::Worker => {
+                offer!(self, "Send a job to a new worker", [] move |edit| {
+                    let via = edit.some_part(Kind::Queue);
+                    let to = edit.new_job(Step::some_work());
+                    edit.append(endpoint, Step::plain(Verb::Send { to, via }));
+                });
+            }
+            Held::Topic => {
+                offer!(self, "Publish an event", [] move |edit| {
+                    let to = held.add(edit);
+                    edit.append(endpoint, Step::plain(Verb::Publish { to }));
+                });
+            }
+            _ => {
+                offer!(self, "Charge a payment", [] move |edit| {
+                    let (provider, charge) = (held.add(edit), edit.new_data("charge", endpoint));
+                    edit.append(endpoint, Promise::Write.step(&charge, provider));
+                });
+            }
+        }
+    }
+
+    pub(super) fn connect(&mut self, service: usize, index: usize, wanted: usize) {
         let Some(endpoint) = self.choose_endpoint(service, wanted) else { return };
         let design = self.board.design.clone();
-        let part = &design.parts[part];
+        let part = &design.parts[index];
         let verb = match part.kind {
             Kind::Service | Kind::LoadBalancer | Kind::Outside => "call",
-            Kind::Queue => "send a job via",
+            Kind::Queue => "send to or consume",
             Kind::Gateway => "push via",
             Kind::Store | Kind::Cache | Kind::Blobs => "read or write",
         };
@@ -66,23 +90,23 @@ impl Choices {
         match part.kind {
             Kind::Service => self.calls(&design, endpoint, &part.name),
             Kind::LoadBalancer => {}
-            Kind::Queue => self.jobs(&design, endpoint, &part.name),
+            Kind::Queue => self.messages(service, endpoint, index),
             Kind::Gateway => self.pushes(&design, endpoint, &part.name),
-            Kind::Cache => sets.for_each(|data| self.copies(&design, endpoint, data, &part.name)),
+            Kind::Cache => self.cache_steps(endpoint, &part.name),
             Kind::Store | Kind::Blobs | Kind::Outside => {
                 sets.for_each(|data| self.accesses(&design, endpoint, data, part));
                 self.new_data(endpoint, part);
             }
         }
-        if design.data.is_empty() && part.kind == Kind::Cache {
-            self.refuse(
-                "Read from the cache first",
-                "A cache holds copies. Connect a database first.",
-            );
-        }
     }
 
-    fn step(&mut self, label: String, endpoint: usize, mut step: Step, each: Option<Each>) {
+    pub(super) fn step(
+        &mut self,
+        label: String,
+        endpoint: usize,
+        mut step: Step,
+        each: Option<Each>,
+    ) {
         step.options.each = each;
         offer!(self, label, [] move |edit| edit.append(endpoint, step.clone()));
     }
@@ -93,49 +117,6 @@ impl Choices {
         }
         offer!(self, format!("Call a new endpoint in {service}"),
             [service] move |edit| call_new(edit, endpoint, &service));
-    }
-
-    fn jobs(&mut self, design: &Design, endpoint: usize, via: &str) {
-        let send = |to, via: &str| Step::plain(Verb::Send { to, via: via.to_owned() });
-        for (at, to) in design.endpoints.iter().map(|it| &it.address).enumerate() {
-            if at != endpoint && design.flows.iter().all(|flow| flow.to.as_ref() != Some(to)) {
-                self.step(format!("Send a job to {to}"), endpoint, send(to.clone(), via), None);
-            } else if at == endpoint
-                && flows_through(design, at).iter().any(|flow| flow.fetches.is_some())
-            {
-                self.step(
-                    "Send a job for each link".into(),
-                    endpoint,
-                    send(to.clone(), via),
-                    Some(Each::Link),
-                );
-            }
-        }
-        let is_idle = |it: &&Part| {
-            it.kind == Kind::Service
-                && !is_used(design, it)
-                && endpoints(design, &it.name).is_empty()
-        };
-        for Part { name, .. } in design.parts.iter().filter(is_idle) {
-            offer!(self, format!("Send a job to {name}"), [name, via] move |edit| {
-                let to = edit.new_endpoint(&name, "process", vec![vec![Step::some_work()]]);
-                edit.append(endpoint, send(to, &via));
-            });
-        }
-        offer!(self, "Send a job to a new worker", [via] move |edit| {
-            let to = edit.new_job(Step::some_work());
-            edit.append(endpoint, send(to, &via));
-        });
-        let can_wait = |spot: &Spot| {
-            matches!(
-                spot.step(design).verb,
-                Verb::Work { .. } | Verb::Write { .. } | Verb::Add { .. } | Verb::Call { .. }
-            )
-        };
-        Spot::all(design, endpoint)
-            .into_iter()
-            .filter(can_wait)
-            .for_each(|spot| self.queue_for(spot, via, false));
     }
 
     fn pushes(&mut self, design: &Design, endpoint: usize, via: &str) {
@@ -167,55 +148,6 @@ impl Choices {
             edit.keep(endpoint, Promise::Write, &inbox);
             edit.append(endpoint, push(&inbox, &via));
         });
-    }
-
-    fn copies(&mut self, design: &Design, endpoint: usize, set: &DataSet, cache: &str) {
-        let (data, at) = (&set.name, cache.to_owned());
-        let is_read = |spot: &Spot| matches!(&spot.step(design).verb, Verb::Read { data: read, .. } if read == data);
-        if let Some(spot) = Spot::all(design, endpoint).into_iter().find(is_read) {
-            self.cache_for(spot, cache, false);
-        } else {
-            let or_else = design.home(data).map(|it| it.name.clone());
-            let label = format!(
-                "Read {data} from the cache{}",
-                if or_else.is_some() { " first (cache-aside)" } else { "" }
-            );
-            self.step(
-                label,
-                endpoint,
-                Step::plain(Verb::Read { data: data.clone(), from: at.clone(), or_else }),
-                None,
-            );
-        }
-        if is_counter(design, data) {
-            return self.step(
-                format!("Add 1 to {data} in the cache"),
-                endpoint,
-                Promise::Add.step(data, at),
-                None,
-            );
-        }
-        let each = matches!(set.keys, Keys::FeedOf(_)).then_some(Each::Follower);
-        let mut write = Promise::Write.step(data, at.clone());
-        self.step(format!("Write {data} to the cache"), endpoint, write.clone(), each);
-        self.step(
-            format!("Invalidate {data} in the cache"),
-            endpoint,
-            Step::plain(Verb::Drop { data: data.clone(), from: at }),
-            each,
-        );
-        if set.is_unique {
-            // A hold stands before all other steps with its data.
-            let stages = design.endpoints[endpoint].stages.iter();
-            let stage = stages
-                .take_while(|it| it.iter().all(|step| step.verb.data() != Some(data)))
-                .count();
-            write.options.is_if_free = true;
-            offer!(self, format!("Hold {data} in the cache, if it is free"), [cache] move |edit| {
-                edit.design.parts.iter_mut().filter(|it| it.name == cache).for_each(|it| it.set(Setting::Ttl, HOLD.as_micros()));
-                edit.insert(endpoint, stage, write.clone());
-            });
-        }
     }
 
     fn accesses(

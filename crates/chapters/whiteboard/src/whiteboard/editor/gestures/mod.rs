@@ -3,14 +3,19 @@
 //! A new part is added first, and then dropped like one that has waited on the board. So both have the same rules.
 
 mod arrows;
+mod caches;
+pub mod catalogue;
 mod connect;
+mod front;
+pub mod naming;
+mod queues;
 
 pub use arrows::Arrow;
 
 use super::board::Board;
 use design::edit::promises::Promise;
 use design::edit::{Edit, Place};
-use design::{Design, Kind, Part, Setting, Verb};
+use design::{Design, Kind, Part, Product, Setting};
 use std::rc::Rc;
 
 /// What is in the hand.
@@ -18,6 +23,13 @@ use std::rc::Rc;
 pub enum Held {
     NewClients,
     New(Kind),
+    Product(Product),
+    Cdn,
+    ApiGateway,
+    Payments,
+    Worker,
+    Topic,
+    WorkQueue,
     Flow(usize),
     Part(usize),
 }
@@ -47,12 +59,22 @@ pub struct Choices {
     /// The endpoint that gets the step, where the user can choose another of its service.
     pub endpoint: Option<usize>,
     pub all: Vec<Choice>,
+    /// The number of choices at the end that are seldom meant.
+    pub rare: usize,
 }
 
-/// Whether a step or a flow leads to a part.
+/// Whether a step, a flow or a topic leads to a part.
 pub fn is_used(design: &Design, part: &Part) -> bool {
     design.steps().any(|step| step.verb.parts().any(|name| name == part.name))
-        || design.flows.iter().flat_map(|flow| &flow.to).any(|to| to.service == part.name)
+        || design
+            .flows
+            .iter()
+            .any(|flow| flow.enters(&part.name) || flow.via.as_ref() == Some(&part.name))
+        || design
+            .parts
+            .iter()
+            .flat_map(|topic| &topic.subscribers)
+            .any(|to| to.service == part.name)
 }
 
 /// The indices of a service's endpoints.
@@ -74,7 +96,13 @@ use offer;
 
 impl Choices {
     fn none(board: &Board, question: &str) -> Choices {
-        Choices { board: board.clone(), question: question.into(), endpoint: None, all: Vec::new() }
+        Choices {
+            board: board.clone(),
+            question: question.into(),
+            endpoint: None,
+            all: Vec::new(),
+            rare: 0,
+        }
     }
 
     /// The meanings of a drop. A step goes into the endpoint `wanted`, if that belongs to its service.
@@ -82,17 +110,29 @@ impl Choices {
         let (mut choices, design) = (Choices::none(board, "Choose what it does"), &board.design);
         match (held, target) {
             (Held::NewClients, _) => choices.new_clients(target),
-            (Held::New(kind), &Target::Part(part)) if design.parts[part].kind == kind => {
-                choices.grow(part, wanted)
-            }
-            (Held::New(kind), _) => {
-                if choices.prepare(&|edit| drop(edit.new_part(kind))) {
-                    choices.place(design.parts.len(), target, wanted, true);
-                }
-            }
             (Held::Part(part), _) => choices.place(part, target, wanted, false),
             (Held::Flow(flow), &Target::Part(part)) => choices.serve(flow, part),
             (Held::Flow(_), _) => {}
+            (Held::Cdn, _) => choices.cdn(target),
+            (Held::Worker | Held::Payments | Held::Topic, &Target::Part(part))
+                if design.parts[part].kind == Kind::Service =>
+            {
+                choices.attach(held, part, wanted)
+            }
+            (_, &Target::Part(part)) if Some(design.parts[part].kind) == held.kind() => {
+                let mut converted = design.parts[part].clone();
+                held.configure(&mut converted);
+                if converted == design.parts[part] {
+                    choices.grow(part, wanted)
+                } else {
+                    offer!(choices, format!("Change {} to: {}", converted.name, held.label()), [] move |edit| edit.design.parts[part] = converted.clone());
+                }
+            }
+            _ => {
+                if choices.prepare(&|edit| drop(held.add(edit))) {
+                    choices.place(design.parts.len(), target, wanted, true);
+                }
+            }
         }
         choices
     }
@@ -124,15 +164,25 @@ impl Choices {
         let design = self.board.design.clone();
         let is_service = |at: usize| design.parts[at].kind == Kind::Service;
         let is_idle = !is_used(&design, &design.parts[part]);
+        let is_balancer = |at: usize| design.parts[at].kind == Kind::LoadBalancer;
         match *target {
-            Target::Ground if is_new => {
+            Target::Part(other) if other == part => {}
+            Target::Ground if !is_new => {}
+            _ if is_balancer(part) => self.balance(part, target),
+            Target::Part(other) if is_balancer(other) => self.balance(other, &Target::Part(part)),
+            // No request reaches a new service, so it has nothing to send.
+            Target::Part(queue)
+                if is_new && is_service(part) && design.parts[queue].kind == Kind::Queue =>
+            {
+                self.subscriptions(part, queue)
+            }
+            Target::Ground => {
                 offer!(self, "Put it here, and connect it later", [] | _ | {})
             }
             Target::Flow(flow) if is_idle && design.parts[part].kind == Kind::Cache => {
                 self.cache_for_flow(flow, &design.parts[part].name)
             }
             Target::Flow(flow) => self.serve(flow, part),
-            Target::Part(other) if other == part => {}
             Target::Part(other) if is_service(part) => self.connect(part, other, wanted),
             Target::Part(other) if is_service(other) => self.connect(other, part, wanted),
             Target::Part(other) if is_idle => {
@@ -148,7 +198,7 @@ impl Choices {
         let kind = self.board.design.parts[index].kind;
         let raise = move |edit: &mut Edit, setting| {
             let part = &mut edit.design.parts[index];
-            part.set(setting, part.get(setting) + 1);
+            part.tune(setting, part.get(setting) + 1);
             part.is_guess = false;
         };
         if kind == Kind::Store {
@@ -183,6 +233,9 @@ impl Choices {
             Target::Part(part) if design.parts[part].kind == Kind::Service => {
                 Some(&design.parts[part])
             }
+            Target::Part(part) if design.parts[part].kind == Kind::LoadBalancer => {
+                return self.clients_through(part);
+            }
             _ => return,
         };
         let Some(Part { name, .. }) = service else {
@@ -197,7 +250,7 @@ impl Choices {
         };
         self.question = "Choose what the new clients do".into();
         for set in &design.data {
-            let (data, is_insert) = (&set.name, connect::takes_inserts(set));
+            let (data, is_insert) = (&set.name, set.is_durable && connect::takes_inserts(set));
             let (verb, stem) =
                 if is_insert { ("create a new", "create") } else { ("write", "save") };
             let uses = [(verb, stem, Promise::Write), ("read", "view", Promise::Read)];
@@ -221,6 +274,9 @@ impl Choices {
     fn serve(&mut self, flow: usize, part: usize) {
         let design = self.board.design.clone();
         let (Part { name, kind, .. }, clients) = (&design.parts[part], &design.flows[flow]);
+        if *kind == Kind::LoadBalancer {
+            return self.balance(part, &Target::Flow(flow));
+        }
         if *kind != Kind::Service {
             return self.refuse("Connect them", "Clients send their requests to a service.");
         }
@@ -235,9 +291,7 @@ impl Choices {
         }
         offer!(self, format!("Send {} to a new endpoint in {name}", clients.name),
             [name] move |edit| edit.serve(flow, &name));
-        let is_job = |at: usize| {
-            design.steps().any(|it| matches!(&it.verb, Verb::Send { to, .. } if *to == design.endpoints[at].address))
-        };
+        let is_job = |at: usize| design.is_consumer(&design.endpoints[at].address);
         for other in
             endpoints(&design, name).into_iter().filter(|at| Some(*at) != entry && !is_job(*at))
         {

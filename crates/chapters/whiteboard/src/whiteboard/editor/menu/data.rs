@@ -93,7 +93,8 @@ fn keys(form: &mut Form, index: usize) {
             let some = |number: u32| (number > 0).then_some(number.into());
             let words = ("Followers", "Each key is a user.");
             form.option(words, (some(followers), 20, many(1_000)), move |edit, it| {
-                let followers = it.unwrap_or(0) as u32;
+                let (followers, celebrity) =
+                    it.map_or((0, 0), |followers| (followers as u32, celebrity));
                 set(edit, Keys::Counted { count, zipf, followers, celebrity });
             });
             let words = ("Celebrity", "One user has so many followers.");

@@ -16,26 +16,32 @@ pub(super) fn faults(form: &mut Form) {
     (0..design.run.faults.len()).for_each(|index| fault(form, index));
     let part = design.parts.iter().min_by_key(|it| (it.kind != Kind::Store, it.kind.is_managed()));
     let part = part.map(|part| Victim::Part(part.name.clone()));
+    let service = design.parts.iter().find(|part| part.kind == Kind::Service);
+    let region = design.run.regions.last().cloned().map(Victim::Region);
     let at = Span::secs((design.run.seconds / 3).into());
     let offer = |label, victim: Option<Victim>, effect| {
-        let lasts = matches!(effect, Effect::Pause | Effect::Surge(_)).then_some(Span::secs(5));
+        let lasts = matches!(effect, Effect::Pause | Effect::Hang | Effect::Surge(_))
+            .then_some(Span::secs(5));
         let fault = Fault { victim: victim?, effect, is_all: false, at, lasts };
         form.offer(label, &|edit| edit.design.run.faults.push(fault.clone()))
     };
     let offers = vec![
         offer("Kill a machine", part.clone(), Effect::Kill),
         offer("Slow one down", part.clone(), Effect::Slow(FACTOR)),
-        offer("Pause a component", part, Effect::Pause),
+        offer("Pause a component", part.clone(), Effect::Pause),
+        offer("Hang a component", part, Effect::Hang),
+        offer(
+            "Deploy a service",
+            service.map(|part| Victim::Part(part.name.clone())),
+            Effect::Deploy,
+        ),
         offer(
             "Surge a flow",
             design.flows.first().map(|it| Victim::Flow(it.name.clone())),
             Effect::Surge(3),
         ),
-        offer(
-            "Partition a region",
-            design.run.regions.last().cloned().map(Victim::Region),
-            Effect::Partition,
-        ),
+        offer("Partition a region", region.clone(), Effect::Partition),
+        offer("Kill a region", region, Effect::Kill),
         offer(
             "Do an action",
             design.actions.last().map(|it| Victim::Action(it.name.clone())),
@@ -83,7 +89,11 @@ fn fault(form: &mut Form, index: usize) {
     let parts = design.parts.iter().map(|part| Victim::Part(part.name.clone()));
     let parts: Vec<_> = parts.chain(kinds.copied().map(Victim::Each)).collect();
     let regions = design.run.regions.iter().cloned().map(Victim::Region);
+    let is_region = matches!(fault.victim, Victim::Region(_));
     let (verb, help, victims) = match fault.effect {
+        Effect::Kill if is_region => {
+            ("kills", "All machines of the region die.", regions.collect())
+        }
         Effect::Partition => ("partitions", "No call enters or leaves.", regions.collect()),
         Effect::Slow(_) => ("slows", if fault.is_all { "" } else { "One machine is slow." }, parts),
         Effect::Kill => ("kills", if fault.is_all { "" } else { "One machine dies." }, parts),
@@ -106,7 +116,7 @@ fn fault(form: &mut Form, index: usize) {
     });
     let offers = offers.collect();
     form.choice((&label(verb), help), &name(&fault.victim), offers);
-    if matches!(fault.effect, Effect::Kill | Effect::Slow(_)) {
+    if matches!(fault.effect, Effect::Kill | Effect::Slow(_)) && !is_region {
         form.switch((&label("strikes all machines"), ""), fault.is_all, &|edit, it| {
             edit.design.run.faults[index].is_all = it
         });

@@ -1,16 +1,17 @@
 //! The menu of a flow.
 
 use super::Form;
-use crate::whiteboard::editor::amount::{MILLI, Measure, PAUSE, SECOND, SHARE, Scale, TIME};
+use crate::whiteboard::editor::amount::{MILLI, Measure, SECOND, SHARE, Scale, TIME};
 use crate::whiteboard::editor::options::RETRIES;
 use design::edit::promises::Promise;
 use design::edit::{Edit, Place};
-use design::{Arrivals, Command, Keys, Setting, Share, Subject};
+use design::{ANY_REGION, Arrivals, Command, Keys, Kind, Setting, Share, Subject};
 use kernel::Span;
 
 pub(super) fn flow(form: &mut Form, index: usize) {
     let flow = &form.board.design.flows[index];
     destination(form, index);
+    balancer(form, index);
     form.is_fixed = form.is_task();
     let rate = ((flow.rate * 1e3).round() as u64, Scale(Measure::Rate, 1, 500_000_000));
     form.number(("Requests", ""), rate, move |edit, it| {
@@ -23,13 +24,23 @@ pub(super) fn flow(form: &mut Form, index: usize) {
             edit.design.flows[index].stays = Span::micros(it);
         });
     }
-    form.region(flow.region.as_deref(), &[], &|edit, name| {
+    form.region(flow.region.as_deref(), &[ANY_REGION], &|edit, name| {
         edit.design.flows[index].region = Some(name.to_owned());
+        let has_home = !edit.design.is_anycast(&edit.design.flows[index]);
+        edit.design.flows[index].is_own &= has_home;
     });
     let p99 = (flow.p99.map(Span::as_micros), 100 * MILLI, TIME);
     form.option(("Latency SLO (p99)", "99 % must be faster."), p99, move |edit, it| {
         edit.design.flows[index].p99 = it.map(Span::micros);
     });
+    let answered = (flow.answered.map(|share| share.0.into()), 999_000, SHARE);
+    form.option(
+        ("Availability SLO", "Of these requests alone."),
+        answered,
+        move |edit, millionths| {
+            edit.design.flows[index].answered = millionths.map(|share| Share(share as u32));
+        },
+    );
     tries(form, index);
     form.is_minor = !form.is_task();
     promises(form, index);
@@ -58,6 +69,22 @@ fn destination(form: &mut Form, index: usize) {
     }
 
     form.choice(("Goes to", ""), &to.map_or("nowhere".to_owned(), ToString::to_string), offers);
+}
+
+fn balancer(form: &mut Form, index: usize) {
+    let design = &form.board.design;
+    let balancers = design.parts.iter().filter(|part| part.kind == Kind::LoadBalancer);
+    let offers = [None].into_iter().chain(balancers.map(|part| Some(&part.name))).map(|via| {
+        form.offer(via.map_or("no balancer", String::as_str), &|edit| {
+            edit.design.flows[index].via = via.cloned()
+        })
+    });
+    let offers = offers.collect();
+    form.choice(
+        ("Through", ""),
+        design.flows[index].via.as_deref().unwrap_or("no balancer"),
+        offers,
+    );
 }
 
 /// What an answer promises.
@@ -102,27 +129,21 @@ fn tries(form: &mut Form, index: usize) {
     form.number(("Timeout", "Of a client."), (flow.timeout.as_micros(), TIME), move |edit, it| {
         edit.design.flows[index].timeout = Span::micros(it);
     });
+    form.is_fixed = false;
+    let words = ("Deadline propagation", "Work that is past the timeout is dropped.");
+    form.switch(words, flow.has_deadline, &|edit, is_on| {
+        edit.design.flows[index].has_deadline = is_on
+    });
     form.is_fixed = is_fixed(|it| matches!(it, Command::Retries(_)));
     let retries = ((flow.retries > 0).then_some(flow.retries.into()), 2, RETRIES);
     form.option(("Retries", "A client tries again."), retries, move |edit, it| {
         edit.design.flows[index].retries = it.unwrap_or(0) as u16;
     });
     if flow.retries > 0 || flow.receives.is_some() || flow.backoff.is_some() {
-        form.option(
-            ("Backoff", "The first pause. It doubles with each retry."),
-            (flow.backoff.map(Span::as_micros), SECOND, PAUSE),
-            move |edit, it| {
-                let flow = &mut edit.design.flows[index];
-                (flow.backoff, flow.backoff_cap) = (it.map(Span::micros), it.and(flow.backoff_cap));
-            },
-        );
-        form.option(
-            ("Maximum backoff", ""),
-            (flow.backoff_cap.map(Span::as_micros), 60 * SECOND, PAUSE),
-            move |edit, it| {
-                edit.design.flows[index].backoff_cap = it.map(Span::micros);
-            },
-        );
+        form.backoff((flow.backoff, flow.backoff_cap), move |edit, times| {
+            let flow = &mut edit.design.flows[index];
+            (flow.backoff, flow.backoff_cap) = times;
+        });
     }
     form.is_fixed = form.is_task();
 }

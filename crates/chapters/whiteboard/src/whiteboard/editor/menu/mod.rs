@@ -8,6 +8,7 @@ mod fault;
 mod flow;
 mod next;
 mod part;
+mod queue;
 mod run;
 mod step;
 
@@ -16,9 +17,10 @@ pub use next::{next, unread};
 pub use run::{regions, run};
 pub use step::step;
 
-use super::amount::Scale;
+use super::amount::{PAUSE, SECOND, Scale};
 use super::board::Board;
 use design::edit::{Edit, Thing};
+use kernel::Span;
 use std::rc::Rc;
 
 /// A change that is one press away.
@@ -91,6 +93,9 @@ pub fn as_name(typed: &str) -> String {
 
 /// The label and the help of a field.
 type Words<'a> = (&'a str, &'static str);
+
+/// The first pause before a retry, and the longest.
+type Backoff = (Option<Span>, Option<Span>);
 
 /// A menu that is being written.
 struct Form<'a> {
@@ -188,6 +193,27 @@ impl<'a> Form<'a> {
             (None, Some(value)) => self.number(words, (value, scale), set),
             (None, None) => {}
         }
+    }
+
+    /// The two times of a backoff. Each moves the other, so that the first is never the longer one.
+    fn backoff(
+        &mut self,
+        (first, cap): Backoff,
+        set: impl Fn(&mut Edit, Backoff) + Copy + 'static,
+    ) {
+        let words = ("Backoff", "The first pause. It doubles with each retry.");
+        self.option(words, (first.map(Span::as_micros), SECOND, PAUSE), move |edit, micros| {
+            let first = micros.map(Span::micros);
+            set(edit, (first, first.and(cap).and(cap.max(first))));
+        });
+        self.option(
+            ("Maximum backoff", ""),
+            (cap.map(Span::as_micros), 60 * SECOND, PAUSE),
+            move |edit, micros| {
+                let cap = micros.map(Span::micros);
+                set(edit, (first.min(cap.or(first)), cap));
+            },
+        );
     }
 
     fn text(&mut self, label: &str, value: &str, set: impl Fn(&mut Edit, String) + 'static) {

@@ -15,7 +15,7 @@ pub struct Next {
 /// The next change while the editor shows this endpoint. A design without endpoints shows number 0.
 pub fn next(board: &Board, endpoint: usize) -> Option<Next> {
     let form = Form::new(board);
-    let rules = [promise, service, push, unused];
+    let rules = [promise, service, push, unused, subscriber];
     rules.iter().filter_map(|rule| rule(&form, endpoint)).find(|next| !next.offers.is_empty())
 }
 
@@ -76,6 +76,24 @@ fn push(form: &Form, _: usize) -> Option<Next> {
     let writer = design.endpoints.iter().position(|it| it.stages.iter().flatten().any(writes))?;
     let offer = form.offer("Add that step", &|edit| edit.push(writer, data));
     lacks(format!("Users are connected, but no step pushes {data} to them."), vec![offer])
+}
+
+/// A topic whose events reach no service.
+fn subscriber(form: &Form, _: usize) -> Option<Next> {
+    let design = &form.board.design;
+    let is_published = |part: &Part| {
+        design.steps().any(|step| matches!(&step.verb, Verb::Publish { to } if *to == part.name))
+    };
+    let topic =
+        design.parts.iter().position(|part| part.subscribers.is_empty() && is_published(part))?;
+    let offer = form.offer("Subscribe a new worker", &|edit| {
+        let job = edit.new_job(Step::some_work());
+        edit.subscribe(topic, &job);
+    });
+    lacks(
+        format!("{} has no subscriber yet. Drag a service onto it.", design.parts[topic].name),
+        vec![offer],
+    )
 }
 
 fn unused(form: &Form, _: usize) -> Option<Next> {

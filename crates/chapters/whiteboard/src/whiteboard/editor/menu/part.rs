@@ -1,18 +1,19 @@
 //! The menus of a part and of an endpoint.
 
-use super::{Form, fault};
+use super::{Form, fault, queue};
 use crate::whiteboard::editor::amount::{Measure, SECOND, Scale};
+use crate::whiteboard::editor::gestures::catalogue::GATEWAY_LIMIT;
 use design::edit::{Edit, Place};
-use design::{Kind, Location, POLICIES, Probe, Setting, Unit};
+use design::{Kind, Location, POLICIES, Probe, Product, Setting, Unit};
 
 fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
     match setting {
         Setting::Machines if kind == Kind::Service => ("Instances", ""),
         Setting::Machines => ("Machines", ""),
-        Setting::MinMachines => ("Minimum instances", ""),
-        Setting::Pool => ("Connection pool", ""),
-        Setting::Ordered => ("Ordered", ""),
-        Setting::Attempts => ("Attempts", ""),
+        Setting::MinMachines => ("Minimum instances", "The autoscaler keeps so many."),
+        Setting::Pool => ("Connection pool", "Of each instance, to each database."),
+        Setting::Ordered => ("Ordered", "Otherwise any free worker takes a job."),
+        Setting::Attempts => ("Maximum attempts", "Then the job becomes a dead letter."),
         Setting::Shards => ("Shards", "Each has some of the keys."),
         Setting::Replicas => ("Replicas", "Copies of each shard."),
         Setting::Cores if kind == Kind::Service => ("Cores", "Of each instance."),
@@ -20,7 +21,7 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
         Setting::Threads => ("Threads", "A waiting request holds one."),
         Setting::Backlog => ("Queue limit", "So many may wait for a thread."),
         Setting::Balance => ("Load balancing", ""),
-        Setting::Sync => ("Synchronous", "A write waits for the replicas."),
+        Setting::Sync => ("Replication", "A write waits for no, all or most copies."),
         Setting::Entries => ("Entries", "The keys that fit in."),
         Setting::Ttl => ("TTL", "An entry lives for so long."),
         Setting::Partitions => ("Partitions", "Each delivers in order."),
@@ -28,6 +29,7 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
         Setting::Work if kind == Kind::Outside => ("Latency", ""),
         Setting::Work if kind == Kind::Blobs => ("Read time", "Without the bytes."),
         Setting::Work if kind == Kind::Gateway => ("Work", "For one connect or push."),
+        Setting::Work if kind == Kind::LoadBalancer => ("Work", "For one request."),
         Setting::Work => ("Work", "For one read or write."),
         Setting::Lag => ("Replication lag", "A replica is so far behind."),
         Setting::Failover => ("Failover", "Until a replica takes over."),
@@ -38,7 +40,13 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
         Setting::Bandwidth => ("Bandwidth", "Of each machine."),
         Setting::Homes => ("Home regions", "Each user has a primary nearby."),
         Setting::Keyed => ("Partition key", "The jobs of one key share a partition."),
+        Setting::Limit if kind == Kind::LoadBalancer => {
+            ("Rate limit", "Requests a second, as in an API gateway.")
+        }
         Setting::Limit => ("Rate limit", "The calls a second for each key."),
+        Setting::Connections if kind == Kind::Store => {
+            ("Connection limit", "The most that it accepts.")
+        }
         Setting::Connections => ("Connections", "Of each machine."),
         Setting::Jitter => ("Jitter", "Spreads the reconnects."),
         Setting::StartUp => ("Start-up", "Of a new or restarted machine."),
@@ -53,7 +61,7 @@ fn setting(form: &mut Form, index: usize, setting: Setting) {
     let (words, value) = (words(setting, part.kind), part.get(setting));
     let set = move |edit: &mut Edit, value| {
         let part = &mut edit.design.parts[index];
-        part.set(setting, value);
+        part.tune(setting, value);
         part.is_guess &= !matches!(
             setting,
             Machines | Shards | Replicas | Cores | Threads | Entries | Partitions | Connections
@@ -61,6 +69,16 @@ fn setting(form: &mut Form, index: usize, setting: Setting) {
     };
     let (unit, least, most) = setting.range();
     let measure = match (unit, setting) {
+        (_, MinMachines) if part.get(Autoscale) == 0 => return,
+        (_, Partitions | Batch | Keyed) if part.is_work_queue() => return,
+        (Unit::Replication, _) => {
+            let names = ["asynchronous", "synchronous", "quorum"];
+            let offers = (0..)
+                .zip(names)
+                .map(|(mode, name)| form.offer(name, &|edit| set(edit, mode)))
+                .collect();
+            return form.choice(words, names[value as usize], offers);
+        }
         (Unit::Switch, _) => {
             return form.switch(words, value == 1, &|edit, it| set(edit, it.into()));
         }
@@ -70,10 +88,16 @@ fn setting(form: &mut Form, index: usize, setting: Setting) {
             let offers = (0..POLICIES.len()).map(offer).collect();
             return form.choice(words, &name(value as usize), offers);
         }
-        (_, Ttl | Jitter | Limit | Autoscale) => {
+        (_, Connections) if part.kind == Kind::Gateway => Measure::Many,
+        (_, Ttl | Jitter | Limit | Autoscale | Pool | Connections | Attempts) => {
             let (first, scale) = match setting {
                 Autoscale => ((2 * part.machines()).min(most), Scale(Measure::Few, 1, most)),
-                Limit => (100, Scale(Measure::Many, 1, most)),
+                Pool => (10, Scale(Measure::Many, 1, most)),
+                Attempts => (5, Scale(Measure::Tries, 1, most)),
+                Limit if part.kind == Kind::LoadBalancer => {
+                    (GATEWAY_LIMIT, Scale(Measure::Many, 1, most))
+                }
+                Limit | Connections => (100, Scale(Measure::Many, 1, most)),
                 Ttl => (10 * SECOND, Scale(Measure::Micros, 100, most)),
                 _ => (5 * SECOND, Scale(Measure::Micros, 100, most)),
             };
@@ -84,7 +108,7 @@ fn setting(form: &mut Form, index: usize, setting: Setting) {
         (Unit::BytesASecond, _) => Measure::BytesASecond,
         (Unit::Micros, _) => Measure::Micros,
         (Unit::Millionths, _) => Measure::Millionths,
-        (_, Machines | Shards | Replicas) => Measure::Few,
+        (_, Machines | MinMachines | Shards | Replicas) => Measure::Few,
         (_, Cores | Threads | Partitions) => Measure::Doubling,
         _ => Measure::Many,
     };
@@ -117,9 +141,30 @@ fn probe(form: &mut Form, index: usize) {
     }
 }
 
+fn product(form: &mut Form, index: usize) {
+    let part = &form.board.design.parts[index];
+    let name = |product: Option<Product>| product.map_or("any", Product::label);
+    let products = Product::ALL.iter().copied().filter(|product| product.kind() == part.kind);
+    let offers = [None]
+        .into_iter()
+        .chain(products.map(Some))
+        .map(|product| {
+            form.offer(name(product), &|edit| edit.design.parts[index].set_product(product))
+        })
+        .collect();
+    form.choice(
+        ("Product", "It chooses behaviour, and promises no speed."),
+        name(part.product),
+        offers,
+    );
+}
+
 pub(super) fn part(form: &mut Form, index: usize) {
     let part = &form.board.design.parts[index];
     let is_outside = part.kind == Kind::Outside;
+    form.is_minor = form.is_task() && part.product.is_none();
+    product(form, index);
+    form.is_minor = false;
     form.region(part.location.word(), &["each"], &|edit, name| {
         let one = (name != "each").then(|| Location::Region(name.to_owned()));
         edit.design.parts[index].locate(one.unwrap_or(Location::Each));
@@ -127,11 +172,18 @@ pub(super) fn part(form: &mut Form, index: usize) {
     for (it, _) in part.kind.settings() {
         form.is_fixed = form.is_task() && part.kind.is_given(*it);
         form.is_minor = !part.kind.is_managed()
-            && (it.is_given()
-                || matches!(it, Setting::Backlog | Setting::Balance | Setting::Autoscale));
+            && (it.is_given() && *it != Setting::Limit
+                || matches!(
+                    it,
+                    Setting::Backlog | Setting::Balance | Setting::Autoscale | Setting::MinMachines
+                ));
         setting(form, index, *it);
     }
-    (form.is_fixed, form.is_minor) = (false, part.probe.is_none());
+    (form.is_fixed, form.is_minor) = (false, false);
+    if part.kind == Kind::Queue {
+        queue::deliveries(form, index);
+    }
+    form.is_minor = part.probe.is_none();
     probe(form, index);
     (form.is_fixed, form.is_minor) = (form.is_task(), false);
     fault::slow_down(form, &part.name);
@@ -139,7 +191,7 @@ pub(super) fn part(form: &mut Form, index: usize) {
 
     if part.kind == Kind::Service {
         form.button(("Add an endpoint", ""), &|edit| {
-            edit.new_endpoint(&part.name, "answer", Vec::new());
+            edit.new_endpoint(&part.name, "handle", Vec::new());
             edit.place = Some(Place::Outline(edit.design.endpoints.len() - 1));
         });
     }

@@ -4,7 +4,7 @@ use super::{Field, Form, action, fault};
 use crate::whiteboard::editor::amount::{Measure, PAUSE, SECOND, SHARE, Scale, TIME};
 use crate::whiteboard::editor::board::Board;
 use design::edit::Edit;
-use design::{Goals, SECONDS_MAX, Setting, Share};
+use design::{Goals, Kind, SECONDS_MAX, Setting, Share};
 use kernel::Span;
 
 pub fn run(board: &Board) -> Vec<Field> {
@@ -68,11 +68,16 @@ fn goals(form: &mut Form, goals: Goals) {
     let design = &form.board.design;
     let has_owners = design.flows.iter().any(|it| it.is_own);
     let has_deadlines = design.flows.iter().any(|it| it.receives.is_some() || it.fetches.is_some());
-    let has_limits = design.parts.iter().any(|it| it.get(Setting::Limit) > 0);
-    let bounds: [(_, Bound, _, _); 9] = [
+    let has_limits =
+        design.parts.iter().any(|part| part.kind == Kind::Outside && part.get(Setting::Limit) > 0);
+    let has_queues = design.parts.iter().any(|part| part.kind == Kind::Queue);
+    let bounds: [(_, Bound, _, _); 12] = [
         ("Failed requests", |it| &mut it.failed, count, !design.run.faults.is_empty()),
         ("Lost writes", |it| &mut it.lost, count, true),
         ("Duplicates", |it| &mut it.duplicates, count, true),
+        ("Partial writes", |goals| &mut goals.partial, count, true),
+        ("Lost updates", |goals| &mut goals.lost_updates, count, true),
+        ("Dead letters", |goals| &mut goals.dead_letters, count, has_queues),
         ("Stale reads", |it| &mut it.stale, count, true),
         ("Stale reads of own writes", |it| &mut it.own_stale, count, has_owners),
         ("Late messages or pages", |it| &mut it.late, count, has_deadlines),

@@ -3,10 +3,10 @@
 use super::{Field, Form};
 use crate::whiteboard::editor::amount::{Measure, Scale, TIME};
 use crate::whiteboard::editor::board::Board;
-use crate::whiteboard::editor::options::{REPETITIONS, ROWS, Row};
+use crate::whiteboard::editor::options::{BREAKER, REPETITIONS, ROWS, Row};
 use crate::whiteboard::editor::wording::repetition;
 use design::edit::{Edit, Spot};
-use design::{Each, Excess, Group, Kind, Options, Spread, StepOption, Verb};
+use design::{Each, Excess, Group, Kind, Options, Spread, Step, StepOption, Verb};
 use kernel::Span;
 
 pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
@@ -32,6 +32,7 @@ pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
         _ => {
             group(&mut form, spot, Group::Effect);
             group(&mut form, spot, Group::Failure);
+            fallback(&mut form, spot);
         }
     }
     if spot.stage > 0 || spot.nth > 0 {
@@ -103,8 +104,7 @@ fn limit(form: &mut Form, spot: Spot, rate: u32, is_per_key: bool, excess: Exces
     };
     let design = &form.board.design;
     let own = &design.endpoints[spot.endpoint].address;
-    let is_job = design.steps().any(|it| matches!(&it.verb, Verb::Send { to, .. } if to == own));
-    let requeue = is_job.then_some(Excess::Requeue(Span::secs(1)));
+    let requeue = design.is_consumer(own).then_some(Excess::Requeue(Span::secs(1)));
     let offers = [Some(Excess::Refuse), Some(Excess::Wait), requeue]
         .map(|it| it.and_then(|it| form.offer(name(it), &|edit| set(edit, rate, is_per_key, it))));
     form.choice(("The rest", ""), name(excess), offers.into());
@@ -130,13 +130,11 @@ fn group(form: &mut Form, spot: Spot, group: Group) {
         let set = move |edit: &mut Edit, value: Option<u64>| match option {
             // The steps of the client stand last, so this one moves.
             StepOption::Direct => edit.set_direct(spot, value.is_some()),
-            StepOption::Takes if value.is_none() => {
+            StepOption::Breaker => {
                 let options = &mut edit.step(spot).options;
-                (options.takes, options.spread) = (None, None);
-            }
-            StepOption::Backoff if value.is_none() => {
-                let options = &mut edit.step(spot).options;
-                (options.backoff, options.backoff_cap) = (None, None);
+                options.set(option, value);
+                options.set(StepOption::BreakerRate, value.and(Some(BREAKER.0)));
+                options.set(StepOption::BreakerTime, value.and(Some(BREAKER.1)));
             }
             _ => edit.step(spot).options.set(option, value),
         };
@@ -149,16 +147,35 @@ fn group(form: &mut Form, spot: Spot, group: Group) {
     }
 }
 
+/// The endpoint that a call tries after its last attempt.
+fn fallback(form: &mut Form, spot: Spot) {
+    let design = &form.board.design;
+    let Verb::Call { to, or_else } = &spot.step(design).verb else { return };
+    let set =
+        |edit: &mut Edit, or_else| edit.step(spot).verb = Verb::Call { to: to.clone(), or_else };
+    let mut offers = vec![form.offer("none", &|edit| set(edit, None))];
+    for other in
+        design.endpoints.iter().map(|endpoint| &endpoint.address).filter(|other| *other != to)
+    {
+        offers.push(form.offer(&other.to_string(), &|edit| set(edit, Some(other.clone()))));
+    }
+    offers.push(form.offer("a new service", &|edit| {
+        let service = edit.new_part_named("fallback", Kind::Service);
+        let address = edit.new_endpoint(&service, &to.name, vec![vec![Step::some_work()]]);
+        set(edit, Some(address));
+    }));
+    let chosen = or_else.as_ref().map_or("none".to_owned(), ToString::to_string);
+    form.choice(("Fallback", "Called after the last attempt."), &chosen, offers);
+}
+
 fn repeats(form: &mut Form, spot: Spot, options: Options) {
     let all = [Each::Times(10), Each::Shard, Each::Follower, Each::Followee, Each::Celebrity];
     let is_crawl = form.board.design.flows.iter().any(|flow| flow.fetches.is_some());
     let all = all.into_iter().chain(is_crawl.then_some(Each::Link));
-    let offers = [None].into_iter().chain(all.map(Some)).map(|each| {
-        form.offer(repetition(each), &|edit| {
-            let options = &mut edit.step(spot).options;
-            (options.each, options.at_once) = (each, each.and(options.at_once));
-        })
-    });
+    let offers = [None]
+        .into_iter()
+        .chain(all.map(Some))
+        .map(|each| form.offer(repetition(each), &|edit| edit.step(spot).options.each = each));
     let offers = offers.collect();
     form.choice(("Repeat", ""), repetition(options.each), offers);
     if let Some(Each::Times(times)) = options.each {
@@ -230,10 +247,8 @@ fn endpoint(form: &mut Form, spot: Spot) {
         return;
     }
     let set = |edit: &mut Edit, via| edit.step(spot).verb = Verb::Send { to: to.clone(), via };
-    let mut offers = vec![form.offer("no queue", &|edit| {
-        let step = edit.step(spot);
-        (step.verb, step.options.delay) = (Verb::call(to.clone()), None);
-    })];
+    let mut offers =
+        vec![form.offer("no queue", &|edit| edit.step(spot).verb = Verb::call(to.clone()))];
     let queues = design.parts.iter().filter(|it| it.kind == Kind::Queue);
     offers.extend(queues.map(|it| form.offer(&it.name, &|edit| set(edit, it.name.clone()))));
 

@@ -34,6 +34,12 @@ impl Editor {
         // Undo must not bring another system into a task.
         let slot = library::slot(&props.design, props.task.as_deref());
         let present = self.history.present();
+        // The judge adds the needs of a task. The open menu outlives that.
+        let (old, new) = (&present.design, &props.design);
+        if old.parts != new.parts || old.endpoints != new.endpoints {
+            self.viewpoint = Viewpoint::default();
+        }
+        self.viewpoint = self.viewpoint.after(old, new, None);
         if present.text != props.text || present.document.is_outside(&slot) {
             let board = Board { design: props.design.clone(), task: props.task.clone() };
             match board.foul(&self.design()) {
@@ -41,7 +47,7 @@ impl Editor {
                 None => self.history.push(version),
             }
         }
-        (self.viewpoint, self.typed, self.typing) = (Viewpoint::default(), None, None);
+        (self.typed, self.typing) = (None, None);
         self.sent.clear();
         self.recognize(props);
     }

@@ -1,11 +1,11 @@
 //! Gestures on the board.
 
 use super::*;
-use crate::whiteboard::editor::gestures::{Arrow, Choices, Target};
+use crate::whiteboard::editor::gestures::{Arrow, Choices, Target, catalogue};
 
 impl User {
     /// A part or a flow by its name, an arrow as `api>db`, or else the ground.
-    fn target(&self, name: &str) -> Target {
+    pub fn target(&self, name: &str) -> Target {
         let design = &self.board.design;
         let part = |name: &str| design.parts.iter().position(|it| it.name == name);
         match name.split_once('>') {
@@ -20,7 +20,7 @@ impl User {
         }
     }
 
-    fn choices(&self, held: Held, on: &str) -> Choices {
+    pub fn choices(&self, held: Held, on: &str) -> Choices {
         Choices::of(&self.board, held, &self.target(on), self.viewpoint.endpoint)
     }
 
@@ -37,7 +37,7 @@ impl User {
         self.apply(&self.attempt(held, on, words).unwrap())
     }
 
-    fn held(&self, part: &str) -> Held {
+    pub fn held(&self, part: &str) -> Held {
         Held::Part(self.board.design.parts.iter().position(|it| it.name == part).expect(part))
     }
 
@@ -67,7 +67,7 @@ impl User {
 pub fn make_any(user: &mut User, draw: &mut dyn FnMut(usize) -> usize) {
     let design = user.board.design.clone();
     let (parts, flows) = (0..design.parts.len(), 0..design.flows.len());
-    let tools = Kind::ALL.iter().copied().map(Held::New).chain([Held::NewClients]);
+    let tools = catalogue::tools().map(|tool| tool.held);
     let hands: Vec<_> =
         tools.chain(parts.clone().map(Held::Part)).chain(flows.clone().map(Held::Flow)).collect();
     let nodes: Vec<_> =
@@ -142,7 +142,7 @@ fn a_service_stands_in_between_and_a_queue_makes_its_call_a_job() {
     user.put(Held::New(Kind::Service), "api>db", "between")
         .has("backend.visit = [\"read item from db\"]");
     user.put(Held::New(Kind::Service), "visit>api", "between")
-        .has("to = \"backend2.visit\"")
+        .has("to = \"app.visit\"")
         .has("[\"call api.visit\"]");
     assert_eq!(user.next(), None);
     user.put(Held::New(Kind::Queue), "api>backend", "job").has("send backend.visit via jobs");
@@ -189,9 +189,9 @@ fn data_that_nobody_reads_gets_a_note() {
     assert!(
         menu::unread(&user.connect("db", "Write other").board)
             .unwrap()
-            .starts_with("item2 is written")
+            .starts_with("record is written")
     );
-    assert_eq!(menu::unread(&user.connect("db", "Read item2").board), None);
+    assert_eq!(menu::unread(&user.connect("db", "Read record").board), None);
 }
 
 #[test]

@@ -1,7 +1,9 @@
 //! The menus, used as a person uses them.
 
+mod additions;
 mod drawing;
 mod reach;
+mod systems;
 
 use super::board::Board;
 use super::gestures::Held;

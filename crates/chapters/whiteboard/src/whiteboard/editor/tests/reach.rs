@@ -21,7 +21,7 @@ impl User {
         self.open(Menu::Panel(Thing::Part(index)))
     }
 
-    fn sees(&self, label: &str) -> bool {
+    pub fn sees(&self, label: &str) -> bool {
         self.fields().iter().any(|field| field.label == label)
     }
 }
@@ -189,9 +189,9 @@ fn the_menus_reach_what_an_outage_needs() {
     user.part("api")
         .press("Add an endpoint")
         .part("api")
-        .choose("Health check", "api.answer")
+        .choose("Health check", "api.handle")
         .press("Restart if unhealthy");
-    user.press("Autoscale").has("autoscale = 6, probe = \"api.answer restart\"");
+    user.press("Autoscale").has("autoscale = 6, probe = \"api.handle restart\"");
     user.show("open")
         .press("Fault 1 strikes all machines")
         .press("Time to recover")

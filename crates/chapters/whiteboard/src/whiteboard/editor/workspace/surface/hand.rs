@@ -5,9 +5,9 @@ use super::map::{Map, contains};
 use super::viewport::Viewport;
 use super::{Grip, Mode, Surface};
 use crate::whiteboard::editor::board::Board;
+use crate::whiteboard::editor::gestures::naming::new_things;
 use crate::whiteboard::editor::gestures::{Choices, Held, Target};
 use crate::whiteboard::editor::hub::ToEditor;
-use crate::whiteboard::editor::menu::as_name;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::places::pins;
@@ -36,6 +36,8 @@ pub struct Holding {
 pub struct Question {
     pub text: String,
     pub answers: Vec<(String, Result<Edit, String>)>,
+    /// The number of answers at the end that are folded away.
+    pub rare: usize,
     pub endpoint: Option<usize>,
     pub pixel: Place,
     drop: Option<(Held, Target)>,
@@ -56,7 +58,7 @@ fn hint(choices: &Choices) -> Option<Result<String, String>> {
     })
 }
 
-fn selector(hotspot: usize) -> String {
+pub(super) fn selector(hotspot: usize) -> String {
     format!("[data-hotspot='{hotspot}']")
 }
 
@@ -104,10 +106,11 @@ impl Surface {
     }
 
     pub(super) fn cancel(&mut self) {
-        let renamed = if let Mode::Renaming(nth) = self.mode { Some(nth) } else { None };
+        let renamed =
+            if let Mode::Renaming(thing) = self.mode { self.node_of(thing) } else { None };
         self.focus = Some(renamed.map_or(GROUND.into(), selector));
-        (self.mode, self.down, self.refusal, self.selected, self.shows_more) =
-            (Mode::Idle, None, None, None, false);
+        (self.mode, self.down, self.refusal, self.selected, self.search) =
+            (Mode::Idle, None, None, None, None);
         self.lay_out();
     }
 
@@ -181,7 +184,7 @@ impl Surface {
 
     /// A press at a pixel, or by the keyboard.
     pub(super) fn press(&mut self, grip: Grip, pixel: Option<Place>) {
-        (self.is_by_key, self.refusal, self.shows_more) = (pixel.is_none(), None, false);
+        (self.is_by_key, self.refusal, self.search) = (pixel.is_none(), None, None);
         match (std::mem::take(&mut self.mode), grip) {
             (Mode::Holding(holding), _) if holding.grip == grip => {}
             (Mode::Holding(holding), Grip::Ground | Grip::Hotspot(_) | Grip::Plus(_)) => {
@@ -239,7 +242,7 @@ impl Surface {
     }
 
     fn release(&mut self, holding: &Holding, target: &Target, at: Place) {
-        self.shows_more = false;
+        self.search = None;
         if let (Grip::Hotspot(nth), Target::Ground) = (holding.grip, target) {
             return self.move_to(nth, at);
         }
@@ -281,6 +284,7 @@ impl Surface {
         self.mode = Mode::Asking(Question {
             text: choices.question.clone(),
             answers,
+            rare: choices.rare,
             endpoint: choices.endpoint,
             pixel,
             drop,
@@ -321,8 +325,23 @@ impl Surface {
             Some(edit::Place::Panel(thing)) => return self.open(Menu::Panel(thing)),
             _ => (self.selected, self.focus) = (None, Some(GROUND.into())),
         }
+        self.unnamed =
+            edit.as_ref().map(|made| new_things(&board.design, &made.design)).unwrap_or_default();
+        self.is_naming = !self.unnamed.is_empty();
         let new = match drop.filter(|it| it.1 == Target::Ground && !self.is_by_key) {
-            Some((Held::New(_), _)) => Some(Thing::Part(board.design.parts.len() as u8)),
+            // Several new things are laid out together.
+            _ if self
+                .unnamed
+                .iter()
+                .filter(|thing| matches!(thing, edit::Thing::Part(_) | edit::Thing::Flow(_)))
+                .count()
+                > 1 =>
+            {
+                None
+            }
+            Some((held, _)) if held.kind().is_some() => {
+                Some(Thing::Part(board.design.parts.len() as u8))
+            }
             Some(_) if !self.map.hotspots.is_empty() => {
                 Some(Thing::Client(board.design.flows.len() as u8))
             }
@@ -358,25 +377,5 @@ impl Surface {
     pub(super) fn delete(&mut self, nth: usize) {
         let choices = Choices::removal(&self.board(), &self.map.hotspots[nth].target);
         self.ask(&choices, None, self.viewport().pixel(self.middle(nth)));
-    }
-
-    pub(super) fn begin_renaming(&mut self, nth: usize) {
-        if self.map.hotspots[nth].way.is_none() {
-            (self.mode, self.focus) = (Mode::Renaming(nth), Some(".wb-name".into()));
-        }
-    }
-
-    /// The field stays open while its name is refused.
-    pub(super) fn rename(&mut self, typed: &str) {
-        let Mode::Renaming(nth) = self.mode else { return };
-        let edit = self.board().edit(&|edit| match self.map.hotspots[nth].target {
-            Target::Flow(flow) => edit.rename_flow(flow, as_name(typed)),
-            Target::Part(part) => edit.rename_part(part, as_name(typed)),
-            _ => {}
-        });
-        if edit.is_ok() {
-            (self.mode, self.focus) = (Mode::Idle, Some(selector(nth)));
-        }
-        self.apply(edit);
     }
 }

@@ -1,7 +1,8 @@
 //! From the browser's events to the board's messages.
 
 use super::notes::NoteMsg;
-use super::{Grip, Msg, palette};
+use super::{Grip, Msg};
+use crate::whiteboard::editor::gestures::catalogue::{PINNED, tools};
 use gloo::events::{EventListener, EventListenerOptions};
 use lab_kit::view::drag;
 use std::cell::RefCell;
@@ -22,7 +23,11 @@ fn place(event: &Event) -> Place {
 
 pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
     let mut listeners = pinches(root, send);
-    let tools = palette::TOOLS.iter().map(|it| (format!("[data-tool='{}']", it.1), Some(it.0)));
+    listeners.extend(departures(root, send));
+    let pinned = tools().take(PINNED).map(|tool| (".wb-palette", tool));
+    let tools = pinned
+        .chain(tools().map(|tool| (".wb-search", tool)))
+        .map(|(list, tool)| (format!("{list} > [data-tool='{}']", tool.name), Some(tool.held)));
     for (selector, tool) in tools.chain([(".wb-hotspots".to_owned(), None)]) {
         let (Ok(Some(element)), send) = (root.query_selector(&selector), send.clone()) else {
             continue;
@@ -56,6 +61,19 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
         }
     }));
     listeners
+}
+
+/// Reports a press or a focus outside the board.
+fn departures(root: &Element, send: &Callback<Msg>) -> [EventListener; 2] {
+    ["pointerdown", "focusin"].map(|kind| {
+        let (root, send) = (root.clone(), send.clone());
+        let options = EventListenerOptions::run_in_capture_phase();
+        EventListener::new_with_options(&gloo::utils::document(), kind, options, move |event| {
+            if !root.contains(event.target().as_ref().map(JsCast::unchecked_ref)) {
+                send.emit(Msg::Left);
+            }
+        })
+    })
 }
 
 /// Reports the moves of two fingers.

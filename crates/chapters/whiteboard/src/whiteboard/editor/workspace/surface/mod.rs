@@ -7,6 +7,7 @@ mod bar;
 mod hand;
 mod input;
 mod map;
+mod naming;
 mod notes;
 mod overlays;
 mod palette;
@@ -25,6 +26,7 @@ use crate::whiteboard::picture::draw::stage::Shared;
 use crate::whiteboard::picture::places::pins;
 use bar::{BarMsg, Sidebar};
 use design::Places;
+use design::edit::Thing;
 use gloo::events::EventListener;
 use hand::{Holding, Question};
 use kernel::{Machine, World};
@@ -70,7 +72,7 @@ enum Mode {
     Panning(Place),
     Holding(Holding),
     Asking(Question),
-    Renaming(usize),
+    Renaming(Thing),
 }
 
 #[derive(Clone)]
@@ -88,11 +90,16 @@ enum Msg {
     Move(usize),
     Delete(usize),
     Rename(usize),
-    Renamed(String),
+    /// A typed name, and whether Enter has ended it.
+    Renamed(Thing, String, bool),
     Endpoint(usize),
     Choose(usize),
     Cancel,
-    More,
+    /// Opens the palette’s search, or closes it.
+    Search,
+    Sought(String),
+    /// The pointer or the focus has gone elsewhere in the page.
+    Left,
     Tidy,
     Undo,
     /// Around a place of the window, or else around the middle.
@@ -116,7 +123,12 @@ struct Surface {
     selected: Option<usize>,
     /// Why the latest gesture did nothing.
     refusal: Option<String>,
-    shows_more: bool,
+    /// The text of the palette’s search, while that is open.
+    search: Option<String>,
+    /// The new things that still wait for their names.
+    unnamed: Vec<Thing>,
+    /// Whether the next design comes from a drop or a name, after which the naming goes on.
+    is_naming: bool,
     /// Whether anything on the board has been pressed.
     is_touched: bool,
     /// Whether the latest press came from the keyboard, whose focus must then be led.
@@ -147,7 +159,9 @@ impl Component for Surface {
             down: None,
             selected: None,
             refusal: None,
-            shows_more: false,
+            search: None,
+            unnamed: Vec::new(),
+            is_naming: false,
             is_touched: false,
             is_by_key: true,
             focus: None,
@@ -171,7 +185,7 @@ impl Component for Surface {
             return true;
         }
         self.map = Map::new(&self.reading, canvas, &pins(&model.design));
-        (self.mode, self.down, self.refusal) = (Mode::Idle, None, None);
+        self.resume(model.text != before.model.text, hotspots == self.map.hotspots.len());
         if hotspots != self.map.hotspots.len() || canvas != old.canvas {
             self.selected = None;
             // A new part must not appear out of sight.
@@ -222,12 +236,23 @@ impl Component for Surface {
             Msg::Move(nth) => self.take(Grip::Hotspot(nth)),
             Msg::Delete(nth) => self.delete(nth),
             Msg::Rename(nth) => self.begin_renaming(nth),
-            Msg::Renamed(name) => self.rename(&name),
+            Msg::Renamed(thing, name, is_entered) => self.rename(thing, &name, is_entered),
             Msg::Endpoint(endpoint) => self.ask_again(endpoint),
             Msg::Choose(nth) => self.choose(nth),
             Msg::Tabbed => self.is_by_key = true,
             Msg::Cancel => self.cancel(),
-            Msg::More => self.shows_more = !self.shows_more,
+            Msg::Search => {
+                (self.mode, self.search) = (Mode::Idle, self.search.is_none().then(String::new));
+                // A phone's keyboard would cover the tools.
+                self.focus = self
+                    .search
+                    .as_ref()
+                    .filter(|_| self.map.diagram.canvas.is_wide)
+                    .map(|_| ".wb-search input".into());
+            }
+            Msg::Sought(text) => self.search = Some(text),
+            Msg::Left if matches!(self.mode, Mode::Asking(_)) => self.mode = Mode::Idle,
+            Msg::Left => return self.search.take().is_some(),
             Msg::Tidy => {
                 self.viewport = None;
                 self.apply(self.board().edit(&|edit| edit.design.places = Places::default()));

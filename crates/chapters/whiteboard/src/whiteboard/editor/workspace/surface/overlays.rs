@@ -1,21 +1,15 @@
-//! What lies over the board: its buttons, the line that says what a drop does, a question, and a name's field.
+//! What lies over the board: its buttons, the line that says what a drop does, and a question.
 
 use super::bar::{BarMsg, Sidebar};
-use super::map::name;
 use super::{Grip, Mode, Msg, Surface, input};
 use crate::whiteboard::editor::gestures::{Target, endpoints};
-use crate::whiteboard::picture::draw::place;
 use design::{Kind, Places, Setting};
 use kernel::Tone;
-use lab_kit::web::browser::command_key;
-use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use widgets::circle::Place;
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
-use yew::html::onblur;
-use yew::{Callback, Event, FocusEvent, KeyboardEvent, TargetCast};
+use yew::Callback;
 
 /// The style sheet keeps what stands at a pixel within the board.
 pub fn at(pixel: Place) -> String {
@@ -120,6 +114,10 @@ impl Surface {
                 .text(label.clone())
                 .child(tag!(small).text(why.clone())),
         });
+        let mut answers = Vec::from_iter(answers);
+        let rare = answers.split_off(answers.len() - question.rare);
+        let rare = (question.rare > 0)
+            .then(|| tag!(details).child(tag!(summary).text("Other steps")).children(rare));
         let close =
             tag!(button, "aria-label": "Cancel").text("×").clicked(send.reform(|_| Msg::Cancel));
         Some(
@@ -127,28 +125,7 @@ impl Surface {
             "aria-label": question.text.clone(), style: at(question.pixel))
             .child(tag!(p).text(question.text.clone()).child(close))
             .maybe(endpoints)
-            .child(tag!(div, class: "wb-answers").children(answers)),
-        )
-    }
-
-    pub(super) fn name_field(&self, send: &Callback<Msg>) -> Option<Tag> {
-        let Mode::Renaming(nth) = self.mode else { return None };
-        let pixel = self.viewport().pixel(place(self.map.diagram.layout.nodes[nth].label.middle()));
-        let typed =
-            |event: &Event| Msg::Renamed(event.target_unchecked_into::<HtmlInputElement>().value());
-        let name = name(&self.reading.model.design, &self.map.hotspots[nth].target)?;
-        // The attribute is only the first value. The property would overwrite the typing in each frame.
-        let field = tag!(input, class: "wb-name", "type": "text", "aria-label": "Name",
-            value: name.to_owned(), style: at(pixel),
-            autocapitalize: "off", autocomplete: "off", spellcheck: "false");
-        Some(
-            field
-                .pressed(input::some(send, move |event: KeyboardEvent| {
-                    (command_key(&event) == "Enter").then(|| typed(&event))
-                }))
-                .on(Rc::new(onblur::Wrapper::new(
-                    send.reform(move |event: FocusEvent| typed(&event)),
-                ))),
+            .child(tag!(div, class: "wb-answers").children(answers).maybe(rare)),
         )
     }
 }

@@ -40,8 +40,8 @@ impl Surface {
             .child(input::keyed(ground, Grip::Ground, send))
             .child(group("", view.origin, view.scale).children(hotspots));
         let words = canvas.pick(
-            "Drag “Clients” here to begin. They come with a service and three SLOs.",
-            "Press “Clients” to begin. They come with a service and three SLOs.",
+            "Drag “Clients” here to begin. They come with a service and five SLOs.",
+            "Press “Clients” to begin. They come with a service and five SLOs.",
         );
         let invitation =
             label(room.centre(), words).colour(Colour::Soft).within(room.width - 40.0, 3);
@@ -76,7 +76,7 @@ impl Surface {
         }))
         .child(self.bar(send))
         .child(picture)
-        .child(palette::draw(self.holding().map(|it| it.held), self.shows_more, send))
+        .child(palette::draw(self.holding().map(|it| it.held), self.search.as_deref(), send))
         .child(self.buttons(send))
         .child(self.line())
         .maybe(first_try)

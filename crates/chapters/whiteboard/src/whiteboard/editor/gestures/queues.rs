@@ -1,0 +1,101 @@
+//! A service and a queue: the service sends jobs, publishes events, or subscribes.
+
+use super::{Choices, endpoints, is_used, offer};
+use design::edit::promises::flows_through;
+use design::edit::{Edit, Place, Spot};
+use design::{Design, Each, Kind, Part, Step, Verb};
+
+/// Subscribes a service with a new endpoint, or with the empty one of a service that nothing uses.
+fn subscribe(edit: &mut Edit, service: usize, queue: usize) {
+    let part = edit.design.parts[service].clone();
+    let is_blank =
+        |at: &usize| edit.design.endpoints[*at].stages.is_empty() && !is_used(&edit.design, &part);
+    let blank = endpoints(&edit.design, &part.name).into_iter().find(is_blank);
+    let endpoint = blank.unwrap_or_else(|| {
+        edit.new_endpoint(&part.name, "process", Vec::new());
+        edit.design.endpoints.len() - 1
+    });
+    edit.append(endpoint, Step::some_work());
+    edit.subscribe(queue, &edit.design.endpoints[endpoint].address.clone());
+    edit.place = Some(Place::Outline(endpoint));
+}
+
+impl Choices {
+    /// A queue that has its producer is more likely to get a consumer.
+    pub(super) fn messages(&mut self, service: usize, endpoint: usize, queue: usize) {
+        let design = self.board.design.clone();
+        let topic = &design.parts[queue];
+        let has_producer = is_used(&design, topic);
+        if has_producer {
+            self.subscriptions(service, queue);
+        }
+        let publish = Step::plain(Verb::Publish { to: topic.name.clone() });
+        self.step("Publish an event for all subscribers".into(), endpoint, publish, None);
+        let usual = self.all.len();
+        self.jobs(&design, endpoint, &topic.name);
+        if !has_producer {
+            self.subscriptions(service, queue);
+        }
+        if !topic.subscribers.is_empty() {
+            self.rare = self.all.len() - usual;
+        }
+    }
+
+    /// A second consumer turns the jobs of the first into a topic.
+    pub(super) fn subscriptions(&mut self, service: usize, queue: usize) {
+        let design = self.board.design.clone();
+        let topic = &design.parts[queue];
+        if !topic.subscribers.is_empty() || design.receivers(&topic.name).next().is_none() {
+            return offer!(self, format!("Subscribe to {}", topic.name), [] move |edit| subscribe(edit, service, queue));
+        }
+        for first in design.receivers(&topic.name) {
+            offer!(self, format!("Subscribe to the messages that {first} gets"), [first] move |edit| {
+                edit.subscribe(queue, &first);
+                subscribe(edit, service, queue);
+            });
+        }
+    }
+
+    fn jobs(&mut self, design: &Design, endpoint: usize, via: &str) {
+        let send = |to, via: &str| Step::plain(Verb::Send { to, via: via.to_owned() });
+        for (at, to) in design.endpoints.iter().map(|it| &it.address).enumerate() {
+            if at != endpoint && design.flows.iter().all(|flow| flow.to.as_ref() != Some(to)) {
+                self.step(format!("Send a job to {to}"), endpoint, send(to.clone(), via), None);
+            } else if at == endpoint
+                && flows_through(design, at).iter().any(|flow| flow.fetches.is_some())
+            {
+                self.step(
+                    "Send a job for each link".into(),
+                    endpoint,
+                    send(to.clone(), via),
+                    Some(Each::Link),
+                );
+            }
+        }
+        let is_idle = |it: &&Part| {
+            it.kind == Kind::Service
+                && !is_used(design, it)
+                && endpoints(design, &it.name).is_empty()
+        };
+        for Part { name, .. } in design.parts.iter().filter(is_idle) {
+            offer!(self, format!("Send a job to {name}"), [name, via] move |edit| {
+                let to = edit.new_endpoint(&name, "process", vec![vec![Step::some_work()]]);
+                edit.append(endpoint, send(to, &via));
+            });
+        }
+        offer!(self, "Send a job to a new worker", [via] move |edit| {
+            let to = edit.new_job(Step::some_work());
+            edit.append(endpoint, send(to, &via));
+        });
+        let can_wait = |spot: &Spot| {
+            matches!(
+                spot.step(design).verb,
+                Verb::Work { .. } | Verb::Write { .. } | Verb::Add { .. } | Verb::Call { .. }
+            )
+        };
+        Spot::all(design, endpoint)
+            .into_iter()
+            .filter(can_wait)
+            .for_each(|spot| self.queue_for(spot, via, false));
+    }
+}
