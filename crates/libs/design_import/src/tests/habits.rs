@@ -337,7 +337,7 @@ fn a_call_inside_a_connection_of_spring_stays_a_call() {
 
 #[test]
 fn a_product_keeps_its_name_and_behaviour_while_it_has_its_kind() {
-    let as_store = [crate::Correction::Kind("redis".into(), "store".into())];
+    let as_store = [Kind("redis".into(), "store".into())];
     for (call, corrections, written, reported, is_work_queue) in [
         ("CLIENT db.system=postgresql", &[][..], "postgres", "store", false),
         ("CLIENT db.system=mongodb", &[], "mongodb", "store", false),
