@@ -50,10 +50,15 @@ fn route(address: &str) -> Route {
     Route::OnCall(address.to_owned())
 }
 
-/// The address of the outage whose task this tab shows.
-pub fn origin() -> Option<String> {
-    let kept = session_storage()?.get_item(ORIGIN).ok()??;
-    kept.split_once(' ').filter(|it| browser::fragment().contains(it.0)).map(|it| it.1.to_owned())
+/// The address of the outage whose task begins with the text of this digest. The tab that played it knows its moves too.
+pub fn origin(digest: Option<u64>) -> Option<String> {
+    let played = || {
+        let kept = session_storage()?.get_item(ORIGIN).ok()??;
+        let (code, address) = kept.split_once(' ')?;
+        browser::fragment().contains(code).then(|| address.to_owned())
+    };
+    played()
+        .or_else(|| Some(route(&["/", on_call::case_of_task(digest?)?, "?act=3"].concat()).write()))
 }
 
 fn open_task(address: &str, task: &str, solution: Option<&str>, on_failure: Callback<String>) {

@@ -12,7 +12,7 @@ pub struct Attempt {
     pub task: Assignment,
     /// Its goals, with their words.
     pub goals: Rc<[(Goal<'static>, String)]>,
-    start: Recipe,
+    pub start: Recipe,
     /// The machine at the start, where the task is to change its text.
     pub text_at_start: Option<Box<dyn Machine>>,
     pub stand: Stand,

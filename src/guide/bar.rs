@@ -389,7 +389,7 @@ fn solution_link(is_embed: bool) -> Tag {
 /// The way back to the list of tasks and the words of a teacher, above a lab's own column.
 pub fn way_out(task: &Tasked, on: &Callback<Msg>) -> Html {
     let leave = on_click(on, Msg::Guide(Ask::Leave));
-    let leave = match crate::on_call::origin() {
+    let leave = match crate::on_call::origin(task.digest) {
         Some(outage) => tag!(a, class: "way-out", href: outage).text("← Back to the outage"),
         None => tag!(button, class: "plain way-out").clicked(leave).text("← All challenges"),
     };

@@ -72,6 +72,8 @@ pub struct Tasked {
     pub has_events: bool,
     /// Whether its solution is a text.
     is_on_text: bool,
+    /// The digest of the text at its start.
+    pub(super) digest: Option<u64>,
 }
 
 impl Tasked {
@@ -193,6 +195,7 @@ fn tasked(attempt: &Attempt, session: &Session, reading: &mut Reading) -> Tasked
             has_deeds: task.may.iter().any(|may| !may.ends_with('=') && !may.starts_with('!')),
             has_events: task.may.iter().any(|may| may.is_empty() || may.starts_with('!')),
             is_on_text: attempt.text_at_start.is_some(),
+            digest: attempt.start.data,
         }
     })
 }

@@ -55,6 +55,11 @@ test("a shift is lost, won by going back, explained, and its design mended", asy
   await page.getByText("Two solutions").click();
   await press(page, "Back off between retries");
   await page.getByText("It meets every SLO.").waitFor();
+  // A tab that has only the board's link finds the way back too.
+  await page.evaluate(() => sessionStorage.removeItem("faultline.outage"));
+  await page.reload();
+  await page.getByRole("link", { name: "Back to the outage" }).click();
+  await page.getByRole("button", { name: "Fix it on the whiteboard" }).waitFor();
   await page.goto(`${site}#/interview`);
   await page.getByRole("link", { name: /Outage: No payment.*Solved/ }).click();
   await page.getByText("Day 8, 1 of 3. Next: Most logins fail").waitFor();

@@ -34,3 +34,21 @@ pub static CASES: [Shipped; 8] = [
     shipped!("canva-2024", version 1),
     shipped!("slack-2021", version 1),
 ];
+
+/// The digest of each third act's task. It stands apart from [`CASES`], so that the whiteboard loads no case.
+/// When a task changes, add a line: its earlier links lead back too.
+const TASKS: &[(u64, &str)] = &[
+    (0x8410_a644_0464_65a3, "square-2017"),
+    (0xe24b_d9ce_882a_b5f4, "slack-2022"),
+    (0x4e68_fe56_a92a_f7de, "stack-exchange-2016"),
+    (0x0e3b_3efe_fd41_1def, "twilio-2013"),
+    (0xfe44_63eb_019a_73f7, "circleci-2015"),
+    (0xcf88_ebf1_6bd7_cfe2, "dynamodb-2015"),
+    (0x948b_ccbe_aaa1_1da5, "canva-2024"),
+    (0xdc60_f755_fd65_98dc, "slack-2021"),
+];
+
+/// The key of the case whose third act begins with the text of this digest.
+pub fn case_of_task(digest: u64) -> Option<&'static str> {
+    TASKS.iter().find(|(own, _)| *own == digest).map(|(_, key)| *key)
+}

@@ -17,7 +17,7 @@ mod tests;
 #[cfg(feature = "view")]
 mod view;
 
-pub use cases::{CASES, Shipped};
+pub use cases::{CASES, Shipped, case_of_task};
 pub use replay::{Replayed, replay, task_of};
 pub use report::{CaseReport, judge};
 #[cfg(feature = "view")]

@@ -186,3 +186,12 @@ fn a_mistake_in_a_case_names_its_key_and_line() {
         Design::read(&own().replace("calm at", "Calm AT").replace('\n', "\r\n")).unwrap().write();
     assert_eq!(Case::read(&rewritten).unwrap().solution, Case::read(own()).unwrap().solution);
 }
+
+#[test]
+fn the_task_of_each_third_act_leads_back_to_its_case() {
+    let digest =
+        |case: Case| Fingerprint::of(&lab_kit::document::pack(&case.prevention.unwrap().text));
+    let mut missing = Vec::from_iter(cases().map(|(key, case)| (digest(case), key)));
+    missing.retain(|(digest, key)| super::case_of_task(*digest) != Some(key));
+    assert!(missing.is_empty(), "add to TASKS: {missing:x?}");
+}

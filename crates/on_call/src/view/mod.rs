@@ -5,6 +5,7 @@ mod charts;
 mod desk;
 mod list;
 mod session;
+mod settings;
 mod side;
 mod stage;
 mod still;

@@ -1,14 +1,11 @@
 //! What stands beside the words: headline, board, charts and player.
 
 use super::session::{Press, SPEEDS, Session};
-use super::{board, charts};
+use super::{board, charts, settings};
 use crate::address::Act;
-use design::{Design, Kind, Setting};
-use design_sim::case::{Stop, clock};
-use design_sim::simulation::machine_label;
+use design_sim::case::clock;
 use kernel::Tone;
-use lab_kit::measure::numbers::{amount, counted, seconds, things};
-use labs_whiteboard::for_on_call::{Measured, Reading, sentence, strips, waterfall};
+use labs_whiteboard::for_on_call::{Measured, Reading, strips, waterfall};
 use web_sys::HtmlInputElement;
 use widgets::diagram::{Canvas, Rect};
 use widgets::tag;
@@ -44,7 +41,7 @@ impl Stage<'_> {
             }
             None => tag!(p, class: "oc-inspect empty")
                 .text("Press a component to see its settings and its charts."),
-            Some(stop) => tag!(p, class: "oc-inspect").text(describe(&reading.model.design, stop)),
+            Some(stop) => settings::draw(&reading.model.design, stop),
         };
         let tone = if reading.headline.tone == Tone::Lost { " tone-lost" } else { "" };
         let upper = tag!(section, class: "oc-board wb-picture", "aria-label": "Board")
@@ -134,60 +131,4 @@ fn request(reading: &Reading, area: Rect) -> Tag {
         below,
         Canvas::of(area.width as u32),
     )
-}
-
-/// What the file says of a thing, before any action.
-fn describe(design: &Design, stop: Stop) -> String {
-    let part = match stop {
-        Stop::Part(id) => &design.parts[usize::from(id)],
-        Stop::Flow(id) => {
-            let flow = &design.flows[usize::from(id)];
-            let retries = if flow.receives.is_some() {
-                "retries until it is connected".to_owned()
-            } else {
-                things(flow.retries, "retry", "retries")
-            };
-            return format!(
-                "{}, as designed: {} a second. Each has a timeout of {}, and {retries}.",
-                flow.name,
-                amount(flow.rate),
-                seconds(flow.timeout)
-            );
-        }
-    };
-    let size = format!(
-        "{} of {}",
-        counted(part.machines(), machine_label(part.kind)),
-        counted(part.cores(), "core")
-    );
-    let work = format!("a call takes about {}", seconds(part.span(Setting::Work)));
-    let mut said = vec![match part.kind {
-        Kind::Service => format!("{size} and {}", counted(part.get(Setting::Threads), "thread")),
-        Kind::Cache => format!(
-            "{}, filled after each miss",
-            things(part.get(Setting::Entries), "entry", "entries")
-        ),
-        Kind::Queue => format!(
-            "up to {} at a time. A job that fails runs again",
-            counted(part.get(Setting::Partitions), "job")
-        ),
-        Kind::Outside | Kind::Blobs => work,
-        Kind::Store | Kind::Gateway | Kind::LoadBalancer => format!("{size}, and {work}"),
-    }];
-    said.extend(
-        part.probe.iter().map(|it| format!("Its health check asks for “{}”", it.endpoint.name)),
-    );
-    said.extend(
-        (part.get(Setting::Autoscale) > 0)
-            .then(|| "An autoscaler removes instances after 5 minutes below 50 % CPU".to_owned()),
-    );
-    let own = design.endpoints.iter().filter(|it| it.address.service == part.name);
-    said.extend(own.map(|it| {
-        format!(
-            "“{}”: {}",
-            it.address.name,
-            Vec::from_iter(it.stages.iter().flatten().map(sentence)).join(", then ")
-        )
-    }));
-    format!("{}, as designed: {}.", part.name, said.join(". "))
 }
