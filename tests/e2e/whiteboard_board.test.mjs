@@ -182,3 +182,52 @@ test("a finger that touches the board leaves the mouse's drag alone", async () =
   await onBoard(page, "Add a replica").waitFor();
   assert.deepEqual(complaints, []);
 });
+
+test("a folded board has the window, and notes and a title keep its verdict", async () => {
+  const { page, complaints, close } = await newTab(STILL);
+  const standing = page.locator(".board-standing");
+  await openLab(page, site, linkTo(`${OUTAGE}places.parts = { api = [100, -500], db = [200, 0] }`), "whiteboard");
+  await onBoard(page, "Sidebar").click();
+  await onBoard(page, "Charts").click();
+  const { y, width, height } = await page.locator(".wb-board").boundingBox();
+  assert.ok((width * height) / (1280 * 800) > 0.8);
+  await onBoard(page, "Judge").click();
+  await standing.getByText("No.").waitFor();
+  assert.ok((await onBoard(page, "Connect api").boundingBox()).y > y + 34);
+
+  await onBoard(page, "Add a title").click();
+  await page.keyboard.type("Our shop\n");
+  await runs(page, 'title = "Our shop"');
+  assert.ok(await standing.isHidden());
+  await onBoard(page, "Add a note").click();
+  await page.keyboard.type("<b>No replica\n");
+  await drag(page, "Note: <b>No replica", [300, 300]);
+  await until(async () => Math.abs((await middle(page, "Note:"))[1] - 300) < 3);
+  await page.keyboard.type("\n yet\n");
+  await runs(page, 'text = "<b>No replica yet"');
+  await page.keyboard.press("Delete");
+  await onBoard(page, "Note:").waitFor({ state: "detached" });
+  await page.keyboard.press("Control+z");
+  await onBoard(page, "Note:").waitFor();
+
+  await onBoard(page, "db,").click();
+  await onBoard(page, "Settings").click();
+  await page.getByRole("heading", { name: "db · database" }).waitFor();
+  assert.match(await standing.innerText(), /No\./);
+  assert.deepEqual(await violations(page, ".wb-board"), []);
+
+  await page.getByRole("button", { name: "New", exact: true }).click();
+  await page.getByRole("button", { name: "Start from an empty board" }).click();
+  await onBoard(page, "Or start from a template").click();
+  assert.equal(await page.locator(".board-templates button").count(), 5);
+  await page.keyboard.press("Enter");
+  await onBoard(page, "Title: Web app").waitFor();
+  const offer = page.getByRole("button", { name: "Open your last saved design" });
+  await offer.waitFor();
+  await onBoard(page, "web,").press("ArrowDown");
+  await offer.waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "My designs" }).click();
+  await page.locator(".designs").getByText("Our shop").waitFor();
+  assert.deepEqual(complaints, []);
+  await close();
+});

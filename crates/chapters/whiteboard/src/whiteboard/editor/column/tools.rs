@@ -64,7 +64,7 @@ pub struct Tools {
     complaint: Option<String>,
     /// The file that is being imported.
     traces: Option<File>,
-    _drops: Vec<EventListener>,
+    _listeners: Vec<EventListener>,
     /// Whether the first template gets the focus after the next drawing.
     leads_to_templates: bool,
     _offers: Subscription<()>,
@@ -73,6 +73,8 @@ pub struct Tools {
 #[derive(Clone)]
 pub enum Msg {
     Toggle(Fold),
+    /// The templates lie over the board, and give way to it.
+    BoardPressed,
     ShowTemplates,
     Close,
     /// The board is to have the start of the task, or to be empty.
@@ -104,8 +106,10 @@ impl Component for Tools {
             let is_design = file.name().to_ascii_lowercase().ends_with(".toml");
             if is_design { Msg::OpenDesign(file) } else { Msg::OpenTraces(file) }
         });
+        let mut listeners = traces::listen_for_drops(&on_file);
+        listeners.push(listen_to_board(ctx.link().callback(|()| Msg::BoardPressed)));
         Tools {
-            _drops: traces::listen_for_drops(&on_file),
+            _listeners: listeners,
             _offers: Hub::of(ctx).templates.listen(ctx.link().callback(|()| Msg::ShowTemplates)),
             ..Tools::default()
         }
@@ -119,6 +123,7 @@ impl Component for Tools {
                 self.open = Some(fold).filter(|fold| self.open != Some(*fold));
                 return true;
             }
+            Msg::BoardPressed => return self.open.take_if(|fold| *fold == Fold::New).is_some(),
             Msg::ShowTemplates => {
                 (self.open, self.leads_to_templates) = (Some(Fold::New), true);
                 return true;
@@ -254,6 +259,15 @@ fn templates(ctx: &Context<Tools>) -> Tag {
     tag!(div, class: "board-templates", role: "group", "aria-label": "Templates")
         .child(tag!(small).text("Or from a template. Your edits stay in My designs."))
         .children(buttons)
+}
+
+fn listen_to_board(on_press: Callback<()>) -> EventListener {
+    EventListener::new(&gloo::utils::document(), "pointerdown", move |event| {
+        let target = event.target_dyn_into::<web_sys::Element>();
+        if target.and_then(|target| target.closest(".wb-board").ok()?).is_some() {
+            on_press.emit(());
+        }
+    })
 }
 
 fn refusal(file: &File, why: &str) -> Msg {

@@ -27,7 +27,6 @@ pub enum Sidebar {
 pub enum BarMsg {
     Sidebar(Sidebar),
     Charts,
-    Reveal,
     Judge,
     Templates,
 }
@@ -37,7 +36,6 @@ impl Surface {
         let listener = match msg {
             BarMsg::Sidebar(sidebar) => return self.sidebar = sidebar,
             BarMsg::Charts => return self.has_charts = !self.has_charts,
-            BarMsg::Reveal => None,
             BarMsg::Judge => self.hub.judge.listener(),
             BarMsg::Templates => self.hub.templates.listener(),
         };

@@ -1,6 +1,6 @@
 //! What lies over the board: its buttons, the line that says what a drop does, and a question.
 
-use super::bar::{BarMsg, Sidebar};
+use super::bar::Sidebar;
 use super::{Grip, Mode, Msg, Surface, input};
 use crate::whiteboard::editor::gestures::{Target, endpoints};
 use design::{Kind, Places, Setting};
@@ -43,7 +43,7 @@ impl Surface {
         let settings = self
             .selected
             .filter(|_| self.sidebar == Sidebar::Folded)
-            .map(|_| plain("Settings", Msg::Bar(BarMsg::Reveal)));
+            .map(|nth| plain("Settings", Msg::Press(Grip::Hotspot(nth))));
         let is_placed = self.reading.model.design.places != Places::default();
         let general = [
             button("Undo on the board", "↶", Some(Msg::Undo)),
