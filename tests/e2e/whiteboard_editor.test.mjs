@@ -148,7 +148,7 @@ const FOOD_DELIVERY = [
   ["drag", "Queue", "orders,"],
   ["press", "Send a job to a new worker"],
   ["type", "kafka"],
-  ["drag", "Service", "jobs,"],
+  ["drag", "Service", "kafka,"],
   ["type", "dispatch\n"],
 ];
 

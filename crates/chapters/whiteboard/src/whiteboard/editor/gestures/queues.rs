@@ -1,7 +1,7 @@
 //! A service and a queue: the service sends jobs, publishes events, or subscribes.
 
 use super::{Choices, endpoints, is_used, offer};
-use design::edit::promises::flows_through;
+use design::edit::promises::{flows_through, leads};
 use design::edit::{Edit, Place, Spot};
 use design::{Design, Each, Kind, Part, Step, Verb};
 
@@ -30,7 +30,12 @@ impl Choices {
             self.subscriptions(service, queue);
         }
         let publish = Step::plain(Verb::Publish { to: topic.name.clone() });
-        self.step("Publish an event for all subscribers".into(), endpoint, publish, None);
+        let label = "Publish an event for all subscribers";
+        if topic.subscribers.iter().any(|subscriber| leads(&design, subscriber, endpoint)) {
+            self.refuse(label, "It would consume its own events for ever. Add a second topic.");
+        } else {
+            self.step(label.into(), endpoint, publish, None);
+        }
         let usual = self.all.len();
         self.jobs(&design, endpoint, &topic.name);
         if !has_producer {

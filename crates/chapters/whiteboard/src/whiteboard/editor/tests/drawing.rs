@@ -24,7 +24,7 @@ impl User {
         Choices::of(&self.board, held, &self.target(on), self.viewpoint.endpoint)
     }
 
-    fn attempt(&self, held: Held, on: &str, words: &str) -> Result<Edit, String> {
+    pub fn attempt(&self, held: Held, on: &str, words: &str) -> Result<Edit, String> {
         let choices = self.choices(held, on);
         let found = choices.all.iter().find(|it| it.label.contains(words));
         choices.edit(found.unwrap_or_else(|| {

@@ -104,6 +104,10 @@ fn a_second_consumer_turns_a_send_into_a_topic() {
     user.drop_on(Held::Worker, "api").drop_on(SERVICE, "jobs").has("publish to jobs");
     user.has(r#"subscribers = ["worker.process", "backend.process"]"#);
     assert_eq!(user.next(), None);
+    assert!(
+        user.attempt(user.held("worker"), "jobs", "Publish")
+            .is_err_and(|why| why.contains("own events"))
+    );
     user.cut("jobs>worker").cut("backend");
     assert_eq!(
         [user.next(), user.next()].map(Option::unwrap),

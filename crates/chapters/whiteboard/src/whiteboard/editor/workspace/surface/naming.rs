@@ -92,7 +92,7 @@ impl Surface {
             return None;
         };
         let label = rect(self.map.diagram.layout.nodes[self.node_of(thing)?].label);
-        let pixel = self.viewport().pixel(label.at(0.5, 0.0));
+        let pixel = self.viewport().pixel(label.at(self.map.diagram.canvas.pick(0.5, 0.0), 0.0));
         let (what, name) = match thing {
             Thing::Part(index) => (kind_label(design.parts[index].kind), &design.parts[index].name),
             Thing::Flow(index) => ("requests", &design.flows[index].name),
