@@ -82,6 +82,18 @@ impl Case<'_> {
         let queued = trace.bars.iter().filter(|bar| bar.op == op && bar.machine.is_none()).count();
         Some(match plan.op(op).caller {
             _ if before.op != op => "a second step made it again".to_owned(),
+            Caller::Part(_)
+                if queued > 1
+                    && plan
+                        .ops
+                        .iter()
+                        .any(|send| send.options.has_outbox && send.deliveries.contains(&op))
+                    && trace.bars.iter().any(|bar| {
+                        plan.op(bar.op).options.has_outbox && super::failures::has_failed(bar)
+                    }) =>
+            {
+                format!("the outbox relay sent the job to {caller} again")
+            }
             Caller::Part(_) if queued > 1 => format!("a retry put the job into {caller} twice"),
             Caller::Part(_) => format!("{caller} delivered the job again"),
             _ => format!("{caller} sent {} again", model.op_name(op)),
@@ -232,11 +244,7 @@ impl Case<'_> {
     /// Whether a job changes a data set.
     fn is_queued(&self, data: DataId) -> bool {
         let plan = &self.model.plan;
-        let jobs = plan
-            .ops
-            .iter()
-            .filter(|op| matches!(op.action, Action::Send { .. }))
-            .filter_map(|op| op.next);
+        let jobs = plan.ops.iter().flat_map(|op| op.deliveries.iter().copied());
         let mut steps = jobs.flat_map(|job| plan.reached(job));
         steps.any(|op| matches!(plan.op(op).action, Action::Change(it) if it.data == data))
     }

@@ -1,101 +1,25 @@
-//! Why a request or a job took long.
+//! Where a request or a job spent its time.
 
-use super::{Case, Reason, bottleneck_words, time};
-use crate::gauges::bottleneck::{Bottleneck, Cause};
-use crate::plan::{Action, Caller, OpId, Outage, PartId, Trouble};
+use super::failures::{has_failed, origin};
+use super::{Case, Reason, time};
+use crate::plan::{Action, Caller};
 use crate::system::call::Outcome;
 use crate::system::timing::Waited;
 use crate::system::trace::{Bar, Trace};
-use number_words::{percentage, share};
+use number_words::percentage;
 
 impl Case<'_> {
-    /// The reason why calls wait at the part of an op.
-    pub(super) fn root_cause(&self, op: OpId) -> Reason {
-        let plan = &self.model.plan;
-        let reached = plan.awaited(op);
-        let found =
-            self.bottleneck(op).filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
-        let busiest = |part: Option<PartId>| {
-            let steps =
-                reached.iter().filter(|it| **it != op || reached.len() == 1 || part.is_some());
-            let steps = steps.filter(|it| part.is_none_or(|part| plan.op(**it).part == part));
-            let leaves = steps.filter(|it| !matches!(plan.op(**it).action, Action::Run { .. }));
-            leaves.max_by_key(|it| self.tally.ops[usize::from(**it)].time).copied()
-        };
-        if let Some((found, guilty)) = found.and_then(|it| Some((it, busiest(Some(it.part))?))) {
-            let (cause, load) = (bottleneck_words(self.model, found), self.main_load(found));
-            return (Some(guilty), format!("The cause: {cause}.{}", load.unwrap_or_default()));
-        }
-        if 2 * self.tally.ops[usize::from(op)].waits[Waited::Link as usize] > self.thread_time(op)
-            && matches!(plan.op(op).action, Action::Run { .. })
-        {
-            return (Some(op), "Transfers hold its threads while their bytes move.".to_owned());
-        }
-        match busiest(None).filter(|_| matches!(plan.op(op).action, Action::Run { .. })) {
-            Some(step) if self.tally.ops[usize::from(step)].cut_off > 0 => (
-                Some(step),
-                format!(
-                    "A partition kept {} from answering {}.",
-                    self.part(step),
-                    self.model.op_name(step)
-                ),
-            ),
-            Some(step) if matches!(plan.op(step).action, Action::Limit(_)) => (
-                Some(step),
-                format!("They wait for their turn at the limit in {}.", self.part(step)),
-            ),
-            Some(step) => (
-                Some(step),
-                format!(
-                    "Most of their time goes to {} at {}.",
-                    self.model.op_name(step),
-                    self.part(step)
-                ),
-            ),
-            None => {
-                let busy = percentage(self.tally.part_busy(plan, plan.op(op).part));
-                (Some(op), format!("Its CPU was at {busy} {}.", self.period()))
-            }
-        }
-    }
-
-    /// The sentence that names the step with most calls at a part whose cores are all busy.
-    fn main_load(&self, found: Bottleneck) -> Option<String> {
-        let (plan, sent) = (&self.model.plan, |op: &OpId| self.tally.ops[usize::from(*op)].sent);
-        let is_call =
-            |op: OpId| plan.op(op).part == found.part && plan.op(op).action.data().is_some();
-        let op = (0..plan.ops.len() as OpId).filter(|op| is_call(*op)).max_by_key(sent)?;
-        let share = percentage(share(sent(&op), self.tally.of_ops(is_call).sent));
-        (found.cause == Cause::Cores)
-            .then(|| format!(" {share} of its calls are {}.", self.model.op_name(op)))
-    }
-
-    /// The time for which the calls of an endpoint have held threads.
-    fn thread_time(&self, op: OpId) -> u64 {
-        self.tally.ops[usize::from(op)].held
-    }
-
-    /// The calls that hold most of the threads for which an op waits. They may be those of another endpoint.
-    pub(super) fn thread_holder(&self, op: OpId) -> OpId {
-        let plan = &self.model.plan;
-        let is_rival = |it: &OpId| {
-            plan.op(*it).part == plan.op(op).part
-                && matches!(plan.op(*it).action, Action::Run { .. })
-        };
-        (0..plan.ops.len() as OpId)
-            .filter(is_rival)
-            .max_by_key(|it| self.thread_time(*it))
-            .unwrap_or(op)
-    }
-
     /// The longest delay on a path of calls.
     pub(super) fn slowest(&self, path: &[&Bar], who: &str) -> Option<Reason> {
         let (model, plan) = (self.model, &self.model.plan);
         let waited = |bar: &Bar| bar.timing.waited.map_or(0, |it| it.1);
         let served = |bar: &Bar| match plan.op(bar.op).action {
-            Action::Run { .. } if bar.timing.is_cut_off => bar.left() - bar.timing.sent,
-            Action::Run { .. } if bar.timing.is_far => 2 * plan.far_hop,
-            Action::Run { .. } => 0,
+            _ if bar.timing.is_hung => bar.left() - bar.timing.sent,
+            Action::Run { .. } | Action::Forward(_) if bar.timing.is_cut_off => {
+                bar.left() - bar.timing.sent
+            }
+            Action::Run { .. } | Action::Forward(_) if bar.timing.is_far => 2 * plan.far_hop,
+            Action::Run { .. } | Action::Forward(_) => 0,
             _ => (bar.left() - bar.timing.sent).saturating_sub(waited(bar)),
         };
         let bar = path.iter().max_by_key(|bar| waited(bar).max(served(bar)))?;
@@ -104,8 +28,7 @@ impl Case<'_> {
         }
         let whole = path.first().map(|first| (first.op, first.left() - first.timing.sent));
         if let Some((op, length)) = whole.filter(|it| waited(bar).max(served(bar)) < it.1 / 10) {
-            let (guilty, root) = self.root_cause(op);
-            return Some((guilty, format!("{who} took {} in many calls. {root}", time(length))));
+            return Some(self.with_load(op, format!("{who} took {} in many calls.", time(length))));
         }
         if let Some(storm) = self.reconnect_storm(bar).filter(|_| waited(bar) > served(bar)) {
             let why =
@@ -119,7 +42,7 @@ impl Case<'_> {
             // The holder of a lock may itself wait for a core.
             Some((Waited::Lock, _)) if self.tally.machine_busy(bar.machine?) < 0.9 => {
                 format!(
-                    "{who} waited {wait} in {part} for the lock of {}: its writes take turns.",
+                    "{who} waited {wait} in {part} for the row lock of {}.",
                     model.record_name(data?, bar.key)
                 )
             }
@@ -144,13 +67,19 @@ impl Case<'_> {
             Some((Waited::Token, _)) => {
                 format!("{who} waited {wait} for its turn at the limit in {part}.")
             }
-            Some(_) => {
-                let (guilty, root) = self.root_cause(self.thread_holder(op));
-                return Some((
-                    guilty,
-                    format!("{who} waited {wait} for a thread of {part}. {root}"),
-                ));
+            Some((Waited::Connection, _)) => {
+                let why = format!(
+                    "{who} waited {wait} in the connection pool of {} for a connection to {part}.",
+                    self.caller(op)
+                );
+                return Some(self.with_load(op, why));
             }
+            Some((Waited::Thread | Waited::Queue, _)) => {
+                return Some(
+                    self.with_load(op, format!("{who} waited {wait} for a thread of {part}.")),
+                );
+            }
+            None if bar.timing.is_hung || bar.timing.barrier.is_some() => self.failure(bar),
             None if bar.timing.is_cut_off => format!(
                 "A partition kept {part} from answering {step}, and {} waited {work}.",
                 self.caller(op)
@@ -210,82 +139,77 @@ impl Case<'_> {
         (length > longest).then_some((Some(origin.op), why))
     }
 
-    /// The reason why a job of a request took long.
+    /// Where the oldest job waits that is not done.
+    pub(super) fn oldest_job(&self) -> Option<Reason> {
+        let system = &self.state.system;
+        let op = system.jobs().chain(system.unsent()).min_by_key(|job| job.queued.0)?.op;
+        let why = match self.model.plan.op(op).caller {
+            Caller::Part(_) => {
+                format!("The oldest job in {} still waits for {}.", self.caller(op), self.part(op))
+            }
+            _ => format!("The oldest message for {} still waits in the outbox.", self.part(op)),
+        };
+        Some((Some(op), why))
+    }
+
+    /// Where a job of a request spent its time.
     pub(super) fn lagging(&self, trace: &Trace) -> Option<Reason> {
         let (model, plan) = (self.model, &self.model.plan);
-        let (jobs, longest) = (|| trace.jobs(plan), trace.longest_job(plan)?);
-        let (op, length) = (longest.op, time(longest.end - longest.timing.sent));
-        let (queue, job) = (self.caller(op), model.op_words(op).1);
-        if jobs().filter(|bar| bar.outcome == Outcome::Limited).count() > 1 {
-            return Some((
-                Some(op),
-                format!(
-                    "The job “{job}” was over a limit again and again, and went back to {queue}."
-                ),
-            ));
-        }
-        if jobs()
-            .filter(|bar| {
-                bar.machine.is_some() && bar.outcome.is_failure() && bar.outcome != Outcome::Open
-            })
-            .count()
-            > 1
+        let relayed = trace.bars.iter().rfind(|bar| plan.op(bar.op).options.has_outbox);
+        if let Some(bar) = relayed.filter(|bar| 2 * bar.end.saturating_sub(trace.sent) > trace.lag)
         {
-            let failed = trace.bars.iter().filter(|bar| {
-                bar.outcome.is_failure() && bar.outcome != Outcome::Open || bar.is_late()
-            });
-            let origin = failed.max_by_key(|bar| bar.timing.number)?;
-            let (step, part) = (model.op_name(origin.op), self.part(origin.op));
-            return Some((
-                Some(origin.op),
-                format!("The job “{job}” failed again and again, at {step} in {part}."),
-            ));
+            let why = format!(
+                "A message for {} waited {} in the outbox.",
+                self.part(bar.op),
+                time(bar.end - trace.sent)
+            );
+            return Some((Some(bar.op), why));
         }
-        if longest.machine.is_some() {
-            let (guilty, _) = self.root_cause(op);
-            return Some((
-                guilty,
-                format!("One job “{job}” ran for {length}, and blocked its partition of {queue}."),
-            ));
+        let longest = trace.longest_job(plan)?;
+        let failed = || trace.jobs(plan).filter(|bar| has_failed(bar));
+        let has_waited = 2 * (longest.end - longest.timing.sent) > trace.lag;
+        let last_failure = failed().last().filter(|_| !has_waited || failed().count() > 1);
+        let (op, length) =
+            (last_failure.unwrap_or(longest).op, time(longest.end - longest.timing.sent));
+        let (queue, job, consumer) = (self.caller(op), model.op_words(op).1, self.part(op));
+        if let Some(bar) = last_failure {
+            let origin = origin(plan, trace, bar);
+            let how = if failed().count() > 1 { " again and again" } else { "" };
+            let why = format!(
+                "The job “{job}” failed{how}, and went back to {queue}. {}",
+                self.failure(origin)
+            );
+            return Some((Some(origin.op), why));
         }
         let delay = plan.ops.iter().find_map(|send| match send.action {
-            Action::Send { delay } if send.next == Some(op) => Some(delay),
+            Action::Send { delay } if send.deliveries.contains(&op) => Some(delay),
             _ => None,
         });
-        if let Some(delay) = delay.filter(|delay| 2 * delay >= longest.end - longest.timing.sent) {
-            return Some((
-                Some(op),
-                format!("The job “{job}” has a delay of {} in {queue}.", time(delay)),
-            ));
-        }
-        let is_during = |outage: &&Outage| {
-            let is_over = outage.lasts.is_some_and(|lasts| outage.at + lasts < longest.timing.sent);
-            outage.at < longest.end && !is_over
-        };
-        let parts: Vec<PartId> = plan.reached(op).iter().map(|it| plan.op(*it).part).collect();
-        let is_needed = |part| parts.contains(&part) || plan.op(op).caller == Caller::Part(part);
-        let trouble = |outage: &Outage| match outage.trouble {
-            Trouble::Death(part) | Trouble::Slowdown(part, _) | Trouble::Pause(part)
-                if !is_needed(part) =>
-            {
-                None
+        let is_ordered =
+            matches!(plan.op(op).caller, Caller::Part(queue) if !plan.site(queue).is_work_queue);
+        let why = match delay {
+            _ if longest.machine.is_some() && is_ordered => {
+                format!("One job “{job}” ran for {length}, and blocked its partition of {queue}.")
             }
-            _ => Some(self.trouble_words(outage)),
+            _ if longest.machine.is_some() => {
+                format!("One job “{job}” ran for {length} at {consumer}.")
+            }
+            Some(delay) if 2 * delay >= longest.end - longest.timing.sent => {
+                format!("The job “{job}” has a delay of {} in {queue}.", time(delay))
+            }
+            _ if longest.outcome == Outcome::Open => {
+                format!("The job “{job}” waited {length} in {queue}, and {consumer} never did it.")
+            }
+            _ => format!("The job “{job}” waited {length} in {queue} for {consumer}."),
         };
-        let overloaded =
-            self.bottleneck(op).filter(|it| matches!(it.cause, Cause::Cores | Cause::Lock { .. }));
-        if let Some(trouble) =
-            plan.outages.iter().filter(is_during).find_map(trouble).filter(|_| overloaded.is_none())
-        {
-            return Some((
-                Some(op),
-                format!("The job “{job}” waited {length} in {queue}, after {trouble}."),
-            ));
-        }
-        let (guilty, root) = self.root_cause(op);
-        Some((
-            guilty,
-            format!("The job “{job}” waited {length} in {queue}, behind earlier jobs. {root}"),
-        ))
+        let hung = trace
+            .bars
+            .iter()
+            .find(|bar| bar.timing.is_hung)
+            .map(|bar| (Some(bar.op), self.failure(bar)));
+        Some(match hung.or_else(|| self.saturation(op)) {
+            Some((step, load)) => (step, format!("{why} {load}")),
+            None => (Some(op), why),
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! How a call or a request failed, as its trace shows it.
 
-use super::{Case, Finding, time};
-use crate::plan::{Action, Caller, FlowId, Plan};
+use super::{Case, Reason, time};
+use crate::plan::{Action, Caller, Plan};
 use crate::system::call::Outcome;
 use crate::system::timing::{Barrier, Waited};
 use crate::system::trace::{Bar, Lack, Trace};
@@ -94,10 +94,8 @@ impl Case<'_> {
         }
     }
 
-    pub(super) fn unanswered(&self, flow: FlowId) -> Option<Finding> {
-        let (model, plan) = (self.model, &self.model.plan);
-        let share = self.total.flows[usize::from(flow)].share()?;
-        let trace = self.state.gauges.0.evidence.commonest_failure(flow, self.total)?;
+    pub(super) fn unanswered(&self, trace: &Trace) -> Option<Reason> {
+        let (model, plan, flow) = (self.model, &self.model.plan, trace.flow);
         let (outcome, name) = (trace.answer?.0, model.flow_name(flow));
         let path = trace.critical_path(plan);
         let origin = trace
@@ -184,16 +182,9 @@ impl Case<'_> {
             {
                 (Some(bar.op), self.failure(bar))
             }
-            (Outcome::Refused, _, Some(bar)) => {
-                let (op, root) = self.root_cause(self.thread_holder(bar.op));
-                (op, format!("{} {root}", self.failure(bar)))
-            }
+            (Outcome::Refused, _, Some(bar)) => self.with_load(bar.op, self.failure(bar)),
             _ => self.slowest(&path, "A traced request")?,
         };
-        Some((
-            format!("{} of “{name}” failed", percentage(1.0 - share)),
-            reason,
-            vec![trace.clone()],
-        ))
+        Some(reason)
     }
 }

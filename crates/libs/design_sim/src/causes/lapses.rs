@@ -169,7 +169,9 @@ impl Case<'_> {
             let (op, tally) = (plan.op(*id), &self.tally.ops[usize::from(*id)]);
             let size = match (op.caller, op.action) {
                 (Caller::Flow(_), Action::Read { data, .. }) => plan.table(data).size,
-                (Caller::Flow(flow), Action::Run { .. }) if op.then.is_none() => {
+                (Caller::Flow(flow), Action::Run { .. } | Action::Forward(_))
+                    if op.then.is_none() =>
+                {
                     plan.bytes(plan.source(flow).reads)
                 }
                 _ => 0,

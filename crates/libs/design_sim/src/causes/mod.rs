@@ -1,6 +1,7 @@
-//! Why a goal was missed: the guilty requests, and a sentence that names the part and the cause.
+//! What a run shows of a missed goal: the guilty requests, and a sentence about them.
 //!
 //! Every sentence is read off the trace of a request, or off the sums of the incident in which the goal was missed.
+//! Of a miss by load or time that is only an observation. `inquest` finds its cause.
 
 mod anomalies;
 mod data;
@@ -8,19 +9,18 @@ mod delays;
 mod failures;
 mod lapses;
 mod outage;
-mod overload;
+pub(crate) mod scene;
 
 pub use outage::outage;
-pub use overload::Root;
 
 use crate::engine::State;
 use crate::gauges::bottleneck::{Bottleneck, Cause};
 use crate::gauges::incidents::Incident;
-use crate::gauges::{Gauges, Tally, cost};
+use crate::gauges::{Tally, cost};
 use crate::goals::{self, Goal};
-use crate::plan::{OpId, Outage, PartId, Trouble, nanos};
+use crate::plan::{OpId, PartId, nanos};
 use crate::simulation::{Simulation, kind_label};
-use crate::system::call::Outcome;
+use scene::Scene;
 
 use crate::system::trace::{Lack, Trace};
 use number_words::{count, duration, percentage};
@@ -31,14 +31,13 @@ use std::rc::Rc;
 pub struct Guilt {
     /// What went wrong, in a few words without a full stop.
     pub headline: String,
-    /// The part and the cause, in a sentence or two.
+    /// What was observed, in a sentence or two.
     pub why: String,
 
     pub part: Option<PartId>,
     /// The guilty step.
     pub op: Option<OpId>,
-    /// The cause of the overload behind the miss.
-    pub root: Option<Root>,
+
     /// One request, or two that met. A cost has none.
     pub traces: Vec<Rc<Trace>>,
 }
@@ -68,7 +67,8 @@ pub fn first(model: &Simulation, state: &State) -> Option<Guilt> {
 /// The explanation of a goal's figure, if the run has evidence for it.
 pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
     let total = state.gauges.0.so_far();
-    let (first, incident) = incident(model, state, &total, goal).unzip();
+    let scene = Scene::of(state, &total, goal);
+    let incident = scene.and_then(|scene| scene.incident);
     let case = Case {
         model,
         state,
@@ -107,81 +107,27 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::OwnStale => case.own_stale(evidence.own_stale.as_ref()?)?,
         Goal::Late => case.late(evidence.late.as_ref()?)?,
         Goal::Throttled => case.throttled(evidence.throttled.as_ref()?)?,
-        Goal::FlowAnswered(flow) => case.unanswered(flow)?,
+
         Goal::Partial => case.partial(evidence.partial.as_ref()?)?,
         Goal::LostUpdates => case.lost_update(evidence.lost_update.as_ref()?)?,
         Goal::DeadLetters => case.dead_letter(evidence.dead_letter.as_ref()?)?,
         Goal::Traffic => case.traffic()?,
-        Goal::Answered => case.unanswered(goals::answered(&total)?.0)?,
-        Goal::P99(flow) => {
-            let Some(p99) = total.flows[usize::from(flow)].latencies.percentile(99) else {
-                return explain(model, state, Goal::Answered);
-            };
-            let trace = evidence.slow(flow, nanos(p99))?;
-            let headline = format!("The p99 latency is {}", time(nanos(p99)));
-            (
-                headline,
-                case.slowest(&trace.critical_path(&model.plan), "A traced request")?,
-                vec![trace.clone()],
-            )
-        }
-        Goal::Lag => {
-            let trace = evidence.lagging.as_ref()?;
-            (format!("A job needed {}", time(trace.lag)), case.lagging(trace)?, vec![trace.clone()])
-        }
         Goal::Cost => return case.cost(),
-        Goal::Failed => return explain(model, state, Goal::Answered),
-        Goal::Recovers => {
-            let cause =
-                explain(model, state, Goal::Answered).or_else(|| explain(model, state, Goal::Lag));
-            let headline = match goals::recovery(model, state) {
-                None => "The system did not recover",
-                Some(_) if state.gauges.0.recovery.is_unwell => "The system has not recovered yet",
-                Some(_) => "The system recovered too late",
-            };
-            return Some(Guilt { headline: headline.into(), ..cause.unwrap_or_default() });
-        }
+        Goal::Answered
+        | Goal::FlowAnswered(_)
+        | Goal::Failed
+        | Goal::P99(_)
+        | Goal::Lag
+        | Goal::Recovers => case.under_load(goal, scene)?,
     };
-    let (root, reason) = first.and_then(|first| case.overload(first)).unzip();
-    // A request of the incident shows a lack of capacity better than the sums do.
-    let is_shown = matches!(root, Some(Root::Capacity(..)))
-        && traces.first().zip(incident).is_some_and(|(trace, it)| {
-            trace.sent < it.to && trace.bars.iter().any(|bar| bar.end > it.from)
-        });
-    let prefix = if goal == Goal::Lost { "Its job was never done. " } else { "" };
-    let (op, why) =
-        reason.filter(|_| !is_shown).map_or((op, why), |(op, why)| (op, [prefix, &why].concat()));
-    Some(Guilt { headline, why, part: op.map(|op| model.plan.op(op).part), op, root, traces })
+    Some(Guilt { headline, why, part: op.map(|op| model.plan.op(op).part), op, traces })
 }
 
-/// The worst incident of a goal that is missed by waiting, and the first op of the requests or jobs that waited.
-fn incident<'a>(
-    model: &Simulation,
-    state: &'a State,
-    total: &Tally,
-    goal: Goal,
-) -> Option<(OpId, &'a Incident)> {
-    let (plan, Gauges { incidents, evidence, .. }) = (&model.plan, &*state.gauges.0);
-    let of_job = |trace: &Trace| Some((trace.longest_job(plan)?.op, incidents.jobs.worst()?));
-    match goal {
-        Goal::P99(flow) => plan.source(flow).op.zip(incidents.of(flow).delays.worst()),
-        Goal::Answered => {
-            let flow = goals::answered(total)?.0;
-            let outcome = evidence.commonest_failure(flow, total)?.answer?.0;
-            let has_waited = matches!(outcome, Outcome::TimedOut | Outcome::Refused);
-            plan.source(flow).op.zip(incidents.of(flow).failures.worst()).filter(|_| has_waited)
-        }
-        Goal::Lag => of_job(evidence.lagging.as_ref()?),
-        Goal::Lost => of_job(&evidence.lost.as_ref().filter(|it| it.1.is_unfinished)?.1),
-        _ => None,
-    }
-}
-
-fn time(nanos: u64) -> String {
+pub(crate) fn time(nanos: u64) -> String {
     duration(nanos as f64 / 1e9)
 }
 
-fn capital(text: String) -> String {
+pub(crate) fn capital(text: String) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
@@ -196,8 +142,14 @@ pub fn bottleneck_words(model: &Simulation, bottleneck: Bottleneck) -> String {
         Cause::Cores => format!("{name} cannot keep up"),
         Cause::Lock { op, key } => {
             let record = model.plan.op(op).action.data().map(|data| model.record_name(data, key));
-            format!("the writes of {} take turns in {name}", record.unwrap_or_default())
+            let record = record.unwrap_or_default();
+            match model.plan.op(op).options.is_for_update {
+                true => format!("requests wait for the row lock of {record} in {name}"),
+                false => format!("the writes of {record} take turns in {name}"),
+            }
         }
+        Cause::Pool => format!("the connection pool of {name} is exhausted"),
+        Cause::Connections => format!("{name} has too many connections"),
         Cause::Threads => format!("the thread pool of {name} is exhausted"),
         Cause::Link => format!("the network link of {name} is full"),
         Cause::Jobs => format!("jobs pile up in {name}"),
@@ -230,34 +182,67 @@ impl Case<'_> {
         })
     }
 
-    fn trouble_words(&self, outage: &Outage) -> String {
-        let machines = |part: PartId| {
-            let which = match (self.model.plan.site(part).kind, outage.is_all) {
-                (design::Kind::Service, true) => "all instances",
-                (design::Kind::Service, false) => "an instance",
-                (_, true) => "all machines",
-                (_, false) => "a machine",
-            };
-            format!("{which} of {}", self.model.part_name(part))
+    /// The finding for a goal that is missed by load or time.
+    fn under_load(&self, goal: Goal, scene: Option<Scene<'_>>) -> Option<Finding> {
+        let (model, state) = (self.model, self.state);
+        let flow =
+            scene.map(|scene| (scene.trace.flow, &self.total.flows[usize::from(scene.trace.flow)]));
+        let p99 = flow
+            .and_then(|(_, tally)| tally.latencies.percentile(99))
+            .filter(|_| matches!(goal, Goal::P99(_)));
+        let headline = match (goal, flow, p99) {
+            (Goal::Recovers, ..) => match goals::recovery(model, state) {
+                None => "The system did not recover".into(),
+                Some(_) if state.gauges.0.recovery.is_unwell => {
+                    "The system has not recovered yet".into()
+                }
+                Some(_) => "The system recovered too late".into(),
+            },
+            (Goal::Lag, ..) => match goals::lag(model, state, self.total) {
+                0 => return None,
+                lag if scene
+                    .is_some_and(|scene| !scene.trace.is_unfinished && scene.trace.lag >= lag) =>
+                {
+                    format!("A job needed {}", time(lag))
+                }
+                lag => format!("The consumer lag is {}", time(lag)),
+            },
+            (_, _, Some(p99)) => format!("The p99 latency is {}", time(nanos(p99))),
+            (_, Some((flow, tally)), _) => format!(
+                "{} of “{}” failed",
+                percentage(1.0 - tally.share()?),
+                model.flow_name(flow)
+            ),
+            _ => return self.unmeasured(goal),
         };
-        match outage.trouble {
-            Trouble::Hang(part) => format!("{} hung", self.model.part_name(part)),
-            Trouble::Deploy(part) => format!("{} was deployed", self.model.part_name(part)),
-            Trouble::RegionDeath(region) => {
-                format!("all machines in {} died", self.model.region_name(region))
+        // A job that still waits has no trace yet, and an earlier one shows nothing of it.
+        let scene = scene.filter(|scene| {
+            !scene.is_job
+                || state.is_over()
+                || 2 * scene.trace.lag >= state.gauges.0.incidents.oldest_job
+        });
+        let reason = scene.and_then(|Scene { trace, is_job, .. }| match p99 {
+            _ if is_job => self.lagging(trace),
+            Some(_) => self.slowest(&trace.critical_path(&model.plan), "A traced request"),
+            None => self.unanswered(trace),
+        });
+        let reason = reason
+            .or_else(|| self.oldest_job().filter(|_| matches!(goal, Goal::Lag | Goal::Recovers)));
+        let reason = reason.unwrap_or((None, "Requests or their jobs did not end in time.".into()));
+        Some((headline, reason, Vec::from_iter(scene.map(|scene| scene.trace.clone()))))
+    }
+
+    /// The finding for a goal that has no figure at the end of a run.
+    fn unmeasured(&self, goal: Goal) -> Option<Finding> {
+        let ended = match goal {
+            Goal::P99(flow) | Goal::FlowAnswered(flow) => {
+                self.total.flows[usize::from(flow)].ended()
             }
-            Trouble::Pause(part) => format!("{} was paused", self.model.part_name(part)),
-            Trouble::Surge(flow, factor) => {
-                format!("“{}” rose to {factor} times its rate", self.model.flow_name(flow))
-            }
-            Trouble::Death(part) => format!("{} died", machines(part)),
-            Trouble::Slowdown(part, _) => {
-                format!("{} became slow", machines(part))
-            }
-            Trouble::Partition(region) => {
-                format!("a partition cut {} off", self.model.region_name(region))
-            }
-        }
+            _ => self.total.all_flows().ended(),
+        };
+        let why = "The run had no request to measure. Raise the rate, or run for longer.";
+        (ended == 0 && self.state.is_over())
+            .then(|| ("No request was measured".into(), (None, why.into()), Vec::new()))
     }
 
     /// The part whose idle cores cost most.

@@ -3,6 +3,7 @@
 use super::tally::Tally;
 use crate::plan::{Caller, MachineId, OpId, PartId, Plan};
 use crate::system::System;
+use crate::system::call::Job;
 use crate::system::timing::Waited;
 use design::Kind;
 
@@ -12,6 +13,8 @@ pub(super) const OVERLOADED: f64 = 20.0;
 const BACKLOG: (usize, u64) = (100, 2_000_000_000);
 /// The share of its bandwidth from which a link counts as full.
 const FULL_LINK: f64 = 0.98;
+/// The share of its calls that a database must refuse to count as out of connections.
+const DENIED: f64 = 0.05;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bottleneck {
@@ -33,7 +36,11 @@ pub enum Cause {
     },
     /// All threads wait for other parts.
     Threads,
-    /// Jobs pile up in a queue.
+    /// The calls of a service wait for its connections to a database.
+    Pool,
+    /// A database refuses connections.
+    Connections,
+    /// Jobs pile up in a queue, or in an outbox before it.
     Jobs,
     /// A machine's link is full.
     Link,
@@ -94,14 +101,72 @@ pub fn find(
     };
     let jobs = |part| match system {
         _ if plan.site(part).kind != Kind::Queue => 0.0,
-        Some(system) => system.waiting(plan, part) as f64 / BACKLOG.0 as f64,
+        Some(system) => {
+            // A relay that keeps up has the messages of one round.
+            let is_stuck = |message: &&Job| {
+                plan.op(message.op).part == part
+                    && tally.ops[usize::from(message.op)].ended
+                        == tally.ops[usize::from(message.op)].failed
+            };
+            (system.waiting(plan, part) + system.unsent().filter(is_stuck).count()) as f64
+                / BACKLOG.0 as f64
+        }
         None => {
             tally.of_ops(|op| plan.op(op).caller == Caller::Part(part)).lag as f64
                 / BACKLOG.1 as f64
         }
     };
-    let (by_cores, by_lock) =
-        (worst(&cores, OVERLOADED), worst(&|part| waiting(part, Waited::Lock), OVERLOADED));
+    // A wait counts once it ends, which it never does behind calls that hang.
+    let threads = |part| {
+        let stuck = system.filter(|system| {
+            plan.site(part).kind == Kind::Service
+                && system.waiting(plan, part) as f64 > OVERLOADED
+                && system.calls.iter().any(|(_, call)| call.timing.0.is_hung)
+        });
+        let queued = |system: &System| {
+            plan.site(part)
+                .machines
+                .clone()
+                .map(|id| system.machine(id).threads.waiting.len())
+                .sum()
+        };
+        waiting(part, Waited::Thread).max(stuck.map_or(0, queued) as f64)
+    };
+    let steps_of = |part| {
+        tally.of_ops(
+            |op| matches!(plan.op(op).caller, Caller::Step { service, .. } if service == part),
+        )
+    };
+    // Few threads keep a queue short. Those who wait for the threads then wait for the same thing.
+    let pool = |part| match plan.site(part).pool {
+        0 => 0.0,
+        _ => {
+            let steps = steps_of(part);
+            let waits = steps.waits[Waited::Connection as usize];
+            waits as f64 / tally.length.max(1) as f64
+                + if 2 * waits > steps.time { threads(part) } else { 0.0 }
+        }
+    };
+    let lock = |part| {
+        let reads = plan.ops.iter().zip(&tally.ops).filter(|(op, calls)| {
+            op.part == part
+                && op.options.is_for_update
+                && calls.waits[Waited::Lock as usize] > tally.length
+        });
+        let behind = reads.map(|(op, _)| match op.caller {
+            Caller::Step { service, .. } => threads(service).max(pool(service)),
+            _ => 0.0,
+        });
+        waiting(part, Waited::Lock) + behind.fold(0.0, f64::max)
+    };
+    let denied = |part| match plan.site(part).connections {
+        0 => 0.0,
+        _ => {
+            let calls = tally.of_ops(|op| plan.op(op).part == part);
+            calls.unconnected as f64 / calls.ended.max(1) as f64
+        }
+    };
+    let (by_cores, by_lock) = (worst(&cores, OVERLOADED), worst(&lock, OVERLOADED));
     if let Some((_, part)) = by_cores {
         Some(at(part, Cause::Cores))
     } else if let Some((_, part)) = by_lock {
@@ -110,7 +175,11 @@ pub fn find(
         Some(at(part, Cause::Lock { op, key: hottest.hottest.1 }))
     } else if let Some((_, part)) = worst(&link, FULL_LINK) {
         Some(at(part, Cause::Link))
-    } else if let Some((_, part)) = worst(&|part| waiting(part, Waited::Thread), OVERLOADED) {
+    } else if let Some((_, part)) = worst(&denied, DENIED) {
+        Some(at(part, Cause::Connections))
+    } else if let Some((_, part)) = worst(&pool, OVERLOADED) {
+        Some(at(part, Cause::Pool))
+    } else if let Some((_, part)) = worst(&threads, OVERLOADED) {
         Some(at(part, Cause::Threads))
     } else if let Some((_, part)) = worst(&jobs, 1.0) {
         Some(at(part, Cause::Jobs))

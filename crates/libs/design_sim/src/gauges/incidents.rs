@@ -15,21 +15,19 @@ const OLD_JOB: u64 = nanos(Span::secs(1));
 /// The windows with damage of one kind, which follow each other closely and have the same faults.
 #[derive(Clone, Debug)]
 pub struct Incident {
-    /// The start of the trouble that it belongs to, which may have had earlier incidents.
-    pub since: u64,
     pub from: u64,
     pub to: u64,
     pub tally: Tally,
     /// Failed requests, requests in slow windows, or the nanoseconds by which the oldest job has aged.
     pub damage: u64,
-    pub impaired: Impaired,
+    impaired: Impaired,
 }
 
 /// A bit for each part with a slow machine, and for each with a dead one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Impaired {
-    pub slow: u32,
-    pub dead: u32,
+struct Impaired {
+    slow: u32,
+    dead: u32,
 }
 
 /// The incidents of one kind.
@@ -43,11 +41,10 @@ pub struct Series {
 pub struct Incidents {
     flows: Vec<FlowIncidents>,
     pub jobs: Series,
-    /// At the latest reading: the age of the oldest job, and the number of those that wait behind another.
+    /// At the latest reading: the age of the oldest job, and the number of those that wait, also in an outbox.
     pub oldest_job: u64,
     pub waiting_jobs: usize,
-    /// The start and the end of the latest time with an overload or with many errors.
-    trouble: Option<(u64, u64)>,
+
     /// The sums of the windows before the first fault, and before most of a flow failed.
     pub calm: Tally,
     is_calm_over: bool,
@@ -55,7 +52,7 @@ pub struct Incidents {
 
 #[derive(Clone, Debug, Default)]
 pub struct FlowIncidents {
-    /// Time-outs and refusals.
+    /// Timeouts, refusals and conflicts.
     pub failures: Series,
     /// Windows above the goal for the p99.
     pub delays: Series,
@@ -103,7 +100,7 @@ impl Impaired {
 
 /// The requests that have failed at a part. A refusal by a limit, or an answer that lacks a step, is no outage.
 fn failures(flow: &FlowTally) -> u64 {
-    [Outcome::TimedOut, Outcome::Refused, Outcome::Dead]
+    [Outcome::TimedOut, Outcome::Refused, Outcome::Dead, Outcome::Conflict]
         .iter()
         .map(|it| flow.outcomes[*it as usize])
         .sum()
@@ -120,14 +117,7 @@ impl Incidents {
     }
 
     /// Takes in a window that ends now.
-    pub(super) fn note(
-        &mut self,
-        plan: &Plan,
-        system: &System,
-        window: &Tally,
-        now: u64,
-        is_overloaded: bool,
-    ) {
+    pub(super) fn note(&mut self, plan: &Plan, system: &System, window: &Tally, now: u64) {
         let is_failing = window.flows.iter().any(|it| 2 * failures(it) > it.ended());
         self.is_calm_over |=
             is_failing || plan.outages.iter().any(|it| it.at < now) || system.is_disturbed();
@@ -135,12 +125,8 @@ impl Incidents {
             self.calm.add(window);
         }
         let from = now - window.length;
-        let since = self.trouble.filter(|it| it.1 + PAUSE >= from).map_or(from, |it| it.0);
-        if is_overloaded || is_failing {
-            self.trouble = Some((since, now));
-        }
+
         let alone = Incident {
-            since,
             from,
             to: now,
             tally: window.clone(),
@@ -157,7 +143,9 @@ impl Incidents {
                 (flow.well_at, flow.errors) = (now, 0);
             }
         }
-        self.waiting_jobs = system.partitions.iter().map(|it| it.waiting.len()).sum();
+        let queued: usize = system.partitions.iter().map(|partition| partition.waiting.len()).sum();
+        let backing_off = system.leases.0.iter().filter(|(_, lease)| lease.worker.is_none());
+        self.waiting_jobs = queued + backing_off.count() + system.unsent().count();
         let before = std::mem::replace(&mut self.oldest_job, system.oldest_job(now));
         self.jobs.note(&alone, self.oldest_job.saturating_sub(before.max(OLD_JOB)));
     }

@@ -157,7 +157,8 @@ impl Gauges {
         op.failed += u64::from(has_failed || is_late);
         op.wasted += u64::from(is_late && !has_failed);
         op.shed += u64::from(call.outcome == Outcome::Refused && call.stage == 0);
-        op.barred += u64::from(timing.barrier.is_some());
+        op.barred +=
+            u64::from(!matches!(timing.barrier, None | Some(Barrier::Deadline | Barrier::Quorum)));
         op.far += u64::from(timing.is_far);
         op.conflicts += u64::from(call.outcome == Outcome::Conflict);
         op.lost_updates += u64::from(matches!(timing.effect, Some(Effect::LostUpdate(_))));
@@ -334,7 +335,7 @@ impl Gauges {
             facts.push(Fact::Busiest(first.part, (first.busy * 100.0).round() as u8));
         }
         let overloaded = found.filter(Bottleneck::is_overloaded).map(|it| it.part);
-        self.incidents.note(plan, system, &window, now, overloaded.is_some());
+        self.incidents.note(plan, system, &window, now);
         let is_relieved = |part: &mut PartId| {
             let own = bottleneck::find(plan, &window, Some(system), &|it| it == *part);
             !own.is_some_and(|it| it.is_overloaded())

@@ -1,7 +1,7 @@
 //! The time from the last fault until a system is well for good.
 
 use super::tally::Tally;
-use crate::plan::{Plan, nanos};
+use crate::plan::{FlowId, Plan, nanos};
 use crate::system::System;
 use kernel::Span;
 use std::collections::VecDeque;
@@ -21,6 +21,8 @@ pub struct Recovery {
     /// The instant from which on each stretch has been well.
     pub well_since: u64,
     pub is_unwell: bool,
+    /// The flow that failed most in the latest stretch that was not well, or none for jobs, and that stretch's start.
+    pub last_unwell: Option<(Option<FlowId>, u64)>,
 }
 
 impl Recovery {
@@ -33,18 +35,18 @@ impl Recovery {
         let sums = |flow: usize| {
             windows.iter().fold((0, 0), |sum, it| (sum.0 + it.1[flow].0, sum.1 + it.1[flow].1))
         };
-        let is_silent = now >= STRETCH
-            && plan
-                .sources
-                .iter()
-                .enumerate()
-                .any(|(flow, it)| sums(flow).1 == 0 && STRETCH / it.gap >= UNANSWERED);
-        let is_stuck = is_silent || plan.lag_goal.is_some_and(|lag| system.oldest_job(now) > lag);
-        self.is_unwell = is_stuck
-            || (0..plan.sources.len())
-                .map(sums)
-                .any(|(answered, ended)| answered * 100 < ended * 99);
+        let silent = (0..plan.sources.len()).find(|flow| {
+            now >= STRETCH && sums(*flow).1 == 0 && STRETCH / plan.sources[*flow].gap >= UNANSWERED
+        });
+        let is_stuck =
+            silent.is_some() || plan.lag_goal.is_some_and(|lag| system.oldest_job(now) > lag);
+        let failing = (0..plan.sources.len())
+            .filter(|flow| sums(*flow).0 * 100 < sums(*flow).1 * 99)
+            .max_by_key(|flow| sums(*flow).1 - sums(*flow).0);
+        self.is_unwell = is_stuck || failing.is_some();
         if self.is_unwell {
+            self.last_unwell =
+                Some((failing.or(silent).map(|flow| flow as FlowId), self.windows[0].0));
             self.well_since = self.well_since.max(if is_stuck { now } else { self.windows[0].0 });
         }
     }

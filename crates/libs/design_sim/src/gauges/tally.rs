@@ -50,8 +50,9 @@ pub struct OpTally {
     pub cut_off: u64,
     /// Those that went to another region.
     pub far: u64,
-    /// Those that an action, a breaker or a probe kept from their part.
+    /// Those that an action, a breaker, a probe or a lack of connections kept from their part.
     pub barred: u64,
+
     /// Those that repeated an earlier try, and those that are or come from such a call.
     pub retries: u64,
     pub in_retries: u64,

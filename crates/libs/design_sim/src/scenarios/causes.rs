@@ -1,138 +1,123 @@
-//! A cause that is named is true: without it, the miss shrinks. `DESIGNS=2000` tries so many random designs.
+//! What a run shows of its trouble, without any rerun.
 
-use super::invariants::{chooser, seeds};
 use super::{Played, assert_near, edited, file, play};
-use crate::causes::{self, Root};
+use crate::causes;
 use crate::engine::{Engine, State};
 use crate::gauges::bottleneck::Cause;
 use crate::goals::Goal;
-
 use crate::simulation::Simulation;
-use design::{Design, Setting};
 use kernel::{Machine, Nature, Run, Time, World};
-use std::collections::BTreeMap;
 
-/// Two services, a cache, a store and a provider, with one fault that may overload any of them.
-fn random_design(seed: u64) -> String {
-    let mut one = chooser(seed, 3);
-    // Of two causes that each suffice, neither can be taken away alone. So a design that is too small gets no fault.
-    let lack = one(&["", "", "", "", "", "", "", "", "cores", "threads", "keys"]);
-    let cores = if lack == "keys" { "8" } else { one(&["1", "1", "2", "4"]) };
-    let parts = format!(
-        "api = {{ kind = 'service', machines = 2, cores = 1, threads = {} }}\n\
-         back = {{ kind = 'service', machines = 2, cores = 1, threads = 8 }}\n\
-         hot = {{ kind = 'cache', entries = {} }}\n\
-         db = {{ kind = 'store', cores = {}, work = '{}' }}\n\
-         bank = {{ kind = 'outside', work = '20ms' }}",
-        if lack == "threads" { "1" } else { one(&["16", "300", "300"]) },
-        one(&["900", "1000"]),
-        cores,
-        if cores == "4" { "5ms" } else { one(&["20ms", "30ms"]) },
-    );
-    let waits = ["", " timeout 300ms", " timeout 300ms retries 3"];
-    let endpoints = format!(
-        "api.go = ['work {}', 'read item from hot else db{}', 'call back.go{}', 'read quote from bank'{}]\nback.go = ['work {}']",
-        one(&["1ms", "1ms", "12ms"]),
-        one(&waits),
-        one(&waits),
-        if matches!(cores, "4" | "8") { ", 'write tally to db'" } else { "" },
-        if lack == "cores" { "30ms" } else { one(&["2ms", "11ms", "13ms"]) },
-    );
-    let flow = format!(
-        "rate = {}, timeout = '1s', retries = {}",
-        one(&["80", "100", "120"]),
-        one(&["0", "0", "3"])
-    );
-    let fault = one(&[
-        "kill hot",
-        "kill back",
-        "slow back 20x",
-        "slow db 20x",
-        "slow bank 30x",
-        "slow api 20x",
-    ]);
-    let run = format!(
-        "seconds = 30\nfaults = ['{fault} at {}s for {}']",
-        if lack.is_empty() { 3 } else { 99 },
-        one(&["1s", "3s", "20s"])
-    );
+/// A design with a database, a queue and a provider. `api.job` charges.
+fn shop(steps: &str, flow: &str, faults: &str) -> String {
     file(
-        &parts,
-        "item = { keys = 1000 }\nquote = { keys = 9 }\ntally = { keys = 1 }",
-        &endpoints,
-        &flow,
-        &run,
+        "api = { kind = 'service', threads = 8 }\ndb = { kind = 'store' }\n\
+         jobs = { kind = 'sqs', attempts = 1 }\npsp = { kind = 'outside', work = '20ms' }",
+        "row = { keys = 1 }\nother = { keys = 1 }\ncharge = { keys = 'new' }\norder = { keys = 'new' }",
+        &format!("api.go = [{steps}]\napi.job = ['write charge to psp timeout 1s']"),
+        &format!("rate = 100{flow}"),
+        &format!("seconds = 3\nfaults = [{faults}]"),
     )
 }
 
-/// The design without a cause. Only a fault of the named part goes, so a false name changes nothing.
-fn without(model: &Simulation, root: Root) -> Design {
-    let (plan, mut design) = (&model.plan, (*model.design).clone());
-    let mut mend = |part: u8, is_slow: bool| {
-        let part = &model.design.parts[usize::from(part)];
-        design
-            .run
-            .faults
-            .retain(|it| !(it.victim.includes(part) && it.effect.factor().is_some() == is_slow));
-    };
-    match root {
-        Root::Slow(part) => mend(part, true),
-        Root::FurtherOn(op) => mend(plan.op(op).part, true),
-        Root::Dead(part) => mend(part, false),
-        Root::ColdCache(op) => mend(plan.op(op).part, false),
-        Root::Retries(_) => {
-            design.endpoints[0]
-                .stages
-                .iter_mut()
-                .flatten()
-                .for_each(|step| step.options.retries = 0);
-            design.flows[0].retries = 0;
-        }
-        // A store has no setting for its backlog. Few threads before it keep that short.
-        Root::Backlog(_) => {
-            for part in &mut design.parts[..2] {
-                part.set(Setting::Backlog, 0);
-                part.set(Setting::Threads, part.get(Setting::Threads).min(16));
-            }
-        }
-        Root::Capacity(_, Cause::Lock { .. }) => design.data[2].keys = design::Keys::New,
-        Root::Capacity(part, cause) => {
-            let part = &mut design.parts[usize::from(part)];
-            let setting = if cause == Cause::Threads { Setting::Threads } else { Setting::Cores };
-            part.set(setting, 8 * part.get(setting));
-        }
-    }
-    design
-}
-
-fn unanswered(played: &Played) -> f64 {
-    1.0 - played.tally().all_flows().share().unwrap()
+#[track_caller]
+fn assert_shows(text: &str, goal: Goal, words: &str) {
+    let why = play(text).why(goal);
+    assert!(why.contains(words), "{why}");
 }
 
 #[test]
-fn the_miss_shrinks_without_its_cause() {
-    let (mut kinds, mut untrue) = (BTreeMap::new(), Vec::new());
-    for seed in seeds(100) {
-        let played = play(&random_design(seed));
-        let guilt =
-            causes::explain(&played.model, &played.state, Goal::Answered).unwrap_or_default();
-        let Some(root) = guilt.root.filter(|_| unanswered(&played) > 0.1) else { continue };
-        *kinds.entry(format!("{root:?}").split('(').next().unwrap().to_owned()).or_insert(0) += 1;
-        let [before, after] =
-            [&played, &play(&without(&played.model, root).write())].map(unanswered);
-        if after >= before {
-            untrue.push(format!(
-                "seed {seed}: {before:.2}, then {after:.2}. {}\n{}",
-                guilt.why, played.model.text
-            ));
-        }
-    }
-    println!("{kinds:?}");
-    assert!(untrue.is_empty(), "{} causes are untrue:\n{}", untrue.len(), untrue.join("\n"));
-    assert_eq!(kinds.len(), 7, "each kind of cause is tried");
+fn harm_to_data_is_explained_without_a_goal() {
+    let first = |text: String| {
+        let played = play(&text);
+        causes::first(&played.model, &played.state).unwrap().why
+    };
+    assert_eq!(
+        first(shop(
+            "'write charge to psp', 'write order to db'",
+            ", writes = ['charge', 'order']",
+            "'kill db at 1s'"
+        )),
+        "The step “write order” went to db, which was dead. So order is missing, while the write of charge stands. \
+         No step undoes it."
+    );
+    assert!(
+        first(shop("'read row from db', 'write row to db'", "", ""))
+            .contains("“write row” overwrote that change in db")
+    );
+    assert_eq!(
+        first(shop("'send api.job via jobs'", "", "'hang psp at 2900ms'")),
+        "The step “write charge” got no reply: psp hung. The job “job” had no attempt left, so jobs set it aside."
+    );
 }
 
-fn storm(seconds: u32) -> String {
+#[test]
+fn a_failure_is_told_where_it_began() {
+    assert_shows(
+        &shop("'read row from db', 'write row to db if-unchanged'", "", ""),
+        Goal::FlowAnswered(0),
+        "met a conflict",
+    );
+    let locks = |first, second| {
+        format!("'read {first} from db for-update', 'read {second} from db for-update'")
+    };
+    let back = format!(
+        "api.back = [{}]\n[flows]\nback = {{ to = 'api.back', rate = 50 }}",
+        locks("other", "row")
+    );
+    assert_shows(
+        &edited(&shop(&locks("row", "other"), "", ""), "[flows]", &back),
+        Goal::Answered,
+        "met a deadlock",
+    );
+    assert_shows(
+        &shop("'write order to db', 'send api.job via jobs outbox'", "", "'kill jobs at 1s'"),
+        Goal::Lag,
+        "in the outbox",
+    );
+    assert_shows(
+        &shop("'send api.job via jobs'", "", "'pause jobs at 1s'"),
+        Goal::Lag,
+        "api never did it",
+    );
+    assert_shows(
+        &shop("'read row from db'", "", "'hang db at 1s for 1s'"),
+        Goal::Answered,
+        "db, which hung",
+    );
+}
+
+#[test]
+fn the_bottleneck_is_what_the_threads_wait_for() {
+    let found = |text: &str| {
+        let bottleneck = play(text).state.gauges.0.bottleneck.unwrap();
+        (bottleneck.part, bottleneck.cause)
+    };
+    let slow = shop("'read row from db takes 20ms'", "", "");
+    assert_eq!(found(&edited(&slow, "threads = 8", "threads = 8, pool = 1")), (0, Cause::Pool));
+    assert_eq!(
+        found(&edited(&slow, "'store'", "'store', connections = 1")),
+        (1, Cause::Connections)
+    );
+    assert!(matches!(
+        found(&shop("'read row from db for-update', 'write charge to psp'", "", "")),
+        (1, Cause::Lock { .. })
+    ));
+    assert_eq!(
+        found(&shop("'read row from db'", "", "'hang db at 1s for 1s'")),
+        (0, Cause::Threads)
+    );
+    assert_eq!(
+        found(&shop(
+            "'write order to db', 'send api.job via jobs outbox'",
+            "",
+            "'kill jobs at 1s'"
+        )),
+        (2, Cause::Jobs)
+    );
+}
+
+pub(super) fn storm(seconds: u32) -> String {
     file(
         "api = { kind = 'service', threads = 300 }\ndb = { kind = 'store', cores = 1, work = '10ms' }",
         "row = { keys = 100_000 }",
@@ -142,28 +127,6 @@ fn storm(seconds: u32) -> String {
             "seconds = {seconds}\nfaults = ['slow db 10x at 20s for 3s']\ngoals = {{ answered = '20%' }}"
         ),
     )
-}
-
-#[test]
-fn a_retry_storm_has_its_cause_however_long_the_run_is() {
-    for seconds in [30, 60] {
-        let why = play(&storm(seconds)).why(Goal::Answered);
-        assert!(why.contains("retries multiplied") && why.contains("db became slow"), "{why}");
-    }
-}
-
-#[test]
-fn a_part_that_was_nearly_full_has_still_kept_up() {
-    let parts = "api = { kind = 'service', threads = 1 }";
-    let run = "seconds = 30\nfaults = ['slow api 10x at 20s for 2s']";
-    let text = file(
-        parts,
-        "",
-        "api.go = ['work 3333us exactly']",
-        "rate = 280, timeout = '1s', retries = 1",
-        run,
-    );
-    assert!(play(&text).why(Goal::Answered).contains("retries multiplied"));
 }
 
 #[test]

@@ -14,6 +14,7 @@ mod causes;
 mod data;
 #[cfg(not(target_arch = "wasm32"))]
 mod fuzz;
+mod inquest;
 mod invariants;
 mod limits;
 mod needs;

@@ -18,6 +18,7 @@ use crate::engine::{Engine, State};
 use crate::gauges::Tally;
 use crate::gauges::timeline::Timeline;
 use crate::goals::{self, Line};
+use crate::inquest::Inquest;
 use crate::simulation::Simulation;
 use crate::system::events::{End, OVERRUN};
 use crate::system::observer::{Anomalies, Harm};
@@ -84,6 +85,7 @@ pub struct Judge {
     pub model: Simulation,
     foul: Option<String>,
     run: usize,
+    inquest: Option<Inquest>,
     state: State,
     /// For each goal so far: its worst line, the reason and the seed.
     worst: Vec<(Line, String, u64)>,
@@ -118,6 +120,7 @@ impl Judge {
             model,
             foul,
             run: 0,
+            inquest: Some(Inquest::default()),
             state,
             worst: Vec::new(),
             total: None,
@@ -128,10 +131,19 @@ impl Judge {
         }
     }
 
+    /// The same judgement for a caller that needs no causes. A miss then has only what its run shows.
+    #[must_use]
+    pub fn without_reruns(self) -> Judge {
+        Judge { inquest: None, ..self }
+    }
+
     /// The share of the work that is done, from 0 to 1.
     pub fn progress(&self) -> f64 {
         if let Some(search) = &self.search {
-            return RUNS_SHARE + (1.0 - RUNS_SHARE) * search.progress();
+            let reruns = self.inquest.as_ref().and_then(Inquest::progress);
+            let done =
+                reruns.map_or(search.progress(), |reruns| reruns.midpoint(search.progress()));
+            return RUNS_SHARE + (1.0 - RUNS_SHARE) * done;
         }
         let now = self.state.calendar.as_ref().map_or(0, |calendar| calendar.now);
         let of_run = (now as f64 / self.model.plan.last_request as f64).min(1.0);
@@ -144,6 +156,9 @@ impl Judge {
             return None;
         }
         if let Some(search) = &mut self.search {
+            if self.inquest.as_mut().is_some_and(|inquest| inquest.advance(&self.model)) {
+                return None;
+            }
             return (!search.advance()).then(|| self.verdict());
         }
         let events = |state: &State| state.calendar.as_ref().map_or(0, |calendar| calendar.events);
@@ -183,6 +198,9 @@ impl Judge {
     fn note_run(&mut self) {
         let (model, state) = (&self.model, &self.state);
         self.timelines.push(state.gauges.0.timeline.clone());
+        if let Some(inquest) = &mut self.inquest {
+            inquest.note_run(model, state, SEEDS[self.run]);
+        }
         for (nth, line) in goals::lines(model, state).into_iter().enumerate() {
             if self.worst.get(nth).is_none_or(|worst| line.badness() > worst.0.badness()) {
                 let guilt =
@@ -233,6 +251,9 @@ impl Judge {
             if let Some(found) = searched.counterexample() {
                 line.miss_once();
                 why.clone_from(&found.why);
+            } else if let Some(cause) = self.inquest.as_ref().and_then(|inquest| inquest.why(line))
+            {
+                *why = cause;
             }
         }
         let (lines, why) = worst.into_iter().map(|(line, why, _)| (line, why)).unzip();

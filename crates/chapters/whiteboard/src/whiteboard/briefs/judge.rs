@@ -35,7 +35,7 @@ pub fn begin(text: &str, task: Option<&Design>) -> Result<Judge, String> {
 /// Begins to judge the design of a solution under the rules of a task's start.
 pub fn deliberate(start: &dyn Machine, solution: &dyn Machine) -> Result<Deliberation, String> {
     let (start, solution) = board(start).zip(board(solution)).ok_or("this is no design")?;
-    let mut judge = begin(&solution.text, Some(&start.design))?;
+    let mut judge = begin(&solution.text, Some(&start.design))?.without_reruns();
     Ok(Box::new(move || judge.advance().map(|verdict| decision(&judge.model, verdict))))
 }
 

@@ -31,7 +31,10 @@ fn edited(text: &str, from: &str, to: &str) -> String {
 }
 
 fn judge(text: &str) -> Verdict {
-    super::judge::begin(text, None).unwrap_or_else(|why| panic!("{why}\n{text}")).finish()
+    super::judge::begin(text, None)
+        .unwrap_or_else(|why| panic!("{why}\n{text}"))
+        .without_reruns()
+        .finish()
 }
 
 /// The keys of the missed goals.
@@ -76,7 +79,7 @@ macro_rules! brief {
 
             #[test]
             fn its_trap_fails_and_says_why() {
-                let verdict = judge(brief($key));
+                let verdict = super::super::judge::begin(brief($key), None).unwrap().finish();
                 assert_eq!((verdict.foul.clone(), missed(&verdict)), (None, Vec::from($goals)));
                 assert!(verdict.why.concat().contains($why), "{:?}", verdict.why);
             }
@@ -111,7 +114,7 @@ fn refute(key: &str, cheats: &[Cheat]) {
     }
 }
 
-brief!(short_links, "short-links", misses ["answered", "p99"], because "the writes of clicks 1 take turns in db. It is a hot key",
+brief!(short_links, "short-links", misses ["answered", "p99"], because "clicks has a hot key, whose writes take turns in db",
     solved by "batch", "split"; &[
     (&[(", \"add clicks to db once\"", "")], "lost"),
     (&[("add clicks to db once", "add clicks to db once timeout 5ms optional")], "lost"),
@@ -174,7 +177,7 @@ brief!(payments, "payments", misses ["duplicates"], because "no idempotency key"
     (&[("to bank", "to db"), ("[parts]", "[parts]\ndb = { kind = \"store\" }")], "keeps “charge” in “bank”"),
 ]);
 
-brief!(chat, "chat", misses ["late", "p99", "p99"], because "came back all at once", solved by "cursor", "poll"; &[
+brief!(chat, "chat", misses ["late", "p99", "p99"], because "come back all at once", solved by "cursor", "poll"; &[
     (&[("machines = 3", "machines = 3, jitter = \"6s\"")], "late"),
     (&[("to edge\"", "to edge\", \"read inbox from db\"")], "p99"),
     (&[("connect inbox to edge", "read inbox from db")], "late"),
@@ -192,7 +195,7 @@ brief!(chat, "chat", misses ["late", "p99", "p99"], because "came back all at on
     (&[("to edge", "to edge chance 1%")], "“chance”"),
 ]);
 
-brief!(video, "video", misses ["answered", "p99", "p99", "p99", "traffic"], because "Transfers hold its threads",
+brief!(video, "video", misses ["answered", "p99", "p99", "p99", "traffic"], because "hold the threads of api",
     solved by "direct", "uploader"; &[
     (&[("3, cores = 1, threads = 4", "4, cores = 1, threads = 1000"), ("clip from files", "clip from cdn else files direct"),
         ("[parts]", "[parts]\ncdn = { kind = \"cache\", region = \"eu\" }")], "p99"),
@@ -205,7 +208,7 @@ brief!(video, "video", misses ["answered", "p99", "p99", "p99", "traffic"], beca
     (&[("video to files", "video to db")], "keeps “video” in “files”"),
 ]);
 
-brief!(rides, "rides", misses ["answered", "p99", "p99"], because "of its calls are “write cell”", solved by "memory", "batch"; &[
+brief!(rides, "rides", misses ["answered", "p99", "p99"], because "keeps db busy with “write cell”", solved by "memory", "batch"; &[
     (&[(", \"write cell to db\"", "")], "lost"),
     (&[("cell to db", "cell to map"), ("[parts]", "[parts]\nmap = { kind = \"cache\" }")], "stale"),
     (&[("api.report = [", "api.report = [\"limit 10/s per-key\", ")], "answered"),

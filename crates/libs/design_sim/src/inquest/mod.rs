@@ -1,0 +1,125 @@
+//! The causes of goals that were missed by load or time. A cause is named only after a rerun without it has shrunk
+//! the miss.
+//!
+//! `suspects` is the table of what is tried, `rerun` changes a design and runs it, and `miss` compares the figures.
+
+mod capacity;
+mod faults;
+mod lineup;
+mod miss;
+pub(crate) mod rerun;
+mod suspects;
+
+use crate::engine::State;
+use crate::goals::{self, Line};
+use crate::simulation::Simulation;
+use crate::system::events::End;
+use lineup::Suspect;
+use miss::Miss;
+use rerun::Rerun;
+
+/// The reruns may do as much work as the runs of the verdict did. A small design gets this much, which takes a moment.
+const LEAST_BUDGET: u64 = 1_000_000;
+/// The work that the start of a rerun counts as.
+const SET_UP: u64 = 20_000;
+
+#[derive(Default)]
+pub struct Inquest {
+    /// Those of each run, and from the first rerun on one for each goal.
+    misses: Vec<Miss>,
+    /// The lines of all runs.
+    lines: Vec<Line>,
+    budget: u64,
+    spent: u64,
+    /// The miss whose turn it is to ask for a rerun.
+    turn: usize,
+    rerun: Option<(Vec<Suspect>, u64, Rerun)>,
+}
+
+impl Inquest {
+    /// Takes in a run of the verdict that has ended.
+    pub fn note_run(&mut self, model: &Simulation, state: &State, seed: u64) {
+        self.budget += rerun::work(model, state);
+        for line in goals::lines(model, state) {
+            if !line.is_met {
+                self.misses.extend(Miss::new(model, state, line.clone(), seed));
+            }
+            self.lines.push(line);
+        }
+    }
+
+    /// The share of its budget that is spent, if there is a miss to explain.
+    pub fn progress(&self) -> Option<f64> {
+        (!self.misses.is_empty()).then(|| (self.spent as f64 / self.budget.max(1) as f64).min(1.0))
+    }
+
+    /// Keeps the worst miss of each goal. To share reruns, one that is nearly as bad under a kept seed will do.
+    fn choose_seeds(&mut self) {
+        let (mut all, lines) = (std::mem::take(&mut self.misses), std::mem::take(&mut self.lines));
+        let harm = |line: &Line| miss::harm(line.goal, line.number);
+        for goal in lines.iter().map(|line| line.goal) {
+            let rank = |miss: &Miss| {
+                let is_shared = self.misses.iter().any(|kept| kept.seed == miss.seed);
+                (harm(&miss.line) * if is_shared { 1.25 } else { 1.0 }, is_shared)
+            };
+            let own = all.extract_if(.., |miss| miss.line.goal == goal);
+            if let Some(mut miss) =
+                own.reduce(|worst, other| if rank(&other) > rank(&worst) { other } else { worst })
+            {
+                miss.luckiest = lines
+                    .iter()
+                    .filter(|line| line.goal == goal)
+                    .map(harm)
+                    .fold(f64::INFINITY, f64::min);
+                self.misses.push(miss);
+            }
+        }
+        self.budget = self.budget.max(LEAST_BUDGET);
+    }
+
+    /// Does about a millisecond of work, after the last run of the verdict. Returns whether there was any.
+    pub fn advance(&mut self, model: &Simulation) -> bool {
+        if !self.lines.is_empty() {
+            self.choose_seeds();
+        }
+        let Some((suspects, seed, mut rerun)) = self.rerun.take() else {
+            return self.spent < self.budget && self.begin(model);
+        };
+        self.spent += rerun.advance();
+        match rerun.state.calendar.as_ref().and_then(|calendar| calendar.end) {
+            Some(end) => self.note(model, &suspects, seed, (end != End::Overrun).then_some(&rerun)),
+            // The last rerun may pass the budget by half.
+            None if 2 * self.spent > 3 * self.budget => {}
+            None => self.rerun = Some((suspects, seed, rerun)),
+        }
+        true
+    }
+
+    fn begin(&mut self, model: &Simulation) -> bool {
+        for _ in 0..self.misses.len() {
+            let miss = &self.misses[self.turn % self.misses.len()];
+            self.turn += 1;
+            let (seed, Some(suspects)) = (miss.seed, miss.next()) else { continue };
+            self.spent += SET_UP;
+            match Rerun::new(&model.design, &miss::changes(&suspects), seed) {
+                Some(rerun) => self.rerun = Some((suspects, seed, rerun)),
+                None => self.note(model, &suspects, seed, None),
+            }
+            return true;
+        }
+        self.budget = self.spent;
+        false
+    }
+
+    fn note(&mut self, model: &Simulation, suspects: &[Suspect], seed: u64, rerun: Option<&Rerun>) {
+        for miss in self.misses.iter_mut().filter(|miss| miss.seed == seed) {
+            miss.note(model, suspects, rerun);
+        }
+    }
+
+    /// The explanation of a line of the verdict, once the reruns have ended.
+    pub fn why(&self, line: &Line) -> Option<String> {
+        let miss = self.misses.iter().find(|miss| miss.line.goal == line.goal && self.spent > 0)?;
+        Some(miss.words(&line.value))
+    }
+}

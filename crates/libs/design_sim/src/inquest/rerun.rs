@@ -1,0 +1,155 @@
+//! A run of a design with a few small changes, in steps.
+
+use crate::engine::{Engine, State};
+use crate::plan::{DataId, FlowId, PartId};
+use crate::simulation::Simulation;
+use design::{
+    ANY_REGION, Arrivals, Design, Fault, KEYS_MAX, Keys, Setting, Step, StepOption, Verb,
+};
+use kernel::Span;
+
+/// The work after which [`Rerun::advance`] returns, at the end of a slice.
+const STEP: u64 = 5_000;
+/// A steady rate whose first request comes after the longest run.
+const SILENT_RATE: f64 = 0.000_1;
+/// The highest rate of a `limit`.
+const LIMIT_MAX: u32 = 100_000;
+
+/// An endpoint, and a step's number among all its steps.
+pub type StepId = (u16, u16);
+
+/// A change of a design. Components, flows and steps keep their numbers, so a seed sends the same requests.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Change {
+    Setting(PartId, Setting, u64),
+    Option(StepId, StepOption, Option<u64>),
+    /// The mean time of a `work` step.
+    Work(StepId, Span),
+    NoLimit(StepId),
+    NoFault(Fault),
+    NoFlow(FlowId),
+    NoProbe(PartId),
+    /// A queue delivers failed jobs again after the usual pause.
+    NoBackoff(PartId),
+    NoDistance,
+    ClientRetries(FlowId, u16),
+    Deadline(FlowId),
+    AnyRegion(FlowId),
+    /// A data set gets as many keys as it may have, all equally popular.
+    EvenKeys(DataId),
+}
+
+fn step(design: &mut Design, (endpoint, nth): StepId) -> Option<&mut Step> {
+    design.endpoints[usize::from(endpoint)].stages.iter_mut().flatten().nth(nth.into())
+}
+
+impl Change {
+    fn apply(&self, design: &mut Design) -> Option<()> {
+        match *self {
+            Change::Setting(part, setting, value) => {
+                design.parts[usize::from(part)].set(setting, value)
+            }
+            Change::Option(id, option, value) => {
+                let options = &mut step(design, id)?.options;
+                let details: &[StepOption] = match (option, value) {
+                    (StepOption::Retries, None) => {
+                        &[StepOption::Backoff, StepOption::BackoffCap, StepOption::Budget]
+                    }
+                    (StepOption::Breaker, None) => {
+                        &[StepOption::BreakerRate, StepOption::BreakerTime]
+                    }
+                    (StepOption::Takes, _) => &[StepOption::Spread],
+                    _ => &[],
+                };
+                details.iter().for_each(|detail| options.set(*detail, None));
+                options.set(option, value);
+            }
+            Change::Work(id, mean) => {
+                step(design, id)?.verb = Verb::Work { mean, spread: Default::default() }
+            }
+            Change::NoLimit(id) => {
+                let Verb::Limit { rate, .. } = &mut step(design, id)?.verb else { return None };
+                *rate = LIMIT_MAX;
+            }
+            Change::NoFault(ref fault) => design.run.faults.retain(|other| other != fault),
+            Change::NoFlow(flow) => {
+                let flow = &mut design.flows[usize::from(flow)];
+                (flow.rate, flow.arrivals) = (SILENT_RATE, Arrivals::Steady);
+            }
+            Change::NoProbe(part) => design.parts[usize::from(part)].probe = None,
+            Change::NoBackoff(part) => {
+                let queue = &mut design.parts[usize::from(part)];
+                (queue.backoff, queue.backoff_cap) = (None, None);
+            }
+            Change::NoDistance => design.run.distance = design.run.network,
+            Change::ClientRetries(flow, retries) => {
+                design.flows[usize::from(flow)].retries = retries
+            }
+            Change::Deadline(flow) => design.flows[usize::from(flow)].has_deadline = true,
+            Change::AnyRegion(flow) => {
+                design.flows[usize::from(flow)].region = Some(ANY_REGION.into())
+            }
+            Change::EvenKeys(data) => match &mut design.data[usize::from(data)].keys {
+                Keys::Counted { count, zipf, .. } => (*count, *zipf) = (KEYS_MAX, 0.0),
+                keys => {
+                    *keys = Keys::Counted { count: KEYS_MAX, zipf: 0.0, followers: 0, celebrity: 0 }
+                }
+            },
+        }
+        Some(())
+    }
+
+    /// Whether it only takes away. The engine can run the result, even if a file could not say it.
+    fn is_removal(&self) -> bool {
+        matches!(
+            self,
+            Change::NoFault(_)
+                | Change::NoFlow(_)
+                | Change::NoProbe(_)
+                | Change::NoDistance
+                | Change::ClientRetries(_, 0)
+                | Change::Work(..)
+        )
+    }
+}
+
+/// The work of a run so far: its events, and its readings of all machines and ops.
+pub fn work(model: &Simulation, state: &State) -> u64 {
+    let size = (model.plan.owners.len() + model.plan.ops.len()) as u64;
+    state
+        .calendar
+        .as_ref()
+        .map_or(0, |calendar| calendar.events + calendar.now / 1_000_000_000 * (100 + size))
+}
+
+pub struct Rerun {
+    pub model: Simulation,
+    pub state: State,
+}
+
+impl Rerun {
+    /// The start of the run, unless the changes make the design invalid.
+    pub fn new(design: &Design, changes: &[Change], seed: u64) -> Option<Rerun> {
+        let mut design = design.clone();
+        let apply = |design: &mut Design, is_removal| {
+            changes
+                .iter()
+                .filter(|change| change.is_removal() == is_removal)
+                .try_for_each(|change| change.apply(design))
+        };
+        apply(&mut design, false)?;
+        design.validate().ok()?;
+        apply(&mut design, true)?;
+        let model = Simulation::of_design("", design, false, 1.0, None).ok()?;
+        Some(Rerun { state: State::new(&model.plan, seed), model })
+    }
+
+    /// Simulates for about a millisecond, and returns that work.
+    pub fn advance(&mut self) -> u64 {
+        let before = work(&self.model, &self.state);
+        while !self.state.is_over() && work(&self.model, &self.state) < before + STEP {
+            Engine::simulate(&self.model.plan, &mut self.state);
+        }
+        work(&self.model, &self.state) - before
+    }
+}
