@@ -14,7 +14,7 @@ pub fn new_part(task: &Design, name: &str, kind: Kind) -> Part {
     part
 }
 
-/// A task without its design: only the providers stay, and what its faults and their actions name.
+/// A task without its design: only providers and load balancers stay, and what its faults and their actions name.
 pub fn empty_board(task: &Design) -> Design {
     let strikes = |victim| task.run.faults.iter().any(|it| it.victim == victim);
     let mut board = Design { places: Places::default(), notes: Vec::new(), ..task.clone() };
@@ -23,7 +23,7 @@ pub fn empty_board(task: &Design) -> Design {
     board.endpoints.retain(|it| is_set(Subject::Endpoint(it.address.clone())));
     board.endpoints.iter_mut().for_each(|it| it.stages.clear());
     board.parts.retain(|Part { name, kind, .. }| {
-        *kind == Kind::Outside
+        matches!(kind, Kind::Outside | Kind::LoadBalancer)
             || strikes(Victim::Part(name.clone()))
             || is_set(Subject::Part(name.clone()))
             || board.endpoints.iter().any(|it| it.address.service == *name)

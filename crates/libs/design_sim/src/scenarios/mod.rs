@@ -22,7 +22,9 @@ mod operations;
 mod regions;
 mod searches;
 mod sessions;
+mod tasks;
 mod timeline;
+mod verdicts;
 
 use crate::engine::{Engine, State};
 use crate::gauges::{OpTally, Tally};

@@ -229,6 +229,7 @@ brief!(crawler, "crawler", misses ["late"], because "wait for their turn at the 
     (&[("keyed = false", "keyed = false, partitions = 1000"), ("machines = 2", "machines = 2, threads = 1000")], "late"),
     (&[("keyed = false", "partitions = 200"), ("limit 25/s", "limit 13/s"),
         ("[endpoints]", "[endpoints]\ncrawler.idle = [\"send crawler.fetch via frontier delay 300s\"]")], "lost"),
+    (&[("keyed = false", "partitions = 1000"), (" per-key", "")], "late"),
     (&[("limit = 25", "limit = 0")], "“limit” to be 25"),
 ]);
 

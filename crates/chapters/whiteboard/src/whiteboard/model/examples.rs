@@ -59,6 +59,7 @@ kernel::choices! {
         ShorterTrigger = "shorter-trigger",
         Pool = "pool",
         WorkQueue = "work-queue",
+        Wallet = "wallet",
     }
 }
 
@@ -120,6 +121,7 @@ pub const WORDS: &[&str] = &[
     "OSDI 2022: a shorter trigger",
     "a pool of four connections",
     "a work queue, four threads",
+    "a wallet, no transaction",
 ];
 
 macro_rules! design {
@@ -187,6 +189,7 @@ impl Example {
             Example::ShorterTrigger => design!("shorter-trigger"),
             Example::Pool => design!("pool"),
             Example::WorkQueue => design!("work-queue"),
+            Example::Wallet => design!("wallet"),
         }
     }
 }

@@ -2,7 +2,8 @@
 
 use super::operations::{CACHE_LIMIT, RETRY_LIMIT, hotos, osdi};
 use design_sim::model::laws::{
-    ANSWERED, DELIVERED, FRESH, GOALS, KEPT, ONCE, ONLINE, OWN, PARTITIONED, TOOK_OVER,
+    ANSWERED, ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, ONLINE, OWN, PARTITIONED,
+    TOOK_OVER,
 };
 use lab_kit::check::{Mean, Trial};
 
@@ -26,6 +27,8 @@ pub const TRIALS: &[Trial] = &[
     Trial::Breaks("example=feed&seed=1", FRESH),
     Trial::Breaks("example=two-regions&seed=1", OWN),
     Trial::Breaks("example=chat&seed=1", DELIVERED),
+    Trial::Breaks("example=wallet&seed=1", ATOMIC),
+    Trial::Breaks("example=wallet&seed=1", ISOLATED),
     Trial::Formulas("catalogue", "mean_latency", 20),
     Trial::Formulas("catalogue&load=200", "mean_latency", 40),
     near("example=threads", "thread_waits", 30, 40.92),
