@@ -33,7 +33,6 @@ pub fn empty_board(task: &Design) -> Design {
     }
     for flow in &mut board.flows {
         flow.to = None;
-        flow.via.take_if(|via| board.parts.iter().all(|part| part.name != *via));
     }
     board
 }

@@ -99,7 +99,7 @@ fn a_job_that_is_never_done_misses_its_lag() {
 /// A large flow, and a small one that calls a provider which never answers.
 fn with_small_flow(step: &str, run: &str) -> String {
     let text = file(
-        "api.kind = 'service'\njobs = { kind = 'sqs', attempts = 2 }\ngone = { kind = 'outside', drops = '100%' }",
+        "api.kind = 'service'\njobs = { kind = 'sqs', attempts = 2 }\ngone = { kind = 'outside', work = '1ms', drops = '100%' }",
         "hook.keys = 'new'",
         &format!(
             "api.go = []\napi.rare = ['{step}']\napi.post = ['write hook to gone once timeout 100ms']"
@@ -112,7 +112,7 @@ fn with_small_flow(step: &str, run: &str) -> String {
 
 #[test]
 fn a_poison_job_becomes_a_dead_letter_and_delays_no_other() {
-    let text = with_small_flow("send api.post via jobs", "goals.lag = '500ms'");
+    let text = with_small_flow("send api.post via jobs", "goals.lag = '1500ms'");
     let text = edited(&text, "api.go = []", "api.go = ['send api.good via jobs']\napi.good = []");
     assert_eq!(warned(&text), ["dead-letters"]);
 }

@@ -11,14 +11,7 @@ use lab_kit::document;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
 
 /// The words beside a goal whose search has not seen all states.
-const UNPROVED: &str = "not proved: model checking did not finish";
-
-/// The words beside the figure of a verdict's line, on what it rests on.
-pub fn remark(verdict: &Verdict, nth: usize) -> Option<String> {
-    let unproved = (verdict.searched[nth] == Searched::Unfinished).then_some(UNPROVED);
-    let remarks = Vec::from_iter(unproved.into_iter().chain(verdict.notes[nth].as_deref()));
-    (!remarks.is_empty()).then(|| remarks.join("; "))
-}
+pub const UNPROVED: &str = "not proved: model checking did not finish";
 
 /// The model of a machine of this lab.
 pub fn board(machine: &dyn Machine) -> Option<&Whiteboard> {

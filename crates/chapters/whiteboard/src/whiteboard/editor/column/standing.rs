@@ -1,7 +1,7 @@
 //! How the design stands: the answer in a line, the goals as a list that ticks, and the reasons of a verdict.
 
 use super::component::ColumnProps;
-use crate::whiteboard::briefs::judge::remark;
+use crate::whiteboard::briefs::judge::UNPROVED;
 use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::page::focus::reveal;
 use design::export::Mark;
@@ -106,6 +106,13 @@ fn so_far(line: &Line, props: &ColumnProps) -> Certainty {
             && line.number.is_some()
             && !(line.goal == Goal::Recovers && line.is_met);
     if is_known || line.goal == Goal::Cost { Certainty::SoFar } else { Certainty::Unknown }
+}
+
+/// The words beside the figure of a verdict's line, on what it rests on.
+fn remark(verdict: &Verdict, nth: usize) -> Option<String> {
+    let unproved = (verdict.searched[nth] == Searched::Unfinished).then_some(UNPROVED);
+    let remarks = Vec::from_iter(unproved.into_iter().chain(verdict.notes[nth].as_deref()));
+    (!remarks.is_empty()).then(|| remarks.join("; "))
 }
 
 /// A line of the verdict. The picture's run takes its place where that run contradicts it.
