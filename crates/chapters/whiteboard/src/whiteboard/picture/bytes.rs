@@ -22,7 +22,7 @@ impl Payloads {
                     (Action::Send { .. }, _) | (_, Caller::Part(_)) => {
                         op.carries.0 & source.changes.0
                     }
-                    (Action::Run { endpoint, .. }, _) => {
+                    (Action::Run { endpoint, .. } | Action::Forward(endpoint), _) => {
                         let steps = plan.endpoints[usize::from(endpoint)].iter().flatten();
                         let ops = steps.flat_map(|step| plan.reached(*step));
                         let reads = ops.fold(0, |all, op| all | read(op));

@@ -1,22 +1,20 @@
 //! A design that is too large for a phone is shown one part at a time, with its callers and all that it calls.
 
 use super::graph::{Graph, Link, Thing};
+use super::hops::sender;
 use design::Kind;
-use design_sim::plan::{Caller, Op, PartId, Plan};
+use design_sim::plan::{OpId, PartId, Plan};
 
 /// The most parts whose names a phone has room for.
 const PARTS_MAX: usize = 9;
 
 /// The parts that take turns in the middle of a phone's picture. A small design has none.
 pub fn centres(plan: &Plan) -> Vec<PartId> {
-    let is_centre = |part: PartId, op: &Op| match op.caller {
-        Caller::Flow(_) => op.part == part && plan.site(part).kind == Kind::Service,
-        Caller::Step { service: caller, .. } | Caller::Part(caller) | Caller::Balancer(caller) => {
-            caller == part && op.part != part
-        }
-    };
+    let is_centre = |part: PartId, op: OpId| match sender(plan, op) {
+None => plan.op(op).part == part && plan.site(part).kind == Kind::Service,
+Some(sender) => sender == part && plan.op(op).part != part, };
     let parts = (0..plan.sites.len() as PartId).filter(|_| plan.sites.len() > PARTS_MAX);
-    parts.filter(|part| plan.ops.iter().any(|op| is_centre(*part, op))).collect()
+    parts.filter(|part| (0..plan.ops.len() as OpId).any(|op| is_centre(*part, op))).collect()
 }
 
 impl Graph {

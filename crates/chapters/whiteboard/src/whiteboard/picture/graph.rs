@@ -67,7 +67,7 @@ impl Graph {
         for (id, op) in
             (0..).zip(&plan.ops).filter(|it| !is_reached[usize::from(it.0)] && !plan.is_probe(it.0))
         {
-            if let Caller::Step { service: part, .. } | Caller::Part(part) = op.caller {
+            if let Some(part) = hops::sender(plan, id) {
                 let [from, to] = [part, op.part].map(|it| first_region(plan, it));
                 hops.push(Hop { op: id, from, to });
             }
@@ -107,10 +107,10 @@ impl Graph {
                 Some(cdn) => {
                     self.add(Thing::Part(cdn), plan.region(plan.site(cdn).near(hop.from).start))
                 }
-                None => self.add(Thing::Client(flow), hop.from),
+                None => self.add(Thing::Client(flow), plan.source(flow).region),
             },
             Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => {
-                self.add(Thing::Part(part), hop.from)
+                self.add(Thing::Part(hops::sender(plan, hop.op).unwrap_or(part)), hop.from)
             }
         };
         if matches!(op.action, Action::Work { .. } | Action::Limit(_) | Action::Apply) {

@@ -45,7 +45,8 @@ impl Failovers {
 
     /// The hops of a flow's requests, jobs included, in the order of their first use.
     pub fn hops(&self, plan: &Plan, source: &Source) -> Vec<Hop> {
-        let (mut hops, mut open) = (Vec::new(), Vec::from_iter(source.op.zip(Some(source.region))));
+        let first = |op| regions(origins(plan, source)).rev().map(move |region| (op, region));
+let (mut hops, mut open) = (Vec::new(), Vec::from_iter(source.op.into_iter().flat_map(first)));
         while let Some((id, from)) = open.pop() {
             let op = plan.op(id);
             for to in regions(self.targets(plan, source, id, from)) {
@@ -54,12 +55,12 @@ impl Failovers {
                     continue;
                 }
                 hops.push(hop);
-                for later in [op.then, op.next].into_iter().flatten() {
+                open.extend(op.outbox.iter().chain(&op.deliveries).rev().map(|later| (*later, to)));
+for later in [op.undo, op.then, op.next].into_iter().flatten() {
                     let is_by_callee = matches!(plan.op(later).caller, Caller::Part(_));
                     open.push((later, if is_by_callee { to } else { from }));
                 }
-                if let Action::Run { endpoint, .. } = op.action {
-                    let steps = plan.endpoints[usize::from(endpoint)].iter().flatten();
+                if let Some(stages) = op.action.stages() { let steps = plan.endpoints[stages].iter().flatten().filter(|step| !plan.op(**step).options.has_outbox);
                     open.extend(steps.rev().map(|step| (*step, to)));
                 }
             }
@@ -87,13 +88,34 @@ impl Failovers {
     }
 }
 
+/// The regions in which the requests of a flow begin.
+fn origins(plan: &Plan, source: &Source) -> u8 {
+match source.anycast.first() {
+None => 1 << source.region,
+Some(entry) if plan.site(*entry).spread == 1 => 1 << first_region(plan, *entry),
+Some(entry) => first(plan.site(*entry).spread),
+} }
+
+/// The part from which the calls of an op leave. A message of an outbox leaves its database.
+pub fn sender(plan: &Plan, op: OpId) -> Option<PartId> {
+match plan.op(op).caller {
+Caller::Flow(_) => None,
+_ if plan.op(op).options.has_outbox => plan.ops.iter().find(|write| write.outbox.contains(&op)).map(|write| write.part),
+Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => Some(part),
+} }
+
+/// Whether an op is the call after an `else`.
+pub fn is_fallback(plan: &Plan, op: OpId) -> bool {
+plan.ops.iter().any(|first| first.next == Some(op) && matches!(first.action, Action::Run { .. }))
+}
+
 /// The set of the first so many regions.
 fn first(count: u16) -> u8 {
     (1 << count) - 1
 }
 
 /// The members of a set of regions.
-pub fn regions(set: u8) -> impl Iterator<Item = RegionId> {
+pub fn regions(set: u8) -> impl DoubleEndedIterator<Item = RegionId> {
     (0..u8::BITS as RegionId).filter(move |region| set >> region & 1 == 1)
 }
 

@@ -1,5 +1,7 @@
 //! Layouts of shipped and of seeded designs, and headlines and waterfalls of their runs.
 
+mod routes;
+
 use super::bytes::Payloads;
 use super::focus::centres;
 use super::graph::{Link, Thing};
@@ -17,6 +19,8 @@ use kernel::{Tone, rng};
 use lab_kit::testing::Driver;
 
 const LAB: Driver<Whiteboard> = Driver::NEW;
+
+const FOOD: &str = include_str!("food-delivery.toml");
 
 const WIDE: Sheet = Sheet {
     is_endless: false,
@@ -152,19 +156,19 @@ fn guilty_rows(example: Example, slices: usize, room: usize) -> (Vec<Row>, usize
     rows(&model, &guilt.traces, guilt.op, room)
 }
 
-#[test]
-fn shipped_designs_are_tidy() {
-    assert_tidy(Example::Empty.text());
+fn shipped() -> Vec<String> {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/designs");
-    let folders = [root.to_owned(), format!("{root}/solutions"), format!("{root}/textbook")];
+    let folders = ["", "solutions", "textbook", "systems"].map(|folder| format!("{root}/{folder}"));
     let files = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
-    let files: Vec<_> = files
+    let mut files: Vec<_> = files
         .map(|it| it.unwrap().path())
         .filter(|it| it.extension().is_some_and(|it| it == "toml"))
         .collect();
     assert!(files.len() >= 16);
-    files.iter().for_each(|file| assert_tidy(&std::fs::read_to_string(file).unwrap()));
-}
+    files.sort(); files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect() }
+
+#[test]
+fn shipped_designs_are_tidy() { assert_tidy(Example::Empty.text()); assert_tidy(FOOD); shipped().iter().for_each(|text| assert_tidy(text)); }
 
 #[test]
 fn seeded_designs_are_tidy() {
@@ -234,7 +238,7 @@ fn a_gateway_has_a_line_to_its_users() {
 
 #[test]
 fn direct_bytes_pass_the_service_by() {
-    let model = model(include_str!("../../../designs/solutions/video-direct.toml"));
+    let model = model(include_str!("../../../../designs/solutions/video-direct.toml"));
     let (plan, state) = (&model.plan, run(&model, 5_000));
     let Layout { nodes, arrows, .. } = Layout::new(plan, WIDE, &[]);
     let uploads =
@@ -324,7 +328,7 @@ fn fifty_calls_fold_to_one_row_and_the_slowest() {
 
 #[test]
 fn a_failover_stands_after_the_write_that_it_undid() {
-    let model = model(include_str!("../../../designs/likes-async.toml"));
+    let model = model(include_str!("../../../../designs/likes-async.toml"));
     let guilt = Headline::of(&model, &run(&model, 5_000), None).guilt.expect("a like is lost");
     let (rows, _) = rows(&model, &guilt.traces, guilt.op, 20);
     let write = rows.iter().find(|row| row.note == "written").expect("a write");
@@ -368,7 +372,7 @@ fn a_call_that_a_partition_has_lost_says_so() {
 
 #[test]
 fn a_store_that_batches_keep_busy_raises_no_alarm() {
-    let model = model(include_str!("../../../designs/solutions/rides-batch.toml"));
+    let model = model(include_str!("../../../../designs/solutions/rides-batch.toml"));
     let state = run(&model, 300);
     assert!(state.gauges.0.bottleneck.is_some_and(|it| it.is_overloaded()));
     assert_eq!(Headline::of(&model, &state, None).text, "Every SLO is met so far");
