@@ -3,7 +3,6 @@
 use super::{LabPage, PageMsg, sharing};
 use crate::guide::{self, Ask};
 use crate::session::{Msg, Session};
-use crate::share::Wanted;
 use crate::shell::route::TASK;
 use crate::shell::{browser, styles};
 use crate::ui::tab_row::Tab;
@@ -97,7 +96,7 @@ impl LabPage {
                 self.apply(ctx, task.unwrap_or(Msg::Show(link)));
             }
             (Request::Solved(key), _) => self.apply(ctx, Msg::Guide(Ask::Solved(key))),
-            (Request::SavePicture, _) => ctx.link().send_message(PageMsg::Share(Wanted::Svg)),
+            (Request::SavePicture, _) => sharing::save_picture(ctx),
             (Request::Compare(packed), Ok(session)) => {
                 let compared = sharing::beside_text(session, packed);
                 // Back leads to the latest edit.

@@ -17,6 +17,8 @@ use yew::prelude::*;
 const MERMAID: &str = "Mermaid text";
 /// Where the picture of the stage stands.
 const STAGE: &str = "#main .stage .fit";
+/// The attribute with the name of a picture's file.
+const PICTURE_FILE: &str = "data-picture-file";
 /// Where the space-time diagram stands.
 const DIAGRAM: &str = "#main .space-time-panel figure";
 /// A saved run is never as large as this, in bytes.
@@ -89,6 +91,17 @@ impl LabPage {
         let Some(options) = embed else { return share::copy("Link", address, on_told) };
         share::copy("Code", Embed(&options).code(&address, card.title), on_told);
     }
+}
+
+/// Saves the picture for a lab's own column, which may have named the file in an attribute of the body.
+pub(super) fn save_picture(ctx: &Context<LabPage>) {
+    let Some(body) = browser::find("body") else { return };
+    match body.get_attribute(PICTURE_FILE) {
+        Some(name) if name.ends_with(".png") => share::save_png(STAGE, name, on_told(ctx)),
+        Some(name) => on_told(ctx).emit(share::save_svg(STAGE, &name)),
+        None => ctx.link().send_message(PageMsg::Share(Wanted::Svg)),
+    }
+    _ = body.remove_attribute(PICTURE_FILE);
 }
 
 /// Puts the diagram as text on the clipboard; where there is none the text is a file. A field to copy

@@ -75,8 +75,16 @@ pub fn save_png(place: &str, name: String, on_told: Callback<Told>) {
     });
 }
 
+/// A stage may have a printout: an empty figure that a click fills with the picture to save in its place.
 fn picture(place: &str) -> Result<Picture, JsValue> {
-    Picture::of(&browser::find(place).ok_or(JsValue::NULL)?)
+    let stage = browser::find(place).ok_or(JsValue::NULL)?;
+    let Some(printout) = stage.query_selector("[data-printout]")? else {
+        return Picture::of(&stage);
+    };
+    wasm_bindgen::JsCast::unchecked_ref::<web_sys::HtmlElement>(&printout).click();
+    let picture = Picture::of(&printout);
+    printout.set_text_content(None);
+    picture
 }
 
 fn save(what: &'static str, name: &str, content: Result<Blob, JsValue>) -> Told {

@@ -8,6 +8,9 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+/// The attribute that tells the page the name of a picture to save. The ending is its format.
+pub const PICTURE_FILE: &str = "data-picture-file";
+
 pub fn button(name: &'static str, on_file: Callback<File>) -> Tag {
     let input = tag!(input, "type": "file", class: "unseen").on_change(move |event| {
         let input: HtmlInputElement = event.target_unchecked_into();

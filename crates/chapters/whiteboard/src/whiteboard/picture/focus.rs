@@ -11,8 +11,9 @@ const PARTS_MAX: usize = 9;
 /// The parts that take turns in the middle of a phone's picture. A small design has none.
 pub fn centres(plan: &Plan) -> Vec<PartId> {
     let is_centre = |part: PartId, op: OpId| match sender(plan, op) {
-None => plan.op(op).part == part && plan.site(part).kind == Kind::Service,
-Some(sender) => sender == part && plan.op(op).part != part, };
+        None => plan.op(op).part == part && plan.site(part).kind == Kind::Service,
+        Some(sender) => sender == part && plan.op(op).part != part,
+    };
     let parts = (0..plan.sites.len() as PartId).filter(|_| plan.sites.len() > PARTS_MAX);
     parts.filter(|part| (0..plan.ops.len() as OpId).any(|op| is_centre(*part, op))).collect()
 }

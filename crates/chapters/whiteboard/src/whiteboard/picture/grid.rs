@@ -75,7 +75,12 @@ impl Graph {
     /// The longest chain of calls to each thing, without the links that close a cycle.
     fn depths(&self, plan: &Plan, finished: &[usize]) -> Vec<usize> {
         let least = |(thing, _): &(Thing, _)| match thing {
-            Thing::Part(part) if matches!(plan.site(*part).kind, Kind::Service | Kind::LoadBalancer) || is_cdn(plan, *part) => 1,
+            Thing::Part(part)
+                if matches!(plan.site(*part).kind, Kind::Service | Kind::LoadBalancer)
+                    || is_cdn(plan, *part) =>
+            {
+                1
+            }
             Thing::Part(_) => 2,
             Thing::Client(_) | Thing::Next => 0,
         };

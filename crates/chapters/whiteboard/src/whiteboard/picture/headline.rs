@@ -1,18 +1,21 @@
 //! How a run stands, in a few words.
 
 use super::hops;
+use super::symptoms::{Moment, Symptom};
 use design_sim::causes::{self, Guilt};
 use design_sim::engine::State;
+use design_sim::plan::PartId;
+use lab_kit::measure::numbers::counted;
 
 use design_sim::gauges::bottleneck::{Bottleneck, Cause};
-use design_sim::gauges::snapshot::Peak;
+use design_sim::gauges::snapshot::{Peak, Snapshot, Status};
 use design_sim::goals::{self, Goal};
 use design_sim::simulation::{Simulation, machine_label};
 
 use design_sim::system::Machine;
 use design_sim::system::controls::Duty;
 use design_sim::system::events::{End, Fact, OVERRUN};
-use design_sim::system::observer::Harm;
+use design_sim::system::observer::{Anomalies, Harm};
 use kernel::Tone;
 
 /// The share of answers below which failures are news, in a design without a goal for it.
@@ -29,13 +32,12 @@ impl Headline {
     /// The moment that the diagram shows in place of a failed run's end, when all queues are empty again.
     pub fn peak<'a>(&self, state: &'a State) -> Option<&'a Peak> {
         let Harm { lost, duplicates, .. } = state.system.observer.harm;
-        let has_request = self.guilt.as_ref().is_some_and(|it| !it.traces.is_empty());
-        state
-            .gauges
-            .0
-            .peak
-            .as_deref()
-            .filter(|_| state.is_over() && has_request && (lost, duplicates) == (0, 0))
+        let Anomalies { partial, lost_updates, .. } = state.system.observer.anomalies.0;
+        let has_request =
+            self.tone == Tone::Lost && self.guilt.as_ref().is_some_and(|it| !it.traces.is_empty());
+        state.gauges.0.peak.as_deref().filter(|_| {
+            state.is_over() && has_request && [lost, duplicates, partial, lost_updates] == [0; 4]
+        })
     }
 
     /// `latest` is the newest fact, which single requests have as their headline.
@@ -75,14 +77,31 @@ impl Headline {
         let heir =
             took_over(model, state).map(|store| format!("A replica of {store} has taken over"));
         let cut = hops::regions(state.system.cut_off.0).next();
+        let snapshot = Snapshot::of(&model.plan, &state.system);
+        let moment = Moment {
+            plan: &model.plan,
+            gauges,
+            snapshot: &snapshot,
+            now: state.calendar.as_ref().map_or(0, |calendar| calendar.now),
+        };
+        let dead = hops::regions(snapshot.dead_regions).next();
         let news = cut
             .map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text))
+            .or(dead.map(|region| format!("Region {} is down", model.region_name(region))))
+            .or_else(|| symptom(model, &moment, Moment::fault))
             .or(heir)
-            .or_else(|| impaired(model, state));
+            .or_else(|| impaired(model, state))
+            .or_else(|| symptom(model, &moment, Moment::strain));
         let is_strained =
             gauges.bottleneck.is_some_and(|it| it.is_overloaded() && it.cause != Cause::Jobs);
         if let Some(news) = news.filter(|_| !state.is_over() && !is_strained) {
             return plain(&news, if is_down { Tone::Lost } else { Tone::Plain });
+        }
+        if !is_down
+            && (state.is_over() || !is_strained)
+            && let Some(warning) = warning(model, state, is_met)
+        {
+            return warning;
         }
         let is_clean = state.system.observer.harm == Harm::default()
             && model.plan.sources.iter().any(|source| source.changes.0 != 0);
@@ -120,6 +139,37 @@ fn is_by_design(model: &Simulation, state: &State, bottleneck: Bottleneck) -> bo
                 || system.waiting(plan, bottleneck.part) < 2 * site.slices.len())
     });
     keeps_up || bottleneck.cause == Cause::Jobs && plan.sources.iter().any(|it| it.crawl.is_some())
+}
+
+/// The sentence for the first part that has a symptom of some kind.
+fn symptom<'a>(
+    model: &Simulation,
+    moment: &Moment<'a>,
+    of_part: fn(&Moment<'a>, PartId, &[Status]) -> Option<Symptom>,
+) -> Option<String> {
+    (0..).zip(&model.plan.sites).find_map(|(part, site)| {
+        let machines = site.machines.clone().map(|id| moment.snapshot.machines[usize::from(id)]);
+        let machines = Vec::from_iter(machines.filter(|machine| machine.duty != Duty::Spare));
+        Some(of_part(moment, part, &machines)?.news(model.part_name(part)))
+    })
+}
+
+/// The headline for harm that no SLO bounds.
+fn warning(model: &Simulation, state: &State, is_met: bool) -> Option<Headline> {
+    let (bounds, found) = (model.design.run.goals, state.system.observer.anomalies.0);
+    let all = [
+        (bounds.partial, found.partial, Goal::Partial, "partial write"),
+        (bounds.lost_updates, found.lost_updates, Goal::LostUpdates, "lost update"),
+        (bounds.dead_letters, found.dead_letters, Goal::DeadLetters, "dead letter"),
+    ];
+    let (_, count, goal, noun) =
+        all.into_iter().find(|(bound, count, ..)| bound.is_none() && *count > 0)?;
+    let lead = if is_met { "The SLOs are met, but with " } else { "Warning: " };
+    Some(Headline {
+        text: [lead, &counted(u64::from(count), noun)].concat(),
+        tone: Tone::Wait,
+        guilt: causes::explain(model, state, goal),
+    })
 }
 
 /// The sentence for the first part with machines that are dead, or else slow.
@@ -171,6 +221,8 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     let unbounded = [
         bounds.duplicates.is_none().then_some(Goal::Duplicates),
         bounds.lost.is_none().then_some(Goal::Lost),
+        (bounds.partial.is_none() && model.plan.is_manual).then_some(Goal::Partial),
+        (bounds.lost_updates.is_none() && model.plan.is_manual).then_some(Goal::LostUpdates),
         (bounds.stale.is_none() && model.plan.is_manual).then_some(Goal::Stale),
         (bounds.answered.is_none() && has_failures()).then_some(Goal::Answered),
         bounds.partial.is_none().then_some(Goal::Partial),

@@ -46,7 +46,8 @@ impl Failovers {
     /// The hops of a flow's requests, jobs included, in the order of their first use.
     pub fn hops(&self, plan: &Plan, source: &Source) -> Vec<Hop> {
         let first = |op| regions(origins(plan, source)).rev().map(move |region| (op, region));
-let (mut hops, mut open) = (Vec::new(), Vec::from_iter(source.op.into_iter().flat_map(first)));
+        let (mut hops, mut open) =
+            (Vec::new(), Vec::from_iter(source.op.into_iter().flat_map(first)));
         while let Some((id, from)) = open.pop() {
             let op = plan.op(id);
             for to in regions(self.targets(plan, source, id, from)) {
@@ -56,11 +57,15 @@ let (mut hops, mut open) = (Vec::new(), Vec::from_iter(source.op.into_iter().fla
                 }
                 hops.push(hop);
                 open.extend(op.outbox.iter().chain(&op.deliveries).rev().map(|later| (*later, to)));
-for later in [op.undo, op.then, op.next].into_iter().flatten() {
+                for later in [op.undo, op.then, op.next].into_iter().flatten() {
                     let is_by_callee = matches!(plan.op(later).caller, Caller::Part(_));
                     open.push((later, if is_by_callee { to } else { from }));
                 }
-                if let Some(stages) = op.action.stages() { let steps = plan.endpoints[stages].iter().flatten().filter(|step| !plan.op(**step).options.has_outbox);
+                if let Some(stages) = op.action.stages() {
+                    let steps = plan.endpoints[stages]
+                        .iter()
+                        .flatten()
+                        .filter(|step| !plan.op(**step).options.has_outbox);
                     open.extend(steps.rev().map(|step| (*step, to)));
                 }
             }
@@ -90,23 +95,31 @@ for later in [op.undo, op.then, op.next].into_iter().flatten() {
 
 /// The regions in which the requests of a flow begin.
 fn origins(plan: &Plan, source: &Source) -> u8 {
-match source.anycast.first() {
-None => 1 << source.region,
-Some(entry) if plan.site(*entry).spread == 1 => 1 << first_region(plan, *entry),
-Some(entry) => first(plan.site(*entry).spread),
-} }
+    match source.anycast.first() {
+        None => 1 << source.region,
+        Some(entry) if plan.site(*entry).spread == 1 => 1 << first_region(plan, *entry),
+        Some(entry) => first(plan.site(*entry).spread),
+    }
+}
 
 /// The part from which the calls of an op leave. A message of an outbox leaves its database.
 pub fn sender(plan: &Plan, op: OpId) -> Option<PartId> {
-match plan.op(op).caller {
-Caller::Flow(_) => None,
-_ if plan.op(op).options.has_outbox => plan.ops.iter().find(|write| write.outbox.contains(&op)).map(|write| write.part),
-Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => Some(part),
-} }
+    match plan.op(op).caller {
+        Caller::Flow(_) => None,
+        _ if plan.op(op).options.has_outbox => {
+            plan.ops.iter().find(|write| write.outbox.contains(&op)).map(|write| write.part)
+        }
+        Caller::Step { service: part, .. } | Caller::Part(part) | Caller::Balancer(part) => {
+            Some(part)
+        }
+    }
+}
 
 /// Whether an op is the call after an `else`.
 pub fn is_fallback(plan: &Plan, op: OpId) -> bool {
-plan.ops.iter().any(|first| first.next == Some(op) && matches!(first.action, Action::Run { .. }))
+    plan.ops
+        .iter()
+        .any(|first| first.next == Some(op) && matches!(first.action, Action::Run { .. }))
 }
 
 /// The set of the first so many regions.

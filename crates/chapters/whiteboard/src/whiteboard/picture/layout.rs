@@ -8,7 +8,8 @@ use super::graph::{Graph, Link, Thing};
 use super::grid::{Grid, LEVELS};
 use super::hops::Failovers;
 use super::route;
-use design::Kind;
+use super::stickies::{self, Sticky};
+use design::{Kind, Note};
 use design_sim::plan::{FlowId, PartId, Plan, RegionId};
 
 /// The room of the headline, above the diagram.
@@ -22,7 +23,10 @@ const NAME: f64 = 15.0;
 const NAME_AND_NOTE: f64 = 29.0;
 
 /// The things from which on an endless sheet has small shapes without notes.
-const CROWDED: usize = 15;
+const CROWDED: usize = 19;
+
+/// The most lanes of all bands on an endless sheet.
+const BANDED_LANES: usize = 12;
 
 pub type Point = [f64; 2];
 
@@ -40,6 +44,8 @@ pub struct Sheet {
     pub is_wide: bool,
     /// Whether it has no edges, because the user can pan and zoom.
     pub is_endless: bool,
+    /// Whether it is an endless one for a document, with room for all words.
+    pub is_printed: bool,
     /// Whether a waterfall stands below the diagram.
     pub has_waterfall: bool,
     /// The one flow that is shown.
@@ -69,6 +75,7 @@ pub struct Layout {
     /// Each link with the corners of its arrow.
     pub arrows: Vec<(Link, Vec<Point>)>,
     pub bands: Vec<Band>,
+    pub stickies: Vec<Sticky>,
     /// Whether labels have room for a note below the name.
     pub has_notes: bool,
     /// The lower edge of the diagram.
@@ -119,6 +126,19 @@ impl Area {
         }
     }
 
+    pub fn grown(self, by: f64) -> Area {
+        Area {
+            min: [self.min[0] - by, self.min[1] - by],
+            max: [self.max[0] + by, self.max[1] + by],
+        }
+    }
+
+    /// The same with its axes exchanged, if it is on a phone.
+    fn turned(self, sheet: &Sheet) -> Area {
+        let Area { min, max } = self;
+        if sheet.is_wide { self } else { Area { min: [min[1], min[0]], max: [max[1], max[0]] } }
+    }
+
     pub fn middle(&self) -> Point {
         [0, 1].map(|axis| (self.min[axis] + self.max[axis]) / 2.0)
     }
@@ -128,7 +148,9 @@ impl Area {
     }
 
     pub fn overlaps(&self, other: &Area) -> bool {
-        (0..2).all(|axis| self.min[axis] < other.max[axis] && other.min[axis] < self.max[axis])
+        let meets =
+            |axis: usize| self.min[axis] < other.max[axis] && other.min[axis] < self.max[axis];
+        meets(0) && meets(1)
     }
 }
 
@@ -141,8 +163,9 @@ impl Node {
 impl Sizes {
     /// The sizes on an endless sheet, which gets the width of its grid.
     fn endless(sheet: &mut Sheet, grid: &Grid, margins: Margins) -> Sizes {
-        let has_notes = grid.places.len() < CROWDED;
+        let has_notes = grid.places.len() < CROWDED || sheet.is_printed;
         let (pitch, side, label) = match (sheet.is_wide, has_notes) {
+            _ if sheet.is_printed => ([216.0, 124.0], 52.0, [152.0, NAME_AND_NOTE]),
             (true, true) => ([150.0, 104.0], 52.0, [126.0, NAME_AND_NOTE]),
             (true, false) => ([124.0, 54.0], 26.0, [106.0, NAME]),
             (false, true) => ([60.0, 128.0], 30.0, [NAME_AND_NOTE, 70.0]),
@@ -207,7 +230,7 @@ impl Sizes {
 }
 
 impl Layout {
-    pub fn new(plan: &Plan, mut sheet: Sheet, pins: &[(Thing, Point)]) -> Layout {
+    pub fn new(plan: &Plan, mut sheet: Sheet, pins: &[(Thing, Point)], notes: &[Note]) -> Layout {
         let (graph, mut grid) = arrange(plan, &sheet);
         let pinned = pinned(&graph, &mut grid, &sheet, pins);
         let margins = Margins::new(&sheet, !grid.bands.is_empty());
@@ -234,30 +257,52 @@ impl Layout {
                 label: Area::around([middle[0], middle[1] + (side + label[1]) / 2.0 + GAP], label),
             }
         };
-        let mut nodes: Vec<Node> = graph.things.iter().enumerate().map(node).collect();
+        let unturned: Vec<Node> = graph.things.iter().enumerate().map(node).collect();
+        let nodes = Vec::from_iter(unturned.iter().map(|node| Node {
+            shape: node.shape.turned(&sheet),
+            label: node.label.turned(&sheet),
+            ..*node
+        }));
+        let stickies = stickies::arrange(notes, &nodes, (origin, pitch), sheet.is_wide);
         // On a phone, a bypass leaves room for the plus of a service.
         let (berth, edges) = if sheet.is_wide {
             ((5.0, 9.0), (TOP, bottom))
         } else {
             ((25.0, 4.0), (4.0, sheet.width - 4.0))
         };
-        let board = route::Board { nodes: &nodes, first: origin[0], pitch: pitch[0], berth, edges };
-        let arrow = |link: Link| {
-            let (from, to) = (&nodes[link.from], &nodes[link.to]);
-            let has_client = [from, to].iter().any(|it| matches!(it.thing, Thing::Client(_)));
-            let is_bypass = has_client && plan.site(link.part).kind != Kind::Service;
-            let corners = if pinned.is_some() {
-                board.free(from, to, is_bypass)
-            } else {
-                board.route(from, to, is_bypass)
-            };
-            (link, corners)
+        let bounds = match sheet.is_endless && sheet.regions < 2 {
+            true => Area::around([0.0; 2], [f64::MAX; 2]),
+            false => Area::between([margins.left, TOP + margins.top], [sheet.width, bottom])
+                .turned(&sheet),
         };
-        let mut arrows: Vec<_> = graph.links.into_iter().map(arrow).collect();
+        let board = route::Board {
+            nodes: &unturned,
+            notes: stickies.iter().map(|sticky| sticky.area.turned(&sheet)).collect(),
+            bounds: unturned
+                .iter()
+                .filter(|_| sheet.is_endless)
+                .map(|node| node.shape.with(node.label).grown(10.0))
+                .fold(bounds, Area::with),
+            is_wide: sheet.is_wide,
+            is_roomy: sheet.is_endless && has_notes,
+            first: origin[0],
+            pitch: pitch[0],
+            berth,
+            edges,
+        };
+        let ends = |link: &Link| {
+            let (from, to) = (&unturned[link.from], &unturned[link.to]);
+            let has_client = [from, to].iter().any(|node| matches!(node.thing, Thing::Client(_)));
+            (
+                from,
+                to,
+                has_client
+                    && !matches!(plan.site(link.part).kind, Kind::Service | Kind::LoadBalancer),
+            )
+        };
+        let mut ways = board.arrows(&Vec::from_iter(graph.links.iter().map(ends)));
         if !sheet.is_wide {
-            let areas = nodes.iter_mut().flat_map(|node| [&mut node.shape, &mut node.label]);
-            let corners = areas.flat_map(|area| [&mut area.min, &mut area.max]);
-            corners.chain(arrows.iter_mut().flat_map(|it| &mut it.1)).for_each(|it| it.swap(0, 1));
+            ways.iter_mut().flatten().for_each(|corner| corner.swap(0, 1));
         }
         let bands = bands(&sheet, &grid.bands, pitch[1], TOP, bottom);
         let whole =
@@ -268,7 +313,22 @@ impl Layout {
             .map(|it| it.shape.with(it.label));
         let extent =
             rooms.chain((!bands.is_empty()).then_some(whole)).reduce(Area::with).unwrap_or(whole);
-        Layout { nodes, arrows, bands, has_notes, bottom, extent, lattice: (origin, pitch) }
+        let beyond = ways
+            .iter()
+            .flat_map(|way| route::pieces(way))
+            .chain(stickies.iter().map(|sticky| sticky.area));
+        let extent = beyond.filter(|_| sheet.is_endless).fold(extent, Area::with);
+        let arrows = graph.links.into_iter().zip(ways).collect();
+        Layout {
+            nodes,
+            arrows,
+            bands,
+            stickies,
+            has_notes,
+            bottom,
+            extent,
+            lattice: (origin, pitch),
+        }
     }
 
     pub fn has_bands(&self) -> bool {
@@ -304,7 +364,11 @@ fn arrange(plan: &Plan, sheet: &Sheet) -> (Graph, Grid) {
     let lanes = sheet.lanes();
     if sheet.regions > 1 {
         let graph = Graph::new(plan, sheet, true);
-        if let Some(grid) = graph.banded_grid(plan, sheet.regions, lanes) {
+        if let Some(grid) = graph.banded_grid(
+            plan,
+            sheet.regions,
+            if sheet.is_endless { BANDED_LANES } else { lanes },
+        ) {
             return (graph, grid);
         }
     }

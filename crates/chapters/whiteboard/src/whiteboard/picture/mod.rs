@@ -10,10 +10,12 @@ mod grid;
 pub mod headline;
 pub mod hops;
 pub mod layout;
+mod maze;
 pub mod places;
 mod route;
 pub mod rows;
 pub mod stickies;
+pub mod symptoms;
 
 #[cfg(test)]
 mod tests;

@@ -92,7 +92,8 @@ pub enum Msg {
 #[derive(Clone, Copy)]
 pub enum Format {
     Toml,
-    Svg,
+    /// With the ending of its file.
+    Picture(&'static str),
     Mermaid,
     Markdown,
 }
@@ -239,7 +240,8 @@ impl Tools {
             }
             Fold::Export => vec![
                 Some(button("Save the design as TOML", Msg::Save(Format::Toml))),
-                Some(button("Save the picture as SVG", Msg::Save(Format::Svg))),
+                Some(button("Save the picture as PNG", Msg::Save(Format::Picture("png")))),
+                Some(button("Save the picture as SVG", Msg::Save(Format::Picture("svg")))),
                 Some(button("Save the diagram as Mermaid", Msg::Save(Format::Mermaid))),
                 Some(button("Save a write-up as Markdown", Msg::Save(Format::Markdown))),
             ],
@@ -278,7 +280,11 @@ fn save(props: &ToolsProps, format: Format) {
     let ToolsProps { design, text, .. } = props;
     match format {
         Format::Toml => files::save(&design.title, text),
-        Format::Svg => props.request.emit(Request::SavePicture),
+        Format::Picture(ending) => {
+            _ = gloo::utils::body()
+                .set_attribute(files::PICTURE_FILE, &files::name(&design.title, ending));
+            props.request.emit(Request::SavePicture);
+        }
         Format::Mermaid => download::save(
             &files::name(&design.title, "mmd"),
             "text/plain",

@@ -3,9 +3,11 @@
 use super::reading::Reading;
 use super::stage::Board;
 use super::{captions, shapes};
-use crate::whiteboard::picture::graph::{Link, Traffic};
+use crate::whiteboard::picture::graph::{Link, Thing, Traffic};
+use crate::whiteboard::picture::hops::is_fallback;
 use design::Kind;
-use design_sim::plan::{Caller, OpId};
+use design_sim::gauges::snapshot::Crowd;
+use design_sim::plan::{Caller, OpId, RegionId, Source};
 use lab_kit::measure::numbers::share;
 use widgets::diagram::{Colour, arrow, cross};
 use widgets::path::command;
@@ -31,6 +33,10 @@ pub struct Line<'a> {
     pub way: &'a Way,
     pub colour: Colour,
     pub is_guilty: bool,
+    /// Whether it has only calls after an `else`.
+    pub is_fallback: bool,
+    /// Whether the clients of any region know that its region is down.
+    pub is_avoided: bool,
     /// Whether its ops also go between other regions, so that their figures are not its own.
     pub is_shared: bool,
     /// Its mean bytes a second, and the width of the pipe that shows its bytes or connections.
@@ -62,7 +68,10 @@ pub fn draw(reading: &Reading, board: &Board) -> (Tag, Tag) {
         if line.is_guilty || nth < HEADED {
             let is_guess = data.any(|it| model.design.data[usize::from(it)].is_guess);
             let shaft = arrow(way.clone()).colour(line.colour);
-            arrows = arrows.child(if is_guess { shaft.dashed() } else { shaft });
+            arrows = arrows.child(
+                tag!(g, class: (line.is_fallback || line.is_avoided).then_some("wb-standby"))
+                    .child(if is_guess { shaft.dashed() } else { shaft }),
+            );
         } else {
             plain += &way.draw();
         }
@@ -72,11 +81,16 @@ pub fn draw(reading: &Reading, board: &Board) -> (Tag, Tag) {
                 pipes.child(tag!(path, class: class, "stroke-width": line.width, d: way.draw()));
         }
         cuts = cuts.maybe(line.cut.map(|cut| cross(way.at(cut).0, 14.0)));
+        held_back(reading, board, line, &mut paths.waiting);
         let row = waiting(reading, board, link, way, &mut paths.waiting);
         // The failures of a step that a partition cuts are seen at the cut.
         let is_cut = |it: &Line<'_>| it.cut.is_some() && shares_call(link, it.link);
         let can_fail = link.traffic == Traffic::Calls && !lines.iter().any(is_cut);
-        traffic(reading, line, row, can_fail, &mut paths);
+        let senders = reading.machines(&board.layout.nodes[link.from]);
+        let is_silent = !senders.is_empty() && senders.iter().all(|machine| machine.is_dead);
+        if !is_silent && !line.is_avoided {
+            traffic(reading, line, row, can_fail, &mut paths);
+        }
     }
     let drawn = tag!(g)
         .child(pipes)
@@ -95,6 +109,15 @@ impl<'a> Line<'a> {
     fn new(reading: &Reading, board: &Board, link: &'a Link, way: &'a Way) -> Line<'a> {
         let (layout, plan) = (&board.layout, &reading.model.plan);
         let [from, to] = [link.from, link.to].map(|at| layout.nodes[at].region);
+        // Clients of any region are wherever their call goes.
+        let is_anycast = matches!(layout.nodes[link.from].thing, Thing::Client(flow) if !plan.source(flow).anycast.is_empty());
+        let from = if is_anycast { to } else { from };
+        let is_avoided = from.is_some_and(|region| is_avoided(reading, link, region));
+        let is_fallback =
+            link.traffic == Traffic::Calls && link.ops.iter().all(|op| is_fallback(plan, *op));
+        let is_standing_in =
+            is_fallback && reading.gauges.reading.of_ops(|op| link.has_call(op)).sent > 0;
+        let usual = if is_standing_in { Colour::Wait } else { Colour::Soft };
         let guilty = reading.guilt().and_then(|guilt| guilt.op);
         let is_guilty = guilty.is_some_and(|op| link.has_call(op)) && reading.is_suspect(to);
         let is_shared = from.is_some()
@@ -104,7 +127,7 @@ impl<'a> Line<'a> {
             Traffic::Calls => {
                 let bytes = board.payloads.rate(plan, &reading.gauges.total, link.part, &link.ops);
                 let width = if bytes > 0.0 { (bytes / 1e5).cbrt().clamp(3.0, 12.0) } else { 0.0 };
-                (bytes, width, if is_guilty { Colour::Lost } else { Colour::Soft })
+                (bytes, width, if is_guilty { Colour::Lost } else { usual })
             }
             Traffic::Connections(flow) => {
                 let crowd = reading.snapshot.crowds[usize::from(flow)];
@@ -132,6 +155,8 @@ impl<'a> Line<'a> {
             colour,
             is_guilty,
             is_shared,
+            is_fallback,
+            is_avoided,
             bytes: if width > 0.0 { bytes } else { 0.0 },
             width,
             cut,
@@ -139,8 +164,51 @@ impl<'a> Line<'a> {
     }
 }
 
+/// Whether all flows that could use a link in a region go to other regions.
+fn is_avoided(reading: &Reading, link: &Link, region: RegionId) -> bool {
+    let (plan, crowds) = (&reading.model.plan, &reading.snapshot.crowds);
+    let flows = plan.sources.iter().zip(crowds);
+    let uses = |source: &Source| {
+        source.op.is_some_and(|first| plan.awaited(first).iter().any(|op| link.has_call(*op)))
+    };
+    // Clients who know of no healthy region try all.
+    let avoids = |crowd: &Crowd| {
+        crowd.avoided >> region & 1 == 1
+            && (crowd.avoided.count_ones() as usize) < reading.model.design.run.regions.len()
+    };
+    flows.clone().any(|(source, crowd)| avoids(crowd) && uses(source))
+        && !flows.clone().any(|(source, crowd)| {
+            !avoids(crowd)
+                && (source.region == region || !source.anycast.is_empty())
+                && uses(source)
+        })
+}
+
 fn shares_call(link: &Link, other: &Link) -> bool {
     link.ops.iter().any(|op| other.has_call(*op))
+}
+
+/// Adds a row at the start of an arrow for what has not left: calls without a connection, an outbox, or a consumer's jobs.
+fn held_back(
+    reading: &Reading,
+    board: &Board,
+    Line { link, way, .. }: &Line<'_>,
+    row: &mut String,
+) {
+    let (moment, senders) = (reading.moment(), reading.machines(&board.layout.nodes[link.from]));
+    let count = match link.ops.first().map(|op| moment.plan.op(*op)) {
+        Some(op) if op.options.has_outbox => moment.unsent(&senders),
+        Some(op) if matches!(op.caller, Caller::Part(_)) => {
+            moment.backlog(&|op| link.has_call(op)).jobs
+        }
+        _ => moment.pooled(&senders, Some(link.part)),
+    };
+    if count >= WAITING {
+        let length = way.length();
+        for nth in 0..shapes::marks(count).min((length / 2.0 / SLOT) as u32) {
+            add_bar(row, way, (6.0 + f64::from(nth) * SLOT) / length, 12.0);
+        }
+    }
 }
 
 /// Adds the row of the calls that wait at a part to the arrow with most open calls, and returns its length.

@@ -8,6 +8,7 @@ mod nodes;
 pub mod notes;
 pub mod reading;
 mod regions;
+mod roles;
 pub mod shapes;
 pub mod size;
 pub mod stage;

@@ -88,6 +88,8 @@ fn ring(reading: &Reading, group: &Group, shape: Rect) -> Option<Tag> {
     let is_guilty = reading.guilt().is_some_and(|guilt| guilt.part == Some(group.part))
         && (group.is_whole(&reading.model.plan) || reading.is_suspect(group.region));
     let alarm = (is_guilty || reading.is_overloaded(group)).then_some(Colour::Lost);
-    let colour = alarm.or(group.slowdown().map(|_| Colour::Wait))?;
+    let fault =
+        reading.moment().fault(group.part, &group.machines).map(|fault| fault.tone().into());
+    let colour = alarm.or(fault).or(group.slowdown().map(|_| Colour::Wait))?;
     Some(spotlight(shape.inset(1.5, 1.5), colour))
 }

@@ -1,12 +1,14 @@
 //! The figures below the name of a flow or a part.
 
-use super::reading::{Group, Reading};
+use super::reading::{Group, Reading, Topic};
+use super::roles::{size, titles};
 use super::shapes::RACK;
 use crate::whiteboard::picture::bytes::is_cdn;
+use crate::whiteboard::picture::symptoms::Symptom;
 use design::{Kind, Share};
 use design_sim::gauges::bottleneck::Cause;
 use design_sim::plan::{Action, FlowId, Plan};
-use design_sim::simulation::{client, kind_label, machine_label};
+use design_sim::simulation::{client, kind_label};
 use design_sim::system::call::Outcome;
 use design_sim::system::controls::Duty;
 use design_sim::system::trace::Trace;
@@ -63,6 +65,7 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
     }
     let rate = amount((1e12 * f64::from(crowd.surge) / source.gap as f64).round() / 1e3) + "/s";
     let tally = &reading.gauges.reading.flows[usize::from(flow)];
+    let partial = reading.gauges.total.flows[usize::from(flow)].partial;
     match tally.share().filter(|it| *it < 1.0) {
         Some(share) if tally.errors() == 0 && tally.ended() > tally.answered() => (
             worded(&percentage(1.0 - share), &[" rate-limited", " limited", " fail"]),
@@ -71,6 +74,12 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
         Some(share) => {
             let failed = percentage(1.0 - share);
             (titled("error rate", &failed, &[" errors", " fail"]), Colour::Lost)
+        }
+        None if partial > 0 => {
+            (vec![counted(partial, "partial write"), count(partial) + " partial"], Colour::Lost)
+        }
+        None if !source.anycast.is_empty() => {
+            (vec![both("any region", &rate), "any region".to_owned()], Colour::Soft)
         }
         None if reading.model.design.flows[usize::from(flow)].is_guess => {
             (vec![both("guess", &rate), rate], Colour::Soft)
@@ -95,8 +104,19 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
     }));
     let (out, starting) =
         (group.sum(|it| it.fails_probe.into()), group.sum(|it| (it.duty == Duty::Starting).into()));
-    if dead == machines {
+    let moment = reading.moment();
+    let told = |symptom: Symptom| (symptom.wordings(), symptom.tone().into());
+    // A replica in another region takes no writes.
+    let is_counted = !reading.is_overloaded(group)
+        && (group.is_whole(plan) || group.sum(|machine| machine.is_leader.into()) > 0);
+    if reading.topic == Topic::Design {
+        (description(reading, group), Colour::Soft)
+    } else if let Some(fault) = moment.fault(part, &group.machines) {
+        told(fault)
+    } else if dead == machines {
         (vec!["dead".to_owned()], Colour::Lost)
+    } else if dead > 0 && plan.site(part).is_quorum {
+        (worded(&count(dead), &[" dead, has quorum", " dead"]), Colour::Wait)
     } else if dead > 0 {
         (vec![format!("{dead} of {machines} dead"), format!("{dead} dead")], Colour::Lost)
     } else if group.machines[0].is_paused {
@@ -113,6 +133,8 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
             String::new()
         };
         (vec![which + &slow, slow], Colour::Wait)
+    } else if let Some(strain) = moment.strain(part, &group.machines) {
+        told(strain)
     } else if limited > 0 {
         (worded(&count(limited), &[" held by the limit", " at limit", " held"]), Colour::Wait)
     } else if requeued > 0 {
@@ -121,12 +143,42 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
         (vec!["not used".to_owned()], Colour::Soft)
     } else if !writers.is_empty() {
         (vec![["written by ", &writers].concat(), writers], Colour::Ink)
+    } else if let Some(tally) = moment.count(part).filter(|_| is_counted) {
+        told(tally)
+    } else if reading.is_overloaded(group) {
+        (figures(reading, group), Colour::Lost)
     } else {
-        (
-            figures(reading, group),
-            if reading.is_overloaded(group) { Colour::Lost } else { Colour::Soft },
-        )
+        (entitled(titles(&reading.model, part), figures(reading, group)), Colour::Soft)
     }
+}
+
+/// Wordings that have a title before a figure, and then those with one of the two.
+fn entitled(titles: Vec<String>, figures: Vec<String>) -> Vec<String> {
+    let mut all = Vec::new();
+    // A bare number would not say what it counts.
+    for figure in figures
+        .iter()
+        .filter(|figure| figure.contains(|letter: char| letter.is_alphabetic() || letter == '%'))
+    {
+        all.extend(titles.iter().map(|title| both(title, figure)));
+    }
+    [all, titles, figures].concat()
+}
+
+/// What a part is, and its size.
+fn description(reading: &Reading, group: &Group) -> Vec<String> {
+    let (plan, mut titles) = (&reading.model.plan, titles(&reading.model, group.part));
+    let (site, size) = (plan.site(group.part), size(plan, group));
+    if titles.is_empty()
+        && site.kind != Kind::Service
+        && !site.kind.is_managed()
+        && !is_cdn(plan, group.part)
+    {
+        titles.push(kind_label(site.kind).to_owned());
+    }
+    let pooled = (site.pool > 0).then(|| format!("{size} · pool {}", site.pool));
+
+    entitled(titles, [limit(plan, group), pooled, Some(size)].into_iter().flatten().collect())
 }
 
 /// The first limit of a service.
@@ -142,28 +194,6 @@ fn limit(plan: &Plan, group: &Group) -> Option<String> {
             .concat(),
         )
     })
-}
-
-/// What a group is: its role, or else its size.
-fn size(plan: &Plan, group: &Group) -> String {
-    let site = plan.site(group.part);
-    let data = plan.ops.iter().filter(|op| op.part == group.part).filter_map(|op| op.action.data());
-    let pieces = data.map(|data| u64::from(plan.table(data).shards)).fold(0, u64::max);
-    match (site.kind, site.slices.len() as u64, site.copies) {
-        (Kind::Outside | Kind::Blobs, ..) => kind_label(site.kind).to_owned(),
-        _ if is_cdn(plan, group.part) => "CDN".to_owned(),
-        (Kind::Store, ..) if !group.is_whole(plan) => {
-            if group.sum(|it| it.is_leader.into()) > 0 { "primary" } else { "replica" }.to_owned()
-        }
-        // An index has shards of its own, which share the machines.
-        (Kind::Store, shards, _) if pieces > shards => {
-            counted(group.machines.len() as u64, "machine")
-        }
-        (Kind::Store, 1, copies @ 2..) => counted(copies - 1, "replica"),
-        (Kind::Store, shards @ 2.., 1) => counted(shards, "shard"),
-        (Kind::Store, shards @ 2.., copies) => format!("{shards} shards × {copies}"),
-        _ => counted(group.machines.len() as u64, machine_label(site.kind)),
-    }
 }
 
 /// The wordings of a part's size and of its latest reading.
@@ -237,8 +267,10 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
                 && group.is_whole(plan)
                 && site.slices.len() < 2;
             // The shape shows the machines of a service, and a single one.
-            let is_size_seen =
-                !is_guess && (machines == 1 || site.kind == Kind::Service && machines <= RACK.0);
+            let is_size_seen = !is_guess
+                && (machines == 1
+                    || matches!(site.kind, Kind::Service | Kind::LoadBalancer)
+                        && machines <= RACK.0);
             let first = limit(plan, group)
                 .or(is_busiest.then(|| both("busiest", &busy)))
                 .or((!is_size_seen).then(|| both(&size, &busy)));

@@ -2,10 +2,12 @@
 
 use super::messages::{self, Message};
 use crate::whiteboard::model::Whiteboard;
+use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::headline::Headline;
 use crate::whiteboard::picture::hops::Failovers;
 use crate::whiteboard::picture::layout::Node;
 use crate::whiteboard::picture::rows;
+use crate::whiteboard::picture::symptoms::Moment;
 use design_sim::causes::Guilt;
 use design_sim::engine::State;
 use design_sim::gauges::snapshot::{Snapshot, Status};
@@ -30,6 +32,8 @@ pub enum Topic {
     Diagram,
     /// A usual request.
     Request,
+    /// Nothing, and the diagram says what each thing is, without the figures of a run.
+    Design,
 }
 
 /// The machines that one shape stands for: those of a part, or those in one of its regions.
@@ -51,6 +55,8 @@ pub struct Reading {
     pub snapshot: Snapshot,
     /// The instant of the snapshot, if that is the worst moment of a run that has ended.
     pub peak_at: Option<u64>,
+    /// The instant of the state.
+    pub now: u64,
     /// With manual traffic, all requests and what is on its way.
     pub traces: Vec<Rc<Trace>>,
     pub messages: Vec<Message>,
@@ -103,9 +109,32 @@ impl Reading {
             failovers,
             snapshot: peak.map_or_else(|| Snapshot::of(plan, system), |it| it.snapshot.clone()),
             peak_at: peak.map(|it| it.at),
+            now: state.calendar.as_ref().map_or(0, |calendar| calendar.now),
             traces: Vec::new(),
             messages: Vec::new(),
         }
+    }
+
+    pub fn moment(&self) -> Moment<'_> {
+        Moment {
+            plan: &self.model.plan,
+            gauges: &self.gauges,
+            snapshot: &self.snapshot,
+            now: self.peak_at.unwrap_or(self.now),
+        }
+    }
+
+    /// The machines of a node. Clients have none.
+    pub fn machines(&self, node: &Node) -> Vec<Status> {
+        if let Thing::Part(part) = node.thing {
+            self.group(part, node).machines
+        } else {
+            Vec::new()
+        }
+    }
+
+    pub fn is_dead(&self, region: RegionId) -> bool {
+        self.snapshot.dead_regions >> region & 1 == 1
     }
 
     pub fn guilt(&self) -> Option<&Guilt> {

@@ -24,7 +24,11 @@ const TOOTH: f64 = 7.0;
 pub fn draw(reading: &Reading, board: &Board, act: Option<&Callback<String>>) -> Tag {
     let has_bands = board.layout.has_bands();
     tag!(g).children((0..).zip(&board.layout.bands).map(|(region, band)| {
-        let colour = if reading.is_cut_off(region) { Colour::Lost } else { Colour::Ink };
+        let colour = if reading.is_cut_off(region) || reading.is_dead(region) {
+            Colour::Lost
+        } else {
+            Colour::Ink
+        };
         let area = rect(band.area);
         tag!(g)
             .child(area.draw(["wb-band ", colour.class()].concat(), 8.0))
@@ -47,12 +51,16 @@ fn title(
         false => (Action::Partition(region), "Partition"),
     };
     let area = Rect { height: area.height.min(50.0), ..area };
-    let is_live = act.is_some() && !model.plan.is_manual && !reading.is_over;
+    let is_live =
+        act.is_some() && !model.plan.is_manual && !reading.is_over && !reading.is_dead(region);
     let room = area.width - 12.0 - if area.height < 46.0 { BUTTON } else { 0.0 };
     let has_verb = is_live && room > 20.0;
     let name = label(Place::new(area.x + 8.0, area.y + 14.0), model.region_name(region));
     let name = name.start().bold().colour(colour);
     let pill = Rect::new(area.right() - BUTTON - 3.0, area.bottom() - 23.0, BUTTON, 19.0);
+    let down = reading
+        .is_dead(region)
+        .then(|| label(pill.centre(), "✕ down").note().bold().colour(colour));
     let pill = tag!(g, class: "wb-plus")
         .child(pill.draw(Fill::Outline.class(Colour::Soft), 5.0))
         .child(label(pill.centre(), verb).note());
@@ -65,7 +73,13 @@ fn title(
         hear,
     ));
     tag!(g)
-        .child(name.within(if has_verb { room } else { area.width - 12.0 }, 1))
+        .maybe(down)
+        .child(
+            name.within(
+                if has_verb || reading.is_dead(region) { room } else { area.width - 12.0 },
+                1,
+            ),
+        )
         .maybe(is_live.then_some(controls))
 }
 

@@ -1,10 +1,12 @@
 //! The shape of each kind of part, with its machines.
 
 use super::reading::{Group, Reading};
+use crate::whiteboard::picture::bytes::is_cdn;
 use crate::whiteboard::picture::hops::gateway;
+use crate::whiteboard::picture::symptoms::{Symptom, consumer_group};
 use design::Kind;
 use design_sim::gauges::snapshot::Status;
-use design_sim::plan::FlowId;
+use design_sim::plan::{Caller, FlowId, OpId};
 use design_sim::system::controls::Duty;
 use kernel::Standing;
 use lab_kit::measure::numbers::share;
@@ -28,8 +30,12 @@ pub const BALANCER: &str = "M-21 0a21 21 0 0 0 42 0a21 21 0 0 0-42 0ZM-14 0H14l-
 /// A globe, in the same square.
 pub const GLOBE: &str = "M0-21a21 21 0 0 0 0 42a21 21 0 0 0 0-42a10 21 0 0 0 0 42a10 21 0 0 0 0-42\
     M-19.5-7.5h39M-19.5 7.5h39";
+/// An hourglass, in the same square.
+const HOURGLASS: &str = "M-15-21h30v6L3 0l12 15v6h-30v-6L-3 0l-12-15Z";
 /// The rows and columns of a crowd.
 const CROWD: usize = 3;
+/// The most subscribers that have a row each in a topic.
+const SUBSCRIBERS: usize = 4;
 /// The most threads that a slab shows.
 const THREADS: u64 = 4;
 
@@ -37,21 +43,50 @@ pub fn draw(reading: &Reading, group: &Group, area: Rect) -> Tag {
     let colour = reading.colour(group.part);
     let link = reading.link_busy(group).map(|busy| link(busy, area, colour));
     let area = Rect { height: area.height - if link.is_some() { 5.0 } else { 0.0 }, ..area };
-    let managed = |outline: &'static str| {
-        let at = area.centre();
-        let [x, y, scale] = [at.x, at.y, area.height / 48.0].map(length);
-        let transform = ["translate(", &x, " ", &y, ")scale(", &scale, ")"].concat();
-        tag!(path, class: Fill::Tint.class(colour), d: outline, transform: transform)
-    };
+    let managed = |outline| outlined(outline, area, colour);
     let shape = match reading.model.plan.site(group.part).kind {
-        Kind::Service | Kind::LoadBalancer | Kind::Gateway => rack(reading, group, area),
+        Kind::Service | Kind::Gateway => rack(reading, group, area),
+        Kind::LoadBalancer => fleet(BALANCER, group, area, colour),
+        Kind::Cache if is_cdn(&reading.model.plan, group.part) => fleet(GLOBE, group, area, colour),
         Kind::Store => pair(group, Icon::Database, area, colour),
         Kind::Cache => pair(group, Icon::Cache, area, colour),
-        Kind::Queue => queue(group, area, colour),
+        Kind::Queue => queue(reading, group, area),
         Kind::Outside => managed(CLOUD),
         Kind::Blobs => managed(BUCKET),
     };
-    tag!(g).child(shape).maybe(link)
+    let is_hung = group.machines.iter().any(|machine| machine.is_hung && !machine.is_dead);
+    let hourglass =
+        is_hung.then(|| outlined(HOURGLASS, area.inset(0.0, area.height * 0.2), Colour::Lost));
+    tag!(g).child(shape).maybe(link).maybe(hourglass)
+}
+
+fn outlined(outline: &'static str, area: Rect, colour: Colour) -> Tag {
+    let at = area.centre();
+    let [x, y, scale] = [at.x, at.y, area.height / 48.0].map(length);
+    let transform = ["translate(", &x, " ", &y, ")scale(", &scale, ")"].concat();
+    tag!(path, class: Fill::Tint.class(colour), d: outline, transform: transform, "stroke-linejoin": "round")
+}
+
+/// An outline above a row of its machines. The dead ones come first.
+fn fleet(outline: &'static str, group: &Group, area: Rect, colour: Colour) -> Tag {
+    let dead = group.sum(|machine| machine.is_dead.into()) as usize;
+    let (is_down, shown, side) =
+        (dead == group.machines.len(), group.machines.len().min(RACK.1), area.height / 6.0);
+    let row = Rect::around(area.at(0.5, 0.98), side * shown as f64, side - 2.0);
+    let machine = |nth: usize| {
+        row.column(nth, shown, 2.0).draw(
+            if nth < dead { Fill::Outline.class(Colour::Lost) } else { Fill::Solid.class(colour) },
+            1.0,
+        )
+    };
+    tag!(g)
+        .child(outlined(
+            outline,
+            area.inset(0.0, side / 2.0),
+            if is_down { Colour::Soft } else { colour },
+        ))
+        .maybe(is_down.then(|| cross(area.centre(), area.height * 0.6)))
+        .children((0..shown).filter(|_| shown > 1).map(machine))
 }
 
 /// One person, or a crowd for users who stay online. A connected user has the colour of the gateway.
@@ -128,13 +163,16 @@ fn rack(reading: &Reading, group: &Group, area: Rect) -> Tag {
         [const { String::new() }; 6];
     for (nth, machine) in machines.enumerate() {
         let slab = all.column(nth / rows, columns, 3.0).row(nth % rows, rows, gap);
-        let is_idle = machine.is_dead || machine.fails_probe || machine.duty == Duty::Starting;
+        let is_idle = machine.is_dead
+            || machine.is_deploying
+            || machine.fails_probe
+            || machine.duty == Duty::Starting;
         let outline = if is_idle { &mut dead } else { &mut slabs };
         let plug = (site.kind == Kind::Gateway).then(|| add_plug(outline, slab));
         if plug.is_none() {
             add_rect(outline, slab);
         }
-        if machine.is_dead {
+        if machine.is_dead && !machine.is_deploying {
             let mark = Rect::around(slab.centre(), slab.height + 3.0, slab.height + 3.0);
             command(&mut crosses, 'M', &[mark.x, mark.y, mark.right(), mark.bottom()]);
             command(&mut crosses, 'M', &[mark.right(), mark.y, mark.x, mark.bottom()]);
@@ -192,28 +230,81 @@ fn pair(group: &Group, shape: Icon, area: Rect, colour: Colour) -> Tag {
     }
 }
 
-/// A box whose jobs line up at its end, with the edge of a standby behind it.
-fn queue(group: &Group, area: Rect, colour: Colour) -> Tag {
-    let frame = area.inset(1.0, area.height * 0.24);
-    let paint = |machine: &Status| if machine.is_dead { Colour::Soft } else { colour };
-    let (inner, mut slots, mut jobs) = (frame.inset(4.0, 4.0), String::new(), String::new());
-    let (places, waiting) = (if area.width > 44.0 { 8 } else { 4 }, group.sum(|it| it.waiting));
+/// The jobs of each subscriber of a topic, in its colour. Any other queue has one row.
+fn backlogs(reading: &Reading, group: &Group) -> Vec<(u64, Colour)> {
+    let (plan, mut seen, mut rows) = (&reading.model.plan, Vec::new(), Vec::new());
+    for op in
+        (0..plan.ops.len() as OpId).filter(|op| plan.op(*op).caller == Caller::Part(group.part))
+    {
+        if let Some(slices) = consumer_group(plan, op).filter(|slices| !seen.contains(slices)) {
+            seen.push(slices);
+            rows.push((
+                reading.moment().backlog(&|other| other == op).jobs,
+                reading.colour(plan.op(op).part),
+            ));
+        }
+    }
+    if (2..=SUBSCRIBERS).contains(&rows.len()) {
+        rows
+    } else {
+        vec![(group.sum(|machine| machine.waiting), reading.colour(group.part))]
+    }
+}
+
+/// A row of places that fill from the end. Jobs without order are round.
+fn jobs(row: Rect, (waiting, colour): (u64, Colour), is_round: bool) -> Tag {
+    let places = if row.width > 34.0 { 8 } else { 4 };
     let full = match marks(waiting) {
         few @ ..=2 => few,
         more => 2 + ((more - 2) * (places - 2)).div_ceil(MARKS - 2),
     };
-    for nth in 0..places {
-        let slot = inner.column((places - 1 - nth) as usize, places as usize, 2.0);
-        add_rect(if nth < full { &mut jobs } else { &mut slots }, slot);
-    }
+    tag!(g).children((0..places).map(|nth| {
+        let slot = row.column((places - 1 - nth) as usize, places as usize, 2.0);
+        let (class, side) = (
+            if nth < full { Fill::Solid } else { Fill::Wash }.class(colour),
+            slot.height.min(slot.width + 2.0),
+        );
+        match is_round {
+            true => Rect::new(
+                slot.centre().x - side / 2.0,
+                slot.y + f64::from(nth % 2) * (slot.height - side),
+                side,
+                side,
+            )
+            .draw(class, side),
+            false => slot.draw(class, 0.0),
+        }
+    }))
+}
+
+/// A box whose jobs line up at its end, with the edge of a standby behind it and a tray for dead letters below.
+fn queue(reading: &Reading, group: &Group, area: Rect) -> Tag {
+    let (site, colour, rows) =
+        (reading.model.plan.site(group.part), reading.colour(group.part), backlogs(reading, group));
+    let frame = area.inset(1.0, area.height * if rows.len() > 1 { 0.17 } else { 0.24 });
+    let paint = |machine: &Status| if machine.is_dead { Colour::Soft } else { colour };
+    let row = |(nth, backlog): (usize, &(u64, Colour))| {
+        jobs(
+            frame.inset(4.0, 4.0).row(nth, rows.len(), frame.height / 16.0),
+            *backlog,
+            site.is_work_queue,
+        )
+    };
+    let tray = (site.attempts > 0).then(|| {
+        let is_used = matches!(reading.moment().count(group.part), Some(Symptom::DeadLetters(_)));
+        let class =
+            if is_used { Fill::Solid.class(Colour::Lost) } else { Fill::Outline.class(colour) };
+        Rect::new(frame.at(0.6, 0.0).x, frame.bottom() + 2.5, frame.width * 0.4, area.height * 0.13)
+            .draw(class, 2.0)
+    });
     let (leader, other) = leader_and_other(group);
     let behind = Rect { y: frame.y - 5.0, ..frame.inset(4.0, 0.0) };
     let dead_other = other.filter(|it| it.is_dead);
     tag!(g)
         .maybe(other.map(|it| behind.draw(Fill::Outline.class(paint(it)), 3.0)))
         .child(frame.draw(Fill::Outline.class(paint(leader)), 3.0))
-        .child(tag!(path, class: Fill::Wash.class(paint(leader)), d: slots))
-        .child(tag!(path, class: Fill::Solid.class(colour), d: jobs))
+        .child(tag!(g).children(rows.iter().enumerate().map(row)))
+        .maybe(tray)
         .maybe(leader.is_dead.then(|| cross(frame.centre(), frame.height)))
         .maybe(dead_other.map(|_| cross(behind.at(0.5, 0.0), 9.0)))
 }

@@ -8,6 +8,7 @@ use crate::whiteboard::picture::focus;
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::layout::{Layout, Point, Sheet};
 use crate::whiteboard::picture::places::pins;
+use design::Note;
 use design_sim::plan::{FlowId, PartId, Plan, RegionId};
 use lab_kit::measure::numbers::duration;
 use lab_kit::view::Scene;
@@ -75,6 +76,7 @@ fn Stage(props: &StageProps) -> Html {
         height: canvas.height,
         is_wide: canvas.is_wide,
         is_endless: false,
+        is_printed: false,
         has_waterfall: reading.topic != Topic::Diagram,
         only: (!shows_all && centre.is_none()).then_some(flow),
         centre,
@@ -82,7 +84,7 @@ fn Stage(props: &StageProps) -> Html {
         failovers: reading.failovers,
     };
     let board = use_memo((Shared(plan.clone()), sheet), |it| {
-        Board::new(&it.0.0, it.1, &pins(&reading.model.design), canvas)
+        Board::new(&it.0.0, it.1, &pins(&reading.model.design), &[], canvas)
     });
     let picture = canvas.svg(reading.summary.clone()).child(headline(reading, canvas));
     let picture = if board.layout.nodes.is_empty() {
@@ -135,22 +137,43 @@ impl Board {
 
     /// The diagram of all things, on a sheet without edges.
     pub fn endless(reading: &Reading, pins: &[(Thing, Point)], canvas: Canvas) -> Board {
+        Board::whole(reading, pins, canvas, false)
+    }
+
+    /// The same for a document.
+    pub fn printed(reading: &Reading) -> Board {
+        Board::whole(reading, &pins(&reading.model.design), Canvas::WIDE, true)
+    }
+
+    fn whole(
+        reading: &Reading,
+        pins: &[(Thing, Point)],
+        canvas: Canvas,
+        is_printed: bool,
+    ) -> Board {
         let sheet = Sheet {
             width: canvas.width,
             height: canvas.height,
             is_wide: canvas.is_wide,
             is_endless: true,
+            is_printed,
             has_waterfall: false,
             only: None,
             centre: None,
             regions: reading.model.design.run.regions.len() as RegionId,
             failovers: reading.failovers,
         };
-        Board::new(&reading.model.plan, sheet, pins, canvas)
+        Board::new(&reading.model.plan, sheet, pins, &reading.model.design.notes, canvas)
     }
 
-    fn new(plan: &Plan, sheet: Sheet, pins: &[(Thing, Point)], canvas: Canvas) -> Board {
-        let layout = Layout::new(plan, sheet, pins);
+    fn new(
+        plan: &Plan,
+        sheet: Sheet,
+        pins: &[(Thing, Point)],
+        notes: &[Note],
+        canvas: Canvas,
+    ) -> Board {
+        let layout = Layout::new(plan, sheet, pins, notes);
         let piece = |pair: &[Point]| Way::straight(place(pair[0]), place(pair[1]));
         let way =
             |corners: &[Point]| corners[1..].windows(2).map(piece).fold(piece(corners), Way::then);

@@ -24,6 +24,7 @@ const FOOD: &str = include_str!("food-delivery.toml");
 
 const WIDE: Sheet = Sheet {
     is_endless: false,
+    is_printed: false,
     width: 700.0,
     height: 520.0,
     is_wide: true,
@@ -57,7 +58,7 @@ fn assert_tidy(text: &str) {
     let Whiteboard(Simulation { plan, design, .. }) = model(text);
     let mut unseen: Vec<Thing> = (0..plan.sites.len() as u8).map(Thing::Part).collect();
     for sheet in sheets(&plan, design.run.regions.len() as u8) {
-        let layout = Layout::new(&plan, sheet, &[]);
+        let layout = Layout::new(&plan, sheet, &[], &[]);
         let has_bands = layout.has_bands();
         let Layout { nodes, arrows, bands, bottom, has_notes, .. } = layout;
         let is_within = |[x, y]: [f64; 2]| {
@@ -165,10 +166,16 @@ fn shipped() -> Vec<String> {
         .filter(|it| it.extension().is_some_and(|it| it == "toml"))
         .collect();
     assert!(files.len() >= 16);
-    files.sort(); files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect() }
+    files.sort();
+    files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect()
+}
 
 #[test]
-fn shipped_designs_are_tidy() { assert_tidy(Example::Empty.text()); assert_tidy(FOOD); shipped().iter().for_each(|text| assert_tidy(text)); }
+fn shipped_designs_are_tidy() {
+    assert_tidy(Example::Empty.text());
+    assert_tidy(FOOD);
+    shipped().iter().for_each(|text| assert_tidy(text));
+}
 
 #[test]
 fn seeded_designs_are_tidy() {
@@ -193,7 +200,7 @@ fn arrows(text: &str, slices: usize) -> Vec<String> {
     let failovers = Failovers::of(&model.plan, &run(&model, slices).system);
     let regions = model.design.run.regions.len() as u8;
     let Layout { nodes, arrows, .. } =
-        Layout::new(&model.plan, Sheet { regions, failovers, ..WIDE }, &[]);
+        Layout::new(&model.plan, Sheet { regions, failovers, ..WIDE }, &[], &[]);
     let end = |at: usize| {
         let region = nodes[at].region.map_or("", |it| model.region_name(it));
         format!("{} {region}", name(&model, nodes[at].thing)).trim().to_owned()
@@ -240,7 +247,7 @@ fn a_gateway_has_a_line_to_its_users() {
 fn direct_bytes_pass_the_service_by() {
     let model = model(include_str!("../../../../designs/solutions/video-direct.toml"));
     let (plan, state) = (&model.plan, run(&model, 5_000));
-    let Layout { nodes, arrows, .. } = Layout::new(plan, WIDE, &[]);
+    let Layout { nodes, arrows, .. } = Layout::new(plan, WIDE, &[], &[]);
     let uploads =
         arrows.iter().map(|it| &it.0).filter(|it| name(&model, nodes[it.from].thing) == "upload");
     let rate = |it: &Link| Payloads::new(plan).rate(plan, &state.gauges.0.total, it.part, &it.ops);
@@ -258,7 +265,7 @@ fn direct_bytes_pass_the_service_by() {
 #[test]
 fn a_part_stands_behind_all_its_callers() {
     let model = model(Example::Links.text());
-    let nodes = Layout::new(&model.plan, WIDE, &[]).nodes;
+    let nodes = Layout::new(&model.plan, WIDE, &[], &[]).nodes;
     let levels: Vec<_> = nodes.iter().map(|node| (name(&model, node.thing), node.level)).collect();
     let expected =
         [("open", 0), ("create", 0), ("api", 1), ("hot", 2), ("db", 4), ("jobs", 2), ("tally", 3)];
@@ -273,8 +280,8 @@ fn more_machines_and_another_step_on_an_arrow_move_nothing() {
         .replace("\"work 4ms\",", "\"read seat from seats\",");
     assert_ne!(text, edited);
     assert_eq!(
-        Layout::new(&model(text).plan, WIDE, &[]).nodes,
-        Layout::new(&model(&edited).plan, WIDE, &[]).nodes
+        Layout::new(&model(text).plan, WIDE, &[], &[]).nodes,
+        Layout::new(&model(&edited).plan, WIDE, &[], &[]).nodes
     );
 }
 
@@ -421,12 +428,12 @@ fn pinned_things_stay_and_one_without_a_pin_finds_room() {
     for (seed, is_wide) in (0..12).zip([true, false].into_iter().cycle()) {
         let (plan, sheet) =
             (model(&seeded(seed)).0.plan, Sheet { is_endless: true, is_wide, ..WIDE });
-        let Layout { nodes: tidy, arrows, .. } = Layout::new(&plan, sheet, &[]);
+        let Layout { nodes: tidy, arrows, .. } = Layout::new(&plan, sheet, &[], &[]);
         let pins = Vec::from_iter(tidy.iter().map(|it| (it.thing, it.place)));
-        let pinned = Layout::new(&plan, sheet, &pins);
+        let pinned = Layout::new(&plan, sheet, &pins, &[]);
         assert!(pinned.nodes == tidy && pinned.arrows == arrows, "seed {seed}");
         let Layout { nodes, extent, .. } =
-            Layout::new(&plan, sheet, &pins[..pins.len().div_ceil(2)]);
+            Layout::new(&plan, sheet, &pins[..pins.len().div_ceil(2)], &[]);
         for (nth, node) in nodes.iter().enumerate() {
             assert!(
                 extent.contains(node.shape.min) && extent.contains(node.label.max),
@@ -447,7 +454,8 @@ fn an_arrow_goes_around_a_part_that_was_moved_into_its_way() {
         model(&[Example::Catalogue.text(), places].concat());
     let pins = super::places::pins(&design);
     for is_endless in [true, false] {
-        let Layout { nodes, arrows, .. } = Layout::new(&plan, Sheet { is_endless, ..WIDE }, &pins);
+        let Layout { nodes, arrows, .. } =
+            Layout::new(&plan, Sheet { is_endless, ..WIDE }, &pins, &[]);
         assert!(nodes[2].shape.max[0] < nodes[1].shape.min[0]);
         let mut pieces =
             arrows.iter().flat_map(|it| it.1.windows(2)).map(|it| Area::between(it[0], it[1]));

@@ -8,10 +8,13 @@ use kernel::rng;
 /// Places for all things. They are close together, and none covers another.
 fn scattered(tidy: &Layout, seed: u64) -> Vec<(Thing, Point)> {
     let tenths = 10 + (tidy.nodes.len() as u64 * 200).isqrt();
-    let mut places = (0..).map(|nth| [0, 1].map(|axis| (rng::keyed(seed, 1, nth, axis) % tenths) as f64 / 10.0));
+    let mut places =
+        (0..).map(|nth| [0, 1].map(|axis| (rng::keyed(seed, 1, nth, axis) % tenths) as f64 / 10.0));
     let mut pins: Vec<(Thing, Point)> = Vec::new();
     for node in &tidy.nodes {
-        let is_free = |[x, y]: &Point| pins.iter().all(|(_, pin)| (pin[0] - x).abs().max((pin[1] - y).abs()) > 0.95);
+        let is_free = |[x, y]: &Point| {
+            pins.iter().all(|(_, pin)| (pin[0] - x).abs().max((pin[1] - y).abs()) > 0.95)
+        };
         pins.push((node.thing, places.find(is_free).unwrap()));
     }
     pins
@@ -31,10 +34,16 @@ fn crossings(Layout { nodes, arrows, .. }: &Layout) -> usize {
 fn boards(text: &str, seed: u64) -> [[Layout; 2]; 2] {
     let model = model(text);
     [true, false].map(|is_wide| {
-        let sheet = Sheet { is_endless: true, is_wide, regions: model.design.run.regions.len() as u8, ..WIDE };
-        let tidy = Layout::new(&model.plan, sheet, &[]);
+        let sheet = Sheet {
+            is_endless: true,
+            is_wide,
+            regions: model.design.run.regions.len() as u8,
+            ..WIDE
+        };
+        let tidy = Layout::new(&model.plan, sheet, &[], &[]);
         // Bands would push scattered things onto each other.
-        let scattered = Layout::new(&model.plan, Sheet { regions: 0, ..sheet }, &scattered(&tidy, seed));
+        let scattered =
+            Layout::new(&model.plan, Sheet { regions: 0, ..sheet }, &scattered(&tidy, seed), &[]);
         [tidy, scattered]
     })
 }
@@ -43,8 +52,13 @@ fn boards(text: &str, seed: u64) -> [[Layout; 2]; 2] {
 fn census() {
     let mut sums = [(0, 0); 4];
     let t = std::time::Instant::now();
-    for (seed, text) in (0..).zip((0..100).map(seeded).chain(shipped()).chain(vec![FOOD.to_owned(); 20])) {
-        for (sum, l) in sums.iter_mut().zip(boards(&text, seed).iter().flatten()) { sum.0 += crossings(l); sum.1 += l.arrows.len(); }
+    for (seed, text) in
+        (0..).zip((0..100).map(seeded).chain(shipped()).chain(vec![FOOD.to_owned(); 20]))
+    {
+        for (sum, l) in sums.iter_mut().zip(boards(&text, seed).iter().flatten()) {
+            sum.0 += crossings(l);
+            sum.1 += l.arrows.len();
+        }
     }
     panic!("{sums:?} {:?}", t.elapsed());
 }

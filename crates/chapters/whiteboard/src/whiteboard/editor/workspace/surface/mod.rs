@@ -11,6 +11,7 @@ mod naming;
 mod notes;
 mod overlays;
 mod palette;
+mod printout;
 mod view;
 mod viewport;
 

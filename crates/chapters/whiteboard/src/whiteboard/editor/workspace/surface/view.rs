@@ -2,7 +2,7 @@
 
 use super::hand::Holding;
 use super::map::Hotspot;
-use super::{Grip, Mode, Msg, Surface, input, palette};
+use super::{Grip, Mode, Msg, Surface, input, palette, printout};
 use crate::whiteboard::picture::draw::notes::{flow_note, part_note};
 use crate::whiteboard::picture::draw::stage::key;
 use crate::whiteboard::picture::graph::Thing;
@@ -77,6 +77,7 @@ impl Surface {
         .child(self.bar(send))
         .child(picture)
         .child(palette::draw(self.holding().map(|it| it.held), self.search.as_deref(), send))
+        .child(printout::figure(self.reading.clone()))
         .child(self.buttons(send))
         .child(self.line())
         .maybe(first_try)

@@ -1,12 +1,14 @@
 //! The rows of a waterfall: the calls of a few requests in the order of their trees, with their words.
 
-use super::bytes::is_cdn;
-use design::{Each, Kind};
+mod words;
+
+use super::hops::is_fallback;
+use design::Each;
 use design_sim::engine::State;
 use design_sim::plan::{Action, Caller, OpId, PartId};
 use design_sim::simulation::{CLIENTS, Simulation, client};
 use design_sim::system::call::{Outcome, Phase};
-use design_sim::system::timing::{Barrier, Effect, Waited};
+use design_sim::system::timing::{Effect, Waited};
 use design_sim::system::trace::{Bar, Trace};
 use kernel::order;
 use lab_kit::measure::numbers::{counted, duration};
@@ -53,7 +55,11 @@ pub fn manual_traces(model: &Simulation, state: &State) -> Vec<Rc<Trace>> {
             }
         }
         let queued = system.partitions.iter().flat_map(|partition| &partition.waiting);
-        let jobs = queued.chain(system.delayed.values().flatten());
+        let failed = system.leases.0.iter().filter(|(_, lease)| lease.worker.is_none());
+        let jobs = queued
+            .chain(system.delayed.values().flatten())
+            .chain(system.unsent())
+            .chain(failed.map(|(_, lease)| &lease.job));
         jobs.filter(|job| job.request == id).for_each(|job| trace.note_job(job, now, false));
         traces.push(Rc::new(trace));
     }
@@ -93,7 +99,10 @@ fn length(bar: &Bar) -> u64 {
 
 fn is_harmful(bar: &Bar) -> bool {
     bar.outcome == Outcome::Erased
-        || matches!(bar.timing.effect, Some(Effect::Duplicated | Effect::Overwrote(_)))
+        || matches!(
+            bar.timing.effect,
+            Some(Effect::Duplicated | Effect::Overwrote(_) | Effect::LostUpdate(_))
+        )
 }
 
 fn has_failed(bar: &Bar) -> bool {
@@ -131,7 +140,7 @@ impl<'a> Writer<'a> {
         let is_try = |bar: &&Bar| {
             matches!(
                 (plan.op(bar.op).caller, plan.op(bar.op).action),
-                (Caller::Flow(_), Action::Run { .. })
+                (Caller::Flow(_), Action::Run { .. } | Action::Forward(_))
             )
         };
         let (tries, others): (Vec<&Bar>, Vec<&Bar>) = trace.children(0).partition(is_try);
@@ -144,6 +153,7 @@ impl<'a> Writer<'a> {
         let is_stale = trace.stale.is_some() || trace.own_stale.is_some();
         let (note, is_alarming) = match trace.answer {
             None => (String::new(), false),
+            _ if trace.partial.is_some() => ("partial write".to_owned(), true),
             Some((outcome, _)) if outcome.is_failure() => (outcome.word().to_owned(), true),
             _ if is_link => ("found by an earlier job".to_owned(), false),
             _ if is_stale => ("response: stale".to_owned(), true),
@@ -241,7 +251,14 @@ impl<'a> Writer<'a> {
 
     fn call(&mut self, trace: &'a Trace, bar: &'a Bar, depth: usize) {
         let is_wait = bar.machine.is_none() && bar.outcome != Outcome::Erased;
-        if is_wait && bar.end == bar.timing.sent {
+        let op = self.model.plan.op(bar.op);
+        // A load balancer's own steps are news only if they fail or wait.
+        let is_routine = matches!(op.caller, Caller::Balancer(_))
+            && op.action.stages().is_none()
+            && !has_failed(bar)
+            && !self.is_guilty(bar)
+            && bar.timing.waited.is_none_or(|(_, time)| time == 0);
+        if is_routine || is_wait && bar.end == bar.timing.sent {
             return;
         }
         self.rows.push(self.row(trace, bar, depth));
@@ -256,65 +273,6 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// “read seat”, or “call” and a service.
-    fn step_name(&self, id: OpId) -> String {
-        let (op, (verb, object)) = (self.model.plan.op(id), self.model.op_words(id));
-        match (op.caller, op.action) {
-            (Caller::Flow(_), Action::Run { .. }) => "attempt".to_owned(),
-            (Caller::Part(_), Action::Run { .. }) => format!("run job “{object}”"),
-            (Caller::Step { .. }, Action::Run { .. }) => {
-                [verb, " ", self.model.part_name(op.part)].concat()
-            }
-            _ if op.options.each == Some(Each::Link) => "send a link".to_owned(),
-            (_, Action::Send { .. }) => format!("send job “{object}”"),
-            (_, Action::Change(change)) if change.is_new => [verb, " new ", object].concat(),
-            _ if object.is_empty() => verb.to_owned(),
-            _ => [verb, " ", object].concat(),
-        }
-    }
-
-    /// The name of a bar, with its key if a reader could know that, and the part whose colour it has.
-    fn name(&self, trace: &Trace, bar: &Bar) -> (String, PartId) {
-        let (model, op) = (self.model, self.model.plan.op(bar.op));
-        let verb = model.op_words(bar.op).0;
-        let name = match (op.caller, op.action, op.action.data()) {
-            _ if bar.outcome == Outcome::Erased => "failover".to_owned(),
-            (Caller::Part(queue), ..) if bar.machine.is_none() => {
-                return (["wait in ", model.part_name(queue)].concat(), queue);
-            }
-            (Caller::Flow(_), Action::Run { .. }, _) if op.options.retries == 0 => {
-                ["call ", model.part_name(op.part)].concat()
-            }
-            (Caller::Flow(_), Action::Run { .. }, _) => {
-                let is_earlier = |it: &&Bar| it.op == bar.op && it.timing.sent <= bar.timing.sent;
-                format!("attempt {}", trace.children(0).filter(is_earlier).count())
-            }
-            (_, Action::Connect(_), _) => self.step_name(bar.op),
-            (_, Action::Change(change), _) if change.is_new => self.step_name(bar.op),
-            (.., Some(data)) if model.plan.table(data).shards > 0 => {
-                match model.plan.site(op.part).kind {
-                    Kind::Cache => [verb, " result"].concat(),
-                    _ => format!("{verb} shard {}", bar.key + 1),
-                }
-            }
-            (.., Some(data)) if model.plan.table(data).keys > 0 => {
-                let rest = match op.action {
-                    Action::Change(change) if change.is_if_free => " if free",
-                    Action::Read { .. } if is_cdn(&model.plan, op.part) => " in CDN",
-                    Action::Read { .. } if model.plan.site(op.part).kind == Kind::Cache => {
-                        " in cache"
-                    }
-                    _ => "",
-                };
-                let to =
-                    if matches!(op.action, Action::Change(it) if it.is_add) { " to" } else { "" };
-                format!("{verb}{to} {} #{}{rest}", model.data_name(data), bar.key + 1)
-            }
-            _ => self.step_name(bar.op),
-        };
-        (name, op.part)
-    }
-
     fn row(&self, trace: &Trace, bar: &Bar, depth: usize) -> Row {
         let (plan, action) = (&self.model.plan, self.model.plan.op(bar.op).action);
         let ((name, part), (note, is_alarming)) = (self.name(trace, bar), self.note(trace, bar));
@@ -322,7 +280,7 @@ impl<'a> Writer<'a> {
         let waited = bar.timing.waited.filter(|it| it.0 != Waited::Link);
         let rank = match action.data() {
             _ if is_guilty => 3,
-            _ if is_alarming => 2,
+            _ if is_alarming || matches!(action, Action::Undo(_)) || is_fallback(plan, bar.op) => 2,
             Some(data) if plan.table(data).is_unique => 2,
             _ => 1,
         };
@@ -341,70 +299,5 @@ impl<'a> Writer<'a> {
             is_erased: bar.outcome == Outcome::Erased,
             weight: (rank, length(bar)),
         }
-    }
-
-    /// The words at the end of a bar, and whether they say what went wrong.
-    fn note(&self, trace: &Trace, bar: &Bar) -> (String, bool) {
-        let (model, timing) = (self.model, bar.timing);
-        let word = model.outcome_words(bar.op, bar.outcome);
-        let failure = if bar.is_late() { Outcome::TimedOut.word() } else { word };
-        let failure = match timing.barrier {
-            Some(Barrier::Action) => "load shed",
-            Some(Barrier::Breaker) => "breaker open",
-            Some(Barrier::Probe) => "no healthy instance",
-            Some(Barrier::Connections) => "too many connections",
-            Some(Barrier::Pool) => "pool exhausted",
-            Some(Barrier::Quorum) => "no quorum",
-            Some(Barrier::Deadline) => "deadline exceeded",
-            None if timing.is_cut_off => "partitioned",
-            None => failure,
-        };
-        let alarming = match timing.effect {
-            Some(Effect::Overwrote(first)) => Some(["overwrites ", self.client(first)].concat()),
-            Some(Effect::Duplicated) => Some("written again".to_owned()),
-            _ if trace.premature.is_some_and(|it| it.op == bar.op) => Some("too early".to_owned()),
-            Some(Effect::Applied) if has_failed(bar) => Some(["written, but ", failure].concat()),
-            _ if bar.outcome == Outcome::Erased => Some("the write is lost".to_owned()),
-            _ if has_failed(bar) || timing.is_cut_off => Some(failure.to_owned()),
-            _ if trace.own_stale == Some(bar.op) => Some("lacks own write".to_owned()),
-            _ if trace.stale == Some((bar.op, bar.key)) => Some("stale".to_owned()),
-            _ if word == "free" && self.guilty.is_some_and(is_harmful) && self.is_second(bar) => {
-                Some("still free".to_owned())
-            }
-            _ => None,
-        };
-        if let Some(note) = alarming {
-            return (note, true);
-        }
-        let took = self.time(length(bar));
-        let note = match timing.waited.filter(|it| it.1 * 2 > length(bar) && !took.is_empty()) {
-            _ if bar.outcome == Outcome::Open && !took.is_empty() => word.to_owned(),
-            Some((Waited::Queue, _)) => took,
-            Some((Waited::Thread, _)) => "waits for a thread".to_owned(),
-            Some((Waited::Lock, _)) => "waits for the lock".to_owned(),
-            Some((Waited::Connection, _)) => "waits for a connection".to_owned(),
-            Some((Waited::Core, _)) => "waits for a core".to_owned(),
-            Some((Waited::Link, time)) => self.time(time) + " transfer",
-            Some((Waited::Pause, _)) => "paused".to_owned(),
-            Some((Waited::Token, _)) => "waits for its turn".to_owned(),
-            None if timing.is_slowed => ["slowed, ", &took].concat(),
-            None if timing.has_stalled => ["stalled, ", &took].concat(),
-            None if timing.effect.is_some() => "written".to_owned(),
-            None if matches!(bar.outcome, Outcome::Open) || word == Outcome::Done.word() => took,
-            None => word.to_owned(),
-        };
-        let far = bar.machine.filter(|_| timing.is_far).map(|id| model.plan.region(id));
-        match far.map(|region| model.region_name(region)) {
-            Some(region) => ([&note, " in ", region].concat(), false),
-            None => (note, false),
-        }
-    }
-
-    /// Whether an earlier call of the same step came out the same.
-    fn is_second(&self, bar: &Bar) -> bool {
-        let mut all = self.traces.iter().flat_map(|trace| &trace.bars);
-        all.any(|it| {
-            (it.op, it.outcome) == (bar.op, bar.outcome) && it.timing.number < bar.timing.number
-        })
     }
 }
