@@ -1,6 +1,6 @@
 //! The column that a lab draws itself, where its system is a text: on *Play*, and during a task on that text.
 
-use super::{LabPage, PageMsg, sharing};
+use super::{LabPage, sharing};
 use crate::guide::{self, Ask};
 use crate::session::{Msg, Session};
 use crate::shell::route::TASK;

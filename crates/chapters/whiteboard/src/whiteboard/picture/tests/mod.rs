@@ -1,5 +1,6 @@
 //! Layouts of shipped and of seeded designs, and headlines and waterfalls of their runs.
 
+mod additions;
 mod routes;
 
 use super::bytes::Payloads;

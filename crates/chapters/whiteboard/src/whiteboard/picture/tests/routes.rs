@@ -3,6 +3,7 @@
 use super::{FOOD, WIDE, model, seeded, shipped};
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::layout::{Area, Layout, Point, Sheet};
+use design::Note;
 use kernel::rng;
 
 /// Places for all things. They are close together, and none covers another.
@@ -48,17 +49,45 @@ fn boards(text: &str, seed: u64) -> [[Layout; 2]; 2] {
     })
 }
 
-#[test]
-fn census() {
-    let mut sums = [(0, 0); 4];
-    let t = std::time::Instant::now();
-    for (seed, text) in
-        (0..).zip((0..100).map(seeded).chain(shipped()).chain(vec![FOOD.to_owned(); 20]))
-    {
-        for (sum, l) in sums.iter_mut().zip(boards(&text, seed).iter().flatten()) {
-            sum.0 += crossings(l);
-            sum.1 += l.arrows.len();
+fn assert_free(texts: impl IntoIterator<Item = String>) {
+    for (seed, text) in (0..).zip(texts) {
+        for layout in boards(&text, seed).iter().flatten() {
+            assert_eq!(crossings(layout), 0, "seed {seed}\n{text}");
+            for (link, corners) in &layout.arrows {
+                for (at, end) in [(link.from, corners[0]), (link.to, corners[corners.len() - 1])] {
+                    let node = &layout.nodes[at];
+                    assert!(
+                        node.shape.with(node.label).grown(4.0).contains(end),
+                        "{link:?}\n{text}"
+                    );
+                }
+            }
         }
     }
-    panic!("{sums:?} {:?}", t.elapsed());
+}
+
+#[test]
+fn no_arrow_of_a_shipped_design_crosses_a_thing() {
+    assert_free(shipped());
+}
+
+#[test]
+fn no_arrow_of_a_seeded_design_crosses_a_thing() {
+    assert_free((0..6).flat_map(|seed| [seeded(seed), FOOD.to_owned()]));
+}
+
+#[test]
+fn arrows_go_around_a_note_and_exist_between_things_on_one_spot() {
+    let plan = model(FOOD).0.plan;
+    for is_wide in [true, false] {
+        let sheet = Sheet { is_endless: true, is_wide, ..WIDE };
+        let notes =
+            [100, 200, 300].map(|lane| Note { text: "Why?".to_owned(), place: [250, lane] });
+        let Layout { arrows, stickies, nodes, .. } = Layout::new(&plan, sheet, &[], &notes);
+        assert!(
+            arrows.iter().all(|(_, way)| !stickies.iter().any(|note| crosses(way, &note.area)))
+        );
+        let heap = Vec::from_iter(nodes.iter().map(|node| (node.thing, [1.0; 2])));
+        assert!(Layout::new(&plan, sheet, &heap, &[]).arrows.iter().all(|(_, way)| way.len() > 1));
+    }
 }
