@@ -1,6 +1,9 @@
-// The whiteboard's picture: messages of single requests, the guilty requests, and one flow at a time on a phone.
+// The whiteboard's picture: messages of single requests, the guilty requests, phones, and saved pictures.
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { test } from "node:test";
+
+import { PNG } from "pngjs";
 
 import { violations } from "./support/axe.mjs";
 import { linkTo } from "./support/board.mjs";
@@ -8,6 +11,7 @@ import { openLab } from "./support/lab.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
+const FOOD = "crates/chapters/whiteboard/src/whiteboard/picture/tests/food-delivery.toml";
 
 async function openPicture(query, options) {
   const opened = await newTab({ reducedMotion: "reduce", ...options });
@@ -82,5 +86,27 @@ test("a phone shows a large design part by part", async () => {
   await picture.getByRole("button", { name: "More components" }).click();
   await words("tier2").waitFor();
   assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a saved picture has the whole design with its title and notes, and nothing to press", async () => {
+  const food = await readFile(new URL(`../../${FOOD}`, import.meta.url), "utf8");
+  const text = `${food}[[notes]]\ntext = "<b> is text"\nplace = [400, -80]`;
+  const { page, picture, complaints, close } = await openPicture(`${linkTo(text)}&seed=1`);
+  const saved = async (menu, format) => {
+    await page.getByRole("button", { name: menu, exact: true }).click();
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: `Save the picture as ${format}` }).click();
+    return readFile(await (await download).path());
+  };
+  const design = String(await saved("Export", "SVG"));
+  await picture.getByRole("button", { name: "Zoom in" }).click();
+  assert.equal(String(await saved("Export", "SVG")), design);
+  for (const svg of [design, String(await saved("Menu", "SVG"))]) {
+    assert.match(svg, />Food delivery<.*>Postgres.*>&lt;b&gt; is text</s);
+    assert.doesNotMatch(svg, /role="button"|Try:|var\(|href=/);
+  }
+  const { data } = PNG.sync.read(await saved("Export", "PNG"));
+  assert.deepEqual([data[3], data.at(-1), complaints], [255, 255, []]);
   await close();
 });

@@ -162,7 +162,7 @@ fn balancers_topics_outboxes_and_fallbacks_have_their_arrows() {
 #[test]
 fn a_note_stays_text() {
     let mut design = Design::read(include_str!("../tests/everything.toml")).unwrap();
-    design.notes[0].text = "\"] <b>\n# é".to_owned();
+    design.notes = vec![crate::Note { text: "\"] <b>\n# é".to_owned(), place: [0; 2] }];
     let page = markdown(&design, &[], "");
     assert!(page.contains(r##"note0["#34;#93; #60;b#62;<br>#35; é"]"##), "{page}");
     assert!(page.contains(r#"- "\] \<b\> \# é"#), "{page}");

@@ -82,6 +82,7 @@ impl Engine<'_> {
             slowdown: machine.slowdown,
             duty: machine.duty,
             leases: machine.leases,
+            is_deploying: machine.is_deploying,
             ..Machine::default()
         };
         self.count_open(id);

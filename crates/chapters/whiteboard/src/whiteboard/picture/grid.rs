@@ -11,6 +11,9 @@ use kernel::order;
 /// The least and the greatest number of levels. A board that is being begun has room for a store.
 pub const LEVELS: (usize, usize) = (3, 7);
 
+/// The fewest lanes of a graph that is packed.
+const PACKED: usize = 3;
+
 /// The place of each thing. Two things of one level are at least one lane apart.
 #[derive(Debug)]
 pub struct Grid {
@@ -94,7 +97,8 @@ impl Graph {
     }
 
     /// The places within so many lanes. A level that is full passes things on to the nearest with room.
-    pub fn grid(&self, plan: &Plan, most_lanes: usize) -> Grid {
+    /// Where arrows have room to go around things, a large graph has only the lanes of its fullest level.
+    pub fn grid(&self, plan: &Plan, most_lanes: usize, is_roomy: bool) -> Grid {
         let walk = self.walk();
         let mut levels = self.depths(plan, &walk.finished);
         let deepest = levels.iter().copied().fold(LEVELS.1 - 1, usize::max);
@@ -106,10 +110,14 @@ impl Graph {
             counts[*level] += 1;
         }
         let least = if self.things.contains(&(Thing::Next, None)) { most_lanes.min(3) } else { 1 };
-        let lanes = counts.into_iter().fold(walk.leaves.min(most_lanes - 1).max(least), usize::max);
+        let is_packed = is_roomy && walk.leaves > PACKED + 1;
+        let wanted = if is_packed { PACKED } else { walk.leaves.min(most_lanes - 1).max(least) };
+        let lanes = counts.into_iter().fold(wanted, usize::max);
         let (last, last_leaf) = ((lanes - 1) as f64, walk.leaves.saturating_sub(1) as f64);
         let scale = last / last_leaf.max(last).max(1.0);
         let wish = |lane: f64| last / 2.0 + (lane - last_leaf / 2.0) * scale;
+        // Things in one lane have straight arrows.
+        let wish = |lane: f64| if is_packed { wish(lane).round() } else { wish(lane) };
         let wishes = walk.lanes.iter().map(|lane| lane.map_or(last, wish));
         let mut places: Vec<(usize, f64)> = levels.into_iter().zip(wishes).collect();
         (0..LEVELS.1).for_each(|level| spread(&mut places, level, last));

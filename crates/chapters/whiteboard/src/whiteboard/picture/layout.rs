@@ -375,6 +375,10 @@ fn arrange(plan: &Plan, sheet: &Sheet) -> (Graph, Grid) {
     let graph = Graph::new(plan, sheet, false);
     // Two lanes leave room for long names.
     let is_slim = sheet.centre.is_some() && graph.things.len() <= 12;
-    let grid = graph.grid(plan, if is_slim { 2 } else { lanes });
+    let grid = graph.grid(
+        plan,
+        if is_slim { 2 } else { lanes },
+        sheet.is_endless && graph.things.len() < CROWDED,
+    );
     (graph, grid)
 }

@@ -20,7 +20,7 @@ const TRACK: f64 = 8.0;
 const SHAPE: f64 = 4_000.0;
 const WORDS: f64 = 1_000.0;
 const BESIDE: f64 = 1.5;
-const ARROW: f64 = 3.0;
+const ARROW: f64 = 10.0;
 
 /// The nodes at the ends of an arrow, and whether it is a bypass: a thick one that passes a client's service.
 pub type Ends<'a> = (&'a Node, &'a Node, bool);
@@ -73,6 +73,13 @@ impl Board<'_> {
 
     /// A simple way that is free.
     fn curve(&self, (from, to, is_bypass): Ends<'_>) -> Option<Vec<Point>> {
+        // A long diagonal would cut through the arrows between.
+        if self.is_roomy
+            && !is_bypass
+            && (0..2).all(|axis| (from.place[axis] - to.place[axis]).abs() > 1.6)
+        {
+            return None;
+        }
         // So an arrow keeps its way when other parts are moved.
         let is_in_level = |node: &Node| (node.place[0] - node.level as f64).abs() < 0.25;
         let is_before =

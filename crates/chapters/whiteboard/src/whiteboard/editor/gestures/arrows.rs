@@ -31,11 +31,16 @@ impl Arrow {
                             && spot.stage >= design.endpoints[spot.endpoint].turns().0.len()
                     }
                     Some(&Target::Part(part)) => {
-                        // A queue delivers its jobs, and a CDN fetches what it lacks.
+                        // A queue delivers its jobs, a database relays its outbox, and a CDN fetches what it lacks.
                         let is_relayed = step.is_by_client()
                             || matches!(&step.verb, Verb::Send { via, .. } if via != to);
                         let caller = if is_relayed {
                             step.verb.parts().next()
+                        } else if step.options.has_outbox {
+                            let endpoint = &design.endpoints[spot.endpoint];
+                            design.outbox_write(endpoint, spot.stage).and_then(|(stage, nth)| {
+                                endpoint.stages[stage][nth].verb.parts().next()
+                            })
                         } else {
                             Some(&*address.service)
                         };

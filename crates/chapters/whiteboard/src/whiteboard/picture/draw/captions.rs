@@ -41,7 +41,10 @@ pub fn draw(reading: &Reading, board: &Board, lines: &[Line<'_>]) -> Tag {
         // Words may also stand beyond an arrow that runs back beside their own.
         let twin = lines.iter().find(|it| is_reverse(it.link, line.link));
         let words = texts.find_map(|text| {
-            let mut forms = [vec![&text[..]], text.split(", ").collect()].into_iter();
+            let is_step = reading.topic == Topic::Design && !text.contains(',');
+            let mut forms =
+                [vec![&text[..]], text.split(if is_step { " " } else { ", " }).collect()]
+                    .into_iter();
             forms.find_map(|rows| {
                 place(board, line, &rows, &mut taken)
                     .or_else(|| place(board, twin?, &rows, &mut taken))

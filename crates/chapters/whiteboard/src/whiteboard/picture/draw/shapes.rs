@@ -43,7 +43,7 @@ pub fn draw(reading: &Reading, group: &Group, area: Rect) -> Tag {
     let colour = reading.colour(group.part);
     let link = reading.link_busy(group).map(|busy| link(busy, area, colour));
     let area = Rect { height: area.height - if link.is_some() { 5.0 } else { 0.0 }, ..area };
-    let managed = |outline| outlined(outline, area, colour);
+    let managed = |outline| outlined(outline, area, Fill::Tint, colour);
     let shape = match reading.model.plan.site(group.part).kind {
         Kind::Service | Kind::Gateway => rack(reading, group, area),
         Kind::LoadBalancer => fleet(BALANCER, group, area, colour),
@@ -55,16 +55,17 @@ pub fn draw(reading: &Reading, group: &Group, area: Rect) -> Tag {
         Kind::Blobs => managed(BUCKET),
     };
     let is_hung = group.machines.iter().any(|machine| machine.is_hung && !machine.is_dead);
-    let hourglass =
-        is_hung.then(|| outlined(HOURGLASS, area.inset(0.0, area.height * 0.2), Colour::Lost));
+    let hourglass = is_hung.then(|| {
+        outlined(HOURGLASS, area.inset(0.0, area.height * 0.22), Fill::Solid, Colour::Lost)
+    });
     tag!(g).child(shape).maybe(link).maybe(hourglass)
 }
 
-fn outlined(outline: &'static str, area: Rect, colour: Colour) -> Tag {
+fn outlined(outline: &'static str, area: Rect, fill: Fill, colour: Colour) -> Tag {
     let at = area.centre();
     let [x, y, scale] = [at.x, at.y, area.height / 48.0].map(length);
     let transform = ["translate(", &x, " ", &y, ")scale(", &scale, ")"].concat();
-    tag!(path, class: Fill::Tint.class(colour), d: outline, transform: transform, "stroke-linejoin": "round")
+    tag!(path, class: fill.class(colour), d: outline, transform: transform, "stroke-linejoin": "round")
 }
 
 /// An outline above a row of its machines. The dead ones come first.
@@ -83,6 +84,7 @@ fn fleet(outline: &'static str, group: &Group, area: Rect, colour: Colour) -> Ta
         .child(outlined(
             outline,
             area.inset(0.0, side / 2.0),
+            Fill::Tint,
             if is_down { Colour::Soft } else { colour },
         ))
         .maybe(is_down.then(|| cross(area.centre(), area.height * 0.6)))

@@ -7,7 +7,7 @@ use crate::whiteboard::picture::draw::stage::Board;
 use crate::whiteboard::picture::graph::{Thing, Traffic};
 use crate::whiteboard::picture::layout::{Area, Node, Point};
 use crate::whiteboard::picture::places::UNIT;
-use crate::whiteboard::picture::stickies::{self, Sticky};
+use crate::whiteboard::picture::stickies::Sticky;
 use design::{Design, Kind, Location, PLACE_MAX, Places};
 use design_sim::simulation::kind_label;
 use widgets::circle::Place;
@@ -22,7 +22,6 @@ pub struct Map {
     pub diagram: Board,
     /// Those of the nodes come first, in the same order.
     pub hotspots: Vec<Hotspot>,
-    stickies: Vec<Sticky>,
 }
 
 pub struct Hotspot {
@@ -100,13 +99,12 @@ impl Map {
             way: Some(nth),
             plus: None,
         });
-        let stickies =
-            stickies::arrange(&design.notes, nodes, diagram.layout.lattice, canvas.is_wide);
-        Map { hotspots: nodes.iter().map(of_node).chain(arrows).collect(), diagram, stickies }
+
+        Map { hotspots: nodes.iter().map(of_node).chain(arrows).collect(), diagram }
     }
 
     pub fn stickies(&self) -> &[Sticky] {
-        &self.stickies
+        &self.diagram.layout.stickies
     }
 
     /// The room of the diagram with its handles and notes.
@@ -114,8 +112,8 @@ impl Map {
         let handles = self.hotspots.iter().filter_map(|hotspot| hotspot.plus);
         let handles =
             handles.map(|plus| Area::between([plus.x, plus.y], [plus.right(), plus.bottom()]));
-        let notes = self.stickies().iter().map(|sticky| sticky.area);
-        rect(handles.chain(notes).fold(self.diagram.layout.extent, Area::with))
+
+        rect(handles.fold(self.diagram.layout.extent, Area::with))
     }
 
     /// Where a place of the file is in the diagram.
