@@ -199,7 +199,8 @@ impl Component for Surface {
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
-        self.is_touched |= matches!(msg, Msg::Note(_) | Msg::Down(..) | Msg::Press(_));
+        self.is_touched |=
+            matches!(msg, Msg::Note(_) | Msg::Search | Msg::Down(..) | Msg::Press(_));
         if matches!(msg, Msg::Down(..) | Msg::Press(_) | Msg::Cancel) {
             self.leave_note();
         }
