@@ -127,6 +127,7 @@ pub(super) fn read_switch(text: &str) -> Result<bool, String> {
 /// The value of a setting, in its unit and within its range.
 pub fn read_setting(setting: Setting, text: &str) -> Result<u64, String> {
     let value = match setting.range().0 {
+        Unit::Count if setting == Setting::Limit => read_count(text.trim_end_matches("/s"))?.into(),
         Unit::Count => read_count(text)?.into(),
         Unit::Micros => read_time(text)?.as_micros(),
         Unit::Millionths => read_share(text)?.0.into(),

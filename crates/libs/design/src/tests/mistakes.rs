@@ -219,3 +219,36 @@ fn operations_name_what_exists_and_fits() {
     ];
     changes_are_refused(EVERYTHING, &changes);
 }
+
+#[test]
+fn transactions_queues_and_load_balancers_have_their_rules() {
+    let changes = [
+        ("\"postgres\"", "\"postgress\"", "Did you mean “postgres”?"),
+        ("\"quorum\"", "\"quorom\"", "Did you mean “quorum”?"),
+        ("min-machines = 3", "min-machines = 10", "needs an “autoscale”"),
+        ("attempts = 5", "attempts = 1001", "from 0 to 1000"),
+        ("attempts = 5", "batch = 5", "single jobs"),
+        ("\"api.show\"]", "\"API.idle\"]", "twice"),
+        ("\"api.show\"]", "\"api.shwo\"]", "Did you mean “api.show”?"),
+        ("pool = 10", "subscribers = []", "“subscribers”"),
+        ("via = \"lb\"", "via = \"web\"", "needs a load balancer"),
+        ("via = \"lb\"", "region = \"any\"", "must name the regions"),
+        ("publish to events", "publish to db", "needs a queue"),
+        ("db\", \"publish", "кэш\", \"publish", "just before"),
+        ("outbox", "outbox optional", "“outbox” is for"),
+        ("read link from db for-update", "work 1ms", "an earlier “read”"),
+        ("db for-update", "кэш else db for-update", "without a cache"),
+        ("for-update", "for-update hedge 1ms", "takes no"),
+        ("for-update", "compensate", "“compensate” is for"),
+        ("db if-unchanged", "кэш if-unchanged", "to a database"),
+        ("breaker 50% for 5s", "compensate", "in the called endpoint"),
+        ("breaker 50%", "breaker 0%", "more than 0%"),
+        ("breaker 50%", "", "follow “breaker”"),
+        ("else api.idle", "else web.ask", "closes a cycle"),
+        ("deploy web", "deploy db", "is for a service"),
+        ("web at 6s", "web at 6s for 1s", "Leave out “for”"),
+        ("deploy web", "hang bank", "An earlier fault"),
+        ("deploy web", "kill region c", "must name the regions"),
+    ];
+    changes_are_refused(EVERYTHING, &changes);
+}

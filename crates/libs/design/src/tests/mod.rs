@@ -145,3 +145,29 @@ fn options_are_read_in_any_order_and_written_in_one() {
     let step = Step::read(&format!("call a.b {}", reversed.join(" "))).unwrap();
     assert_eq!(step.to_string(), format!("call a.b {}", options.join(" ")));
 }
+
+#[test]
+fn products_topics_and_zones_have_other_spellings_too() {
+    let text = EVERYTHING
+        .replace(
+            "faults = [",
+            "regions = ['a', 'b']\nfaults = ['kill region a at 1s', 'partition b at 1s',",
+        )
+        .replace("deadline = true", "deadline = true, region = 'any'");
+    let design = Design::read(&text).unwrap();
+    for (usual, other) in [
+        ("postgres", "Postgres"),
+        ("quorum", "Quorum"),
+        ("'any'", "'Any'"),
+        ("limit = 500", "limit = '500/s'"),
+        ("via = \"lb\"", "via = 'LB'"),
+        ("publish to events", "Publish To Events"),
+        ("\"api.show\"]", "'API.Show']"),
+        ("else api.idle breaker 50% for 5s", "ELSE Api.Idle breaker at 50 % for 5 s"),
+        ("kill region a", "Kill Region A"),
+        ("partition b", "partition region b"),
+    ] {
+        assert!(text.contains(usual), "{usual}");
+        assert!(Design::read(&text.replace(usual, other)).unwrap() == design, "{other}");
+    }
+}

@@ -50,8 +50,7 @@ impl Engine<'_> {
         let saga = &extras.saga.0;
         let is_superseded = saga.attempts.iter().any(|&(op, latest)| op == call.op && latest != id);
         if is_superseded
-            && saga.revoked.0 == 0
-            && !request.is_turned_away
+            
             && self.root_of(call).is_none()
         {
             return Vec::new();
@@ -82,17 +81,17 @@ impl Engine<'_> {
             if writes.is_empty() {
                 return false;
             }
-            self.transaction(id).to_undo = Some(writes);
+            let revoked = &mut self.system.observer.requests[batch.lead()].extras_mut().saga.0.revoked;
+writes.iter().filter_map(|write| self.plan.op(*write).action.data()).for_each(|data| revoked.insert(data)); self.transaction(id).to_undo = Some(writes);
         }
         let Some(write) = self.transaction(id).to_undo.as_mut().and_then(Vec::pop) else {
             return false;
         };
         let (write, request) =
-            (self.plan.op(write), &mut self.system.observer.requests[batch.lead()]);
+            (self.plan.op(write), &self.system.observer.requests[batch.lead()]);
         let (Action::Change(change), Some(undo)) = (write.action, write.undo) else { return false };
         let key =
             if change.is_new { request.number } else { request.key_in(self.plan, change.data) };
-        request.extras_mut().saga.0.revoked.insert(change.data);
         self.system.calls[id].open += 1;
         self.begin(undo, Parent::Call(id), batch, key, 0);
         true
@@ -143,7 +142,7 @@ impl Engine<'_> {
     pub(super) fn is_overtaken(&self, call: &Call) -> bool {
         let saga = || Some(&self.system.observer.requests[call.batch.lead()].extras()?.saga.0);
         self.plan.op(call.op).undo.is_some()
-            && saga().is_some_and(|saga| saga.revoked.0 & saga.undone.0 != 0)
+            && saga().is_some_and(|saga| saga.revoked.0 != 0)
             && self.root_of(call).is_none()
     }
 

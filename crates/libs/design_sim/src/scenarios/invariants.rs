@@ -13,7 +13,7 @@ pub(super) fn seeds(usual: u64) -> std::ops::Range<u64> {
 }
 
 /// A seeded choice among texts.
-pub(super) fn chooser(seed: u64, stream: u64) -> impl FnMut(&[&'static str]) -> &'static str {
+pub(super) fn chooser<'a>(seed: u64, stream: u64) -> impl FnMut(&[&'a str]) -> &'a str {
     let mut count = 0;
     move |choices| {
         count += 1;
@@ -272,6 +272,22 @@ fn an_operator_who_acts_at_random_breaks_no_invariant() {
     }
 }
 
+/// Takes random steps and actions. Returns the number of requests that have succeeded.
+pub(super) fn act_at_random(model: Simulation, seed: u64) -> f64 {
+    let mut run = Run::new(World::new(model, seed, Nature::default()).fork(), Default::default());
+    println!("seed {seed}");
+    for nth in 0..150 {
+        let (draw, actions) = (rng::keyed(seed, 2, nth, 0), run.offers().actions.len());
+        if draw.is_multiple_of(5) && actions > 0 {
+            run.take(Deed::Act(rng::below(draw, actions as u64) as u32)).unwrap();
+        } else {
+            run.step();
+        }
+    }
+    let answered = run.machine().figures().into_iter().find(|figure| figure.key == "answered");
+    answered.unwrap().value.unwrap()
+}
+
 #[test]
 fn a_user_who_acts_at_random_breaks_no_invariant() {
     let mut answers = [0.0; 2];
@@ -280,19 +296,8 @@ fn a_user_who_acts_at_random_breaks_no_invariant() {
             if seed % 3 == 0 { random_wide_design(seed) } else { random_design(seed, false) };
         let is_manual = seed % 4 > 0;
         let model = Simulation::new(&text, is_manual, 1.0, None).unwrap();
-        let mut run =
-            Run::new(World::new(model, seed, Nature::default()).fork(), Default::default());
-        println!("seed {seed}");
-        for nth in 0..150 {
-            let (draw, actions) = (rng::keyed(seed, 2, nth, 0), run.offers().actions.len());
-            if draw.is_multiple_of(5) && actions > 0 {
-                run.take(Deed::Act(rng::below(draw, actions as u64) as u32)).unwrap();
-            } else {
-                run.step();
-            }
-        }
-        let answered = run.machine().figures().into_iter().find(|figure| figure.key == "answered");
-        answers[usize::from(is_manual)] += answered.unwrap().value.unwrap();
+
+        answers[usize::from(is_manual)] += act_at_random(model, seed);
     }
     assert!(answers.iter().all(|count| *count >= 10.0), "requests get through: {answers:?}");
 }

@@ -17,20 +17,28 @@ mod fuzz;
 mod inquest;
 mod invariants;
 mod limits;
+mod mixtures;
 mod needs;
 mod operations;
+mod outboxes;
+mod queues;
 mod regions;
+mod sagas;
 mod searches;
 mod sessions;
 mod tasks;
 mod timeline;
 mod verdicts;
+mod traffic;
+mod updates;
+mod upkeep;
+mod zones;
 
 use crate::engine::{Engine, State};
 use crate::gauges::{OpTally, Tally};
 use crate::simulation::Simulation;
 use crate::system::call::Outcome;
-use crate::system::observer::{Harm, Lapses};
+use crate::system::observer::{Anomalies, Harm, Lapses};
 use design::Design;
 
 /// The file of a design with one flow, `go`, to the endpoint `api.go`. The arguments are the lines of its tables.
@@ -62,6 +70,20 @@ impl Played {
         self.state.system.observer.harm
     }
 
+    fn anomalies(&self) -> Anomalies {
+        self.state.system.observer.anomalies.0
+    }
+
+    fn failed(&self) -> u64 {
+        let all = self.tally().all_flows();
+        all.ended() - all.answered()
+    }
+
+    /// The highest consumer lag at a service, in seconds.
+    fn lag_at(&self, service: &str) -> f64 {
+        self.calls_at(service).lag as f64 / 1e9
+    }
+
     fn lapses(&self) -> Lapses {
         self.state.system.observer.lapses.0
     }
@@ -91,6 +113,33 @@ impl Played {
 fn edited(text: &str, from: &str, to: &str) -> String {
     assert!(text.contains(from), "“{from}” is not in\n{text}");
     text.replace(from, to)
+}
+
+/// A file that ends with its run, with faults that semicolons divide. One after the run strikes only in a search.
+fn under(text: &str, faults: &str) -> String {
+    format!("{text}faults = ['{}']\n", faults.replace("; ", "', '"))
+}
+
+/// Asserts that a design meets its goals, and that the search has proved those on data.
+#[track_caller]
+fn assert_proved(text: &str) {
+    let goals = crate::judge(text).unwrap().goals;
+    for goal in &goals {
+        assert!(
+            goal.is_met && goal.search != Some("unfinished"),
+            "{}: {:?} {}\n{text}",
+            goal.key,
+            goal.search,
+            goal.why
+        );
+    }
+    assert!(goals.iter().any(|goal| goal.search == Some("proved")), "{text}");
+}
+
+/// The keys of the goals that all runs meet, and that the search breaks.
+fn refuted(text: &str) -> Vec<&'static str> {
+    let goals = crate::judge(text).unwrap().goals.into_iter();
+    goals.filter(|goal| goal.search == Some("broken")).map(|goal| goal.key).collect()
 }
 
 fn design(text: &str) -> Design {
