@@ -2,7 +2,7 @@
 
 use crate::mistake::{quoted, unknown};
 use crate::schema::{
-    Address, DataSet, Design, Keys, Kind, Location, Need, Part, Subject, Verb, Victim,
+    ANY_REGION, Address, DataSet, Design, Keys, Kind, Location, Need, Part, Subject, Verb, Victim,
 };
 
 const LETTERS_MAX: usize = 24;
@@ -42,7 +42,8 @@ impl Design {
         let sets = Spellings::of(&mut self.data.iter().map(|data| data.name.clone()));
         self.endpoints.iter_mut().for_each(|endpoint| parts.fix(&mut endpoint.address.service));
         let endpoints = Spellings::of(&mut self.endpoints.iter().map(|it| it.address.to_string()));
-        let regions = Spellings::of(&mut self.run.regions.iter().cloned());
+        let regions =
+            Spellings::of(&mut self.run.regions.iter().cloned().chain([ANY_REGION.to_owned()]));
         for part in &mut self.parts {
             if let Location::Region(name) = &mut part.location {
                 regions.fix(name);

@@ -49,7 +49,7 @@ impl Engine<'_> {
             permit: Added(None),
             flight: Added(Flight::None),
         };
-        let id = self.system.waits.insert(lane, wait);
+        let id = self.system.waits.insert_from(lane, self.plan.op(op).slot, wait);
         self.start_try(id);
         if retries > 0 {
             self.mark_retry(id);
@@ -186,7 +186,7 @@ impl Engine<'_> {
             transaction: Added(None),
             timing: Aside(Timing { number, parent, sent, since: sent, ..Timing::default() }),
         };
-        self.system.calls.insert(lane, call)
+        self.system.calls.insert_from(lane, self.plan.op(op).slot, call)
     }
 
     /// Ends a call, and notes it in the traces of its requests.

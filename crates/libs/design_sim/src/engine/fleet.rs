@@ -18,13 +18,14 @@ const THRESHOLDS: Thresholds = Thresholds { fall: 3, rise: 1 };
 impl Engine<'_> {
     /// A probe is a request that promises nothing and counts for no flow, like a poll.
     pub(super) fn probe(&mut self, id: MachineId) {
-        let Some((op, _)) =
-            self.plan.site(self.plan.owner(id)).probe.filter(|_| self.now < self.plan.last_request)
-        else {
+        let (site, is_over) =
+            (self.plan.site(self.plan.owner(id)), self.now >= self.plan.last_request);
+        // After the last request, only a worker that is out still needs its health check.
+        let Some((op, _)) = site.probe.filter(|_| !is_over || !site.backlogs.is_empty()) else {
             return;
         };
         self.after(nanos(PROBE_PERIOD), Event::Probe(id));
-        if self.system.machine(id).is_dead || self.system.machine(id).duty.0 != Duty::Running {
+        if !self.system.machine(id).runs() || is_over && !self.system.machine(id).is_out {
             return;
         }
         let draw = self.pick(u32::MAX);

@@ -35,6 +35,7 @@ mod machines;
 mod needs;
 mod operations;
 mod outboxes;
+mod overtime;
 mod pools;
 mod protections;
 mod queues;

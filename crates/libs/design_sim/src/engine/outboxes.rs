@@ -92,6 +92,7 @@ impl Engine<'_> {
     pub(super) fn relayed(&mut self, shard: u16, wait: &Wait, is_confirmed: bool) {
         self.outbox(shard).sending -= 1;
         if !is_confirmed {
+            self.note_futile_delivery();
             let (message, is_manual) =
                 (self.hold_message(wait.op, wait.batch.lead()), self.plan.is_manual);
             let waiting = &mut self.outbox(shard).waiting;

@@ -140,6 +140,7 @@ impl Engine<'_> {
         } else if let Some((step, delay)) = self.take_requeue(jobs[0].request, outcome) {
             jobs.drain(..).for_each(|job| self.delay_job(job, step, delay));
         } else if wait.tried.is_some_and(|consumer| self.system.machine(consumer).is_dead) {
+            self.note_futile_delivery();
             if !self.awaits_mending() {
                 self.after(nanos(REDELIVERY), Event::Redeliver(queue, at));
             }
@@ -159,6 +160,7 @@ impl Engine<'_> {
     pub(super) fn complete_job(&mut self, queue: PartId, job: &Job) {
         let clock = self.clock();
         *self.jobs(queue) -= 1;
+        self.system.controls.0.futile_deliveries = 0;
         if let Some(gauges) = &mut self.gauges {
             gauges.count_job(job.op, clock - job.queued.0);
             let trace = &mut self.system.observer.requests[job.request].trace.0;
@@ -211,6 +213,9 @@ impl Engine<'_> {
         if !self.plan.is_manual || self.attempts(job) > 0 {
             job.failures.0 = job.failures.0.saturating_add(1);
         }
+        if self.attempts(job) == 0 {
+            self.note_futile_delivery();
+        }
         let pause = match self.plan.op(job.op).options.backoff {
             Some(_) => self.backoff(job.op, job.failures.0.max(1), false),
             None => nanos(REDELIVERY),
@@ -231,16 +236,6 @@ impl Engine<'_> {
         }
         self.tell_wrong(Wrong::DeadLetter, self.system.observer.anomalies.0.dead_letters);
         self.release(&Batch::One(job.request));
-    }
-
-    /// Whether jobs are left that may still meet the SLO `lag`. A crawl ends with its run.
-    pub(super) fn has_time_for_jobs(&self) -> bool {
-        let (plan, system) = (self.plan, &*self.system);
-        let is_relaying = || system.shards.iter().any(|shard| shard.outbox.0.sending > 0);
-        plan.lag_goal.is_some_and(|lag| {
-            self.now <= plan.last_request + lag && system.oldest_job(self.now) <= lag
-        }) && plan.sources.iter().all(|source| source.crawl.is_none())
-            && (system.jobs().chain(system.unsent()).next().is_some() || is_relaying())
     }
 
     /// Lets all partitions of a queue deliver.

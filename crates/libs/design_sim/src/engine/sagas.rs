@@ -49,10 +49,7 @@ impl Engine<'_> {
         };
         let saga = &extras.saga.0;
         let is_superseded = saga.attempts.iter().any(|&(op, latest)| op == call.op && latest != id);
-        if is_superseded
-            
-            && self.root_of(call).is_none()
-        {
+        if is_superseded && self.root_of(call).is_none() {
             return Vec::new();
         }
         let is_for_good = match call.outcome {
@@ -81,14 +78,18 @@ impl Engine<'_> {
             if writes.is_empty() {
                 return false;
             }
-            let revoked = &mut self.system.observer.requests[batch.lead()].extras_mut().saga.0.revoked;
-writes.iter().filter_map(|write| self.plan.op(*write).action.data()).for_each(|data| revoked.insert(data)); self.transaction(id).to_undo = Some(writes);
+            let revoked =
+                &mut self.system.observer.requests[batch.lead()].extras_mut().saga.0.revoked;
+            writes
+                .iter()
+                .filter_map(|write| self.plan.op(*write).action.data())
+                .for_each(|data| revoked.insert(data));
+            self.transaction(id).to_undo = Some(writes);
         }
         let Some(write) = self.transaction(id).to_undo.as_mut().and_then(Vec::pop) else {
             return false;
         };
-        let (write, request) =
-            (self.plan.op(write), &self.system.observer.requests[batch.lead()]);
+        let (write, request) = (self.plan.op(write), &self.system.observer.requests[batch.lead()]);
         let (Action::Change(change), Some(undo)) = (write.action, write.undo) else { return false };
         let key =
             if change.is_new { request.number } else { request.key_in(self.plan, change.data) };

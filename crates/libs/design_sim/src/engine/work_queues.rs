@@ -50,7 +50,11 @@ impl Engine<'_> {
             self.system.observer.requests[request].trace.0.note_job(&job, clock, true);
         }
         self.system.machine_mut(worker).leases.0 += 1;
-        let lease = self.system.leases.0.insert(request, || Lease { job, worker: Some(worker) });
+        let lease = self
+            .system
+            .leases
+            .0
+            .insert_from(request, self.plan.op(op).slot, || Lease { job, worker: Some(worker) });
         let wait = self.begin(op, Parent::Lease(lease), Batch::One(request), key, 0);
         if is_again {
             self.mark_retry(wait);
@@ -71,7 +75,11 @@ impl Engine<'_> {
             self.set_aside(queue, &job);
         } else {
             let pause = self.redelivery(&mut job);
-            let id = self.system.leases.0.insert(job.request, || Lease { job, worker: None });
+            let id = self
+                .system
+                .leases
+                .0
+                .insert_from(job.request, op.slot, || Lease { job, worker: None });
             if let Some(pause) = pause {
                 self.after(pause, Event::Requeue(queue, id));
             }

@@ -29,6 +29,7 @@ impl Plan {
             far_hop: nanos(design.run.distance) / 2,
             sized: DataSets::default(),
             last_request,
+            last_change: u64::MAX,
             last_event: last_request + nanos(DRAIN) + delay.map_or(0, nanos),
             is_manual,
             has_users: !is_manual
@@ -63,7 +64,9 @@ impl Plan {
                     is_unique && (keys > 0 || builder.plan.is_guard(op as OpId, data));
             }
         }
-        if !is_manual {
+        if is_manual {
+            builder.assign_slots();
+        } else {
             builder.add_operations(fault_at);
         }
         builder.plan

@@ -104,6 +104,8 @@ pub struct Plan {
     /// The instants of the last request, and of the end of the wait for open ones.
     pub last_request: u64,
     pub last_event: u64,
+    /// The instant by which all faults and actions have had their last effect. It is after these two.
+    pub last_change: u64,
     /// Whether the user sends each request. The plan is then small enough for a search: one key, one shard,
     /// and at most two machines, partitions or repetitions. Work takes no step of its own.
     pub is_manual: bool,

@@ -52,6 +52,8 @@ pub struct Op {
     pub needs_connection: bool,
     /// Whether the deadline of a flow can reach it.
     pub has_deadline: bool,
+    /// With manual traffic, the first slot of its request's lane that its calls try.
+    pub slot: u8,
 }
 
 impl Op {

@@ -5,6 +5,9 @@ use super::{Action, Caller, FlowId, OpId, PartId, Plan, RegionId, nanos};
 use design::{Command, Effect, Options, Subject, Victim};
 use kernel::Span;
 
+/// The time in which built-in timeouts, health checks and circuit breakers get over a fault.
+const AFTERMATH: Span = Span::secs(100);
+
 /// What a fault does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
@@ -96,6 +99,18 @@ impl Builder<'_> {
             };
             self.plan.outages.extend(troubles.into_iter().map(outage));
         }
+        self.plan.last_change = self.last_change();
+    }
+
+    fn last_change(&self) -> u64 {
+        let plan = &self.plan;
+        let faults = plan.outages.iter().map(|outage| outage.at + outage.lasts.unwrap_or(0));
+        let actions =
+            plan.orders.iter().flat_map(|order| order.schedule.iter().map(|at| at + order.takes));
+        let restart = plan.sites.iter().map(|site| site.start_up + site.failover).fold(0, u64::max);
+        let breaker =
+            plan.ops.iter().filter_map(|op| op.options.breaker_time).map(nanos).fold(0, u64::max);
+        faults.chain(actions).fold(plan.last_event, u64::max) + restart + breaker + nanos(AFTERMATH)
     }
 
     fn flow(&self, name: &str) -> FlowId {

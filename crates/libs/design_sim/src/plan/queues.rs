@@ -8,6 +8,9 @@ use kernel::Span;
 /// The time for which the relay of an outbox waits for its queue, unless the step says otherwise.
 const RELAY_TIMEOUT: Span = Span::secs(5);
 
+/// The slots of a lane that ops share. More of them make each state of a search larger.
+const SLOTS: u8 = 16;
+
 impl Builder<'_> {
     /// The services that take jobs from a queue.
     pub(super) fn consumers(&self, queue: &Part) -> Vec<PartId> {
@@ -69,6 +72,27 @@ impl Builder<'_> {
             backlogs.push((queue, slice));
         }
         slice
+    }
+
+    /// Relays and subscribers work for one request at once. If each op has its own slot, a search finds the same state
+    /// whichever has begun first.
+    pub(super) fn assign_slots(&mut self) {
+        let plan = &mut self.plan;
+        if !plan.ops.iter().any(|op| op.options.has_outbox || op.deliveries.len() > 1) {
+            return;
+        }
+        for flow in 0..plan.sources.len() {
+            let mut ops = plan.sources[flow].op.map_or_else(Vec::new, |op| plan.reached(op));
+            ops.retain(|op| {
+                !matches!(
+                    plan.op(*op).action,
+                    Action::Work { .. } | Action::Limit(_) | Action::Apply
+                )
+            });
+            for (op, slot) in ops.into_iter().zip((0..SLOTS).cycle()) {
+                plan.ops[usize::from(op)].slot = slot;
+            }
+        }
     }
 
     /// Notes what the jobs of each message can change. A write confirms that for the messages of its outbox.

@@ -236,6 +236,7 @@ impl Builder<'_> {
             is_under_lock: false,
             needs_connection: is_limited && kind == Kind::Store && !self.plan.is_manual,
             has_deadline: false,
+            slot: 0,
         });
         (self.plan.ops.len() - 1) as OpId
     }

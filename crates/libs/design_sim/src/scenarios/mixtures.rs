@@ -9,7 +9,7 @@ const MIXTURE: &str = "
 [parts]
 lb = { kind = 'nginx', PLACE machines = <1|2>, limit = <0|60>, work = '<0s|50us>' }
 api = { kind = 'service', FLEET threads = <3|64>, backlog = <0|99>, pool = <0|1|3> }
-back = { kind = 'service', FLEET threads = <4|64>, pool = <0|2> <||!, probe = 'back.ask'> }
+back = { kind = 'service', FLEET threads = <4|64>, pool = <0|2> <||, probe = 'back.ask'> }
 db = { kind = 'postgres', PLACE COPIES shards = <1|2>, connections = <0|40|!3>, work = '<0s|2ms>' }
 stock = { kind = 'mysql', PLACE COPIES cores = 1 }
 hot = { kind = 'redis', PLACE ttl = '50ms' }

@@ -101,3 +101,18 @@ fn a_run_waits_for_jobs_as_long_as_their_lag_allows() {
     assert!(crate::judge(&patient).unwrap().is_met);
     assert!(!crate::judge(&under(&patient, "kill back at 1s")).unwrap().is_met);
 }
+
+#[test]
+fn a_run_outlasts_a_long_outage_and_gives_up_on_an_endless_one() {
+    let text = edited(&jobs("'sqs'", SAVE), "lost = 0, lost-updates = 0", "lag = '1h'");
+    assert_eq!(play(&under(&text, "kill db at 0s for 400s")).anomalies().unfinished_jobs, 0);
+    let endless = play(&under(&text, "kill db at 0s"));
+    assert!(endless.anomalies().unfinished_jobs == 60 && endless.lag_at("back") < 400.0);
+}
+
+#[test]
+fn a_worker_passes_its_health_check_also_after_the_last_request() {
+    let text = edited(&jobs("'sqs'", SAVE), "back = {", "back = { probe = 'back.ping',");
+    let text = edited(&text, "[flows]", "back.ping = []\n[flows]");
+    assert_eq!(play(&under(&text, "kill back at 1s for 5s")).anomalies().unfinished_jobs, 0);
+}

@@ -19,6 +19,8 @@ pub struct Controls {
     pub hung: u32,
     /// A bit for each region that a fault has killed.
     pub dead_regions: u8,
+    /// The deliveries that have failed since the last fault, and since a job was done.
+    pub futile_deliveries: u32,
     /// For each flow to any region, a bit for each that is down: as its clients know it, and at the latest check.
     pub avoided: Vec<[u8; 2]>,
     /// The pool of each calling machine for each database.

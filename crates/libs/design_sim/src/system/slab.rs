@@ -29,10 +29,16 @@ impl<T> Slab<T> {
     /// in its slot, which saves a copy.
     #[inline]
     pub fn insert(&mut self, lane: u32, make: impl FnOnce() -> T) -> u32 {
+        self.insert_from(lane, 0, make)
+    }
+
+    /// The same, but it skips so many slots of its lane.
+    #[inline]
+    pub fn insert_from(&mut self, lane: u32, slot: u8, make: impl FnOnce() -> T) -> u32 {
         let id = match &mut self.free {
             Some(free) => free.pop().unwrap_or(self.slots.len() as u32),
             None => {
-                let mut id = lane % LANES;
+                let mut id = lane % LANES + u32::from(slot) * LANES;
                 while self.get(id).is_some() {
                     id += LANES;
                 }
