@@ -18,14 +18,12 @@ const THRESHOLDS: Thresholds = Thresholds { fall: 3, rise: 1 };
 impl Engine<'_> {
     /// A probe is a request that promises nothing and counts for no flow, like a poll.
     pub(super) fn probe(&mut self, id: MachineId) {
-        let (site, is_over) =
-            (self.plan.site(self.plan.owner(id)), self.now >= self.plan.last_request);
-        // After the last request, only a worker that is out still needs its health check.
-        let Some((op, _)) = site.probe.filter(|_| !is_over || !site.backlogs.is_empty()) else {
+        let is_due = self.now < self.plan.last_request || self.is_missed(id);
+        let Some((op, _)) = self.plan.site(self.plan.owner(id)).probe.filter(|_| is_due) else {
             return;
         };
         self.after(nanos(PROBE_PERIOD), Event::Probe(id));
-        if !self.system.machine(id).runs() || is_over && !self.system.machine(id).is_out {
+        if !self.system.machine(id).runs() {
             return;
         }
         let draw = self.pick(u32::MAX);
@@ -36,6 +34,13 @@ impl Engine<'_> {
         self.system.machine_mut(id).watch.0.probe = Some((call, None));
         self.after(0, Event::Arrive(call, op));
         self.after(PROBE_TIMEOUT, Event::Judge(id));
+    }
+
+    /// Whether a health check keeps a machine from taking jobs. It is then probed after the last request too.
+    fn is_missed(&self, id: MachineId) -> bool {
+        let mut deliveries = self.plan.ops.iter().flat_map(|op| &op.deliveries);
+        self.system.machine(id).watch.0.health.is_out()
+            && deliveries.any(|op| self.plan.op(*op).part == self.plan.owner(id))
     }
 
     /// A call ends for which no step waits.
@@ -72,6 +77,10 @@ impl Engine<'_> {
             && self.system.machine(id).duty.0 == Duty::Running;
         if waits {
             self.system.machine_mut(id).watch.0.health.checked(false, AT_ONCE);
+        }
+        if self.now >= self.plan.last_request && self.is_missed(id) {
+            self.cancel_where(&|event| *event == Event::Probe(id));
+            self.after(nanos(PROBE_PERIOD), Event::Probe(id));
         }
         self.set_out(id, waits);
     }

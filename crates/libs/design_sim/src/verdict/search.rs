@@ -16,7 +16,7 @@ use std::rc::Rc;
 /// The requests and faults of each search. The small ones still end where a design is too large for the last.
 const LADDER: [(u8, u8); 3] = [(1, 1), (2, 0), (2, 1)];
 /// The fuel of each. A usual step takes about 25.
-const FUEL: [u64; 3] = [1_000_000, 1_000_000, 6_000_000];
+const FUEL: [u64; 3] = [2_500_000, 1_000_000, 6_000_000];
 /// The states that one call of [`Search::advance`] expands.
 const STATES: u32 = 4;
 /// The steps for which a counterexample goes on, until the observer has settled its requests.
