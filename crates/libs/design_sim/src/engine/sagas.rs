@@ -1,7 +1,7 @@
 //! Compensation: an endpoint that fails for good undoes its writes, the latest first.
 //!
-//! A write that has timed out may stand, so it is undone too. The endpoint of a request or job also undoes the
-//! writes of the request's other endpoints. A compensation is resent until it is answered, and leaves a tombstone.
+//! A write that has timed out may stand, so it is undone too. An endpoint also undoes the writes of those that it
+//! has called, and a job all of its request. A compensation is resent until it is answered, and leaves a tombstone.
 
 use super::Engine;
 use crate::plan::{Action, Caller, DataId, OpId, REDELIVERY, nanos};
@@ -61,10 +61,9 @@ impl Engine<'_> {
             }
         };
         let is_due = |write: &OpId| {
-            let write = self.plan.op(*write);
-            let is_own =
-                matches!(write.caller, Caller::Step { endpoint: own, .. } if own == endpoint);
-            is_for_good && (is_own || !matches!(op.caller, Caller::Step { .. }))
+            let mut steps = self.plan.endpoints[usize::from(endpoint)].iter().flatten();
+            let is_own = steps.any(|step| self.plan.op(*step).compensable.contains(write));
+            is_for_good && (is_own || matches!(op.caller, Caller::Part(_)))
         };
         saga.writes.iter().copied().filter(is_due).collect()
     }

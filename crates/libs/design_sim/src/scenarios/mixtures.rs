@@ -101,7 +101,7 @@ fn mixture(seed: u64, is_careful: bool) -> String {
 
 #[test]
 fn a_careful_design_keeps_its_data_and_leaves_nothing_behind() {
-    for seed in seeds(24) {
+    for seed in seeds(30) {
         let text = mixture(seed, true);
         println!("seed {seed}");
         let played @ Played { state, .. } = &play(&text);
@@ -127,7 +127,7 @@ fn a_careful_design_keeps_its_data_and_leaves_nothing_behind() {
 #[test]
 fn a_careless_design_keeps_the_invariants_and_is_written_as_it_was_read() {
     let (mut partial, mut lost_updates) = (0, 0);
-    for seed in seeds(24) {
+    for seed in seeds(30) {
         println!("seed {seed}");
         let played = play(&mixture(seed, false));
         assert_eq!(design(&played.model.design.write()), *played.model.design);

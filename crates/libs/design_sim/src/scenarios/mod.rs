@@ -28,10 +28,10 @@ mod searches;
 mod sessions;
 mod tasks;
 mod timeline;
-mod verdicts;
 mod traffic;
 mod updates;
 mod upkeep;
+mod verdicts;
 mod zones;
 
 use crate::engine::{Engine, State};

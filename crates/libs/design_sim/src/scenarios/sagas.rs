@@ -90,3 +90,10 @@ fn a_compensation_releases_a_hold_in_a_cache() {
     assert!(sold(&text) >= 7.0);
     assert!(sold(&edited(&text, "holds if-free compensate", "holds if-free")) <= 3.0);
 }
+
+#[test]
+fn an_endpoint_that_fails_leaves_the_writes_of_its_job_alone() {
+    assert_proved(&checkout(&format!(
+        "api.go = ['send back.buy via jobs timeout 1s']\nback.buy = [{CHARGE}, {RESERVE}]"
+    )));
+}
