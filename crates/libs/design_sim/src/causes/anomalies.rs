@@ -63,7 +63,7 @@ impl Case<'_> {
         });
         let source = match read {
             Some(read) if plan.site(plan.op(read.op).part).kind == Kind::Cache => {
-                format!(" from the cache {}", self.part(read.op))
+                format!(" from the cache “{}”", self.part(read.op))
             }
             _ => String::new(),
         };

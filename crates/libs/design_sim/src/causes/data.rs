@@ -38,7 +38,7 @@ impl Case<'_> {
             .find(|bar| model.plan.op(bar.op).options.is_if_free && self.part(bar.op) != store)
         {
             format!(
-                "The cache {} had forgotten the first hold on {record}, and {store} took both writes. It needs a \
+                "The cache “{}” had forgotten the first hold on {record}, and {store} took both writes. It needs a \
                  conditional write (“if-free”) too.",
                 self.part(hold.op)
             )
@@ -108,7 +108,7 @@ impl Case<'_> {
                 name(read)
             ),
             Some(Need::Stored(data)) => format!(
-                "The cache {} got {} before a database or queue had it. If that write fails, the cache shows what \
+                "The cache “{}” got {} before a database or queue had it. If that write fails, the cache shows what \
                  was never saved.",
                 self.part(op),
                 name(data)
@@ -138,7 +138,7 @@ impl Case<'_> {
             (
                 Some(op),
                 format!(
-                    "The step {} asks only the cache {}. A record that it has forgotten is out of reach: add \
+                    "The step {} asks only the cache “{}”. A record that it has forgotten is out of reach: add \
                      “else” and the database.",
                     model.op_name(op),
                     self.part(op)
@@ -146,7 +146,7 @@ impl Case<'_> {
             )
         } else if let Some(op) = find(&|bar| bar.outcome == Outcome::Erased && writes(bar.op)) {
             let why = "acknowledged the write before its replica had it. Then the primary died, and the replica took over.";
-            (Some(op), format!("The database {} {why}", self.part(op)))
+            (Some(op), format!("The database “{}” {why}", self.part(op)))
         } else if trace.is_unfinished {
             let (op, why) = self.lagging(trace).unwrap_or_default();
             (op, format!("Its job was not done {} after the last request. {why}", seconds(DRAIN)))
@@ -171,7 +171,7 @@ impl Case<'_> {
             (
                 Some(op),
                 format!(
-                    "The write went only to the cache {}, which may drop it at any time.",
+                    "The write went only to the cache “{}”, which may drop it at any time.",
                     self.part(op)
                 ),
             )
@@ -225,7 +225,7 @@ impl Case<'_> {
                 format!("The feed in {part} lacked a post of {author}. {cause}")
             }
             site if site.kind == Kind::Cache => {
-                format!("The cache {part} still held {record} from before an acknowledged write.")
+                format!("The cache “{part}” still held {record} from before an acknowledged write.")
             }
             _ if self.is_queued(data) => format!(
                 "An acknowledged write of {record} had not reached {part}: a job makes it later."

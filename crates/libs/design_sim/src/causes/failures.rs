@@ -40,7 +40,7 @@ impl Case<'_> {
         if let Some(barrier) = timing.barrier {
             return match barrier {
                 Barrier::Connections => format!(
-                    "The database {part} had too many connections, and refused one more from {caller}."
+                    "The database “{part}” had too many connections, and refused one more from {caller}."
                 ),
                 Barrier::Pool => format!(
                     "The step {step} got no connection to {part}: the connection pool of {caller} was exhausted."
@@ -82,7 +82,7 @@ impl Case<'_> {
                 format!("The step {step} was aborted: its transaction had lost its row lock.")
             }
             Outcome::Refused if matches!(op.action, Action::Connect(_)) => {
-                format!("The gateway {part} had reached its connection limit.")
+                format!("The gateway “{part}” had reached its connection limit.")
             }
             Outcome::Refused if is_locked_out => {
                 format!("Too many calls waited for row locks in {part}, so it rejected {step}.")

@@ -22,7 +22,10 @@ impl Case<'_> {
             bar.outcome == Outcome::Miss && self.model.plan.op(bar.op).next == Some(op)
         });
         let miss = miss.map(|bar| {
-            format!("The cache {} did not hold the key, as after an eviction. ", self.part(bar.op))
+            format!(
+                "The cache “{}” did not hold the key, as after an eviction. ",
+                self.part(bar.op)
+            )
         });
         Some((
             "A user did not see their own write".into(),

@@ -258,7 +258,7 @@ impl Case<'_> {
         Some(Guilt {
             headline: format!("The design costs ${} a month", count(cost::total(design))),
             why: format!(
-                "The {} {} wastes most: it costs ${}, at a utilisation of {busy}.",
+                "The {} “{}” wastes most: it costs ${}, at a utilisation of {busy}.",
                 kind_label(part.kind),
                 part.name,
                 count(cost::price(design, part))

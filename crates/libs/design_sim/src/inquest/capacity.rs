@@ -28,7 +28,7 @@ pub fn cache(lineup: &mut Lineup<'_>, id: OpId) {
             op.part,
             Setting::Entries,
             keys.div_ceil(entries),
-            "the cache {} is too small",
+            "the cache “{}” is too small",
         );
     }
     lineup.set(

@@ -20,7 +20,9 @@ fn a_cache_loses_its_counts_with_its_life_its_room_or_their_time() {
             && lost("'cache'", "'cache', ttl = '1ms'") > 390
     );
     assert!(
-        play(&edited(&text, "seconds = 4", KILL)).why(Goal::Lost).contains("only to the cache hot")
+        play(&edited(&text, "seconds = 4", KILL))
+            .why(Goal::Lost)
+            .contains("only to the cache “hot”")
     );
     assert_eq!(play(&edited(&text, "hot']", "hot hedge 0s']")).harm().duplicates, 400);
     assert_eq!(broken(&text), [KEPT]);

@@ -45,7 +45,7 @@ fn a_cache_hits_because_it_holds_the_key() {
 fn a_cache_is_stale_until_its_copy_is_dropped_or_may_be_late() {
     let cached = writer_and_reader(r#""write item to db""#, r#""read item from hot else db""#);
     let played = play(&cached);
-    assert!(played.harm().stale > 1_000 && played.why(Goal::Stale).starts_with("The cache hot"));
+    assert!(played.harm().stale > 1_000 && played.why(Goal::Stale).starts_with("The cache “hot”"));
     let dropped =
         edited(&cached, r#""write item to db""#, r#""write item to db", "drop item from hot""#);
     assert!(play(&dropped).harm().stale < 20);
@@ -96,7 +96,7 @@ fn an_answer_without_its_data_counts_for_nothing() {
     let played = play(&writer_and_reader(r#""write item to hot""#, r#""work 1ms""#));
     let [writes, reads] = &played.tally().flows[..] else { panic!() };
     assert_eq!((u64::from(played.harm().lost), reads.answered()), (writes.ended(), 0));
-    assert!(played.why(Goal::Lost).contains("only to the cache hot"));
+    assert!(played.why(Goal::Lost).contains("only to the cache “hot”"));
     assert!(played.why(Goal::Answered).contains("needs item, and no step read it"));
     let in_a_job = writer_and_reader("", r#""send api.go via jobs""#);
     assert_eq!(

@@ -11,7 +11,9 @@ use lab_kit::measure::numbers::counted;
 /// What has gone wrong in the picture's run.
 #[derive(Default, PartialEq)]
 pub struct Observed {
-    missed: Vec<Line>,
+    /// The lines that have enough requests behind them.
+    lines: Vec<Line>,
+    is_broken_by_hand: bool,
     warnings: Vec<Warning>,
     is_over: bool,
     ends_down: bool,
@@ -19,10 +21,10 @@ pub struct Observed {
 
 impl Observed {
     pub fn of(model: &Simulation, state: &State, lines: &[Line]) -> Observed {
-        let missed =
-            lines.iter().filter(|line| !line.is_met && goals::is_measured(model, state, line.goal));
+        let measured = lines.iter().filter(|line| goals::is_measured(model, state, line.goal));
         Observed {
-            missed: missed.cloned().collect(),
+            lines: measured.cloned().collect(),
+            is_broken_by_hand: !state.gauges.0.by_hand.is_empty(),
             warnings: warnings::of_run(model, state),
             is_over: state.is_over(),
             ends_down: state.is_over() && causes::outage(model, state).is_some(),
@@ -31,7 +33,26 @@ impl Observed {
 
     /// The run's own line, if it misses a goal that the verdict has as met.
     pub fn against(&self, judged: &Line) -> Option<&Line> {
-        self.missed.iter().find(|line| line.goal == judged.goal && judged.is_met)
+        self.lines.iter().find(|line| line.goal == judged.goal && judged.is_met && !line.is_met)
+    }
+
+    /// That line, or one with a worse figure after a fault by hand or at the end. Early figures are noisy.
+    pub fn worse_than(&self, judged: &Line) -> Option<&Line> {
+        let own = self.lines.iter().find(|line| line.goal == judged.goal)?;
+        let is_worse =
+            judged.is_met && own.badness() > judged.badness() && own.value != judged.value;
+        self.against(judged)
+            .or((is_worse && (self.is_over || self.is_broken_by_hand)).then_some(own))
+    }
+
+    /// What to watch after a fault by hand, in a sentence.
+    pub fn damage(&self) -> String {
+        let missed =
+            self.lines.iter().find(|line| !line.is_met).map(|line| (&line.label, &line.value));
+        match missed.or(self.warnings.first().map(|warning| (&warning.label, &warning.value))) {
+            Some((label, value)) => format!("Watch “{label}”: {value}."),
+            None => "Watch the charts: no SLO is missed so far.".to_owned(),
+        }
     }
 
     /// The worse warning of each kind, and whether it is the run's.
@@ -75,8 +96,12 @@ impl Observed {
             0 => String::new(),
             warnings => format!(", with {}", counted(warnings, "warning")),
         };
+        let own = self.warnings(verdict).into_iter().find(|(_, is_own)| *is_own);
+        let own = own.map_or(String::new(), |(warning, _)| {
+            format!(" {} in this run: {}.", warning.label, warning.value)
+        });
         (
-            format!("It meets every SLO{condition}{reservation}."),
+            format!("It meets every SLO{condition}{reservation}.{own}"),
             condition.is_empty() && reservation.is_empty(),
         )
     }
@@ -117,6 +142,19 @@ mod tests {
             let objection = objection(goals, fault, load).unwrap();
             assert!(objection.starts_with(words) && !objection.ends_with(" 0."), "{objection}");
         }
+    }
+
+    #[test]
+    fn a_worse_figure_takes_the_place_of_the_verdicts_also_within_its_bound() {
+        let text = [DESIGN, "run.goals.answered = '50%'\n"].concat();
+        let judged = &begin(&text, None).unwrap().finish().lines[0];
+        let model = Simulation::of_text(&(text + KILL)).unwrap();
+        let state = Engine::run(&model.plan, 1);
+        let observed = Observed::of(&model, &state, &goals::lines(&model, &state));
+        assert!(
+            observed.worse_than(judged).is_some_and(|own| own.is_met && own.number < judged.number)
+        );
+        assert!(observed.damage().starts_with("Watch “Lost writes”: "));
     }
 
     #[test]

@@ -253,6 +253,7 @@ impl Column {
             })
         });
         tag!(p, class: "board-by-hand", hidden: props.hand_faults.is_empty())
+            .child(tag!(span, class: "board-damage").text(props.observed.damage()))
             .child(tag!(span).text(
                 "Only this run has what you broke by hand. An edit or a verdict leaves it out.",
             ))

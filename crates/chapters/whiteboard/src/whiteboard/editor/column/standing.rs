@@ -38,7 +38,10 @@ pub fn standing(shown: &Standing<'_>) -> Tag {
         let what = shown.props.outage.as_ref().filter(|_| shown.props.is_over)?;
         Some(format!("The system is still down at the end: {what}."))
     });
-    let headline = tag!(p, class: "board-standing", role: "status", tabindex: "-1");
+    // A figure that still changes would be read aloud without end.
+    let is_changing = !shown.props.is_over
+        && verdict.is_some_and(|verdict| shown.props.observed.objection(verdict).is_some());
+    let headline = tag!(p, class: "board-standing", role: "status", "aria-live": is_changing.then_some("off"), tabindex: "-1");
     let headline = headline.node_ref(shown.headline.clone());
     tag!(div)
         .child(match verdict {
@@ -118,7 +121,7 @@ fn remark(verdict: &Verdict, nth: usize) -> Option<String> {
 /// A line of the verdict. The picture's run takes its place where that run contradicts it.
 fn judged_row(verdict: &Verdict, nth: usize, observed: &Observed) -> Tag {
     let line = &verdict.lines[nth];
-    if let Some(own) = observed.against(line) {
+    if let Some(own) = observed.worse_than(line) {
         let remark = format!("in this run; the verdict had {}", line.value);
         return row(own, Certainty::SoFar).child(tag!(small).text(remark));
     }
