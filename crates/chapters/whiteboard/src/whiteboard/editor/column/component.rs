@@ -59,7 +59,7 @@ pub struct Column {
     brief: Option<&'static Brief>,
     /// The start of the page's task, or else that of the brief.
     start: Option<Written>,
-    judging: Option<(Judge, Timeout)>,
+    judging: Option<(Judge, Option<Timeout>)>,
     /// The latest verdict, and the text that it is about.
     judged: Option<(Rc<str>, Verdict)>,
     /// For each of its goals, the link to the search's run that misses it.
@@ -145,7 +145,7 @@ impl Component for Column {
             (Msg::Press, None) => self.begin(ctx),
             (Msg::JudgeOn, Some((mut judge, _))) => match work(&mut judge) {
                 Some(verdict) => self.announce(props, &judge, verdict),
-                None => self.judging = Some((judge, wake(ctx))),
+                None => self.judging = Some((judge, None)),
             },
             (Msg::Press, Some(_)) | (Msg::JudgeOn, None) => {}
         }
@@ -179,7 +179,11 @@ impl Component for Column {
             .into()
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, _is_first: bool) {
+        // Yew calls `rendered` last. A slice that was booked earlier would starve it in all components, and so their focus.
+        if let Some((_, timer @ None)) = &mut self.judging {
+            *timer = Some(wake(ctx));
+        }
         if std::mem::take(&mut self.headline.1)
             && let Some(line) = self.headline.0.cast::<web_sys::HtmlElement>()
         {
@@ -202,7 +206,7 @@ impl Column {
                 if judge.model.text != *text {
                     self.on_text.emit(judge.model.text.to_string());
                 }
-                self.judging = Some((judge, wake(ctx)));
+                self.judging = Some((judge, None));
             }
             Err(why) => self.refusal = Some(why),
         }

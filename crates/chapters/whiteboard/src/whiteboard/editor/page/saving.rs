@@ -20,6 +20,10 @@ impl Document {
         Rc::new(Document { first_text: first_text.clone(), saved: RefCell::new(saved) })
     }
 
+    pub fn is_saved_in(&self, slot: &str) -> bool {
+        self.saved.borrow().as_ref().is_some_and(|saved| saved.slot == slot)
+    }
+
     /// Whether it is saved for another task. A teacher's task may begin with the very text of the teacher's design.
     pub fn is_outside(&self, slot: &str) -> bool {
         self.saved.borrow().as_ref().is_some_and(|saved| saved.slot != slot)

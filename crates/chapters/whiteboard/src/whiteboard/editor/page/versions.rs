@@ -40,7 +40,11 @@ impl Editor {
             self.viewpoint = Viewpoint::default();
         }
         self.viewpoint = self.viewpoint.after(old, new, None);
-        if present.text != props.text || present.document.is_outside(&slot) {
+        if props.task.is_some() && present.document.is_saved_in(&slot) && differs_in_needs(old, new)
+        {
+            // It is still the user's design, so its earlier text is not offered in its place.
+            self.history.amend(self.next(version.design, version.text));
+        } else if present.text != props.text || present.document.is_outside(&slot) {
             let board = Board { design: props.design.clone(), task: props.task.clone() };
             match board.foul(&self.design()) {
                 Some(_) => self.history = History::new(version),
@@ -133,4 +137,13 @@ impl Editor {
         }
         self.save(props);
     }
+}
+
+/// Whether two designs differ in the needs of their flows, and in nothing else.
+fn differs_in_needs(old: &Design, new: &Design) -> bool {
+    let mut completed = old.clone();
+    for (flow, theirs) in completed.flows.iter_mut().zip(&new.flows) {
+        flow.needs.clone_from(&theirs.needs);
+    }
+    old != new && completed == *new
 }
