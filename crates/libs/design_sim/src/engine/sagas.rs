@@ -4,7 +4,7 @@
 //! has called, and a job all of its request. A compensation is resent until it is answered, and leaves a tombstone.
 
 use super::Engine;
-use crate::plan::{Action, Caller, DataId, OpId, REDELIVERY, nanos};
+use crate::plan::{Action, DataId, OpId, REDELIVERY, nanos};
 use crate::system::call::{Call, CallId, NEVER, Outcome, Parent, Retries, WaitId, Waiter};
 use crate::system::events::Event;
 use design::Kind;
@@ -60,10 +60,12 @@ impl Engine<'_> {
                         && self.root_of(call).is_some_and(|root| self.is_last_attempt(root))
             }
         };
+        // A job that makes no promised write is no step of the saga.
+        let is_vital = op.stores.0 & self.plan.source(request.flow).changes.0 != 0;
         let is_due = |write: &OpId| {
             let mut steps = self.plan.endpoints[usize::from(endpoint)].iter().flatten();
             let is_own = steps.any(|step| self.plan.op(*step).compensable.contains(write));
-            is_for_good && (is_own || matches!(op.caller, Caller::Part(_)))
+            is_for_good && (is_own || is_vital)
         };
         saga.writes.iter().copied().filter(is_due).collect()
     }

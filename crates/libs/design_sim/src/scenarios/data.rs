@@ -151,11 +151,11 @@ fn one_key_takes_turns_unless_jobs_are_merged_or_it_is_split() {
 }
 
 #[test]
-fn a_job_that_is_never_done_is_lost() {
+fn a_job_that_is_never_done_is_late_and_not_lost() {
     let played =
         play(&counting("add clicks to db once", "seconds = 2\nfaults = [\"kill db at 1s\"]"));
-    assert_near(played.harm().lost.into(), 1_000.0, 100.0);
-    assert!(played.why(Goal::Lost).contains("not done 30 s after"), "{}", played.why(Goal::Lost));
+    assert_near(played.anomalies().unfinished_jobs.into(), 1_000.0, 100.0);
+    assert_eq!(played.harm().lost, 0);
 }
 
 #[test]

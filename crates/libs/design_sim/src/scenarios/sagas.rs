@@ -97,3 +97,13 @@ fn an_endpoint_that_fails_leaves_the_writes_of_its_job_alone() {
         "api.go = ['send back.buy via jobs timeout 1s']\nback.buy = [{CHARGE}, {RESERVE}]"
     )));
 }
+
+#[test]
+fn a_dead_letter_without_a_promised_write_undoes_nothing() {
+    let text = checkout(&format!(
+        "api.go = [{CHARGE}, 'send back.tell via jobs']\nback.tell = ['drop item from holds']"
+    ));
+    let played =
+        play(&under(&edited(&text, "'sqs'", "'sqs'\njobs.attempts = 1"), "kill holds at 0s"));
+    assert_eq!((played.anomalies().dead_letters, played.calls_at("psp").sent), (40, 40));
+}
