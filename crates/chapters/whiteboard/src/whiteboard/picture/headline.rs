@@ -5,7 +5,6 @@ use super::symptoms::{Moment, Symptom};
 use design_sim::causes::{self, Guilt};
 use design_sim::engine::State;
 use design_sim::plan::PartId;
-use lab_kit::measure::numbers::counted;
 
 use design_sim::gauges::bottleneck::{Bottleneck, Cause};
 use design_sim::gauges::snapshot::{Peak, Snapshot, Status};
@@ -33,8 +32,7 @@ impl Headline {
     pub fn peak<'a>(&self, state: &'a State) -> Option<&'a Peak> {
         let Harm { lost, duplicates, .. } = state.system.observer.harm;
         let Anomalies { partial, lost_updates, .. } = state.system.observer.anomalies.0;
-        let has_request =
-            self.tone == Tone::Lost && self.guilt.as_ref().is_some_and(|it| !it.traces.is_empty());
+        let has_request = self.guilt.as_ref().is_some_and(|it| !it.traces.is_empty());
         state.gauges.0.peak.as_deref().filter(|_| {
             state.is_over() && has_request && [lost, duplicates, partial, lost_updates] == [0; 4]
         })
@@ -97,12 +95,6 @@ impl Headline {
         if let Some(news) = news.filter(|_| !state.is_over() && !is_strained) {
             return plain(&news, if is_down { Tone::Lost } else { Tone::Plain });
         }
-        if !is_down
-            && (state.is_over() || !is_strained)
-            && let Some(warning) = warning(model, state, is_met)
-        {
-            return warning;
-        }
         let is_clean = state.system.observer.harm == Harm::default()
             && model.plan.sources.iter().any(|source| source.changes.0 != 0);
         let is_expected =
@@ -151,24 +143,6 @@ fn symptom<'a>(
         let machines = site.machines.clone().map(|id| moment.snapshot.machines[usize::from(id)]);
         let machines = Vec::from_iter(machines.filter(|machine| machine.duty != Duty::Spare));
         Some(of_part(moment, part, &machines)?.news(model.part_name(part)))
-    })
-}
-
-/// The headline for harm that no SLO bounds.
-fn warning(model: &Simulation, state: &State, is_met: bool) -> Option<Headline> {
-    let (bounds, found) = (model.design.run.goals, state.system.observer.anomalies.0);
-    let all = [
-        (bounds.partial, found.partial, Goal::Partial, "partial write"),
-        (bounds.lost_updates, found.lost_updates, Goal::LostUpdates, "lost update"),
-        (bounds.dead_letters, found.dead_letters, Goal::DeadLetters, "dead letter"),
-    ];
-    let (_, count, goal, noun) =
-        all.into_iter().find(|(bound, count, ..)| bound.is_none() && *count > 0)?;
-    let lead = if is_met { "The SLOs are met, but with " } else { "Warning: " };
-    Some(Headline {
-        text: [lead, &counted(u64::from(count), noun)].concat(),
-        tone: Tone::Wait,
-        guilt: causes::explain(model, state, goal),
     })
 }
 
@@ -221,8 +195,6 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
     let unbounded = [
         bounds.duplicates.is_none().then_some(Goal::Duplicates),
         bounds.lost.is_none().then_some(Goal::Lost),
-        (bounds.partial.is_none() && model.plan.is_manual).then_some(Goal::Partial),
-        (bounds.lost_updates.is_none() && model.plan.is_manual).then_some(Goal::LostUpdates),
         (bounds.stale.is_none() && model.plan.is_manual).then_some(Goal::Stale),
         (bounds.answered.is_none() && has_failures()).then_some(Goal::Answered),
         bounds.partial.is_none().then_some(Goal::Partial),

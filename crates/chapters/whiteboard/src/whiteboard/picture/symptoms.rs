@@ -5,7 +5,6 @@ use design_sim::gauges::Gauges;
 use design_sim::gauges::snapshot::{Backlog, Snapshot, Status};
 use design_sim::plan::{Action, Caller, Op, OpId, PartId, Plan};
 use design_sim::system::timing::Waited;
-use kernel::Tone;
 use lab_kit::measure::numbers::{count, counted, duration};
 use std::ops::Range;
 
@@ -78,17 +77,6 @@ impl Symptom {
                 count(writes) + " undone",
                 "undone".to_owned(),
             ],
-        }
-    }
-
-    pub fn tone(self) -> Tone {
-        match self {
-            Symptom::Deploy(..)
-            | Symptom::Outbox(_)
-            | Symptom::Lag(_)
-            | Symptom::Conflicts(_)
-            | Symptom::Undone(_) => Tone::Wait,
-            _ => Tone::Lost,
         }
     }
 

@@ -1,6 +1,6 @@
 //! Clients and parts: each with its shape, its name, its figures, and a ring if it is guilty, slow or the bottleneck.
 
-use super::notes::{Note, flow_note, part_note};
+use super::notes::{Note, flow_note, part_note, severity};
 use super::reading::{Group, Reading};
 use super::stage::Board;
 use super::{rect, shapes};
@@ -88,8 +88,7 @@ fn ring(reading: &Reading, group: &Group, shape: Rect) -> Option<Tag> {
     let is_guilty = reading.guilt().is_some_and(|guilt| guilt.part == Some(group.part))
         && (group.is_whole(&reading.model.plan) || reading.is_suspect(group.region));
     let alarm = (is_guilty || reading.is_overloaded(group)).then_some(Colour::Lost);
-    let fault =
-        reading.moment().fault(group.part, &group.machines).map(|fault| fault.tone().into());
+    let fault = reading.moment().fault(group.part, &group.machines).map(severity);
     let colour = alarm.or(fault).or(group.slowdown().map(|_| Colour::Wait))?;
     Some(spotlight(shape.inset(1.5, 1.5), colour))
 }

@@ -105,7 +105,7 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
     let (out, starting) =
         (group.sum(|it| it.fails_probe.into()), group.sum(|it| (it.duty == Duty::Starting).into()));
     let moment = reading.moment();
-    let told = |symptom: Symptom| (symptom.wordings(), symptom.tone().into());
+    let told = |symptom: Symptom| (symptom.wordings(), severity(symptom));
     // A replica in another region takes no writes.
     let is_counted = !reading.is_overloaded(group)
         && (group.is_whole(plan) || group.sum(|machine| machine.is_leader.into()) > 0);
@@ -149,6 +149,18 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
         (figures(reading, group), Colour::Lost)
     } else {
         (entitled(titles(&reading.model, part), figures(reading, group)), Colour::Soft)
+    }
+}
+
+/// The colour of a symptom: that of waiting where the design copes with it.
+pub fn severity(symptom: Symptom) -> Colour {
+    match symptom {
+        Symptom::Deploy(..)
+        | Symptom::Outbox(_)
+        | Symptom::Lag(_)
+        | Symptom::Conflicts(_)
+        | Symptom::Undone(_) => Colour::Wait,
+        _ => Colour::Lost,
     }
 }
 

@@ -60,7 +60,6 @@ fn a_symptom_is_at_its_part_and_at_no_other() {
         (("pool = 10", "pool = 1"), &["pause db at 2200ms for 5s"], "orders Pool"),
         (("sync = true", "connections = 10"), &[], "db Connections, payments Undone"),
         (("true", "'quorum'"), &["kill db at 1s"], "db NoQuorum, payments Undone"),
-        (("\"kafka\"", "'sqs', attempts = 1"), &["kill cache at 1s"], "events DeadLetters"),
         (update("'read menu from db', 'work 20ms', 'write menu to db'"), &[], "db LostUpdates"),
         (
             update("'read menu from db', 'work 20ms', 'write menu to db if-unchanged'"),
@@ -70,6 +69,8 @@ fn a_symptom_is_at_its_part_and_at_no_other() {
     ] {
         assert_eq!(symptoms(&food(change, faults)), expected, "{change:?} {faults:?}");
     }
+    let spent = food(("\"kafka\"", "'sqs', attempts = 1"), &["kill cache at 1s"]);
+    assert_eq!(symptoms(&spent.replace(" compensate", "")), "events DeadLetters");
 }
 
 #[test]
@@ -89,7 +90,7 @@ fn the_headline_has_the_news() {
         "Region b is down"
     );
     let racy = food(("from cache else db\"", "from db\", 'work 20ms', 'write menu to db'"), &[]);
-    assert!(headline(&racy).ends_with(" lost updates"), "{}", headline(&racy));
+    assert!(headline(&racy).starts_with("An update of menu "), "{}", headline(&racy));
 }
 
 #[test]

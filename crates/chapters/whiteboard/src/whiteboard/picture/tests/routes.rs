@@ -1,9 +1,13 @@
 //! Arrows on boards that are tidy, and on those whose things stand anywhere.
 
 use super::{FOOD, WIDE, model, seeded, shipped};
+use crate::whiteboard::model::Whiteboard;
+use crate::whiteboard::model::examples::Example;
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::layout::{Area, Layout, Point, Sheet};
+use crate::whiteboard::picture::places;
 use design::Note;
+use design_sim::simulation::Simulation;
 use kernel::rng;
 
 /// Places for all things. They are close together, and none covers another.
@@ -89,5 +93,45 @@ fn arrows_go_around_a_note_and_exist_between_things_on_one_spot() {
         );
         let heap = Vec::from_iter(nodes.iter().map(|node| (node.thing, [1.0; 2])));
         assert!(Layout::new(&plan, sheet, &heap, &[]).arrows.iter().all(|(_, way)| way.len() > 1));
+    }
+}
+
+#[test]
+fn pinned_things_stay_and_one_without_a_pin_finds_room() {
+    for (seed, is_wide) in (0..12).zip([true, false].into_iter().cycle()) {
+        let (plan, sheet) =
+            (model(&seeded(seed)).0.plan, Sheet { is_endless: true, is_wide, ..WIDE });
+        let Layout { nodes: tidy, arrows, .. } = Layout::new(&plan, sheet, &[], &[]);
+        let pins = Vec::from_iter(tidy.iter().map(|it| (it.thing, it.place)));
+        let pinned = Layout::new(&plan, sheet, &pins, &[]);
+        assert!(pinned.nodes == tidy && pinned.arrows == arrows, "seed {seed}");
+        let Layout { nodes, extent, .. } =
+            Layout::new(&plan, sheet, &pins[..pins.len().div_ceil(2)], &[]);
+        for (nth, node) in nodes.iter().enumerate() {
+            assert!(
+                extent.contains(node.shape.min) && extent.contains(node.label.max),
+                "seed {seed}"
+            );
+            assert!(
+                !nodes[..nth].iter().any(|it| it.overlaps(&node.shape) || it.overlaps(&node.label)),
+                "seed {seed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_arrow_goes_around_a_part_that_was_moved_into_its_way() {
+    let places = "[places]\nflows.show = [0, 0]\nparts = { db = [100, 0], api = [200, 0] }";
+    let Whiteboard(Simulation { plan, design, .. }) =
+        model(&[Example::Catalogue.text(), places].concat());
+    let pins = places::pins(&design);
+    for is_endless in [true, false] {
+        let Layout { nodes, arrows, .. } =
+            Layout::new(&plan, Sheet { is_endless, ..WIDE }, &pins, &[]);
+        assert!(nodes[2].shape.max[0] < nodes[1].shape.min[0]);
+        let mut pieces =
+            arrows.iter().flat_map(|it| it.1.windows(2)).map(|it| Area::between(it[0], it[1]));
+        assert!(pieces.all(|piece| !nodes.iter().any(|it| it.overlaps(&piece))));
     }
 }
