@@ -53,7 +53,6 @@ test("a shift is lost, won by going back, explained, and its design mended", asy
   await page.getByText("It meets every SLO.").waitFor();
   assert.ok(await page.getByRole("checkbox", { name: "Retry budget" }).isChecked());
   assert.equal(await page.locator(".editor-draft").count(), 0);
-  assert.ok(await page.getByLabel("Retry budget").isChecked());
   await page.getByRole("link", { name: "Back to the outage" }).click();
   await page.getByText("Two solutions").click();
   await press(page, "Back off between retries");
