@@ -145,6 +145,8 @@ impl Fit<'_> {
         let (name, span) = (&traced.name, &self.system.spans[traced.span]);
         let mut part = products::in_design(self.system.names.text(traced.label), node.kind())
             .map_or_else(|| Part::new(name, node.kind()), |product| product.part(name));
+        // Programs that read an imported file know only the kinds.
+        part.product = None;
         part.is_guess = part.kind != Kind::Outside;
         if holds_data(node) {
             part.set(Setting::Work, time(self.call_time(node) - self.network).as_micros());

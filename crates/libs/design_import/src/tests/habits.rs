@@ -336,23 +336,23 @@ fn a_call_inside_a_connection_of_spring_stays_a_call() {
 }
 
 #[test]
-fn a_product_keeps_its_name_and_behaviour_while_it_has_its_kind() {
+fn a_product_keeps_its_behaviour_while_it_has_its_kind() {
     let as_store = [Kind("redis".into(), "store".into())];
-    for (call, corrections, written, reported, is_work_queue) in [
-        ("CLIENT db.system=postgresql", &[][..], "postgres", "store", false),
-        ("CLIENT db.system=mongodb", &[], "mongodb", "store", false),
-        ("CLIENT db.system=cassandra", &[], "store", "store", false),
-        ("CLIENT db.system=redis", &[], "redis", "cache", false),
-        ("CLIENT db.system=redis", &as_store, "store", "store", false),
-        ("PRODUCER messaging.system=kafka", &[], "kafka", "queue", false),
-        ("PRODUCER messaging.system=aws_sqs", &[], "sqs", "queue", true),
-        ("PRODUCER messaging.system=rabbitmq", &[], "rabbitmq", "queue", true),
-        ("PRODUCER messaging.system=redis", &[], "queue", "queue", false),
+    for (call, corrections, kind, is_work_queue) in [
+        ("CLIENT db.system=postgresql", &[][..], "store", false),
+        ("CLIENT db.system=mongodb", &[], "store", false),
+        ("CLIENT db.system=cassandra", &[], "store", false),
+        ("CLIENT db.system=redis", &[], "cache", false),
+        ("CLIENT db.system=redis", &as_store, "store", false),
+        ("PRODUCER messaging.system=kafka", &[], "queue", false),
+        ("PRODUCER messaging.system=aws_sqs", &[], "queue", true),
+        ("PRODUCER messaging.system=rabbitmq", &[], "queue", true),
+        ("PRODUCER messaging.system=redis", &[], "queue", false),
     ] {
         let trace = request("x", &[&format!("a.get {call}")]);
         let imported = corrected(&[&trace], corrections).unwrap();
-        assert!(imported.text.contains(&format!("kind = \"{written}\"")), "{}", imported.text);
-        assert!(imported.parts.iter().any(|part| part.kind == reported), "{call}");
+        assert!(imported.text.contains(&format!("kind = \"{kind}\"")), "{}", imported.text);
+        assert!(imported.parts.iter().any(|part| part.kind == kind), "{call}");
         let parts = design::Design::read(&imported.text).unwrap().parts;
         assert_eq!(parts.iter().any(design::Part::is_work_queue), is_work_queue, "{call}");
     }
