@@ -33,6 +33,18 @@ fn millis(nanos: u64) -> u32 {
     nanos.div_ceil(1_000_000) as u32
 }
 
+/// The slots of the lowest ages, in their order. A cache often holds few of its keys, so the others are not sorted.
+fn youngest(mut ages: Vec<(u64, u32)>, count: u64) -> Vec<(u64, u32)> {
+    let (magnitude, mut counts) = (|age: u64| (age | 1).ilog2() as usize, [0; u64::BITS as usize]);
+    ages.iter().for_each(|(age, _)| counts[magnitude(*age)] += 1);
+    let needed =
+        (0..counts.len()).take_while(|end| counts[..*end].iter().sum::<u64>() < count).count();
+    ages.retain(|(age, _)| magnitude(*age) < needed);
+    let mut sorted = order::sorted(ages, |(age, slot)| (*age, u64::from(*slot)));
+    sorted.truncate(usize::try_from(count).unwrap_or(usize::MAX));
+    sorted
+}
+
 impl Cache {
     pub fn empty(plan: &Plan, site: &Site) -> Cache {
         let (room, slots) = (Cache::room(site), slots_before(plan, site, DataId::MAX));
@@ -56,18 +68,16 @@ impl Cache {
         let mut ages = vec![Vec::new(); site.near(0).len()];
         for data in site.cached.iter() {
             let root = plan.table(plan.table(data).root);
+            let (first, machines) = (slots_before(plan, site, data), ages.len() as u32);
             for key in 0..root.cache_keys {
                 let bits = rng::keyed(seed, part.into(), data.into(), key.into());
                 let age = (rng::exponential(bits) << 20) / u64::from(root.popularity.chance(key));
-                let slot = slot(plan, site, data, key).expect("it is cached");
-                ages[key as usize % site.near(0).len()].push((age, slot));
+                ages[(key % machines) as usize].push((age, first + key / machines));
             }
         }
         let fill = |ages: Vec<(u64, u32)>| {
             let mut cache = Cache::empty(plan, site);
-            let youngest = order::sorted(ages, |(age, slot)| (*age, u64::from(*slot)));
-            let held = youngest.len().min(usize::try_from(Cache::room(site)).unwrap_or(usize::MAX));
-            for (age, slot) in youngest[..held].iter().rev() {
+            for (age, slot) in youngest(ages, Cache::room(site)).iter().rev() {
                 let left = if plan.ttl(site) > 0 { 1 + rng::mix(*age) % site.ttl } else { 0 };
                 cache.put(*slot, 0, 0, left);
             }
