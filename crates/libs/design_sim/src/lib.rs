@@ -29,7 +29,7 @@
 //! | `simulation` | a design with its plan |
 //! | `goals` | how a run stands against each goal |
 //! | `causes` | what a run shows of a missed goal |
-//! | `inquest` | the cause of a miss, confirmed by reruns without it |
+//! | `diagnosis` | the cause of a miss, confirmed by reruns without it |
 //! | `model` | the engine as a model of the kernel, with laws, to play and to search |
 //! | `verdict` | the goals under five seeds and in a search, and the rules of a task |
 //! | `case` | a design as an outage to play: its words, a shift, and what each action changed |
@@ -58,13 +58,13 @@
 pub mod case;
 #[doc(hidden)]
 pub mod causes;
+mod diagnosis;
 #[doc(hidden)]
 pub mod engine;
 #[doc(hidden)]
 pub mod gauges;
 #[doc(hidden)]
 pub mod goals;
-mod inquest;
 #[doc(hidden)]
 pub mod model;
 #[doc(hidden)]

@@ -30,10 +30,10 @@ pub(super) fn flowchart(design: &Design) -> String {
     for (at, flow) in design.flows.iter().enumerate() {
         let rate = decimal::thousands(&decimal::plain(flow.rate));
         let anywhere = if design.is_anycast(flow) { "<br>any region" } else { "" };
-        let deadline = flow
-            .has_deadline
-            .then(|| format!("<br>deadline {}", time_text(flow.timeout)))
-            .unwrap_or_default();
+        let deadline = match flow.has_deadline {
+            true => format!("<br>deadline {}", time_text(flow.timeout)),
+            false => String::new(),
+        };
         let words = format!("{}<br>{rate}/s{anywhere}{deadline}", label(&flow.name));
         text += &node(&format!("flow{at}"), ("([", "])"), &words, flow.is_guess);
     }

@@ -1,7 +1,7 @@
 //! What a run shows of a missed goal: the guilty requests, and a sentence about them.
 //!
 //! Every sentence is read off the trace of a request, or off the sums of the incident in which the goal was missed.
-//! Of a miss by load or time that is only an observation. `inquest` finds its cause.
+//! Of a miss by load or time that is only an observation. `diagnosis` finds its cause.
 
 mod anomalies;
 mod data;

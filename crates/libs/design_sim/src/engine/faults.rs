@@ -285,7 +285,7 @@ impl Engine<'_> {
     }
 
     /// Whether what has failed gets no timer. A search would try it for ever, so the end of the fault wakes it.
-    pub(super) fn awaits_mending(&self) -> bool {
+    pub(super) fn awaits_recovery(&self) -> bool {
         self.plan.is_manual && self.system.is_disturbed()
     }
 

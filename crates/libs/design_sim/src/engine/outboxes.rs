@@ -103,7 +103,7 @@ impl Engine<'_> {
             waiting.insert(older, message);
             self.retry_round(shard);
         }
-        if !self.awaits_mending() {
+        if !self.awaits_recovery() {
             self.wake_relay(shard);
         }
     }

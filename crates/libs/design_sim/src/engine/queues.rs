@@ -141,7 +141,7 @@ impl Engine<'_> {
             jobs.drain(..).for_each(|job| self.delay_job(job, step, delay));
         } else if wait.tried.is_some_and(|consumer| self.system.machine(consumer).is_dead) {
             self.note_futile_delivery();
-            if !self.awaits_mending() {
+            if !self.awaits_recovery() {
                 self.after(nanos(REDELIVERY), Event::Redeliver(queue, at));
             }
         } else if self.is_spent(&jobs[0]) {
@@ -220,7 +220,7 @@ impl Engine<'_> {
             Some(_) => self.backoff(job.op, job.failures.0.max(1), false),
             None => nanos(REDELIVERY),
         };
-        (!self.awaits_mending()).then_some(pause)
+        (!self.awaits_recovery()).then_some(pause)
     }
 
     /// A job becomes a dead letter.

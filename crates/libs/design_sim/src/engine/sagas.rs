@@ -114,7 +114,7 @@ impl Engine<'_> {
         if !self.system.observer.requests[wait.batch.lead()].is_applied(data) {
             return false;
         }
-        let timer = if self.awaits_mending() {
+        let timer = if self.awaits_recovery() {
             NEVER
         } else {
             self.after(nanos(REDELIVERY), Event::Timer(id, op))

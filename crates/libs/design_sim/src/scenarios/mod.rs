@@ -12,9 +12,9 @@ mod caches;
 mod calls;
 mod causes;
 mod data;
+mod diagnosis;
 #[cfg(not(target_arch = "wasm32"))]
 mod fuzz;
-mod inquest;
 mod invariants;
 mod limits;
 mod mixtures;

@@ -14,11 +14,11 @@ pub use coverage::NO_FAULT;
 pub use search::{Counterexample, Searched};
 
 use crate::causes;
+use crate::diagnosis::Diagnosis;
 use crate::engine::{Engine, State};
 use crate::gauges::Tally;
 use crate::gauges::timeline::Timeline;
 use crate::goals::{self, Line};
-use crate::inquest::Inquest;
 use crate::simulation::Simulation;
 use crate::system::events::{End, OVERRUN};
 use crate::system::observer::{Anomalies, Harm};
@@ -85,7 +85,7 @@ pub struct Judge {
     pub model: Simulation,
     foul: Option<String>,
     run: usize,
-    inquest: Option<Inquest>,
+    diagnosis: Option<Diagnosis>,
     state: State,
     /// For each goal so far: its worst line, the reason and the seed.
     worst: Vec<(Line, String, u64)>,
@@ -120,7 +120,7 @@ impl Judge {
             model,
             foul,
             run: 0,
-            inquest: Some(Inquest::default()),
+            diagnosis: Some(Diagnosis::default()),
             state,
             worst: Vec::new(),
             total: None,
@@ -134,13 +134,13 @@ impl Judge {
     /// The same judgement for a caller that needs no causes. A miss then has only what its run shows.
     #[must_use]
     pub fn without_reruns(self) -> Judge {
-        Judge { inquest: None, ..self }
+        Judge { diagnosis: None, ..self }
     }
 
     /// The share of the work that is done, from 0 to 1.
     pub fn progress(&self) -> f64 {
         if let Some(search) = &self.search {
-            let reruns = self.inquest.as_ref().and_then(Inquest::progress);
+            let reruns = self.diagnosis.as_ref().and_then(Diagnosis::progress);
             let done =
                 reruns.map_or(search.progress(), |reruns| reruns.midpoint(search.progress()));
             return RUNS_SHARE + (1.0 - RUNS_SHARE) * done;
@@ -156,7 +156,7 @@ impl Judge {
             return None;
         }
         if let Some(search) = &mut self.search {
-            if self.inquest.as_mut().is_some_and(|inquest| inquest.advance(&self.model)) {
+            if self.diagnosis.as_mut().is_some_and(|diagnosis| diagnosis.advance(&self.model)) {
                 return None;
             }
             return (!search.advance()).then(|| self.verdict());
@@ -198,8 +198,8 @@ impl Judge {
     fn note_run(&mut self) {
         let (model, state) = (&self.model, &self.state);
         self.timelines.push(state.gauges.0.timeline.clone());
-        if let Some(inquest) = &mut self.inquest {
-            inquest.note_run(model, state, SEEDS[self.run]);
+        if let Some(diagnosis) = &mut self.diagnosis {
+            diagnosis.note_run(model, state, SEEDS[self.run]);
         }
         for (nth, line) in goals::lines(model, state).into_iter().enumerate() {
             if self.worst.get(nth).is_none_or(|worst| line.badness() > worst.0.badness()) {
@@ -251,7 +251,8 @@ impl Judge {
             if let Some(found) = searched.counterexample() {
                 line.miss_once();
                 why.clone_from(&found.why);
-            } else if let Some(cause) = self.inquest.as_ref().and_then(|inquest| inquest.why(line))
+            } else if let Some(cause) =
+                self.diagnosis.as_ref().and_then(|diagnosis| diagnosis.why(line))
             {
                 *why = cause;
             }

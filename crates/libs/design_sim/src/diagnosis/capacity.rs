@@ -1,7 +1,7 @@
 //! The suspects that are too small for their load, and the flows that bring that load.
 
-use super::lineup::{Lineup, STRONG, WEAK, strong_if};
 use super::rerun::Change;
+use super::shortlist::{STRONG, Shortlist, WEAK, strong_if};
 use crate::plan::{Action, Caller, FlowId, OpId, PartId, Trouble};
 use crate::system::timing::Waited;
 use design::{Kind, Setting};
@@ -11,19 +11,26 @@ use number_words::share;
 const HARDWARE: u64 = 8;
 const SLOTS: u64 = 16;
 
-fn has_full_link(lineup: &Lineup<'_>, part: PartId) -> bool {
-    lineup.plan.site(part).machines.clone().any(|id| lineup.tally.link_busy(lineup.plan, id) > 0.8)
+fn has_full_link(shortlist: &Shortlist<'_>, part: PartId) -> bool {
+    shortlist
+        .plan
+        .site(part)
+        .machines
+        .clone()
+        .any(|id| shortlist.tally.link_busy(shortlist.plan, id) > 0.8)
 }
 
-pub fn cache(lineup: &mut Lineup<'_>, id: OpId) {
-    let (op, calls) = (lineup.plan.op(id), lineup.calls(id));
+pub fn cache(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (op, calls) = (shortlist.plan.op(id), shortlist.calls(id));
     let (Action::Read { data, .. }, Some(_)) = (op.action, op.next) else { return };
-    let is_emptied = lineup.has_trouble(&|trouble| trouble == Trouble::Death(op.part));
+    let is_emptied = shortlist.has_trouble(&|trouble| trouble == Trouble::Death(op.part));
     let weight = share(calls.missed, calls.ended.max(1)).min(if is_emptied { WEAK } else { 1.0 });
-    let (keys, entries) =
-        (u64::from(lineup.plan.table(data).cache_keys), lineup.get(op.part, Setting::Entries));
+    let (keys, entries) = (
+        u64::from(shortlist.plan.table(data).cache_keys),
+        shortlist.get(op.part, Setting::Entries),
+    );
     if (1..keys).contains(&entries) {
-        lineup.grow(
+        shortlist.grow(
             weight,
             op.part,
             Setting::Entries,
@@ -31,7 +38,7 @@ pub fn cache(lineup: &mut Lineup<'_>, id: OpId) {
             "the cache “{}” is too small",
         );
     }
-    lineup.set(
+    shortlist.set(
         weight,
         (op.part, Setting::Ttl, 0),
         "the entries of {} expire too soon",
@@ -40,36 +47,36 @@ pub fn cache(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// Each other flow that takes much of the time of a component for which an op waits.
-pub fn rivals(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, plan, part) = (lineup.model, lineup.plan, lineup.plan.op(id).part);
+pub fn rivals(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, plan, part) = (shortlist.model, shortlist.plan, shortlist.plan.op(id).part);
     let needs_thread = plan.op(id).action.stages().is_some();
     let waits = [Waited::Lock, Waited::Connection, Waited::Queue];
-    let lack = if needs_thread { lineup.lacks_threads(id) } else { lineup.lacks_cores(id) };
-    if waits.into_iter().map(|what| lineup.waiting(id, what)).fold(lack, f64::max) < STRONG
-        && !has_full_link(lineup, part)
+    let lack = if needs_thread { shortlist.lacks_threads(id) } else { shortlist.lacks_cores(id) };
+    if waits.into_iter().map(|what| shortlist.waiting(id, what)).fold(lack, f64::max) < STRONG
+        && !has_full_link(shortlist, part)
     {
         return;
     }
     let reached = Vec::from_iter(
         plan.sources.iter().map(|source| source.op.map_or_else(Vec::new, |op| plan.reached(op))),
     );
-    let requests = |flow: usize| lineup.state.gauges.0.total.flows[flow].ended();
+    let requests = |flow: usize| shortlist.state.gauges.0.total.flows[flow].ended();
     // Flows that share a step share its time by their requests.
     let time = |flow: usize, op: OpId| {
         let is_there = plan.op(op).part == part
             && plan.op(op).action.stages().is_some() == needs_thread
-            || id == lineup.first
-                && lineup.queue().is_some()
+            || id == shortlist.first
+                && shortlist.queue().is_some()
                 && plan.op(op).caller == plan.op(id).caller;
         if !is_there {
             return 0;
         }
         let all = (0..reached.len()).filter(|other| reached[*other].contains(&op)).map(requests);
-        let time = if needs_thread { lineup.calls(op).held } else { lineup.own_time(op) };
+        let time = if needs_thread { shortlist.calls(op).held } else { shortlist.own_time(op) };
         (time as f64 * share(requests(flow), all.sum::<u64>().max(1))) as u64
     };
     let of_flow = |flow: usize| reached[flow].iter().map(|op| time(flow, *op)).sum::<u64>();
-    let others = (0..reached.len()).filter(|flow| *flow != usize::from(lineup.scene.trace.flow));
+    let others = (0..reached.len()).filter(|flow| *flow != usize::from(shortlist.scene.trace.flow));
     let Some(flow) = others.max_by_key(|flow| of_flow(*flow)) else { return };
     let Some(&step) = reached[flow].iter().max_by_key(|op| time(flow, **op)) else { return };
     let taken = share(of_flow(flow), (0..reached.len()).map(of_flow).sum::<u64>().max(1));
@@ -80,7 +87,8 @@ pub fn rivals(lineup: &mut Lineup<'_>, id: OpId) {
             model.part_name(queue)
         ),
         _ if needs_thread
-            && 2 * lineup.calls(step).waits[Waited::Link as usize] > lineup.calls(step).held =>
+            && 2 * shortlist.calls(step).waits[Waited::Link as usize]
+                > shortlist.calls(step).held =>
         {
             format!("the transfers of the flow “{name}” hold the threads of {part}")
         }
@@ -89,14 +97,15 @@ pub fn rivals(lineup: &mut Lineup<'_>, id: OpId) {
     };
     // Among flows of like weight, none is to blame.
     let weight = if taken > 0.6 { taken } else { WEAK * taken };
-    lineup.add(weight, vec![Change::NoFlow(flow as FlowId)], cause, "without that flow".into());
+    shortlist.add(weight, vec![Change::NoFlow(flow as FlowId)], cause, "without that flow".into());
 }
 
 /// Cores and links.
-pub fn hardware(lineup: &mut Lineup<'_>, id: OpId) {
-    let (plan, part, weight) = (lineup.plan, lineup.plan.op(id).part, lineup.lacks_cores(id));
+pub fn hardware(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (plan, part, weight) =
+        (shortlist.plan, shortlist.plan.op(id).part, shortlist.lacks_cores(id));
     if plan.site(part).kind == Kind::Cache {
-        lineup.grow(
+        shortlist.grow(
             weight,
             part,
             Setting::Machines,
@@ -104,62 +113,68 @@ pub fn hardware(lineup: &mut Lineup<'_>, id: OpId) {
             "{} has too few machines for its load",
         );
     } else {
-        lineup.grow(weight, part, Setting::Cores, HARDWARE, "{} has too few cores for its load");
+        shortlist.grow(weight, part, Setting::Cores, HARDWARE, "{} has too few cores for its load");
     }
-    let is_full = has_full_link(lineup, part);
-    let wider = (10 * lineup.get(part, Setting::Bandwidth)).min(Setting::Bandwidth.range().2);
-    lineup.set(
-        strong_if(is_full).max(WEAK * lineup.waiting(id, Waited::Link)),
+    let is_full = has_full_link(shortlist, part);
+    let wider = (10 * shortlist.get(part, Setting::Bandwidth)).min(Setting::Bandwidth.range().2);
+    shortlist.set(
+        strong_if(is_full).max(WEAK * shortlist.waiting(id, Waited::Link)),
         (part, Setting::Bandwidth, wider),
         "the network link of {} is too slow",
         "with 10 times the bandwidth",
     );
 }
 
-pub fn connections(lineup: &mut Lineup<'_>, id: OpId) {
+pub fn connections(shortlist: &mut Shortlist<'_>, id: OpId) {
     let (op, calls, waiting) =
-        (lineup.plan.op(id), lineup.calls(id), lineup.waiting(id, Waited::Connection));
+        (shortlist.plan.op(id), shortlist.calls(id), shortlist.waiting(id, Waited::Connection));
     let Caller::Step { service, .. } = op.caller else { return };
     let refused =
         if matches!(op.action, Action::Connect(_)) { calls.shed } else { calls.unconnected };
-    let open = lineup.state.system.controls.0.connections.get(&op.part);
-    let is_full = open == Some(&lineup.plan.site(op.part).connections);
-    lineup.grow(
-        lineup.failing(refused).max(strong_if(is_full) * waiting),
+    let open = shortlist.state.system.controls.0.connections.get(&op.part);
+    let is_full = open == Some(&shortlist.plan.site(op.part).connections);
+    shortlist.grow(
+        shortlist.failing(refused).max(strong_if(is_full) * waiting),
         op.part,
         Setting::Connections,
         SLOTS,
         "{} accepts fewer connections than its callers open",
     );
-    lineup.grow(waiting, service, Setting::Pool, SLOTS, "the connection pool of {} is too small");
+    shortlist.grow(
+        waiting,
+        service,
+        Setting::Pool,
+        SLOTS,
+        "the connection pool of {} is too small",
+    );
 }
 
 /// Threads and partitions.
-pub fn concurrency(lineup: &mut Lineup<'_>, id: OpId) {
-    let (plan, calls) = (lineup.plan, lineup.calls(id));
+pub fn concurrency(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (plan, calls) = (shortlist.plan, shortlist.calls(id));
     let cause = match 2 * calls.waits[Waited::Link as usize] > calls.held {
         true => "transfers hold the threads of {} while their bytes move",
         false => "{} has too few threads for calls that take so long",
     };
-    lineup.grow(lineup.lacks_threads(id), plan.op(id).part, Setting::Threads, SLOTS, cause);
+    shortlist.grow(shortlist.lacks_threads(id), plan.op(id).part, Setting::Threads, SLOTS, cause);
     let Some(queue) =
-        lineup.queue().filter(|queue| id == lineup.first && !plan.site(*queue).is_work_queue)
+        shortlist.queue().filter(|queue| id == shortlist.first && !plan.site(*queue).is_work_queue)
     else {
         return;
     };
-    let weight = lineup.waiting(id, Waited::Queue);
-    let deliveries = lineup.tally.of_ops(|op| {
+    let weight = shortlist.waiting(id, Waited::Queue);
+    let deliveries = shortlist.tally.of_ops(|op| {
         plan.op(op).caller == plan.op(id).caller && plan.op(op).group == plan.op(id).group
     });
     let has_idle =
-        4 * deliveries.time < 3 * lineup.tally.length * u64::from(plan.site(queue).partitions);
-    lineup.set(
+        4 * deliveries.time < 3 * shortlist.tally.length * u64::from(plan.site(queue).partitions);
+    shortlist.set(
         strong_if(has_idle) * weight,
         (queue, Setting::Keyed, 0),
         "the partition key sends too many jobs to one partition of {}",
         "without a partition key",
     );
-    lineup.grow(
+    shortlist.grow(
         weight,
         queue,
         Setting::Partitions,

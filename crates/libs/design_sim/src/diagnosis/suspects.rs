@@ -1,7 +1,7 @@
 //! The table of suspects: what points to each, the change that takes it away, and its words.
 
-use super::lineup::{Lineup, STRONG, Suspect, WEAK, step_id, strong_if};
 use super::rerun::Change;
+use super::shortlist::{STRONG, Shortlist, Suspect, WEAK, step_id, strong_if};
 use super::{capacity, faults};
 use crate::causes::time;
 use crate::plan::{Action, Caller, Op, OpId, Trouble};
@@ -14,7 +14,7 @@ use number_words::share;
 
 /// Each row is asked about each op on the way. More capacity hides most other weaknesses, and a quicker step hides
 /// a lack of capacity. So the more specific suspect comes first.
-const TABLE: &[fn(&mut Lineup<'_>, OpId)] = &[
+const TABLE: &[fn(&mut Shortlist<'_>, OpId)] = &[
     protections,
     faults::missing_timeout,
     retries,
@@ -35,14 +35,14 @@ const TABLE: &[fn(&mut Lineup<'_>, OpId)] = &[
 ];
 
 /// The weaknesses of the design, and then the faults of its run.
-pub fn all(mut lineup: Lineup<'_>) -> Vec<Suspect> {
+pub fn all(mut shortlist: Shortlist<'_>) -> Vec<Suspect> {
     for row in TABLE {
         // A component that makes others wait comes before those others.
-        lineup.way.clone().into_iter().rev().for_each(|op| row(&mut lineup, op));
+        shortlist.way.clone().into_iter().rev().for_each(|op| row(&mut shortlist, op));
     }
-    let mut suspects = std::mem::take(&mut lineup.suspects);
-    faults::each(&mut lineup);
-    suspects.append(&mut lineup.suspects);
+    let mut suspects = std::mem::take(&mut shortlist.suspects);
+    faults::each(&mut shortlist);
+    suspects.append(&mut shortlist.suspects);
     suspects
 }
 
@@ -52,15 +52,15 @@ fn option(op: &Op, option: StepOption, value: Option<u64>) -> Vec<Change> {
 }
 
 /// Circuit breakers, health checks and rate limits.
-fn protections(lineup: &mut Lineup<'_>, id: OpId) {
+fn protections(shortlist: &mut Shortlist<'_>, id: OpId) {
     let (model, plan, op, calls) =
-        (lineup.model, lineup.plan, lineup.plan.op(id), lineup.calls(id));
+        (shortlist.model, shortlist.plan, shortlist.plan.op(id), shortlist.calls(id));
     let part = model.part_name(op.part);
     if op.options.has_breaker {
-        lineup.add(
-            lineup
-                .failing(calls.barred)
-                .max(strong_if(lineup.shows(&|bar| bar.timing.barrier == Some(Barrier::Breaker)))),
+        shortlist.add(
+            shortlist.failing(calls.barred).max(strong_if(
+                shortlist.shows(&|bar| bar.timing.barrier == Some(Barrier::Breaker)),
+            )),
             option(op, StepOption::Breaker, None),
             format!(
                 "the circuit breaker of {} rejects calls that would succeed",
@@ -71,73 +71,73 @@ fn protections(lineup: &mut Lineup<'_>, id: OpId) {
     }
     let is_probed = |(_, fact): &(u64, Fact)| matches!(fact, Fact::Probed(machine, ..) if plan.owner(*machine) == op.part);
     if plan.site(op.part).probe.is_some() {
-        lineup.add(
-            strong_if(lineup.state.gauges.0.timeline.marks.iter().any(is_probed)).max(WEAK),
+        shortlist.add(
+            strong_if(shortlist.state.gauges.0.timeline.marks.iter().any(is_probed)).max(WEAK),
             vec![Change::NoProbe(op.part)],
             format!("the health check of {part} takes instances out of service"),
             "without the health check".into(),
         );
     }
-    let is_limited = lineup.shows(&|bar| bar.op == id && bar.outcome == Outcome::Limited);
+    let is_limited = shortlist.shows(&|bar| bar.op == id && bar.outcome == Outcome::Limited);
     let (cause, without) =
         (format!("the load exceeds the rate limit in {part}"), "without that limit");
     if matches!(op.action, Action::Limit(_)) {
         let weight = strong_if(is_limited)
-            .max(lineup.failing(calls.failed))
-            .max(lineup.waiting(id, Waited::Token));
+            .max(shortlist.failing(calls.failed))
+            .max(shortlist.waiting(id, Waited::Token));
         let change =
             step_id(op).map_or(Change::Setting(op.part, Setting::Limit, 0), Change::NoLimit);
-        lineup.add(weight, vec![change], cause, without.into());
+        shortlist.add(weight, vec![change], cause, without.into());
     } else {
-        lineup.set(strong_if(is_limited), (op.part, Setting::Limit, 0), &cause, without);
+        shortlist.set(strong_if(is_limited), (op.part, Setting::Limit, 0), &cause, without);
     }
 }
 
 /// Retries and hedges that add to a load.
-fn retries(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, calls) = (lineup.model, lineup.calls(id));
-    let part = model.part_name(lineup.plan.op(id).part);
-    let load = lineup
+fn retries(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, calls) = (shortlist.model, shortlist.calls(id));
+    let part = model.part_name(shortlist.plan.op(id).part);
+    let load = shortlist
         .lacks_cores(id)
-        .max(lineup.lacks_threads(id))
-        .max(lineup.waiting(id, Waited::Lock))
-        .max(lineup.waiting(id, Waited::Connection));
+        .max(shortlist.lacks_threads(id))
+        .max(shortlist.waiting(id, Waited::Lock))
+        .max(shortlist.waiting(id, Waited::Connection));
     if load < STRONG {
         return;
     }
-    let mut changes = lineup.options(&|op| op.options.retries > 0, StepOption::Retries, None);
+    let mut changes = shortlist.options(&|op| op.options.retries > 0, StepOption::Retries, None);
     let flows = (0..).zip(&model.design.flows).filter(|(_, flow)| flow.retries > 0);
     changes.extend(flows.map(|(flow, _)| Change::ClientRetries(flow, 0)));
-    lineup.add(
+    shortlist.add(
         2.0 * share(calls.in_retries, calls.ended.max(1)),
         changes,
         format!("retries multiply the load on {part} (a retry storm)"),
         "without retries".into(),
     );
-    lineup.add(
+    shortlist.add(
         load,
-        lineup.options(&|op| op.hedge.is_some(), StepOption::Hedge, None),
+        shortlist.options(&|op| op.hedge.is_some(), StepOption::Hedge, None),
         format!("hedged requests add to the load on {part}"),
         "without hedging".into(),
     );
 }
 
 /// Row locks, deadlocks and hot keys.
-fn locks(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, op) = (lineup.model, lineup.plan.op(id));
+fn locks(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, op) = (shortlist.model, shortlist.plan.op(id));
     let Some(data) = op.action.data() else { return };
     let (name, part) = (model.data_name(data), model.part_name(op.part));
-    let has_conflict = lineup.shows(&|bar| bar.op == id && bar.outcome == Outcome::Conflict);
+    let has_conflict = shortlist.shows(&|bar| bar.op == id && bar.outcome == Outcome::Conflict);
     // The holder of a lock may itself wait for a core.
-    let is_busy = lineup.tally.part_busy(lineup.plan, op.part) > 0.9;
-    let weight = strong_if(has_conflict).max(lineup.waiting(id, Waited::Lock).min(if is_busy {
+    let is_busy = shortlist.tally.part_busy(shortlist.plan, op.part) > 0.9;
+    let weight = strong_if(has_conflict).max(shortlist.waiting(id, Waited::Lock).min(if is_busy {
         WEAK
     } else {
         1.0
     }));
-    lineup.add(
+    shortlist.add(
         weight,
-        lineup.options(
+        shortlist.options(
             &|read| read.options.is_for_update && read.action.data() == Some(data),
             StepOption::ForUpdate,
             None,
@@ -152,7 +152,7 @@ fn locks(lineup: &mut Lineup<'_>, id: OpId) {
         },
         "without “for-update”".into(),
     );
-    lineup.add(
+    shortlist.add(
         weight,
         vec![Change::EvenKeys(data)],
         format!(
@@ -164,41 +164,41 @@ fn locks(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// Jobs that are delayed, or fail again and again.
-fn jobs(lineup: &mut Lineup<'_>, id: OpId) {
-    let Some(queue) = lineup.queue().filter(|_| id == lineup.first) else { return };
-    let (model, plan) = (lineup.model, lineup.plan);
-    let calls = lineup.tally.of_ops(|op| plan.op(op).caller == Caller::Part(queue));
+fn jobs(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let Some(queue) = shortlist.queue().filter(|_| id == shortlist.first) else { return };
+    let (model, plan) = (shortlist.model, shortlist.plan);
+    let calls = shortlist.tally.of_ops(|op| plan.op(op).caller == Caller::Part(queue));
     let job = model.op_words(id).1;
     let is_delayed = |send: &Op| {
-        matches!(send.action, Action::Send { delay } if 4 * delay > lineup.scene.trace.lag)
+        matches!(send.action, Action::Send { delay } if 4 * delay > shortlist.scene.trace.lag)
             && send.deliveries.contains(&id)
     };
-    lineup.add(
+    shortlist.add(
         1.0,
-        lineup.options(&is_delayed, StepOption::Delay, None),
+        shortlist.options(&is_delayed, StepOption::Delay, None),
         format!("the job “{job}” is sent with a delay"),
         "without the delay".into(),
     );
-    if calls.failed == 0 && !lineup.shows(&|bar| bar.op == id && bar.timing.is_retry) {
+    if calls.failed == 0 && !shortlist.shows(&|bar| bar.op == id && bar.timing.is_retry) {
         return;
     }
-    if lineup.plan.op(id).options.backoff.is_some() {
+    if shortlist.plan.op(id).options.backoff.is_some() {
         let cause = format!("failed jobs wait out a long backoff in {}", model.part_name(queue));
-        lineup.add(1.0, vec![Change::NoBackoff(queue)], cause, "without the backoff".into());
+        shortlist.add(1.0, vec![Change::NoBackoff(queue)], cause, "without the backoff".into());
     }
-    if lineup.plan.site(queue).attempts > 0 {
-        let is_spent = lineup.scene.trace.dead_letter.is_some();
-        lineup.grow(
+    if shortlist.plan.site(queue).attempts > 0 {
+        let is_spent = shortlist.scene.trace.dead_letter.is_some();
+        shortlist.grow(
             strong_if(is_spent),
             queue,
             Setting::Attempts,
             8,
             "{} gives a job too few attempts",
         );
-    } else if !lineup.has_trouble(&|trouble| !matches!(trouble, Trouble::Surge(..)))
-        || lineup.scene.trace.is_unfinished
+    } else if !shortlist.has_trouble(&|trouble| !matches!(trouble, Trouble::Surge(..)))
+        || shortlist.scene.trace.is_unfinished
     {
-        lineup.set(
+        shortlist.set(
             1.0,
             (queue, Setting::Attempts, 1),
             "{} delivers failing jobs again and again (poison messages)",
@@ -208,62 +208,62 @@ fn jobs(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// Stalls, dropped calls and long round trips.
-fn luck(lineup: &mut Lineup<'_>, id: OpId) {
-    let part = lineup.plan.op(id).part;
-    let has_stalled = lineup.shows(&|bar| bar.op == id && bar.timing.has_stalled);
-    if lineup.plan.op(id).action.stages().is_none() {
-        lineup.set(
+fn luck(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let part = shortlist.plan.op(id).part;
+    let has_stalled = shortlist.shows(&|bar| bar.op == id && bar.timing.has_stalled);
+    if shortlist.plan.op(id).action.stages().is_none() {
+        shortlist.set(
             strong_if(has_stalled).max(WEAK),
             (part, Setting::Stalls, 0),
             "requests wait for stalled calls at {} (tail latency)",
             "without stalls",
         );
     }
-    lineup.set(
-        strong_if(lineup.shows(&|bar| bar.op == id && bar.timing.is_dropped)).max(WEAK),
+    shortlist.set(
+        strong_if(shortlist.shows(&|bar| bar.op == id && bar.timing.is_dropped)).max(WEAK),
         (part, Setting::Drops, 0),
         "the third-party API {} leaves calls without a response",
         "without those drops",
     );
-    let (plan, site) = (lineup.plan, lineup.plan.site(part));
+    let (plan, site) = (shortlist.plan, shortlist.plan.site(part));
     let is_replicated =
         site.is_sync && site.spread > 1 && matches!(plan.op(id).action, Action::Change(_));
-    lineup.add(
-        lineup.traced(&|bar| {
+    shortlist.add(
+        shortlist.traced(&|bar| {
             if bar.op == id && (bar.timing.is_far || is_replicated) { 2 * plan.far_hop } else { 0 }
         }),
         vec![Change::NoDistance],
-        format!("{} waits for a round trip to another region", lineup.model.op_name(id)),
+        format!("{} waits for a round trip to another region", shortlist.model.op_name(id)),
         "without that distance".into(),
     );
 }
 
 /// A step that gives up too soon.
-fn patience(lineup: &mut Lineup<'_>, id: OpId) {
-    let (op, step) = (lineup.plan.op(id), lineup.model.op_name(id));
+fn patience(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (op, step) = (shortlist.plan.op(id), shortlist.model.op_name(id));
     if let Some(timeout) = op.timeout.filter(|_| op.options.timeout.is_some()) {
-        lineup.add(
-            lineup.failing(lineup.calls(id).wasted).max(strong_if(
-                lineup.shows(&|bar| bar.op == id && bar.is_late() && !bar.outcome.is_failure()),
+        shortlist.add(
+            shortlist.failing(shortlist.calls(id).wasted).max(strong_if(
+                shortlist.shows(&|bar| bar.op == id && bar.is_late() && !bar.outcome.is_failure()),
             )),
             option(op, StepOption::Timeout, Some(timeout / 100)),
             format!("the timeout of {step} ends calls that would succeed"),
             format!("with {} in place of {}", time(10 * timeout), time(timeout)),
         );
     }
-    let is_struck = lineup.has_trouble(&|trouble| trouble == Trouble::Death(op.part));
+    let is_struck = shortlist.has_trouble(&|trouble| trouble == Trouble::Death(op.part));
     if is_struck
         && op.options.retries == 0
         && !matches!(op.action, Action::Work { .. })
-        && !lineup.scene.is_job
+        && !shortlist.scene.is_job
     {
         let changes = match op.caller {
             Caller::Step { .. } => option(op, StepOption::Retries, Some(2)),
-            _ if lineup.plan.op(lineup.first).options.retries > 0 => return,
-            _ => vec![Change::ClientRetries(lineup.scene.trace.flow, 2)],
+            _ if shortlist.plan.op(shortlist.first).options.retries > 0 => return,
+            _ => vec![Change::ClientRetries(shortlist.scene.trace.flow, 2)],
         };
-        lineup.add(
-            strong_if(lineup.shows(&|bar| bar.op == id && bar.outcome == Outcome::Dead)),
+        shortlist.add(
+            strong_if(shortlist.shows(&|bar| bar.op == id && bar.outcome == Outcome::Dead)),
             changes,
             format!("{step} has no retry when it meets a dead machine"),
             "with 2 retries".into(),
@@ -272,10 +272,10 @@ fn patience(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// A step that takes long by itself, and not through a fault.
-fn slow_step(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, plan, op) = (lineup.model, lineup.plan, lineup.plan.op(id));
+fn slow_step(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, plan, op) = (shortlist.model, shortlist.plan, shortlist.plan.op(id));
     let site = plan.site(op.part);
-    let is_struck = lineup
+    let is_struck = shortlist
         .has_trouble(&|trouble| matches!(trouble, Trouble::Slowdown(part, _) if part == op.part));
     let mean = match op.action {
         Action::Work { mean, .. } => mean,
@@ -284,12 +284,12 @@ fn slow_step(lineup: &mut Lineup<'_>, id: OpId) {
         Action::Read { .. } | Action::Change(_) => op.work(site.work).0,
         _ => return,
     };
-    let (micros, calls) = (mean / 10_000, lineup.calls(id));
+    let (micros, calls) = (mean / 10_000, shortlist.calls(id));
     let changes = match (op.action, step_id(op)) {
         (Action::Work { .. }, Some(step)) => vec![Change::Work(step, Span::micros(micros))],
         _ => option(op, StepOption::Takes, Some(micros)),
     };
-    let served = lineup.traced(&|bar| {
+    let served = shortlist.traced(&|bar| {
         let own = (bar.end - bar.timing.sent)
             .saturating_sub(bar.timing.waited.map_or(0, |(_, length)| length));
         if bar.op == id && !bar.timing.is_slowed && !bar.outcome.is_failure() {
@@ -298,13 +298,14 @@ fn slow_step(lineup: &mut Lineup<'_>, id: OpId) {
             0
         }
     });
-    let all = lineup.way.iter().map(|op| lineup.own_time(*op)).sum::<u64>().max(calls.ended * mean);
+    let all =
+        shortlist.way.iter().map(|op| shortlist.own_time(*op)).sum::<u64>().max(calls.ended * mean);
     let of_all = if is_struck { 0.0 } else { share(calls.ended * mean, all.max(1)) };
-    let is_slow = lineup.scene.is_job
-        || lineup.scene.trace.answer.is_some_and(|(outcome, _)| {
+    let is_slow = shortlist.scene.is_job
+        || shortlist.scene.trace.answer.is_some_and(|(outcome, _)| {
             !outcome.is_failure() || matches!(outcome, Outcome::TimedOut | Outcome::Refused)
         });
-    lineup.add(
+    shortlist.add(
         strong_if(is_slow) * served.max(WEAK * of_all),
         changes,
         format!("{} at {} takes too long", model.op_name(id), model.part_name(op.part)),

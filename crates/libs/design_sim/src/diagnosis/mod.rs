@@ -5,18 +5,18 @@
 
 mod capacity;
 mod faults;
-mod lineup;
 mod miss;
 pub(crate) mod rerun;
+mod shortlist;
 mod suspects;
 
 use crate::engine::State;
 use crate::goals::{self, Line};
 use crate::simulation::Simulation;
 use crate::system::events::End;
-use lineup::Suspect;
 use miss::Miss;
 use rerun::Rerun;
+use shortlist::Suspect;
 
 /// The reruns may do as much work as the runs of the verdict did. A small design gets this much, which takes a moment.
 const LEAST_BUDGET: u64 = 1_000_000;
@@ -24,7 +24,7 @@ const LEAST_BUDGET: u64 = 1_000_000;
 const SET_UP: u64 = 20_000;
 
 #[derive(Default)]
-pub struct Inquest {
+pub struct Diagnosis {
     /// Those of each run, and from the first rerun on one for each goal.
     misses: Vec<Miss>,
     /// The lines of all runs.
@@ -36,7 +36,7 @@ pub struct Inquest {
     rerun: Option<(Vec<Suspect>, u64, Rerun)>,
 }
 
-impl Inquest {
+impl Diagnosis {
     /// Takes in a run of the verdict that has ended.
     pub fn note_run(&mut self, model: &Simulation, state: &State, seed: u64) {
         self.budget += rerun::work(model, state);

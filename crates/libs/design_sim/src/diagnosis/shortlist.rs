@@ -37,7 +37,7 @@ impl Suspect {
 }
 
 /// What a run shows of a miss, and the suspects so far.
-pub struct Lineup<'a> {
+pub struct Shortlist<'a> {
     pub model: &'a Simulation,
     pub plan: &'a Plan,
     pub state: &'a State,
@@ -60,8 +60,8 @@ pub fn strong_if(is_so: bool) -> f64 {
     if is_so { 1.0 } else { 0.0 }
 }
 
-impl<'a> Lineup<'a> {
-    pub fn new(model: &'a Simulation, state: &'a State, goal: Goal) -> Option<Lineup<'a>> {
+impl<'a> Shortlist<'a> {
+    pub fn new(model: &'a Simulation, state: &'a State, goal: Goal) -> Option<Shortlist<'a>> {
         let (plan, total) = (&*model.plan, &state.gauges.0.total);
         let scene = Scene::of(state, total, goal)?;
         let (trace, tally) =
@@ -70,7 +70,7 @@ impl<'a> Lineup<'a> {
         let first = job.filter(|_| scene.is_job).or(plan.source(trace.flow).op)?;
         // A step that is missing needs no experiment.
         let has_trouble = trace.bars.iter().any(|bar| bar.outcome.is_failure() || bar.is_late());
-        (trace.lack.is_none() || has_trouble).then(|| Lineup {
+        (trace.lack.is_none() || has_trouble).then(|| Shortlist {
             model,
             plan,
             state,

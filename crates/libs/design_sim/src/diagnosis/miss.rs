@@ -1,8 +1,8 @@
 //! One missed goal under one seed: which rerun it needs next, and what the reruns have shown.
 
 use super::faults::AFTERMATH;
-use super::lineup::{Lineup, STRONG, Suspect};
 use super::rerun::{Change, Rerun};
+use super::shortlist::{STRONG, Shortlist, Suspect};
 use super::suspects;
 use crate::causes::{self, capital};
 use crate::engine::State;
@@ -61,8 +61,8 @@ fn failing(state: &State, flow: FlowId) -> f64 {
 impl Miss {
     /// The miss of a run that has ended, if it is one of load or time.
     pub fn new(model: &Simulation, state: &State, line: Line, seed: u64) -> Option<Miss> {
-        let lineup = Lineup::new(model, state, line.goal)?;
-        let trace = lineup.scene.trace;
+        let shortlist = Shortlist::new(model, state, line.goal)?;
+        let trace = shortlist.scene.trace;
         let end = trace.sent + trace.lag.max(trace.answer?.1);
         Some(Miss {
             observed: (causes::explain(model, state, line.goal)?.why, trace.sent, end),
@@ -71,7 +71,7 @@ impl Miss {
             luckiest: 0.0,
             victim: (trace.flow, failing(state, trace.flow)),
             anomalies: state.system.observer.anomalies.0,
-            suspects: suspects::all(lineup),
+            suspects: suspects::all(shortlist),
             results: Vec::new(),
         })
     }
@@ -168,10 +168,10 @@ impl Miss {
         let suspects = Vec::from_iter(suspects.iter().map(own));
         let (gain, value) =
             rerun.and_then(|rerun| self.compare(model, &suspects, rerun)).unwrap_or_default();
-        let lineup = rerun
+        let shortlist = rerun
             .filter(|_| gain < DECISIVE)
-            .and_then(|rerun| Lineup::new(&rerun.model, &rerun.state, self.line.goal));
-        let mut behind = lineup.map(suspects::all).unwrap_or_default();
+            .and_then(|rerun| Shortlist::new(&rerun.model, &rerun.state, self.line.goal));
+        let mut behind = shortlist.map(suspects::all).unwrap_or_default();
         behind.retain(|suspect| suspect.weight >= STRONG);
         self.results.push(Tried { suspects, gain, value, behind });
     }

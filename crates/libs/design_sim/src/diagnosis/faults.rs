@@ -1,7 +1,7 @@
 //! The faults of a run as suspects, and the weaknesses that only a fault brings out.
 
-use super::lineup::{Lineup, STRONG, WEAK, strong_if};
 use super::rerun::Change;
+use super::shortlist::{STRONG, Shortlist, WEAK, strong_if};
 use crate::causes::time;
 use crate::gauges::timeline::Quantity;
 use crate::goals::Goal;
@@ -16,24 +16,25 @@ use kernel::Span;
 pub const AFTERMATH: u64 = nanos(Span::secs(10));
 
 /// Each fault, weighted by the harm that falls into its time.
-pub fn each(lineup: &mut Lineup<'_>) {
-    let (design, gauges) = (&lineup.model.design, &lineup.state.gauges.0);
-    let quantity = match lineup.goal {
+pub fn each(shortlist: &mut Shortlist<'_>) {
+    let (design, gauges) = (&shortlist.model.design, &shortlist.state.gauges.0);
+    let quantity = match shortlist.goal {
         Goal::P99(flow) => Quantity::P99(Some(flow)),
-        _ if lineup.scene.is_job => Quantity::OldestJob,
+        _ if shortlist.scene.is_job => Quantity::OldestJob,
         _ => Quantity::Failures,
     };
     let since = gauges
         .recovery
         .last_unwell
-        .filter(|_| lineup.goal == Goal::Recovers)
+        .filter(|_| shortlist.goal == Goal::Recovers)
         .map_or(0, |(_, from)| from);
     let harm = |from: u64, to: u64| {
         let samples =
             gauges.timeline.samples.iter().filter(|sample| (from..to).contains(&sample.end));
         samples.map(|sample| quantity.of(sample).max(0.0)).sum::<f64>()
     };
-    for fault in design.run.faults.iter().filter(|fault| nanos(fault.at) < lineup.plan.last_request)
+    for fault in
+        design.run.faults.iter().filter(|fault| nanos(fault.at) < shortlist.plan.last_request)
     {
         let (at, mut struck) = (
             nanos(fault.at),
@@ -41,7 +42,7 @@ pub fn each(lineup: &mut Lineup<'_>) {
         );
         let is_near = match fault.victim {
             Victim::Each(_) if struck.peek().is_none() => continue,
-            Victim::Part(_) | Victim::Each(_) => struck.any(|(part, _)| lineup.is_on_way(part)),
+            Victim::Part(_) | Victim::Each(_) => struck.any(|(part, _)| shortlist.is_on_way(part)),
             _ => fault.effect != Effect::Do,
         };
         let end = fault.lasts.map_or(u64::MAX, |lasts| at + nanos(lasts) + AFTERMATH);
@@ -49,7 +50,7 @@ pub fn each(lineup: &mut Lineup<'_>) {
         let (before, after) = (harm(at.saturating_sub(AFTERMATH), at), harm(at, at + AFTERMATH));
         let rise = (after - before).max(0.0) / after.max(1.0);
         let noun = if fault.effect == Effect::Do { "action" } else { "fault" };
-        lineup.add(
+        shortlist.add(
             WEAK + (during + rise) * if is_near { 0.45 } else { WEAK },
             vec![Change::NoFault(fault.clone())],
             format!("the {noun} “{fault}”"),
@@ -59,16 +60,16 @@ pub fn each(lineup: &mut Lineup<'_>) {
 }
 
 /// The steps of an op's service that wait without a timeout for a component in trouble.
-pub fn missing_timeout(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, plan, caller) = (lineup.model, lineup.plan, lineup.plan.op(id).part);
+pub fn missing_timeout(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, plan, caller) = (shortlist.model, shortlist.plan, shortlist.plan.op(id).part);
     if plan.op(id).action.stages().is_none() {
         return;
     }
-    let own = plan.awaited(lineup.first);
+    let own = plan.awaited(shortlist.first);
     for (part, site) in (0..).zip(&plan.sites).filter(|(part, _)| *part != caller) {
         let is_silent =
-            site.drops.0 > 0 || lineup.has_trouble(&|trouble| trouble == Trouble::Hang(part));
-        let is_slow = lineup.has_trouble(&|trouble| matches!(trouble, Trouble::Slowdown(struck, _) | Trouble::Pause(struck) if struck == part));
+            site.drops.0 > 0 || shortlist.has_trouble(&|trouble| trouble == Trouble::Hang(part));
+        let is_slow = shortlist.has_trouble(&|trouble| matches!(trouble, Trouble::Slowdown(struck, _) | Trouble::Pause(struck) if struck == part));
         let is_needed = own.iter().map(|op| plan.op(*op)).any(|op| {
             op.part == part
                 && !op.options.is_optional
@@ -82,9 +83,9 @@ pub fn missing_timeout(lineup: &mut Lineup<'_>, id: OpId) {
         };
         let usual = plan.ops.iter().filter(|op| waits(op)).map(|op| op.work(site.work).0).max();
         let timeout = (8 * usual.unwrap_or(0)).max(nanos(Span::millis(200)));
-        lineup.add(
+        shortlist.add(
             strong_if(is_silent || is_slow && !is_needed),
-            lineup.options(&waits, StepOption::Timeout, Some(timeout / 1_000)),
+            shortlist.options(&waits, StepOption::Timeout, Some(timeout / 1_000)),
             format!(
                 "{} waits for {} without a timeout",
                 model.part_name(caller),
@@ -96,12 +97,12 @@ pub fn missing_timeout(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// Users who reconnect together, and misses of one key that all read on.
-pub fn herd(lineup: &mut Lineup<'_>, id: OpId) {
-    let (plan, op) = (lineup.plan, lineup.plan.op(id));
-    let load = lineup.lacks_cores(id).max(lineup.lacks_threads(id));
+pub fn herd(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (plan, op) = (shortlist.plan, shortlist.plan.op(id));
+    let load = shortlist.lacks_cores(id).max(shortlist.lacks_threads(id));
     for (part, site) in (0..).zip(&plan.sites).filter(|_| load >= STRONG) {
-        let has_died = lineup.has_trouble(&|trouble| trouble == Trouble::Death(part));
-        lineup.set(
+        let has_died = shortlist.has_trouble(&|trouble| trouble == Trouble::Death(part));
+        shortlist.set(
             strong_if(has_died && site.jitter == 0),
             (part, Setting::Jitter, Span::secs(10).as_micros()),
             "the users of {} come back all at once (a thundering herd)",
@@ -113,29 +114,29 @@ pub fn herd(lineup: &mut Lineup<'_>, id: OpId) {
                 && read.next == Some(id)
                 && !read.options.is_single_flight
         };
-        lineup.add(
+        shortlist.add(
             strong_if(has_died || site.ttl > 0),
-            lineup.options(&reads_on, StepOption::SingleFlight, Some(1)),
+            shortlist.options(&reads_on, StepOption::SingleFlight, Some(1)),
             format!(
                 "each miss of {} goes on to {} (a cache stampede)",
-                lineup.model.part_name(part),
-                lineup.model.part_name(op.part)
+                shortlist.model.part_name(part),
+                shortlist.model.part_name(op.part)
             ),
             "with request coalescing".into(),
         );
     }
 }
 
-pub fn balance(lineup: &mut Lineup<'_>, id: OpId) {
-    let part = lineup.plan.op(id).part;
-    let site = lineup.plan.site(part);
-    let is_uneven = lineup.plan.outages.iter().any(|outage| {
+pub fn balance(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let part = shortlist.plan.op(id).part;
+    let site = shortlist.plan.site(part);
+    let is_uneven = shortlist.plan.outages.iter().any(|outage| {
         !outage.is_all && matches!(outage.trouble, Trouble::Slowdown(slow, _) if slow == part)
     });
     let is_blind =
         matches!(site.policy, Policy::RoundRobin | Policy::Random) && site.machines.len() > 1;
     let policy = POLICIES.iter().take_while(|policy| **policy != Policy::LeastConnections).count();
-    lineup.set(
+    shortlist.set(
         strong_if(is_uneven && is_blind),
         (part, Setting::Balance, policy as u64),
         "a slow instance of {} still gets its full share of the calls",
@@ -144,16 +145,16 @@ pub fn balance(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// Single points of failure.
-pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, plan, flow) = (lineup.model, lineup.plan, lineup.scene.trace.flow);
-    for part in lineup.queue().into_iter().chain([plan.op(id).part]) {
+pub fn redundancy(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, plan, flow) = (shortlist.model, shortlist.plan, shortlist.scene.trace.flow);
+    for part in shortlist.queue().into_iter().chain([plan.op(id).part]) {
         let site = plan.site(part);
         let is_struck = plan.outages.iter().any(|outage| {
             !outage.is_all
                 && [Trouble::Death(part), Trouble::Deploy(part)].contains(&outage.trouble)
         });
-        let is_met = lineup.scene.is_job
-            || lineup.shows(&|bar| {
+        let is_met = shortlist.scene.is_job
+            || shortlist.shows(&|bar| {
                 plan.op(bar.op).part == part
                     && bar.outcome.is_failure()
                     && bar.outcome != Outcome::Refused
@@ -161,16 +162,16 @@ pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
         let weight = strong_if(is_struck) * strong_if(is_met).max(WEAK);
         if site.kind != Kind::Store {
             let unit = machine_label(site.kind);
-            let machines = lineup.get(part, Setting::Machines);
+            let machines = shortlist.get(part, Setting::Machines);
             if site.autoscale > 0 && machines > site.min_machines.into() {
-                lineup.set(
+                shortlist.set(
                     weight,
                     (part, Setting::MinMachines, machines),
                     "the autoscaler leaves {} no spare instance",
                     &format!("with at least {machines} instances"),
                 );
             } else if machines == 1 {
-                lineup.set(
+                shortlist.set(
                     weight,
                     (part, Setting::Machines, 3),
                     &format!("{{}} has only one {unit}"),
@@ -178,9 +179,14 @@ pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
                 );
             }
         } else if site.copies == 1 {
-            lineup.set(weight, (part, Setting::Replicas, 1), "{} has no replica", "with a replica");
+            shortlist.set(
+                weight,
+                (part, Setting::Replicas, 1),
+                "{} has no replica",
+                "with a replica",
+            );
         } else if site.is_quorum && site.copies == 2 {
-            lineup.set(
+            shortlist.set(
                 strong_if(is_struck),
                 (part, Setting::Replicas, 2),
                 "the quorum of {} needs both of its copies",
@@ -188,16 +194,16 @@ pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
             );
         } else {
             let is_parted = site.spread > 1
-                && lineup.has_trouble(&|trouble| {
+                && shortlist.has_trouble(&|trouble| {
                     matches!(trouble, Trouble::Partition(_) | Trouble::RegionDeath(_))
                 });
-            lineup.set(
+            shortlist.set(
                 strong_if(is_parted && site.is_sync),
                 (part, Setting::Sync, QUORUM),
                 "each write to {} waits for all replicas",
                 "with a quorum",
             );
-            lineup.set(
+            shortlist.set(
                 weight.max(strong_if(is_parted && is_met)),
                 (part, Setting::Failover, site.failover / 10_000),
                 &format!("the failover of {{}} takes {}", time(site.failover)),
@@ -206,14 +212,14 @@ pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
         }
     }
     let source = plan.source(flow);
-    let is_lost = lineup.has_trouble(&|trouble| {
+    let is_lost = shortlist.has_trouble(&|trouble| {
         [Trouble::RegionDeath(source.region), Trouble::Partition(source.region)].contains(&trouble)
     });
-    lineup.add(
+    shortlist.add(
         strong_if(
             is_lost
                 && source.anycast.is_empty()
-                && plan.site(plan.op(lineup.first).part).spread > 1,
+                && plan.site(plan.op(shortlist.first).part).spread > 1,
         ),
         vec![Change::AnyRegion(flow)],
         format!(
@@ -226,16 +232,16 @@ pub fn redundancy(lineup: &mut Lineup<'_>, id: OpId) {
 }
 
 /// A backlog that outlasts its fault, because it is worked off for callers who have given up.
-pub fn dead_work(lineup: &mut Lineup<'_>, id: OpId) {
-    let (model, plan, calls) = (lineup.model, lineup.plan, lineup.calls(id));
-    let until = lineup.scene.incident.map_or(0, |incident| incident.to);
+pub fn dead_work(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let (model, plan, calls) = (shortlist.model, shortlist.plan, shortlist.calls(id));
+    let until = shortlist.scene.incident.map_or(0, |incident| incident.to);
     let is_outlasted = plan
         .outages
         .iter()
         .any(|outage| outage.lasts.is_some_and(|lasts| outage.at + 2 * lasts < until));
     let flows = (0..plan.sources.len() as FlowId)
         .filter(|flow| !model.design.flows[usize::from(*flow)].has_deadline);
-    lineup.add(
+    shortlist.add(
         strong_if(
             is_outlasted
                 && 2 * calls.wasted > calls.ended
