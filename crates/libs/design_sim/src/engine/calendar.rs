@@ -88,7 +88,7 @@ impl Calendar {
     #[inline]
     pub fn book_hop(&mut self, due: u64, event: Event) {
         match self.hops.0.back() {
-            Some(last) if (due, event) < *last => self.book(due, event),
+            Some(last) if due <= last.0 && (due, event) < *last => self.book(due, event),
             _ => self.hops.0.push_back((due, event)),
         }
     }

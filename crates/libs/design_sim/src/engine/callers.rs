@@ -150,6 +150,7 @@ impl Engine<'_> {
         }
     }
 
+    #[inline]
     pub(super) fn open_call(
         &mut self,
         op: OpId,

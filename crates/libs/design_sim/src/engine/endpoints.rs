@@ -1,13 +1,18 @@
 //! Endpoints: a call holds a thread while its stages run in turn.
 
 use super::Engine;
-use crate::plan::{Action, MachineId, OpId};
+use crate::plan::{Action, MachineId, OpId, Plan};
 use crate::system::call::{Batch, Call, CallId, Got, Outcome, Parent, Waiter};
 use crate::system::timing::Waited;
 use design::{Each, Share};
 use traffic_policies::station::Admission;
 
-impl<'a> Engine<'a> {
+#[inline]
+fn stages(plan: &Plan, endpoint: OpId) -> &[Vec<OpId>] {
+    plan.op(endpoint).action.stages().map_or(&[], |at| &plan.endpoints[at])
+}
+
+impl Engine<'_> {
     /// A call of an endpoint arrives at its machine.
     pub(super) fn take_thread(&mut self, id: CallId) {
         let machine = self.system.calls[id].machine;
@@ -58,21 +63,13 @@ impl<'a> Engine<'a> {
         }
     }
 
-    fn stages(&self, id: CallId) -> &'a [Vec<OpId>] {
-        self.plan
-            .op(self.system.calls[id].op)
-            .action
-            .stages()
-            .map_or(&[], |at| &self.plan.endpoints[at])
-    }
-
     /// Runs a call until it waits. If it ends, its thread goes on with the calls that wait for one.
     pub(super) fn run_stages(&mut self, mut id: CallId) {
         loop {
             if self.receives_bytes(id) {
                 return;
             }
-            let (stages, call) = (self.stages(id), &mut self.system.calls[id]);
+            let call = &mut self.system.calls[id];
             if call.open > 0 {
                 return;
             }
@@ -81,8 +78,9 @@ impl<'a> Engine<'a> {
                 call.stage = stage;
             }
             let (machine, outcome) = (call.machine, call.outcome);
-            if let Some(steps) =
-                stages.get(usize::from(call.stage)).filter(|_| outcome == Outcome::Done)
+            if let Some(steps) = stages(self.plan, call.op)
+                .get(usize::from(call.stage))
+                .filter(|_| outcome == Outcome::Done)
             {
                 if call.deadline.0.is_some()
                     && steps.iter().any(|op| !self.plan.op(*op).options.has_outbox)
@@ -218,10 +216,13 @@ impl<'a> Engine<'a> {
 
     /// One repetition of a step has ended. The endpoint ends with the worst outcome, once its whole stage has.
     pub(super) fn step_done(&mut self, id: CallId, step: OpId, outcome: Outcome, got: &Got) {
-        let (plan, stages, op) = (self.plan, self.stages(id), self.plan.op(step));
-        let stage = &stages[usize::from(self.system.calls[id].stage).saturating_sub(1)];
-        let position =
-            || stage.iter().position(|it| *it == step || plan.op(*it).next == Some(step));
+        let (plan, op) = (self.plan, self.plan.op(step));
+        let Call { op: endpoint, stage, .. } = self.system.calls[id];
+        let position = || {
+            stages(plan, endpoint)[usize::from(stage) - 1]
+                .iter()
+                .position(|it| *it == step || plan.op(*it).next == Some(step))
+        };
         self.system.calls[id].got.merge(got);
         if let Some(shards) = plan.fan_out(op).filter(|_| outcome != Outcome::Done) {
             self.system.calls[id].open -= 1;

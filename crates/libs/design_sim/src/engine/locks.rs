@@ -26,6 +26,7 @@ impl Engine<'_> {
     }
 
     /// The lock that a call needs. Nobody competes for a new key, nor with a write that takes no time.
+    #[inline]
     pub(super) fn lock_key(&self, call: &Call) -> Option<LockKey> {
         let op = self.plan.op(call.op);
         let change = match op.action {

@@ -140,9 +140,11 @@ impl Engine<'_> {
     #[inline]
     pub(super) fn count_busy(&mut self, machine: MachineId) {
         let own = self.system.machine_mut(machine);
-        let watch = &mut own.watch.0;
-        watch.busy += (self.now - std::mem::replace(&mut watch.counted, self.now))
-            * own.cores.serving.len() as u64;
+        if self.plan.has_autoscaler {
+            let watch = &mut own.watch.0;
+            watch.busy += (self.now - std::mem::replace(&mut watch.counted, self.now))
+                * own.cores.serving.len() as u64;
+        }
         if let Some(gauges) = &mut self.gauges {
             gauges.count_busy(machine, self.system.machine(machine), self.now);
         }
@@ -286,7 +288,9 @@ impl Engine<'_> {
             self.system.calls[id].got.confirmed.0 |= confirms;
             self.note_success(id, |history| history.stored.0 |= confirms);
         }
-        self.count_forgotten(self.system.calls[id].machine);
+        if site.kind == Kind::Cache {
+            self.count_forgotten(self.system.calls[id].machine);
+        }
         if self.plan.op(at).options.is_for_update && !outcome.is_failure() {
             self.keep_lock(id);
         }

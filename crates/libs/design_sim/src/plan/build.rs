@@ -37,6 +37,10 @@ impl Plan {
                     && design.flows.iter().any(|it| it.receives.is_some()),
             goals: design.run.goals,
             has_optimistic_writes: design.steps().any(|step| step.options.is_if_unchanged),
+            has_autoscaler: design
+                .parts
+                .iter()
+                .any(|part| part.get(design::Setting::Autoscale) > 0),
             has_needs: design.flows.iter().any(|flow| !flow.needs.is_empty()),
         };
         let mut builder = Builder { design, plan };

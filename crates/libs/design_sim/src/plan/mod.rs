@@ -112,6 +112,7 @@ pub struct Plan {
     /// Whether users come online. With manual traffic they do so only for the goal `late`.
     pub has_users: bool,
     pub has_needs: bool,
+    pub has_autoscaler: bool,
     pub has_optimistic_writes: bool,
     pub goals: Goals,
 }
