@@ -120,6 +120,15 @@ pub fn read_share(text: &str) -> Result<Share, String> {
     }
 }
 
+/// The number of a rate, without its unit.
+pub(super) fn per_second(text: &str) -> Result<&str, String> {
+    let number = text.trim_end_matches("/s");
+    match number.contains('/') {
+        true => Err(format!("{} must be a rate per second, such as 500/s.", quoted(text))),
+        false => Ok(number),
+    }
+}
+
 pub(super) fn read_switch(text: &str) -> Result<bool, String> {
     choose("value", text, &["false", "true"]).map(|at| at == 1)
 }
@@ -127,7 +136,7 @@ pub(super) fn read_switch(text: &str) -> Result<bool, String> {
 /// The value of a setting, in its unit and within its range.
 pub fn read_setting(setting: Setting, text: &str) -> Result<u64, String> {
     let value = match setting.range().0 {
-        Unit::Count if setting == Setting::Limit => read_count(text.trim_end_matches("/s"))?.into(),
+        Unit::Count if setting == Setting::Limit => read_count(per_second(text)?)?.into(),
         Unit::Count => read_count(text)?.into(),
         Unit::Micros => read_time(text)?.as_micros(),
         Unit::Millionths => read_share(text)?.0.into(),

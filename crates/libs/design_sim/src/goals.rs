@@ -320,7 +320,11 @@ fn sentence(design: &Design, goal: Goal, bound: f64) -> String {
                 .flat_map(|flow| &flow.writes)
                 .filter_map(|it| design.data_set(it));
             let adds = design.steps().any(|step| matches!(step.verb, Verb::Add { .. }));
-            match promised.clone().find(|data| data.is_unique || data.keys == Keys::New) {
+            let mut single = promised.filter(|data| data.is_unique || data.keys == Keys::New);
+            match single.next() {
+                Some(data) if adds || single.any(|other| other.name != data.name) => {
+                    "Nothing is written or given out twice".into()
+                }
                 Some(data) if data.keys == Keys::New => format!("No {} is made twice", data.name),
                 Some(data) => format!("No {} is given out twice", data.name),
                 None if adds || design.flows.iter().any(|flow| !flow.adds.is_empty()) => {

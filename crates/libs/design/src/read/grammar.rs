@@ -5,7 +5,7 @@ use crate::schema::{
     Action, Address, Argument, Command, Each, Effect, Excess, Fault, Kind, Need, Options, Part,
     Probe, Product, Share, Spread, Step, StepOption, Subject, Verb, Victim,
 };
-use crate::values::{is_time_unit, read_count, read_share, read_time};
+use crate::values::{is_time_unit, per_second, read_count, read_share, read_time};
 use kernel::Span;
 
 /// Each verb, with an example for messages.
@@ -140,7 +140,7 @@ impl<'a> Words<'a> {
     }
 
     fn rate(&mut self) -> Result<u32, String> {
-        let rate = read_count(self.next("The rate")?.to_ascii_lowercase().trim_end_matches("/s"));
+        let rate = read_count(per_second(&self.next("The rate")?.to_ascii_lowercase())?);
         self.takes("/s");
         rate
     }

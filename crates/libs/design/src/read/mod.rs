@@ -10,8 +10,8 @@ use crate::schema::{
     Part, Probe, Run, Step,
 };
 use crate::values::{
-    read_bandwidth, read_count, read_number, read_setting, read_share, read_size, read_switch,
-    read_time,
+    per_second, read_bandwidth, read_count, read_number, read_setting, read_share, read_size,
+    read_switch, read_time,
 };
 use kernel::Span;
 use syntax::Entry;
@@ -338,7 +338,7 @@ impl<'a> Reader<'a> {
                 "via" => flow.via = Some(name(field)?),
                 "deadline" => flow.has_deadline = field.read(read_switch)?,
                 "answered" => flow.answered = Some(field.read(read_share)?),
-                "rate" => flow.rate = field.read(|it| read_number(it.trim_end_matches("/s")))?,
+                "rate" => flow.rate = field.read(|text| read_number(per_second(text)?))?,
                 "arrivals" => {
                     let at = field.read(|it| choose("value", it, &["poisson", "steady"]))?;
                     flow.arrivals = [Arrivals::Poisson, Arrivals::Steady][at];

@@ -76,6 +76,7 @@ fn numbers_keep_their_ranges() {
         ("5_000_000", "100_000_001", "“celebrity” must"),
         ("shards = 5 ", "shards = 1001 ", "from 1 to 1000"),
         ("limit 500/s", "limit 0/s", "“limit” must"),
+        ("limit 500/s", "limit 5/min", "a rate per second"),
         ("delay 5s", "delay 61min", "at most 3600s"),
         ("at-once 3", "at-once 0", "“at-once” must"),
         ("each 2", "each 10001", "“each” must"),

@@ -72,7 +72,7 @@ pub fn rivals(shortlist: &mut Shortlist<'_>, id: OpId) {
             return 0;
         }
         let all = (0..reached.len()).filter(|other| reached[*other].contains(&op)).map(requests);
-        let time = if needs_thread { shortlist.calls(op).held } else { shortlist.own_time(op) };
+        let time = if needs_thread { shortlist.calls(op).held } else { shortlist.usual_time(op) };
         (time as f64 * share(requests(flow), all.sum::<u64>().max(1))) as u64
     };
     let of_flow = |flow: usize| reached[flow].iter().map(|op| time(flow, *op)).sum::<u64>();

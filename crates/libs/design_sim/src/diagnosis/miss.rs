@@ -154,6 +154,17 @@ impl Miss {
                 single(false, 0.0).filter(|_| self.gain(false).max(self.gain(true)) < CONFIRMED)
             })
             .or_else(|| pair(false, true))
+            .or_else(|| self.skipped())
+    }
+
+    /// A more specific suspect than the best, which another goal's rerun has confirmed out of turn.
+    fn skipped(&self) -> Option<Vec<Suspect>> {
+        let best = changes(&self.best(false)?.suspects);
+        let earlier = self.suspects.iter().take_while(|suspect| suspect.changes != best);
+        earlier
+            .filter(|suspect| !suspect.is_fault() && suspect.weight >= STRONG)
+            .map(|suspect| vec![suspect.clone()])
+            .find(|alone| !self.is_tried(alone))
     }
 
     /// Takes in a rerun of its seed, or the news that there can be none. Another goal may have asked for it.

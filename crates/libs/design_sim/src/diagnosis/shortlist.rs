@@ -189,7 +189,16 @@ impl<'a> Shortlist<'a> {
 
     /// The time for which the calls of a step were served.
     pub fn own_time(&self, op: OpId) -> u64 {
-        let calls = self.calls(op);
+        self.served(op, self.calls(op))
+    }
+
+    /// The same at the mean of the whole run. A short incident has the ends of calls without their earlier waits.
+    pub fn usual_time(&self, op: OpId) -> u64 {
+        let all = &self.state.gauges.0.total.ops[usize::from(op)];
+        self.served(op, all) / all.ended.max(1) * self.calls(op).ended
+    }
+
+    fn served(&self, op: OpId, calls: &OpTally) -> u64 {
         let hops = match self.plan.op(op).action {
             Action::Run { .. } | Action::Forward(_) | Action::Limit(_) => return 0,
             Action::Work { .. } => 0,

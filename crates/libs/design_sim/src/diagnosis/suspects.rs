@@ -23,6 +23,7 @@ const TABLE: &[fn(&mut Shortlist<'_>, OpId)] = &[
     faults::redundancy,
     faults::dead_work,
     locks,
+    blocked_partitions,
     jobs,
     capacity::cache,
     capacity::rivals,
@@ -160,6 +161,25 @@ fn locks(shortlist: &mut Shortlist<'_>, id: OpId) {
             if has_conflict { "conflict" } else { "take turns" }
         ),
         "with many equally popular keys".into(),
+    );
+}
+
+/// Jobs that keep their partition while they use up their attempts.
+fn blocked_partitions(shortlist: &mut Shortlist<'_>, id: OpId) {
+    let Some(queue) = shortlist.queue().filter(|_| id == shortlist.first) else { return };
+    let (plan, total) = (shortlist.plan, &shortlist.state.gauges.0.total);
+    let is_rival =
+        |op| (plan.op(op).caller, plan.op(op).group) == (Caller::Part(queue), plan.op(id).group);
+    let doomed = total.of_ops(|op| {
+        let calls = &total.ops[usize::from(op)];
+        is_rival(op) && calls.dead_letters > 0 && 2 * calls.failed > calls.ended
+    });
+    shortlist.set(
+        share(doomed.time, total.of_ops(is_rival).time.max(1))
+            .min(shortlist.waiting(id, Waited::Queue)),
+        (queue, Setting::Ordered, 0),
+        "failing jobs block their partitions of {} (head-of-line blocking)",
+        "with a work queue",
     );
 }
 

@@ -279,3 +279,47 @@ fn a_miss_that_no_rerun_shrinks_has_no_cause() {
         &["The cause"],
     );
 }
+
+#[test]
+fn waits_for_a_pool_do_not_hide_the_flow_that_fills_a_database() {
+    assert_cause(
+        "parts.lb = { kind = 'nginx' }
+        parts.shop = { kind = 'service', machines = 2, cores = 1, pool = 10 }
+        parts.reports = { kind = 'service', cores = 1, pool = 10 }
+        parts.db = { kind = 'store', connections = 100 }
+        data.product = { keys = 10_000 }
+        data.sales = { keys = 10_000 }
+        endpoints.shop.show = ['work 2ms', 'read product from db timeout 2s']
+        endpoints.reports.build = ['read sales from db each 20 at-once 8 takes 500ms']
+        flows.browse = { to = 'shop.show', via = 'lb', rate = 50, p99 = '100ms' }
+        flows.cron = { to = 'reports.build', rate = 0.05, arrivals = 'steady', timeout = '60s' }
+        run.seconds = 40
+        run.faults = ['slow db 2x at 20s for 10s']
+        run.goals.answered = '99.9%'",
+        &["the flow “cron”"],
+        &["too few"],
+    );
+}
+
+#[test]
+fn failing_jobs_block_partitions_until_they_are_dead_letters() {
+    assert_cause(
+        "parts.api = { kind = 'service' }
+        parts.jobs = { kind = 'kafka', attempts = 5, backoff = '1s to 4s' }
+        parts.live = { kind = 'outside', drops = '0.5%' }
+        parts.gone = { kind = 'outside', drops = '100%' }
+        data.hook = { keys = 'new' }
+        data.stray = { keys = 'new' }
+        endpoints.api.put = ['send api.good via jobs']
+        endpoints.api.misput = ['send api.bad via jobs']
+        endpoints.api.good = ['write hook to live once timeout 2s']
+        endpoints.api.bad = ['write stray to gone once timeout 2s']
+        flows.put = { to = 'api.put', rate = 50 }
+        flows.misput = { to = 'api.misput', rate = 1, arrivals = 'steady' }
+        run.seconds = 30
+        run.faults = ['hang live at 10s for 3s']
+        run.goals.lag = '20s'",
+        &["failing jobs block their partitions of jobs"],
+        &["too few", "hang"],
+    );
+}

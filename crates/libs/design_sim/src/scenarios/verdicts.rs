@@ -239,3 +239,19 @@ fn a_quorum_survives_the_loss_of_a_zone() {
     );
     assert_needs(&text, "'quorum'", "true");
 }
+
+#[test]
+fn the_goal_for_duplicates_names_a_data_set_only_if_it_is_the_only_one() {
+    let goal = |steps: &str, writes: &str| {
+        let text = file(
+            "api = { kind = 'service' }\ndb = { kind = 'store' }",
+            "photo = { keys = 'new' }\nthumb = { keys = 'new' }",
+            &format!("api.go = ['write photo to db', {steps}]"),
+            &format!("rate = 5, writes = ['photo', {writes}]"),
+            "seconds = 2\ngoals.duplicates = 0",
+        );
+        report(&text).goals.remove(0).text
+    };
+    assert_eq!(goal("", ""), "No photo is made twice");
+    assert_eq!(goal("'write thumb to db'", "'thumb'"), "Nothing is written or given out twice");
+}

@@ -27,7 +27,9 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
     if !report.title.is_empty() {
         writeln!(text, "{}", report.title)?;
     }
-    let search = if report.scope.is_empty() { "" } else { " and in model checking" };
+    let is_unproved = report.scope.is_empty()
+        || report.goals.iter().any(|goal| goal.search == Some("unfinished"));
+    let search = if is_unproved { "" } else { " and in model checking" };
     let condition = if report.lacks_faults { ", if nothing fails" } else { "" };
     let warnings = match report.warnings.len() {
         0 => String::new(),
