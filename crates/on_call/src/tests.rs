@@ -195,3 +195,13 @@ fn the_task_of_each_third_act_leads_back_to_its_case() {
     missing.retain(|(digest, key)| super::case_of_task(*digest) != Some(key));
     assert!(missing.is_empty(), "add to TASKS: {missing:x?}");
 }
+
+#[test]
+fn jobs_that_are_held_back_for_ever_win_no_incident() {
+    let (_, case) = cases().find(|(key, _)| *key == "twilio-2013").unwrap();
+    let ending = case.play(&case.solution[..2], 1);
+    let missed =
+        Vec::from_iter(ending.lines.iter().filter(|line| !line.is_met).map(|line| &line.label));
+    assert_eq!(missed, ["No write is left in a queue"]);
+    assert!(!ending.is_won && ending.harm.lost == 0);
+}

@@ -250,8 +250,25 @@ pub(crate) fn figure(goal: Goal, number: f64, bound: f64) -> String {
     }
 }
 
+/// The promised data sets of which each key may be written once.
+fn unique_writes(design: &Design) -> impl Iterator<Item = &design::DataSet> {
+    let promised =
+        design.flows.iter().flat_map(|flow| &flow.writes).filter_map(|name| design.data_set(name));
+    promised.filter(|data| data.is_unique || data.keys == Keys::New)
+}
+
+/// Whether other data than the first of them can have duplicates.
+fn has_mixed_duplicates(design: &Design) -> bool {
+    let mut unique = unique_writes(design);
+    let adds = design.steps().any(|step| matches!(step.verb, Verb::Add { .. }));
+    unique.next().is_some_and(|first| adds || unique.any(|other| other.name != first.name))
+}
+
 fn label(design: &Design, goal: Goal, bound: f64) -> String {
     match goal {
+        Goal::Duplicates if bound == 0.0 && has_mixed_duplicates(design) => {
+            "No duplicate writes".into()
+        }
         Goal::Answered => format!("Availability ≥ {} %", plain(bound * 100.0)),
         Goal::P99(_) if design.flows.len() == 1 => {
             format!("p99 latency ≤ {}", duration(bound / 1e3))
@@ -314,17 +331,8 @@ fn sentence(design: &Design, goal: Goal, bound: f64) -> String {
         Goal::Throttled => "No call passes a provider’s limit".into(),
         Goal::Traffic => format!("At most ${} a month for traffic", count(bound as u64)),
         Goal::Duplicates => {
-            let promised = design
-                .flows
-                .iter()
-                .flat_map(|flow| &flow.writes)
-                .filter_map(|it| design.data_set(it));
             let adds = design.steps().any(|step| matches!(step.verb, Verb::Add { .. }));
-            let mut single = promised.filter(|data| data.is_unique || data.keys == Keys::New);
-            match single.next() {
-                Some(data) if adds || single.any(|other| other.name != data.name) => {
-                    "Nothing is written or given out twice".into()
-                }
+            match unique_writes(design).next() {
                 Some(data) if data.keys == Keys::New => format!("No {} is made twice", data.name),
                 Some(data) => format!("No {} is given out twice", data.name),
                 None if adds || design.flows.iter().any(|flow| !flow.adds.is_empty()) => {

@@ -49,7 +49,7 @@ fn outcome(ending: &Ending) -> String {
     let harms = [
         (ending.failed, "Failed requests"),
         (ending.harm.duplicates, "Requests that took effect twice or more"),
-        (ending.harm.lost, "Writes left undone"),
+        (ending.unwritten, "Writes left undone"),
     ];
     harms
         .iter()

@@ -264,7 +264,7 @@ fn harm_without_an_slo_is_a_warning_and_a_tick_says_that_no_fault_was_tried() {
     let done = design("judge", &text, &[]);
     assert_eq!(done.code, Some(0));
     for words in
-        ["if nothing fails, with 1 warning", "(no fault was tried)", "warning  Duplicate writes: "]
+        ["if nothing fails, with 2 warnings", "(no fault was tried)", "warning  Duplicate writes: "]
     {
         assert!(done.out.contains(words), "{}", done.out);
     }

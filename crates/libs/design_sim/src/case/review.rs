@@ -65,7 +65,7 @@ fn effect(with: &Ending, without: &Ending) -> String {
         _ => None,
     };
     let counts = [
-        (with.harm.lost, without.harm.lost, "writes are left undone"),
+        (with.unwritten, without.unwritten, "writes are left undone"),
         (with.harm.duplicates, without.harm.duplicates, "requests take effect twice"),
         (with.failed, without.failed, "requests fail"),
     ];

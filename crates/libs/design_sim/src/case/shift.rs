@@ -3,7 +3,7 @@
 use super::{Case, Move, SECOND};
 use crate::engine::{Engine, State};
 use crate::gauges::timeline::Timeline;
-use crate::goals::{self, Line};
+use crate::goals::{self, Goal, Line};
 use crate::simulation::Simulation;
 use crate::system::events::End;
 use crate::system::observer::Harm;
@@ -25,6 +25,8 @@ pub struct Ending {
     pub well_at: Option<u32>,
     pub failed: u32,
     pub harm: Harm,
+    /// The acknowledged writes that are lost, or left in a queue.
+    pub unwritten: u32,
     pub timeline: Rc<Timeline>,
 }
 
@@ -51,16 +53,35 @@ impl Shift {
         self.state.calendar.as_ref().is_some_and(|it| it.end == Some(End::Overrun))
     }
 
+    /// The miss of an incident that allows no lost writes, and ends with writes that no job has made.
+    fn backlog(&self) -> Option<Line> {
+        let (count, bound) =
+            (self.state.system.observer.anomalies.0.unwritten, self.model.plan.goals.lost?);
+        let text = "No write is left in a queue";
+        (count > bound).then(|| Line {
+            goal: Goal::Lag,
+            text: text.into(),
+            label: text.into(),
+            value: number_words::count(count),
+            number: Some(count.into()),
+            bound: bound.into(),
+            is_met: false,
+        })
+    }
+
     /// How it stands, as if it ended now.
     pub fn ending(&self) -> Ending {
-        let (lines, gauges) = (goals::lines(&self.model, &self.state), &self.state.gauges.0);
+        let (mut lines, gauges) = (goals::lines(&self.model, &self.state), &self.state.gauges.0);
+        lines.extend(self.backlog());
+        let observer = &self.state.system.observer;
         Ending {
             is_won: !self.is_overrun() && lines.iter().all(|it| it.is_met),
             lines,
             well_at: (!gauges.recovery.is_unwell)
                 .then_some(gauges.recovery.well_since.div_ceil(SECOND) as u32),
             failed: goals::failed(&gauges.so_far()),
-            harm: self.state.system.observer.harm,
+            harm: observer.harm,
+            unwritten: observer.harm.lost + observer.anomalies.0.unwritten,
             timeline: gauges.timeline.clone(),
         }
     }

@@ -23,9 +23,11 @@ pub const OVERLOADED: &str = "A part is overloaded";
 pub const ENDED: &str = "The run comes to its end";
 pub const PARTITIONED: &str = "A partition cuts a region off";
 pub const ONLINE: &str = "A user is online";
+pub const HALFWAY: &str = "A request is between two of its writes";
+pub const UPDATING: &str = "A request reads a record to update it";
 pub const TOOK_OVER: &str = "A replica or a standby takes over";
 
-pub const fn all<M: Simulated>() -> [Law<M>; 14] {
+pub const fn all<M: Simulated>() -> [Law<M>; 16] {
     [
         Law::always(KEPT, |model: &M, state: &State, _| {
             let (model, observer) = (model.simulation(), &state.system.observer);
@@ -90,6 +92,20 @@ pub const fn all<M: Simulated>() -> [Law<M>; 14] {
             let count = state.system.observer.anomalies.0.lost_updates;
             if_concerned(model.simulation(), state, Goal::LostUpdates, count)
         }),
+        Law::sometimes(HALFWAY, |model: &M, state: &State, _| {
+            let (model, mut requests) = (model.simulation(), state.system.observer.requests.iter());
+            seen(
+                concerns(model, HALFWAY)
+                    && requests.any(|(_, request)| request.partial(&model.plan).is_some()),
+            )
+        }),
+        Law::sometimes(UPDATING, |model: &M, state: &State, _| {
+            let mut requests = state.system.observer.requests.iter();
+            seen(
+                concerns(model.simulation(), UPDATING)
+                    && requests.any(|(_, request)| !request.seen.0.is_empty()),
+            )
+        }),
     ]
 }
 
@@ -151,10 +167,10 @@ pub fn concerns(model: &Simulation, law: &str) -> bool {
             design.run.goals.stale == Some(0) && (!plan.is_manual || can_be_due())
         }
         OWN => design.run.goals.own_stale == Some(0) && design.flows.iter().any(|it| it.is_own),
-        ATOMIC => {
+        ATOMIC | HALFWAY => {
             plan.goals.partial == Some(0) && plan.sources.iter().any(|source| source.atomic.0 != 0)
         }
-        ISOLATED => {
+        ISOLATED | UPDATING => {
             plan.goals.lost_updates == Some(0) && plan.tables.iter().any(|table| table.is_updated)
         }
         GOALS => goals::has_any(design) && !plan.is_manual,

@@ -250,8 +250,8 @@ fn the_goal_for_duplicates_names_a_data_set_only_if_it_is_the_only_one() {
             &format!("rate = 5, writes = ['photo', {writes}]"),
             "seconds = 2\ngoals.duplicates = 0",
         );
-        report(&text).goals.remove(0).text
+        report(&text).goals.remove(0).label
     };
     assert_eq!(goal("", ""), "No photo is made twice");
-    assert_eq!(goal("'write thumb to db'", "'thumb'"), "Nothing is written or given out twice");
+    assert_eq!(goal("'write thumb to db'", "'thumb'"), "No duplicate writes");
 }

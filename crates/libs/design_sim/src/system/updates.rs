@@ -26,6 +26,10 @@ impl Writers {
 }
 
 impl Seen {
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Notes a read. One from a cache or a replica may lack the latest write.
     pub fn note(&mut self, data: DataId, latest: Version, is_current: bool) {
         self.0.retain(|(other, _)| *other != data);

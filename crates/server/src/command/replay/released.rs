@@ -7,6 +7,12 @@ use super::Replay;
 
 const RELEASES: [&str; 5] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df"];
 
+/// The released digests of wrong results, each with the right one. `CHANGELOG.md` has the corrections.
+const CORRECTED: [(&str, &str); 1] = [
+    // `own:slack-2022-b`: request coalescing works while the cache is dead.
+    ("115d59f085eb9d12", "cdde4c870906d1e1"),
+];
+
 fn sample(path: &str) -> String {
     let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(path);
     fs::read_to_string(&path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
@@ -22,6 +28,8 @@ fn assert_digest(what: &str, link: &str, digest: &str) {
     let command = Replay { link: link.to_owned(), lab: None, data: None, facts: 20, json: true };
     let replayed = command.replay().unwrap_or_else(|why| panic!("{what}: {why}: {link}"));
     let json = replayed.json();
+    let digest =
+        CORRECTED.iter().find(|(wrong, _)| *wrong == digest).map_or(digest, |(_, right)| right);
     assert_eq!(json["digest"], digest, "{what}: {link}");
     assert!(!replayed.differs(), "{what}: {link}: {}", json["notices"]);
 }

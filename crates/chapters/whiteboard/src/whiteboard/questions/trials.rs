@@ -2,8 +2,8 @@
 
 use super::operations::{CACHE_LIMIT, RETRY_LIMIT, hotos, osdi};
 use design_sim::model::laws::{
-    ANSWERED, ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, ONLINE, OWN, PARTITIONED,
-    TOOK_OVER,
+    ANSWERED, ATOMIC, DELIVERED, FRESH, GOALS, HALFWAY, ISOLATED, KEPT, ONCE, ONLINE, OWN,
+    PARTITIONED, TOOK_OVER, UPDATING,
 };
 use lab_kit::check::{Mean, Trial};
 
@@ -29,6 +29,8 @@ pub const TRIALS: &[Trial] = &[
     Trial::Breaks("example=chat&seed=1", DELIVERED),
     Trial::Breaks("example=wallet&seed=1", ATOMIC),
     Trial::Breaks("example=wallet&seed=1", ISOLATED),
+    Trial::Shows("example=wallet&seed=1", HALFWAY),
+    Trial::Shows("example=wallet&seed=1", UPDATING),
     Trial::Formulas("catalogue", "mean_latency", 20),
     Trial::Formulas("catalogue&load=200", "mean_latency", 40),
     near("example=threads", "thread_waits", 30, 40.92),
