@@ -34,7 +34,10 @@ impl Headline {
         let Anomalies { partial, lost_updates, .. } = state.system.observer.anomalies.0;
         let has_request = self.guilt.as_ref().is_some_and(|it| !it.traces.is_empty());
         state.gauges.0.peak.as_deref().filter(|_| {
-            state.is_over() && has_request && [lost, duplicates, partial, lost_updates] == [0; 4]
+            state.is_over()
+                && self.tone == Tone::Lost
+                && has_request
+                && [lost, duplicates, partial, lost_updates] == [0; 4]
         })
     }
 
@@ -55,7 +58,12 @@ impl Headline {
             });
             return Headline { guilt, ..plain("The run stopped early", Tone::Lost) };
         }
+        let is_down = !model.plan.is_manual && causes::outage(model, state).is_some();
         if let Some(guilt) = guilt {
+            if is_met && state.is_over() && !is_down {
+                let text = format!("{}, but no SLO is missed", guilt.headline);
+                return Headline { text, tone: Tone::Wait, guilt: Some(guilt) };
+            }
             // A share is of the whole run, and the diagram may look well again.
             let is_share =
                 !state.is_over() && guilt.headline.starts_with(|it: char| it.is_ascii_digit());
@@ -67,7 +75,6 @@ impl Headline {
             return plain(text.as_deref().unwrap_or("No request is sent yet"), Tone::Plain);
         }
         // Goals are about the whole run. What is wrong now comes before them.
-        let is_down = causes::outage(model, state).is_some();
         if is_down && state.is_over() {
             return plain("The system is still down at the end", Tone::Lost);
         }
@@ -196,7 +203,8 @@ fn judge(model: &Simulation, state: &State) -> (Option<Guilt>, bool) {
         bounds.duplicates.is_none().then_some(Goal::Duplicates),
         bounds.lost.is_none().then_some(Goal::Lost),
         (bounds.stale.is_none() && model.plan.is_manual).then_some(Goal::Stale),
-        (bounds.answered.is_none() && has_failures()).then_some(Goal::Answered),
+        (bounds.answered.is_none() && bounds.failed.is_none() && has_failures())
+            .then_some(Goal::Answered),
         bounds.partial.is_none().then_some(Goal::Partial),
         bounds.lost_updates.is_none().then_some(Goal::LostUpdates),
         bounds.dead_letters.is_none().then_some(Goal::DeadLetters),

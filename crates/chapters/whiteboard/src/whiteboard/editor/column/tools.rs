@@ -119,6 +119,7 @@ impl Component for Tools {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
         (self.complaint, self.traces) = (None, None);
+        let opens_design = matches!(msg, Msg::Read(Ok(_)));
         match msg {
             Msg::Toggle(fold) => {
                 self.open = Some(fold).filter(|fold| self.open != Some(*fold));
@@ -163,6 +164,9 @@ impl Component for Tools {
         }
         if let Some(button) = self.open.take().and(self.button.cast::<HtmlElement>()) {
             _ = button.focus();
+        }
+        if opens_design {
+            focus::reveal(".board-side > h2");
         }
         true
     }

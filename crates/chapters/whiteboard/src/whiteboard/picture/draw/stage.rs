@@ -14,7 +14,7 @@ use lab_kit::measure::numbers::duration;
 use lab_kit::view::Scene;
 use std::rc::Rc;
 use widgets::circle::Place;
-use widgets::diagram::{Canvas, Label, Rect, Size, label};
+use widgets::diagram::{Canvas, Colour, Label, Rect, Size, label};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
@@ -194,14 +194,16 @@ pub fn key(reading: &Reading, at: Place) -> Option<Label> {
         || design.flows.iter().any(|it| it.is_guess)
         || design.data.iter().any(|it| it.is_guess);
 
-    let peak =
-        reading.peak_at.map(|at| format!("the worst moment, at {}", duration(at as f64 / 1e9)));
+    let peak = reading
+        .peak_at
+        .map(|at| format!("Showing the worst moment, at {}", duration(at as f64 / 1e9)));
     let text = match (peak, has_guess) {
         (Some(peak), true) => peak + " · dashed: guess",
         (None, true) => "dashed: guessed size or keys".to_owned(),
         (peak, false) => peak?,
     };
-    Some(label(at, text).note().start().halo())
+    let key = label(at, text).note().start().halo();
+    Some(if reading.peak_at.is_some() { key.bold().colour(Colour::Ink) } else { key })
 }
 
 pub fn headline(reading: &Reading, canvas: Canvas) -> Label {

@@ -126,8 +126,10 @@ pub fn draw(all: &Strips, area: Rect, press: Callback<MouseEvent>) -> Tag {
     });
 
     let at = Place::new(x.at(all.last_request as f64) + 6.0, top + 21.0);
+    let latest = all.rows.first().and_then(|row| row.lines[0].until(all.end).last());
+    let has_ended = latest.is_some_and(|sample| sample.end > all.last_request);
     let ended = Some(label(at, "no more requests").note().start())
-        .filter(|it| all.now > all.last_request && at.x + it.width() < x.end);
+        .filter(|it| has_ended && at.x + it.width() < x.end);
     let free = if canvas.is_wide && all.has_buttons { 280.0 } else { 8.0 };
     tag!(g)
         .child(marks(all.marks.clone(), x, stack, free))

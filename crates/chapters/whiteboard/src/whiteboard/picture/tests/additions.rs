@@ -5,6 +5,7 @@ use crate::whiteboard::picture::headline::Headline;
 use crate::whiteboard::picture::rows::rows;
 use crate::whiteboard::picture::symptoms::{Moment, Symptom};
 use design_sim::gauges::snapshot::Snapshot;
+use kernel::Tone;
 
 const OUTBOX: (&str, &str) = ("to events", "to events outbox");
 const FALLBACK: (&str, &str) =
@@ -124,4 +125,23 @@ fn the_waterfall_names_each_addition() {
             String::from_iter(rows.iter().map(|row| format!("{}: {}\n", row.name, row.note)));
         assert!(expected.iter().all(|words| text.contains(words)), "{expected:?}\n{text}");
     }
+}
+
+#[test]
+fn only_a_run_that_misses_an_slo_ends_red_and_at_its_worst_moment() {
+    let end = |goal: &str| {
+        let model = model(&format!(
+            "format = 1
+            parts.api = {{ kind = 'service', cores = 1 }}
+            endpoints.api.get = ['work 5ms']
+            flows.get = {{ to = 'api.get', rate = 50, timeout = '200ms' }}
+            run = {{ seconds = 10, faults = 'slow api 20x at 1s for 2s', goals = {{ {goal} }} }}"
+        ));
+        let state = run(&model, 1_000);
+        let headline = Headline::of(&model, &state, None);
+        (headline.tone, headline.peak(&state).is_some())
+    };
+    assert_eq!(end("failed = 10"), (Tone::Lost, true));
+    assert_eq!(end("failed = 400"), (Tone::Ok, false));
+    assert_eq!(end("cost = 1000"), (Tone::Wait, false));
 }

@@ -12,7 +12,7 @@ use crate::whiteboard::picture::draw::waterfall;
 use design::edit::Thing;
 use design_sim::gauges::timeline::Timeline;
 use design_sim::system::trace::Trace;
-use kernel::{Run, Time, World};
+use kernel::{Run, Time, Tone, World};
 
 use lab_kit::view::workspace::Player;
 use std::rc::Rc;
@@ -157,11 +157,12 @@ impl Component for Charts {
             None => {
                 let press =
                     ctx.link().callback(|event: MouseEvent| Msg::Press(event.client_x().into()));
+                let peak = self.peak(moment);
                 let all = Strips {
                     rows: rows::rows(&self.tracks, self.hub.chosen()),
                     room: rows::ROWS,
-                    marks: rows::marks(&self.tracks),
-                    now: moment.now,
+                    now: peak.as_ref().map_or(moment.now, |(at, ..)| *at),
+                    marks: peak.into_iter().chain(rows::marks(&self.tracks)).collect(),
                     last_request: self
                         .tracks
                         .iter()
@@ -208,6 +209,13 @@ impl Component for Charts {
 }
 
 impl Charts {
+    /// The mark of the worst moment, if the diagram shows that. The charts' figures are then of that moment too.
+    fn peak(&self, moment: &Moment) -> Option<(u64, Tone, String)> {
+        let (reading, interval) = (moment.reading.as_ref()?, self.tracks[0].timeline.interval);
+        let nearest = (reading.peak_at? + interval / 2) / interval;
+        Some((nearest.max(1) * interval, Tone::Plain, "showing the worst moment".to_owned()))
+    }
+
     fn request(&self, now: u64) -> Option<(String, Vec<Rc<Trace>>)> {
         let Track { model, timeline, .. } = &self.tracks[0];
         waterfall::subject_of(model, timeline, timeline.at(now)?)

@@ -57,16 +57,19 @@ impl Surface {
             .child(tag!(div).children(general))
     }
 
-    /// One thing to try, until the board is used. A task has its own.
+    /// One thing to try, until the board is used. A task has its own, and so has a template.
     pub(super) fn first_try(&self) -> Option<Tag> {
         let board = self.board();
         let store = board.design.parts.iter().find(|it| it.kind == Kind::Store)?;
         let gain = if store.get(Setting::Replicas) == 0 { "replica" } else { "shard" };
         // Beside a failure it would look like the cure.
-        let is_well = self.reading.headline.tone != Tone::Lost;
-        (!self.is_touched && is_well && board.task.is_none()).then(|| {
+        let is_well = matches!(self.reading.headline.tone, Tone::Ok | Tone::Plain);
+        let has_own = board.task.is_some() || board.design.about.contains(". Try ");
+        // A phone has room for two short lines.
+        let purpose = self.map.diagram.canvas.pick(format!(", to add a {gain}"), String::new());
+        (!self.is_touched && is_well && !has_own).then(|| {
             tag!(p, class: "wb-try")
-                .text(format!("Try: drag “Database” onto {}, to add a {gain}.", store.name))
+                .text(format!("Try: drag “Database” onto {}{purpose}.", store.name))
         })
     }
 

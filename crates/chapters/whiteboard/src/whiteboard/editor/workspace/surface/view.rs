@@ -10,13 +10,16 @@ use kernel::decimal::fixed;
 use lab_kit::web::browser::command_key;
 use std::rc::Rc;
 use widgets::circle::Place;
-use widgets::diagram::{Colour, Rect, arrow, label};
+use widgets::diagram::{Colour, Rect, Size, arrow, label};
 use widgets::path::{length, path};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
 use yew::html::onfocus;
 use yew::{Callback, KeyboardEvent};
+
+/// The width of the buttons beside the key.
+const BUTTONS: f64 = 210.0;
 
 fn group(class: &'static str, origin: Place, scale: f64) -> Tag {
     tag!(g, class: class,
@@ -45,7 +48,16 @@ impl Surface {
         );
         let invitation =
             label(room.centre(), words).colour(Colour::Soft).within(room.width - 40.0, 3);
-        let key = key(&self.reading, room.at(0.0, 1.0).moved(4.0, canvas.pick(20.0, -4.0)));
+        let size = if self.reading.peak_at.is_some() && room.width > 700.0 {
+            Size::Large
+        } else {
+            Size::Small
+        };
+        let key = key(
+            &self.reading,
+            room.at(0.0, 1.0).moved(canvas.pick(14.0, 4.0), canvas.pick(20.0, 8.0)),
+        )
+        .map(|key| key.size(size).within(room.width - BUTTONS, 2));
         // The two share a corner.
         let first_try = self.first_try().filter(|_| key.is_none());
         let picture = tag!(svg, class: "picture", role: "group",
