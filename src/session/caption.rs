@@ -24,6 +24,9 @@ pub struct Caption {
     pub is_by_events: bool,
 }
 
+/// The steps after which a run that plays again is broken.
+const WARM_UP_STEPS: u64 = 100;
+
 impl Session {
     pub(super) fn caption(&self) -> Caption {
         let is_broken = |verdict: &Verdict| matches!(verdict, Verdict::Broken(_));
@@ -49,8 +52,16 @@ impl Session {
         }
     }
 
-    /// Does the lab's sabotage, or says that there is none.
+    /// Does the lab's sabotage, or says that there is none. A verdict leaves a run at its end, so that plays again.
     pub(super) fn sabotage(&mut self) {
+        if self.workspace().is_some()
+            && self.has_ended()
+            && self.entry.sabotage(self.run.machine()).is_none()
+        {
+            let early = WARM_UP_STEPS.min(self.run.playhead().step / 2);
+            self.sought(|run| run.seek(early));
+            self.is_playing = true;
+        }
         match self.entry.sabotage(self.run.machine()) {
             Some(action) => self.take(Deed::Say(action.into())),
             None => {

@@ -5,7 +5,7 @@ use super::shortlist::{STRONG, Shortlist, WEAK, strong_if};
 use crate::plan::{Action, Caller, FlowId, OpId, PartId, Trouble};
 use crate::system::timing::Waited;
 use design::{Kind, Setting};
-use number_words::share;
+use number_words::{count, share};
 
 /// The factors by which a rerun raises what costs money, and what does not.
 const HARDWARE: u64 = 8;
@@ -133,8 +133,10 @@ pub fn connections(shortlist: &mut Shortlist<'_>, id: OpId) {
         if matches!(op.action, Action::Connect(_)) { calls.shed } else { calls.unconnected };
     let open = shortlist.state.system.controls.0.connections.get(&op.part);
     let is_full = open == Some(&shortlist.plan.site(op.part).connections);
+    let weight = shortlist.failing(refused).max(strong_if(is_full) * waiting);
+    oversized_pools(shortlist, op.part, weight);
     shortlist.grow(
-        shortlist.failing(refused).max(strong_if(is_full) * waiting),
+        weight,
         op.part,
         Setting::Connections,
         SLOTS,
@@ -147,6 +149,41 @@ pub fn connections(shortlist: &mut Shortlist<'_>, id: OpId) {
         SLOTS,
         "the connection pool of {} is too small",
     );
+}
+
+/// Pools that together open more connections than their database accepts.
+fn oversized_pools(shortlist: &mut Shortlist<'_>, store: PartId, weight: f64) {
+    let plan = shortlist.plan;
+    let calls_store = |part: &PartId| {
+        plan.ops.iter().any(|op| {
+            op.part == store
+                && matches!(op.caller, Caller::Step { service, .. } if service == *part)
+        })
+    };
+    let pooled = Vec::from_iter(
+        (0..plan.sites.len() as PartId)
+            .filter(|part| plan.site(*part).pool > 0 && calls_store(part)),
+    );
+    let size = |part: PartId| u64::from(plan.site(part).pool);
+    let wanted: u64 =
+        pooled.iter().map(|part| size(*part) * plan.site(*part).machines.len() as u64).sum();
+    let accepted = u64::from(plan.site(store).connections);
+    if plan.site(store).kind == Kind::Store && (1..wanted).contains(&accepted) {
+        let shrink = |part: PartId| {
+            Change::Setting(part, Setting::Pool, (size(part) * accepted / wanted).max(1))
+        };
+        let name = shortlist.model.part_name(store);
+        shortlist.add(
+            weight,
+            pooled.into_iter().map(shrink).collect(),
+            format!(
+                "the pools need {} connections, and {name} accepts {}",
+                count(wanted),
+                count(accepted)
+            ),
+            "with smaller pools".into(),
+        );
+    }
 }
 
 /// Threads and partitions.

@@ -323,3 +323,17 @@ fn failing_jobs_block_partitions_until_they_are_dead_letters() {
         &["too few", "hang"],
     );
 }
+
+#[test]
+fn pools_that_exceed_their_database_are_named_before_its_limit() {
+    assert_cause(
+        "parts.web = { kind = 'service', machines = 6, pool = 25 }
+        parts.db = { kind = 'store', connections = 100 }
+        data.row = { keys = 100 }
+        endpoints.web.get = ['read row from db']
+        flows.get = { to = 'web.get', rate = 50 }
+        run = { seconds = 5, goals = { answered = '99%' } }",
+        &["the pools need 150 connections, and db accepts 100", "smaller pools"],
+        &["accepts fewer"],
+    );
+}
