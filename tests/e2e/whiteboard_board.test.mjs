@@ -140,10 +140,12 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
 
 test("a fault by hand is kept in the design, and a deleted part leaves the others where they are", async () => {
   const { page, complaints, close } = await newTab(STILL);
-  await openLab(page, site, linkTo(OUTAGE.replace('faults = "kill db at 2s", ', "")), "whiteboard");
+  await openLab(page, site, linkTo(OUTAGE.replace('faults = "kill db at 2s", goals = {', "goals = { cost = 1,")), "whiteboard");
+  await page.getByRole("button", { name: "Run and judge" }).click();
+  await page.getByRole("button", { name: "Play again" }).waitFor();
   await page.getByRole("button", { name: "Break it" }).click();
   await page.getByRole("button", { name: "Add this fault to the design" }).click();
-  await runs(page, "kill db at 0s");
+  await runs(page, "kill db at 2s");
   const before = await middle(page, "db,");
   await onBoard(page, "api,").press("Delete");
   await onBoard(page, "api,").waitFor({ state: "detached" });

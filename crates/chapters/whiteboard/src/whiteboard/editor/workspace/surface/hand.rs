@@ -172,8 +172,8 @@ impl Surface {
                         .moved((pixel.x - first.x) / view.scale, (pixel.y - first.y) / view.scale);
                     let node = &self.map.diagram.layout.nodes[nth];
                     let pins = self.map.pins(node.thing, self.map.cell(to, Some(node)));
-                    (self.viewport, self.map) =
-                        (Some(view), Map::new(&self.reading, self.map.diagram.canvas, &pins));
+                    self.viewport = Some(view);
+                    self.map.follow(&self.reading, &pins);
                 }
                 holding.over = Some((pixel, self.target_at(holding, pixel)));
             }

@@ -57,8 +57,29 @@ fn target(node: &Node) -> Target {
 
 impl Map {
     pub fn new(reading: &Reading, canvas: Canvas, pins: &[(Thing, Point)]) -> Map {
-        let (model, design) = (&reading.model, &reading.model.design);
-        let diagram = Board::endless(reading, pins, canvas);
+        Map::of(reading, Board::endless(reading, pins, canvas))
+    }
+
+    /// Follows a drag. Arrows between things that stay keep their ways, or they would dodge what is dropped on them.
+    pub fn follow(&mut self, reading: &Reading, pins: &[(Thing, Point)]) {
+        let (mut new, old) =
+            (Board::endless(reading, pins, self.diagram.canvas), &mut self.diagram);
+        let middle = |board: &Board, node: usize| rect(board.layout.nodes[node].shape).centre();
+        for nth in 0..new.ways.len().min(old.ways.len()) {
+            let [before, after] = [&*old, &new].map(|board| {
+                let link = &board.layout.arrows[nth].0;
+                [link.from, link.to].map(|node| middle(board, node))
+            });
+            if before.into_iter().zip(after).all(|(before, after)| before.distance(after) < 0.01) {
+                std::mem::swap(&mut new.ways[nth], &mut old.ways[nth]);
+                std::mem::swap(&mut new.layout.arrows[nth].1, &mut old.layout.arrows[nth].1);
+            }
+        }
+        *self = Map::of(reading, new);
+    }
+
+    fn of(reading: &Reading, diagram: Board) -> Map {
+        let (model, design, canvas) = (&reading.model, &reading.model.design, diagram.canvas);
         let (nodes, named) =
             (&diagram.layout.nodes, |node| name(design, &target(node)).unwrap_or_default());
         let of_node = |node| {
