@@ -17,6 +17,8 @@ use std::rc::Rc;
 const LADDER: [(u8, u8); 3] = [(1, 1), (2, 0), (2, 1)];
 /// The fuel of each. A usual step takes about 25.
 const FUEL: [u64; 3] = [2_500_000, 1_000_000, 6_000_000];
+/// The fuel of a small search from which on the last has no chance to end.
+const LARGE: u64 = 1_000_000;
 /// The states that one call of [`Search::advance`] expands.
 const STATES: u32 = 4;
 /// The steps for which a counterexample goes on, until the observer has settled its requests.
@@ -71,6 +73,7 @@ pub(super) struct Search {
     fuel: Rc<Cell<u64>>,
     /// The requests and faults of the searches that have seen all states.
     finished: Vec<(u8, u8)>,
+    is_large: bool,
 }
 
 impl Search {
@@ -92,6 +95,7 @@ impl Search {
             checker: None,
             fuel: Rc::default(),
             finished: Vec::new(),
+            is_large: false,
         }
     }
 
@@ -125,6 +129,7 @@ impl Search {
                 && matches!(checker.report().outcome, Outcome::Complete | Outcome::Breached);
 
             self.finished.extend(is_finished.then_some(bounds));
+            self.is_large |= !is_finished || FUEL[self.rung] - left > LARGE;
             let result = if self.finished.len() == LADDER.len() {
                 Searched::Proved
             } else {
@@ -132,9 +137,8 @@ impl Search {
             };
             self.open.iter().for_each(|(line, ..)| self.results[*line] = result.clone());
             (self.rung, self.checker) = (self.rung + 1, None);
-            // The last search includes the others, so it cannot end where one of them has not.
-            self.rung +=
-                usize::from(self.rung == LADDER.len() - 1 && self.finished.len() < self.rung);
+            // The last search includes the others many times over.
+            self.rung += usize::from(self.rung == LADDER.len() - 1 && self.is_large);
         }
         true
     }
