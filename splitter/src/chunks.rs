@@ -59,8 +59,8 @@ const OF_PAGE: [&str; 3] = [CONTROLS, "page_check", "page_space_time"];
 /// The tab *Many runs*. It is also a visit of its own, since the page *Compare* shares much of its code.
 const MANY: &str = "page_many";
 
-/// The page *Compare*. A link can lead to it, so it is waited for like a story.
-const COMPARE: &str = "page_compare";
+/// What is waited for like a story: the page *Compare*, to which a link can lead, and the search of the front page.
+const AWAITED: [&str; 2] = ["page_compare", "page_search"];
 
 /// The visit up to a lab's first picture counts as so many others, since everybody waits for it.
 const STORY_WEIGHT: usize = 5;
@@ -253,7 +253,7 @@ fn visits(names: &[String], large_labs: &Roots) -> Vec<BTreeSet<String>> {
         }
         let card = BTreeSet::from([name.clone()]);
         if !is_lab(name) {
-            return vec![card; if name == COMPARE { STORY_WEIGHT } else { 1 }];
+            return vec![card; if AWAITED.contains(&name.as_str()) { STORY_WEIGHT } else { 1 }];
         }
         let with = |visit: &BTreeSet<String>, more: &[&str]| -> BTreeSet<String> {
             visit.iter().cloned().chain(more.iter().map(|&name| name.to_owned())).collect()
