@@ -1,6 +1,8 @@
 //! The chapter *Your own design*.
 
-mod whiteboard;
+// An internal module, so that the types which `for_on_call` hands out are internal too.
+#[doc(hidden)]
+pub mod whiteboard;
 
 #[doc(hidden)]
 pub use whiteboard::{command, for_on_call};

@@ -10,10 +10,7 @@ mod editor;
 #[doc(hidden)]
 pub mod for_on_call;
 mod guide;
-// Hidden like `picture`, so that what `for_on_call` takes of them stays internal.
-#[doc(hidden)]
 mod model;
-#[doc(hidden)]
 #[cfg(any(test, feature = "view"))]
 mod picture;
 mod questions;

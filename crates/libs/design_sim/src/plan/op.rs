@@ -110,7 +110,7 @@ pub enum Action {
     Apply,
     Connect(DataId),
     Push(DataId),
-    /// A load balancer runs these stages of [`Plan::endpoints`]. The last calls the flow’s endpoint.
+    /// A load balancer runs these stages of `Plan::endpoints`. The last calls the flow’s endpoint.
     Forward(u16),
     /// It compensates its request’s write.
     Undo(DataId),
@@ -136,7 +136,7 @@ pub struct Change {
 }
 
 impl Action {
-    /// Its stages in [`Plan::endpoints`], if it holds a thread and takes steps.
+    /// Its stages in `Plan::endpoints`, if it holds a thread and takes steps.
     #[inline]
     pub fn stages(self) -> Option<usize> {
         match self {
