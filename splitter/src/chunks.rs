@@ -59,8 +59,10 @@ const OF_PAGE: [&str; 3] = [CONTROLS, "page_check", "page_space_time"];
 /// The tab *Many runs*. It is also a visit of its own, since the page *Compare* shares much of its code.
 const MANY: &str = "page_many";
 
-/// What is waited for like a story: the page *Compare*, to which a link can lead, and the search of the front page.
-const AWAITED: [&str; 2] = ["page_compare", "page_search"];
+/// The pages that count as several visits, so that no large bundle comes with a small part that they need.
+/// A link can lead to *Compare*, so it is waited for like a story. The other two are the heaviest parts.
+const AWAITED: [(&str, usize); 3] =
+    [("page_compare", STORY_WEIGHT), ("page_search", 3), ("page_class", 3)];
 
 /// The visit up to a lab's first picture counts as so many others, since everybody waits for it.
 const STORY_WEIGHT: usize = 5;
@@ -253,7 +255,8 @@ fn visits(names: &[String], large_labs: &Roots) -> Vec<BTreeSet<String>> {
         }
         let card = BTreeSet::from([name.clone()]);
         if !is_lab(name) {
-            return vec![card; if AWAITED.contains(&name.as_str()) { STORY_WEIGHT } else { 1 }];
+            let awaited = AWAITED.iter().find(|(root, _)| root == name);
+            return vec![card; awaited.map_or(1, |(_, weight)| *weight)];
         }
         let with = |visit: &BTreeSet<String>, more: &[&str]| -> BTreeSet<String> {
             visit.iter().cloned().chain(more.iter().map(|&name| name.to_owned())).collect()
