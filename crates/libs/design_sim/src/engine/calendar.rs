@@ -51,9 +51,7 @@ impl Calendar {
         if plan.sources.iter().any(|source| !source.anycast.is_empty()) {
             calendar.book(0, Event::CheckRegions);
         }
-        for (nth, outage) in (0..).zip(&plan.outages) {
-            calendar.book(outage.at, Event::Fault(nth));
-        }
+        calendar.book_faults(plan);
         for (nth, order) in (0..).zip(&plan.orders) {
             order.schedule.iter().for_each(|at| calendar.book(*at, Event::Order(nth)));
         }
@@ -67,6 +65,12 @@ impl Calendar {
             }
         }
         calendar
+    }
+
+    pub(super) fn book_faults(&mut self, plan: &Plan) {
+        for (nth, outage) in (0..).zip(&plan.outages) {
+            self.book(outage.at, Event::Fault(nth));
+        }
     }
 
     /// The time until a flow's next request.

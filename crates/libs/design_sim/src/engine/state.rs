@@ -34,6 +34,15 @@ impl State {
         State { system, calendar, gauges: Aside(Rc::new(Gauges::new(plan))) }
     }
 
+    /// A copy of a run without faults that goes on under a plan with faults. The plans must be of one system, and all
+    /// faults still to come. The run is then the same as one that had them from its start.
+    #[must_use]
+    pub fn with_faults(&self, plan: &Plan) -> State {
+        let mut state = self.clone();
+        state.calendar.iter_mut().for_each(|calendar| calendar.book_faults(plan));
+        state
+    }
+
     /// Whether a run under load has come to its end.
     pub fn is_over(&self) -> bool {
         self.calendar.as_ref().is_some_and(|calendar| calendar.end.is_some())

@@ -11,7 +11,7 @@ pub mod warnings;
 
 pub use caveats::caveats;
 pub use coverage::NO_FAULT;
-pub use search::{Counterexample, Searched};
+pub use search::{Checked, Counterexample, Searched, Violation, check};
 
 use crate::causes;
 use crate::diagnosis::Diagnosis;

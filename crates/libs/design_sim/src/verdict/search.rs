@@ -1,7 +1,8 @@
 //! The search of a verdict: every order of single requests, under the faults that the design names.
 
-use crate::causes;
-use crate::goals::{Goal, Line};
+use crate::causes::{self, Guilt};
+use crate::engine::State;
+use crate::goals::{self, Goal, Line};
 use crate::model::laws;
 use crate::plan::SEARCHED_RETRIES;
 use crate::simulation::Simulation;
@@ -17,6 +18,7 @@ use std::rc::Rc;
 const LADDER: [(u8, u8); 3] = [(1, 1), (2, 0), (2, 1)];
 /// The fuel of each. A usual step takes about 25.
 const FUEL: [u64; 3] = [2_500_000, 1_000_000, 6_000_000];
+const QUICK_FUEL: [u64; 3] = [1_000_000, 500_000, 500_000];
 /// The fuel of a small search from which on the last has no chance to end.
 const LARGE: u64 = 1_000_000;
 /// The states that one call of [`Search::advance`] expands.
@@ -62,7 +64,34 @@ impl Searched {
     }
 }
 
+/// A goal that a search has violated.
+pub struct Violation {
+    pub goal: Goal,
+    pub counterexample: Counterexample,
+    /// The fault of that run, in the numbers of the manual plan.
+    pub fault: Option<Action>,
+    pub guilt: Option<Guilt>,
+}
+
+/// The result of a search without runs under load.
+pub struct Checked {
+    pub violations: Vec<Violation>,
+    /// The requests and faults of the searches that have seen all states.
+    pub finished: Vec<(u8, u8)>,
+}
+
+/// Searches as a verdict does. A quick search has a share of the fuel, so a verdict finds all that it finds.
+pub fn check(model: &Simulation, is_quick: bool) -> Checked {
+    let manual = model.manual();
+    let mut search = Search::new(model, &goals::lines(&manual, &State::new(&manual.plan, 0)));
+    search.allowance = if is_quick { QUICK_FUEL } else { FUEL };
+    while search.advance() {}
+    Checked { violations: search.violations, finished: search.finished }
+}
+
 pub(super) struct Search {
+    allowance: [u64; 3],
+    violations: Vec<Violation>,
     model: Simulation,
     /// For each goal that is not broken yet: its line, and its law.
     open: Vec<(usize, Goal, usize)>,
@@ -88,6 +117,8 @@ impl Search {
         let open = lines.iter().enumerate().filter_map(sought).collect();
         let results = vec![Searched::No; lines.len()];
         Search {
+            allowance: FUEL,
+            violations: Vec::new(),
             model,
             open,
             results,
@@ -112,7 +143,7 @@ impl Search {
             return false;
         };
         let checker = self.checker.get_or_insert_with(|| {
-            self.fuel.set(FUEL[self.rung]);
+            self.fuel.set(self.allowance[self.rung]);
             checker(&Simulation { fuel: Some(self.fuel.clone()), ..self.model.clone() }, bounds)
         });
         let is_running = checker.advance(STATES);
@@ -120,7 +151,9 @@ impl Search {
         let left = self.fuel.replace(u64::MAX);
         self.open.retain(|&(line, goal, law)| {
             let Some(witness) = checker.witness(law) else { return true };
-            self.results[line] = Searched::Broken(counterexample(&self.model, goal, witness));
+            let violation = violation(&self.model, goal, witness);
+            self.results[line] = Searched::Broken(violation.counterexample.clone());
+            self.violations.push(violation);
             false
         });
         self.fuel.set(left);
@@ -129,7 +162,7 @@ impl Search {
                 && matches!(checker.report().outcome, Outcome::Complete | Outcome::Breached);
 
             self.finished.extend(is_finished.then_some(bounds));
-            self.is_large |= !is_finished || FUEL[self.rung] - left > LARGE;
+            self.is_large |= !is_finished || self.allowance[self.rung] - left > LARGE;
             let result = if self.finished.len() == LADDER.len() {
                 Searched::Proved
             } else {
@@ -237,11 +270,7 @@ fn checker(model: &Simulation, (requests, faults): (u8, u8)) -> Checker {
     Checker::new(&world, limits, Caps { go_on: true, ..Caps::default() })
 }
 
-fn counterexample(
-    model: &Simulation,
-    goal: Goal,
-    Witness { mut cues, why, .. }: Witness,
-) -> Counterexample {
+fn violation(model: &Simulation, goal: Goal, Witness { mut cues, why, .. }: Witness) -> Violation {
     let fault = pace(model, &mut cues);
     let mut run = Run::new(world(model).fork(), Recipe { cues: cues.clone(), ..Recipe::default() });
     let mut guilt = None;
@@ -252,18 +281,20 @@ fn counterexample(
         let frame = World::<Simulation>::frame(run.machine(), run.machine().now());
         guilt = frame.and_then(|frame| causes::explain(model, frame.state, goal));
     }
-    let why = guilt.map_or_else(|| format!("Then {why}."), |guilt| guilt.why);
-    let run_words =
-        fault.map_or("a rare order of events".to_owned(), |it| format!("a run in which {it}"));
-    Counterexample {
+    let why = guilt.as_ref().map_or_else(|| format!("Then {why}."), |guilt| guilt.why.clone());
+    let run_words = fault
+        .and_then(|fault| model.mishap_words(fault))
+        .map_or("a rare order of events".to_owned(), |it| format!("a run in which {it}"));
+    let counterexample = Counterexample {
         cues,
         steps: run.machine().step(),
         why: format!("The model checker found {run_words}. {why}"),
-    }
+    };
+    Violation { goal, counterexample, fault, guilt }
 }
 
-/// Makes the cues of a search fit to be watched in the lab. Returns the words for their fault.
-fn pace(model: &Simulation, cues: &mut [Cue]) -> Option<String> {
+/// Makes the cues of a search fit to be watched in the lab. Returns their fault.
+fn pace(model: &Simulation, cues: &mut [Cue]) -> Option<Action> {
     let (mut searched, mut paced, mut fault) = (world(model), world(model), None);
     for cue in cues {
         let deed = match cue.deed {
@@ -271,7 +302,8 @@ fn pace(model: &Simulation, cues: &mut [Cue]) -> Option<String> {
             Deed::Act(nth) => {
                 let mut actions: Vec<Action> = Vec::new();
                 model.actions(searched.state(), &mut actions);
-                fault = fault.or(model.mishap_words(actions[nth as usize]));
+                fault =
+                    fault.or(Some(actions[nth as usize]).filter(|action| model.is_mishap(action)));
                 Deed::Say(model.action_text(actions[nth as usize]).into())
             }
             Deed::Fire(nth) => {

@@ -1,0 +1,107 @@
+//! A design under its own load and without a fault. Experiments are compared with it.
+
+use crate::report::Resource;
+use crate::schedule::Trials;
+use crate::trial::{Counts, Observation, Usage, WARM_UP};
+use design::{Design, Goals, Setting};
+use design_sim::verdict::SEEDS;
+use std::rc::Rc;
+
+/// The seed of each first attempt. A verdict has it too, so it sees the same run.
+pub const SEED: u64 = SEEDS[0];
+/// The requests that each flow should have in a window, and the events that a longer window may cost.
+const SAMPLE: f64 = 15.0;
+const WINDOW_EVENTS: f64 = 100_000.0;
+/// The utilisation from which a resource is saturated.
+const SATURATED: f64 = 0.97;
+/// The seconds of a run that decides whether a busy design keeps up.
+const SOAK: u32 = 40;
+
+pub struct Baseline {
+    /// The system alone: no faults, no goals and no task.
+    pub design: Design,
+    pub run: Rc<Observation>,
+    /// The seconds over which a flow's health is judged.
+    pub window: u32,
+}
+
+/// A design without all that only its own verdict needs.
+pub fn system(design: &Design) -> Design {
+    let mut system = Design {
+        about: String::new(),
+        brief: None,
+        case: Vec::new(),
+        prevention: None,
+        ..design.clone()
+    };
+    (system.run.faults, system.run.goals, system.actions) =
+        (Vec::new(), Goals::default(), Vec::new());
+    system.flows.iter_mut().for_each(|flow| (flow.p99, flow.answered) = (None, None));
+    system
+}
+
+/// The resource that holds back a run without faults. One that others wait for comes before those others.
+pub fn saturation(run: &Observation) -> Option<(usize, Resource)> {
+    let is_full =
+        |usage: &&Usage| usage.share >= SATURATED && usage.resource != Resource::RateLimit;
+    let full = run.usage.iter().filter(is_full).map(|usage| (usage.part, usage.resource));
+    let lasts = (run.length() / 2 + 1..=run.length())
+        .all(|second| run.seconds.len() > 1 && run.at(second).bottleneck.is_some());
+    let observed = run.bottleneck(run.length() / 2, run.length()).filter(|(part, resource)| {
+        lasts && (*resource != Resource::Partitions || run.at(run.length()).jobs[*part] >= 100)
+    });
+    observed.into_iter().chain(full).min_by_key(|(_, resource)| *resource)
+}
+
+impl Baseline {
+    pub async fn measure(trials: &Trials, design: &Design) -> Baseline {
+        let mut design = system(design);
+        let affordable = (WINDOW_EVENTS / design.events_a_second().max(1.0)).clamp(3.0, 30.0);
+        let rarest = design.flows.iter().map(|flow| flow.rate).fold(f64::MAX, f64::min);
+        let window = (SAMPLE / rarest).clamp(3.0, affordable).ceil() as u32;
+        design.run.seconds = 2 * WARM_UP.max(window).max(affordable as u32);
+        let mut run = trials.run(&design, SEED, None).await;
+        // A slight overload needs time to fill its queues, and an autoscaler needs time to end one.
+        if !run.is_past_limits
+            && (saturation(&run).is_some() || run.usage.first().is_some_and(|top| top.share > 0.9))
+        {
+            let scaled =
+                design.parts.iter().filter(|part| part.get(Setting::Autoscale) > part.machines());
+            let scaling = scaled
+                .map(|part| 120 + 4 * (part.get(Setting::StartUp) / 1_000_000).min(120) as u32)
+                .max();
+            let is_plain =
+                scaling.is_none() && run.totals.iter().any(|(counts, _)| counts.error_rate() > 0.1);
+            if !is_plain {
+                design.run.seconds = design.run.seconds.max(scaling.unwrap_or(SOAK));
+                run = trials.run(&design, SEED, None).await;
+            }
+        }
+        Baseline { design, run, window }
+    }
+
+    /// What usually becomes of a flow's requests.
+    pub fn usual(&self, flow: usize) -> Counts {
+        self.run.counts(flow, 0, self.run.length())
+    }
+
+    /// Whether no request fails without a fault, under any seed as far as is known.
+    pub fn is_flawless(&self) -> bool {
+        self.run.totals.iter().all(|(counts, _)| counts.failed == 0)
+            && self
+                .design
+                .parts
+                .iter()
+                .all(|part| part.get(Setting::Drops) + part.get(Setting::Stalls) == 0)
+    }
+
+    /// The factor of the load at which the busiest resource would be full. A rate limit protects, so it is left out.
+    pub fn headroom(&self) -> f64 {
+        let top = self.run.usage.iter().find(|usage| usage.resource != Resource::RateLimit);
+        top.map_or(f64::MAX, |usage| 1.0 / usage.share)
+    }
+
+    pub fn events_a_second(&self) -> f64 {
+        self.run.events as f64 / f64::from(self.run.length().max(1))
+    }
+}

@@ -1,0 +1,314 @@
+//! The table of experiments. Each is one fault under the design's own load.
+
+use crate::baseline::Baseline;
+use crate::trial::{EarlyStop, WARM_UP};
+use crate::wiring;
+use design::{Design, EVENTS_A_SECOND_MAX, Effect, Fault, Kind, Part, Setting, Victim};
+use kernel::Span;
+
+/// The seconds in which a system must recover from a fault, beyond its own start-up and cool-down times.
+const RECOVERY: u32 = 30;
+/// The seconds of a fault whose short form has left the question open. Three health checks fail in them.
+const LONG: u32 = 45;
+/// The longest that an experiment waits for any one time of a design.
+const WAIT_MAX: u32 = 600;
+/// The events a second up to which a fault may last for minutes.
+const LIGHT_LOAD: f64 = 5_000.0;
+
+/// What must go on during a fault. After any fault, all must recover, and no fault may harm data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demand {
+    /// All flows and jobs, once a failover is done.
+    Redundancy,
+    /// The flows that do not depend on the victim.
+    Isolation,
+    Nothing,
+}
+
+#[derive(Clone, Copy)]
+enum Victims {
+    Parts(fn(&Baseline, &Part) -> bool),
+    Regions(fn(&Design) -> bool),
+    /// All flows at once.
+    Traffic,
+}
+
+struct Row {
+    victims: Victims,
+    /// The factor of a surge is its least.
+    effect: Effect,
+    is_all: bool,
+    /// Its seconds, beyond a failover.
+    lasts: u32,
+    demand: Demand,
+    /// The words after the victim's name.
+    words: &'static str,
+}
+
+const TABLE: [Row; 8] = {
+    use Demand::*;
+    use Victims::*;
+    const fn row(
+        victims: Victims,
+        effect: Effect,
+        is_all: bool,
+        lasts: u32,
+        demand: Demand,
+        words: &'static str,
+    ) -> Row {
+        Row { victims, effect, is_all, lasts, demand, words }
+    }
+    [
+        row(Parts(|_, part| !part.kind.is_managed()), Effect::Kill, false, 10, Redundancy, "dies"),
+        row(Parts(is_dependency), Effect::Hang, false, 8, Isolation, "hangs"),
+        row(Traffic, Effect::Surge(3), false, 5, Nothing, "surges"),
+        row(
+            Parts(|_, part| part.kind == Kind::Cache),
+            Effect::Kill,
+            true,
+            1,
+            Nothing,
+            "restarts empty",
+        ),
+        row(Parts(is_dependency), Effect::Slow(10), true, 8, Isolation, "is 10× slower"),
+        row(Regions(|_| true), Effect::Kill, false, 10, Redundancy, "is down"),
+        row(Regions(has_anycast), Effect::Partition, false, 10, Redundancy, "is partitioned"),
+        row(Parts(can_idle_an_autoscaler), Effect::Slow(100), true, 360, Nothing, "is 100× slower"),
+    ]
+};
+
+fn is_dependency(baseline: &Baseline, part: &Part) -> bool {
+    baseline.design.steps().any(|step| wiring::calls(step, &part.name))
+}
+
+/// Only clients that may go to any region were promised to outlast a partition.
+fn has_anycast(design: &Design) -> bool {
+    design.flows.iter().any(|flow| design.is_anycast(flow))
+}
+
+pub fn can_scale_in(part: &Part) -> bool {
+    part.get(Setting::Autoscale) > 0 && part.get(Setting::MinMachines) < part.machines()
+}
+
+pub fn is_light(baseline: &Baseline) -> bool {
+    baseline.events_a_second() <= LIGHT_LOAD
+}
+
+/// Threads that wait use no CPU, so after five minutes an autoscaler removes their instances.
+fn can_idle_an_autoscaler(baseline: &Baseline, part: &Part) -> bool {
+    let design = &baseline.design;
+    let callers = wiring::spots(design, &|service, step| {
+        wiring::calls(step, &part.name) && design.part(service).is_some_and(can_scale_in)
+    });
+    is_light(baseline) && !callers.is_empty()
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Experiment {
+    /// The design's own load has none.
+    pub faults: Vec<Fault>,
+    pub demand: Demand,
+    /// “payments hangs”.
+    pub words: String,
+    /// The seconds of the fault, of the blip that its failover may cause, and of the time to recover after it.
+    pub lasts: u32,
+    pub blip: u32,
+    pub recovery: u32,
+    /// The seconds over which health is judged.
+    pub window: u32,
+}
+
+fn seconds(span: Span) -> u32 {
+    (span.as_micros().div_ceil(1_000_000) as u32).min(WAIT_MAX)
+}
+
+/// The experiments on a design. Those that will likely find something come first.
+pub fn all(baseline: &Baseline) -> Vec<Experiment> {
+    let (design, mut all) = (&baseline.design, Vec::new());
+    for row in &TABLE {
+        match row.victims {
+            Victims::Parts(is_tried) => {
+                for part in design.parts.iter().filter(|part| is_tried(baseline, part)) {
+                    let is_likely = match row.effect {
+                        Effect::Hang => !wiring::untimed(design, &part.name).is_empty(),
+                        _ => row.demand == Demand::Redundancy && !wiring::has_spare(design, part),
+                    };
+                    let victims = vec![Victim::Part(part.name.clone())];
+                    all.push((
+                        is_likely,
+                        Experiment::new(baseline, row, victims, &victim_words(design, row, part)),
+                    ));
+                }
+            }
+            Victims::Regions(is_tried) => {
+                for region in design
+                    .run
+                    .regions
+                    .iter()
+                    .filter(|_| design.run.regions.len() > 1 && is_tried(design))
+                {
+                    let victims = vec![Victim::Region(region.clone())];
+                    all.push((
+                        false,
+                        Experiment::new(baseline, row, victims, &format!("Region {region}")),
+                    ));
+                }
+            }
+            Victims::Traffic => {
+                let victims =
+                    design.flows.iter().map(|flow| Victim::Flow(flow.name.clone())).collect();
+                all.push((false, Experiment::new(baseline, row, victims, "Traffic")));
+            }
+        }
+    }
+    let ordered = kernel::order::sorted(all, |(is_likely, _)| (u64::from(!is_likely), 0));
+    ordered.into_iter().map(|(_, experiment)| experiment).collect()
+}
+
+fn victim_words(design: &Design, row: &Row, part: &Part) -> String {
+    let which = match part.kind {
+        _ if row.effect != Effect::Kill || row.is_all || design.machines(part) == 1 => "",
+        Kind::Store if part.get(Setting::Shards) > 1 => "One shard’s primary of ",
+        Kind::Store => "The primary of ",
+        Kind::Service => "An instance of ",
+        _ => "A machine of ",
+    };
+    [which, &part.name].concat()
+}
+
+/// The factor of a surge: twice the capacity, so that queues fill. A design with far more room gets the least.
+fn surge(baseline: &Baseline, least: u32) -> u32 {
+    let wanted = if baseline.headroom() > 8.0 {
+        least
+    } else {
+        ((2.0 * baseline.headroom()).ceil() as u32).clamp(least, 10)
+    };
+    wanted.min((EVENTS_A_SECOND_MAX as f64 / baseline.design.events_a_second()) as u32).max(2)
+}
+
+impl Experiment {
+    pub fn own_load(baseline: &Baseline) -> Experiment {
+        let (words, window) = ("Today’s load".to_owned(), baseline.window);
+        let recovery = baseline.design.run.seconds - WARM_UP;
+        Experiment {
+            faults: Vec::new(),
+            demand: Demand::Nothing,
+            words,
+            lasts: 0,
+            blip: 0,
+            recovery,
+            window,
+        }
+    }
+
+    fn new(baseline: &Baseline, row: &Row, victims: Vec<Victim>, name: &str) -> Experiment {
+        let (design, window) = (&baseline.design, baseline.window);
+        let is_region = matches!(victims[0], Victim::Region(_));
+        let struck = || design.parts.iter().filter(|part| is_region || victims[0].includes(part));
+        let failover = struck()
+            .map(|part| seconds(part.span(Setting::Failover) + part.span(Setting::Jitter)))
+            .fold(0, u32::max);
+        // An open circuit breaker, and a call that waits for its timeout, end by themselves.
+        let cool_down = |is_hit: &dyn Fn(&design::Step) -> bool| {
+            let breakers = design.steps().filter(|step| step.options.has_breaker && is_hit(step));
+            breakers.map(|step| step.options.breaker_time.map_or(60, seconds)).fold(0, u32::max)
+        };
+        let timeouts = design.steps().filter_map(|step| match step.options.timeout {
+            Some(timeout) => Some(seconds(timeout)),
+            None => struck()
+                .any(|part| {
+                    (is_region || part.kind == Kind::Outside) && wiring::calls(step, &part.name)
+                })
+                .then_some(30),
+        });
+        let timeout = timeouts.fold(0, u32::max);
+        let restart = |part: &Part| match (
+            &part.probe,
+            victims[0].includes(part) && row.effect == Effect::Kill || is_region,
+        ) {
+            (Some(_), _) => 20 + seconds(part.span(Setting::StartUp)),
+            (None, true) => seconds(part.span(Setting::StartUp)),
+            (None, false) => 0,
+        };
+        let restart = design.parts.iter().map(restart).fold(0, u32::max);
+        let (blip, lasts) = match row.demand {
+            Demand::Redundancy => {
+                let breaker = cool_down(&|step| {
+                    struck().any(|part| wiring::waits_for(design, step, &part.name))
+                });
+                let silence = if row.effect == Effect::Partition { timeout } else { 0 };
+                (2 + failover, 2 + failover + breaker + silence + row.lasts.max(2 * window))
+            }
+            Demand::Isolation => (0, row.lasts.max(2 * window)),
+            Demand::Nothing => (0, row.lasts),
+        };
+        let (effect, words) = match row.effect {
+            Effect::Surge(least) => {
+                let factor = surge(baseline, least);
+                (Effect::Surge(factor), format!("{name} {} {factor}×", row.words))
+            }
+            effect => (effect, format!("{name} {}", row.words)),
+        };
+        let fault = |victim: &Victim| Fault {
+            effect,
+            victim: victim.clone(),
+            is_all: row.is_all,
+            at: Span::secs(WARM_UP.into()),
+            lasts: None,
+        };
+        let recovery = RECOVERY.max(2 * window) + cool_down(&|_| true) + timeout + restart;
+        let faults = victims.iter().map(fault).collect();
+        Experiment { faults, demand: row.demand, words, lasts, blip, recovery, window }
+            .lasting(lasts)
+    }
+
+    fn lasting(mut self, seconds: u32) -> Experiment {
+        self.faults.iter_mut().for_each(|fault| fault.lasts = Some(Span::secs(seconds.into())));
+        Experiment { lasts: seconds, ..self }
+    }
+
+    /// The same fault for long enough to fill queues, and to fail health checks.
+    pub fn lengthened(&self) -> Experiment {
+        self.clone().lasting(self.lasts.max(LONG + self.blip))
+    }
+
+    /// The second at which the fault ends.
+    pub fn end(&self) -> u32 {
+        WARM_UP + self.lasts
+    }
+
+    pub fn effect(&self) -> Option<Effect> {
+        self.faults.first().map(|fault| fault.effect)
+    }
+
+    /// The name of the component that it strikes.
+    pub fn part(&self) -> Option<&str> {
+        if let Victim::Part(name) = &self.faults.first()?.victim { Some(name) } else { None }
+    }
+
+    pub fn region(&self) -> Option<&str> {
+        if let Victim::Region(name) = &self.faults.first()?.victim { Some(name) } else { None }
+    }
+
+    /// “payments hangs for 8 s”.
+    pub fn label(&self) -> String {
+        if self.lasts > 1 {
+            format!("{} for {} s", self.words, self.lasts)
+        } else {
+            self.words.clone()
+        }
+    }
+
+    pub fn early_stop(&self) -> EarlyStop {
+        let from = if self.demand == Demand::Redundancy { WARM_UP + self.blip } else { self.end() };
+        EarlyStop { from, window: self.window }
+    }
+
+    /// A system with this fault.
+    pub fn on(&self, system: &Design) -> Design {
+        let mut design = system.clone();
+        design.run.faults.clone_from(&self.faults);
+        design.run.seconds = (self.end() + self.recovery).min(design::SECONDS_MAX);
+        design
+    }
+}

@@ -1,0 +1,233 @@
+//! Edits against lost, duplicate and partial writes, and lost updates.
+
+use super::draft::{Draft, names};
+use crate::wiring;
+use design::edit::Spot;
+use design::{Design, Flow, Keys, Kind, Options, Setting, Step, Verb};
+use kernel::Span;
+
+fn is_write(step: &Step) -> bool {
+    matches!(step.verb, Verb::Write { .. } | Verb::Add { .. })
+}
+
+/// Whether a step makes a durable write that a flow promises, by itself or by what it calls or queues.
+fn leads_to_write(design: &Design, flow: &Flow, step: &Step) -> bool {
+    let is_promised = |step: &Step| {
+        is_write(step)
+            && flow.writes.iter().chain(&flow.adds).any(|data| {
+                step.verb.data() == Some(data)
+                    && design.home(data).is_some_and(|home| wiring::calls(step, &home.name))
+            })
+    };
+    let mut later = design.targets(&step.verb).flat_map(|target| design.reached(target));
+    is_promised(step)
+        || later.any(|(endpoint, _)| {
+            design.endpoints[endpoint].stages.iter().flatten().any(is_promised)
+        })
+}
+
+impl Draft<'_> {
+    /// The steps on the harmed data set that `which` picks.
+    fn on_data(&self, which: fn(&Step) -> bool) -> Vec<Spot> {
+        let data = self.symptom.violation().map(|violation| &violation.data[..]);
+        self.spots(&|_, step| data.is_some() && step.verb.data() == data && which(step))
+    }
+
+    fn flow(&self) -> Option<&Flow> {
+        self.design().flows.get(self.symptom.violation()?.flow)
+    }
+
+    /// The steps that lead to the harmed flow's promised writes, and that `which` picks.
+    fn promised(&self, which: fn(&Step) -> bool) -> Vec<Spot> {
+        let (design, Some(flow)) = (self.design(), self.flow()) else { return Vec::new() };
+        let mut spots = wiring::spots_of_flow(design, flow);
+        spots.retain(|spot| {
+            which(spot.step(design)) && leads_to_write(design, flow, spot.step(design))
+        });
+        spots
+    }
+
+    /// The reads of the harmed data set that its write follows. They go to the primary from now on.
+    fn reads_before_write(&mut self) -> Vec<Spot> {
+        let (mut reads, writes) =
+            (self.on_data(|step| matches!(step.verb, Verb::Read { .. })), self.on_data(is_write));
+        let of_flow =
+            self.flow().map_or_else(Vec::new, |flow| wiring::spots_of_flow(self.design(), flow));
+        reads.retain(|read| {
+            of_flow.contains(read)
+                || writes
+                    .iter()
+                    .any(|write| write.endpoint == read.endpoint && write.stage > read.stage)
+        });
+        reads.iter().for_each(|read| self.edit.set_cache(*read, None));
+        reads.iter().for_each(|read| self.edit.step(*read).options.is_single_flight = false);
+        reads
+    }
+}
+
+pub fn required(draft: &mut Draft<'_>) -> Option<String> {
+    Some(
+        draft.set(&draft.promised(|_| true), &|options| options.is_optional = false)?
+            + ": not optional",
+    )
+}
+
+pub fn read_through(draft: &mut Draft<'_>) -> Option<String> {
+    let (cache, mut homes) = (&draft.symptom.part, Vec::new());
+    for spot in draft
+        .spots(&|_, step| wiring::calls(step, cache) && draft.target(step) == Some(Kind::Cache))
+    {
+        let home = draft
+            .design()
+            .home(spot.step(draft.design()).verb.data()?)
+            .map(|home| home.name.clone());
+        if let Verb::Read { or_else, .. } = &mut draft.edit.step(spot).verb {
+            or_else.clone_from(&home);
+            homes.extend(home);
+        }
+    }
+    Some(format!("{cache}: a miss reads from {}", names(&mut homes.iter().map(String::as_str))))
+}
+
+/// Moves what only a cache holds into a database.
+pub fn database(draft: &mut Draft<'_>) -> Option<String> {
+    let (design, cache) = (draft.design(), &draft.symptom.part);
+    let is_homeless = |data: &&String| {
+        design.home(data).is_none() && design.caches_of(data).any(|holder| holder.name == *cache)
+    };
+    let homeless =
+        Vec::from_iter(design.data.iter().map(|data| &data.name).filter(is_homeless).cloned());
+    homeless.first()?;
+    let store =
+        design.parts.iter().find(|part| part.kind == Kind::Store).map(|store| store.name.clone());
+    let store = store.unwrap_or_else(|| {
+        draft.add("db", Kind::Store, &[(Setting::Replicas, 1), (Setting::Sync, 1)])
+    });
+    for spot in draft.spots(&|_, step| homeless.iter().any(|data| step.verb.data() == Some(data))) {
+        if let Verb::Read { from: part, .. }
+        | Verb::Write { to: part, .. }
+        | Verb::Add { to: part, .. } = &mut draft.edit.step(spot).verb
+        {
+            part.clone_from(&store);
+        }
+    }
+    Some(format!("{}: stored in {store}, and not in {cache}", number_words::list(&homeless)))
+}
+
+pub fn conditional_write(draft: &mut Draft<'_>) -> Option<String> {
+    let violation = draft.symptom.violation().filter(|violation| violation.is_race)?;
+    draft.design().data_set(&violation.data).filter(|data| data.keys != Keys::New)?;
+    let mut writes = draft.on_data(is_write);
+    writes.retain(|spot| draft.target(spot.step(draft.design())) == Some(Kind::Store));
+    Some(draft.set(&writes, &|options| options.is_if_free = true)? + ": only if the key is free")
+}
+
+pub fn idempotency_key(draft: &mut Draft<'_>) -> Option<String> {
+    Some(
+        draft.set(&draft.on_data(is_write), &|options| options.is_once = true)?
+            + ": an idempotency key",
+    )
+}
+
+pub fn row_lock(draft: &mut Draft<'_>) -> Option<String> {
+    let reads = draft.reads_before_write();
+    Some(
+        draft.set(&reads, &|options| options.is_for_update = true)?
+            + ": locks its row until the write",
+    )
+}
+
+pub fn optimistic(draft: &mut Draft<'_>) -> Option<String> {
+    let reads = draft.reads_before_write();
+    draft.set(&reads, &|options| options.is_primary = true);
+    let check = |options: &mut Options| {
+        (options.is_if_unchanged, options.is_once, options.retries) =
+            (true, true, options.retries.max(5));
+    };
+    Some(
+        draft.set(&draft.on_data(is_write), &check)?
+            + ": only if unchanged, with retries and an idempotency key",
+    )
+}
+
+pub fn outbox(draft: &mut Draft<'_>) -> Option<String> {
+    let messages = draft.promised(|step| step.verb.is_message());
+    Some(
+        draft.set(&messages, &|options| options.has_outbox = true)?
+            + ": committed with the write before it",
+    )
+}
+
+pub fn compensation(draft: &mut Draft<'_>) -> Option<String> {
+    let standing = &draft.symptom.violation()?.standing;
+    let mut writes = draft.promised(is_write);
+    writes.retain(|spot| spot.step(draft.design()).verb.data() == Some(standing));
+    Some(
+        draft.set(&writes, &|options| options.is_compensated = true)?
+            + ": undone if the request fails",
+    )
+}
+
+/// Moves a request's writes into a job, which a queue delivers until all are done. A first write to a database stays,
+/// and commits the job through an outbox.
+pub fn workflow(draft: &mut Draft<'_>) -> Option<String> {
+    let (promised, writes) = (draft.promised(|_| true), draft.promised(is_write));
+    let reached = draft.design().reached(draft.flow()?.to.as_ref()?).into_iter();
+    let mut awaited = reached.filter(|(_, is_job)| !is_job).map(|(endpoint, _)| endpoint);
+    let of_endpoint =
+        |endpoint: usize| Vec::from_iter(promised.iter().filter(|spot| spot.endpoint == endpoint));
+    let endpoint = awaited.find(|endpoint| of_endpoint(*endpoint).len() > 1)?;
+    let (first, second) = (*of_endpoint(endpoint)[0], *of_endpoint(endpoint)[1]);
+    let is_conditional = |spot: &Spot| spot.step(draft.design()).options.is_if_free;
+    let can_be_taken = writes.iter().any(|spot| *spot != first && is_conditional(spot));
+    let stays = first.stage < second.stage
+        && !can_be_taken
+        && draft.target(first.step(draft.design())) == Some(Kind::Store);
+    draft.set(&writes, &|options| {
+        (options.is_once, options.is_compensated) = (true, can_be_taken && !options.is_if_free);
+    });
+
+    let from = if stays { second.stage } else { first.stage };
+    let (mut kept, mut moved) = (Vec::new(), Vec::new());
+    for (nth, stage) in
+        std::mem::take(&mut draft.edit.design.endpoints[endpoint].stages).into_iter().enumerate()
+    {
+        let has_effect = stage.iter().any(|step| {
+            !matches!(step.verb, Verb::Work { .. } | Verb::Read { .. } | Verb::Limit { .. })
+        });
+        if nth >= from && has_effect { moved.push(stage) } else { kept.push(stage) }
+    }
+    let steps = Vec::from_iter(moved.iter().flatten().map(|step| format!("“{}”", step.verb)));
+    let busy: u64 = moved.iter().flatten().map(|step| draft.usual_time(step).as_micros()).sum();
+    let threads =
+        ((2.0 * draft.usual_rate(endpoint) * busy as f64 / 1e6) as u64).next_power_of_two().max(16);
+    let queue =
+        draft.add("workflows", Kind::Queue, &[(Setting::Machines, 2), (Setting::Ordered, 0)]);
+    let worker = draft.add(
+        "worker",
+        Kind::Service,
+        &[(Setting::Machines, 2), (Setting::Cores, 1), (Setting::Threads, threads)],
+    );
+    let address = draft.design().endpoints[endpoint].address.clone();
+    let job = draft.edit.new_endpoint(&worker, &address.name, moved);
+    let options = Options {
+        has_outbox: stays,
+        timeout: (!stays).then_some(Span::millis(500)),
+        ..Options::default()
+    };
+    kept.insert(
+        first.stage + usize::from(stays),
+        vec![Step { verb: Verb::Send { to: job, via: queue }, options }],
+    );
+    draft.edit.design.endpoints[endpoint].stages = kept;
+    let untimed = draft.spots(&|service, step| service == worker && step.options.timeout.is_none());
+    draft.set_timeouts(&untimed, false);
+    let (how, undo) = (
+        if stays { "an outbox" } else { "a queue" },
+        if can_be_taken { " and compensation" } else { "" },
+    );
+    Some(format!(
+        "{}: in a job behind {how}, with idempotency keys{undo}",
+        number_words::list(&steps)
+    ))
+}

@@ -1,0 +1,99 @@
+//! An edit under way, and what it knows. It finds all things by name, so it also fits a design with other edits.
+
+use crate::baseline::Baseline;
+use crate::report::Resource;
+use crate::symptom::Symptom;
+use crate::wiring;
+use design::edit::{Edit, Spot};
+use design::{Design, Kind, Options, Part, Setting, Step};
+use kernel::Span;
+use number_words::list;
+
+pub struct Draft<'a> {
+    pub edit: &'a mut Edit,
+    pub symptom: &'a Symptom,
+    /// The reviewed design, for its rates and latencies.
+    pub baseline: &'a Baseline,
+}
+
+/// The names, each once, as one says them.
+pub fn names(all: &mut dyn Iterator<Item = &str>) -> String {
+    let mut distinct: Vec<String> = Vec::new();
+    for name in all {
+        if !distinct.iter().any(|known| known == name) {
+            distinct.push(name.to_owned());
+        }
+    }
+    list(&distinct)
+}
+
+impl Draft<'_> {
+    pub fn design(&self) -> &Design {
+        &self.edit.design
+    }
+
+    pub fn part(&mut self, name: &str) -> Option<&mut Part> {
+        self.edit.design.parts.iter_mut().find(|part| part.name == name)
+    }
+
+    /// The subject of the symptom's cause.
+    pub fn subject(&mut self) -> Option<&mut Part> {
+        self.part(&self.symptom.subject)
+    }
+
+    /// The overloaded component, if it lacks one of these.
+    pub fn bottleneck(&mut self, resources: &[Resource]) -> Option<&mut Part> {
+        let (name, _) = self
+            .symptom
+            .bottleneck
+            .as_ref()
+            .filter(|(_, resource)| resources.contains(resource))?;
+        self.part(name)
+    }
+
+    /// Adds a component with these settings, and returns its name.
+    pub fn add(&mut self, stem: &str, kind: Kind, settings: &[(Setting, u64)]) -> String {
+        let name = self.edit.name(stem);
+        let mut part = Part::new(&name, kind);
+        settings.iter().for_each(|(setting, value)| part.tune(*setting, *value));
+        self.edit.design.parts.push(part);
+        name
+    }
+
+    pub fn spots(&self, which: &dyn Fn(&str, &Step) -> bool) -> Vec<Spot> {
+        wiring::spots(self.design(), which)
+    }
+
+    /// The kind of the last component that a step reaches.
+    pub fn target(&self, step: &Step) -> Option<Kind> {
+        Some(self.design().part(step.verb.parts().last()?)?.kind)
+    }
+
+    /// Changes the options of each of these steps that may have the change. Returns those steps in words.
+    pub fn set(&mut self, spots: &[Spot], change: &dyn Fn(&mut Options)) -> Option<String> {
+        let mut changed = Vec::new();
+        for spot in spots {
+            let before = self.edit.step(*spot).options;
+            change(&mut self.edit.step(*spot).options);
+            if self.design().validate().is_err() {
+                self.edit.step(*spot).options = before;
+            } else if self.edit.step(*spot).options != before {
+                changed.push(format!("“{}”", self.edit.step(*spot).verb));
+            }
+        }
+        (!changed.is_empty()).then(|| names(&mut changed.iter().map(String::as_str)))
+    }
+
+    /// The mean time of a step without a fault.
+    pub fn usual_time(&self, step: &Step) -> Span {
+        let measured = self.baseline.run.endpoints.iter().flat_map(|(_, times)| times);
+        let alike =
+            self.baseline.design.steps().zip(measured).filter(|(other, _)| other.verb == step.verb);
+        Span::micros(alike.map(|(_, time)| *time).max().unwrap_or(10_000))
+    }
+
+    /// The calls a second of an endpoint without a fault.
+    pub fn usual_rate(&self, endpoint: usize) -> f64 {
+        self.baseline.run.endpoints.get(endpoint).map_or(0.0, |(rate, _)| *rate)
+    }
+}

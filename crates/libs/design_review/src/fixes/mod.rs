@@ -1,0 +1,129 @@
+//! The table of fixes. Each is one edit of the board. None changes rates, work, data, providers or goals.
+
+mod data;
+mod draft;
+mod isolation;
+mod overload;
+mod redundancy;
+mod sizes;
+
+use crate::baseline::Baseline;
+use crate::report::{Change, Weakness};
+use crate::symptom::{Cause, Symptom};
+use design::Design;
+use design::edit::Edit;
+use draft::Draft;
+use std::cell::Cell;
+use std::rc::Rc;
+
+pub struct Remedy {
+    pub pattern: &'static str,
+    pub lab: &'static str,
+    causes: &'static [Cause],
+    /// Makes the edit, and returns it in words: a subject, a colon, and what that gets.
+    edit: fn(&mut Draft<'_>) -> Option<String>,
+    trade_off: &'static str,
+}
+
+/// Of the rows for one cause, the earlier is tried first.
+#[rustfmt::skip]
+pub const TABLE: &[Remedy] = {
+    use Cause::*;
+    use Weakness::{DataLoss, Duplicate, LostUpdate, Partial};
+    const WAITS: &[Cause] = &[NoTimeout, SharedThreads];
+    const LOAD: &[Cause] = &[Overload, NoSpare, Metastable, SharedThreads, HealthCheck];
+    const fn row(pattern: &'static str, lab: &'static str, causes: &'static [Cause],
+        edit: fn(&mut Draft<'_>) -> Option<String>, trade_off: &'static str) -> Remedy {
+        Remedy { pattern, lab, causes, edit, trade_off }
+    }
+    &[
+        row("quorum writes", "replicated-store", &[Failover, NoSpare], redundancy::quorum,
+            "Writes stop without a majority."),
+        row("synchronous replication", "database-scaling", &[Failover], redundancy::synchronous,
+            "In reality, writes also stall until a dead replica is taken out."),
+        row("acknowledgement after the write", "write-ahead-log", &[Data(DataLoss), Data(Partial)], data::required,
+            "The request fails when that step does."),
+        row("cache-aside", "cache-strategies", &[Data(DataLoss), NoSpare], data::read_through, ""),
+        row("conditional write", "one-seat", &[Data(Duplicate)], data::conditional_write, ""),
+        row("idempotency key", "message-queue", &[Data(Duplicate)], data::idempotency_key,
+            "The receiver must store the keys, which is free here."),
+        row("row lock", "locks", &[Data(LostUpdate)], data::row_lock, "Updates of one key take turns."),
+        row("optimistic concurrency", "locks", &[Data(LostUpdate)], data::optimistic, "A hot key has many conflicts."),
+        row("transactional outbox", "live-migration", &[Data(Partial), Data(DataLoss)], data::outbox,
+            "Messages come later, and may come twice."),
+        row("saga with compensation", "saga", &[Data(Partial)], data::compensation,
+            "Users can see a write before it is undone."),
+        row("durable workflow", "saga", &[Data(Partial)], data::workflow,
+            "The response then means “accepted”. The client learns the result later."),
+        row("multi-zone deployment", "replicated-store", &[NoSpare, OneRegion], redundancy::regions, ""),
+        row("replica with failover", "database-scaling", &[NoSpare], redundancy::replica,
+            "Writes still fail during the failover."),
+        row("graceful degradation", "cache-strategies", &[NoSpare], redundancy::optional_cache,
+            "A missed update can leave a stale entry."),
+        row("durable storage", "write-ahead-log", &[Data(DataLoss), Data(Duplicate), NoSpare], data::database, ""),
+        row("redundancy", "load-balancing", &[NoSpare], redundancy::spare, ""),
+        row("readiness check", "load-balancing", &[HealthCheck], isolation::no_restarts,
+            "Nothing restarts an instance that is really stuck."),
+        row("shallow health check", "load-balancing", &[HealthCheck], isolation::shallow_probe, ""),
+        row("minimum size", "architecture", &[ScaleIn], redundancy::minimum,
+            "Quiet hours cost more. The price here is always that of the greatest size."),
+        row("timeout", "retry-storm", WAITS, isolation::timeout, "A call that timed out may still take effect."),
+        row("circuit breaker", "retry-storm", WAITS, isolation::breaker, ""),
+        row("timeout", "retry-storm", WAITS, isolation::shorter_timeout, "More of the slow calls fail."),
+        row("retry budget with backoff", "retry-storm", &[Metastable, SharedThreads, NoSpare], overload::budget, ""),
+        row("bulkhead", "threads", WAITS, isolation::bulkhead, "It is one more deployment to run."),
+        row("request coalescing", "cache-strategies", &[Metastable, NoSpare], overload::coalescing, ""),
+        row("jitter", "retry-storm", &[Metastable], overload::jitter, "Users reconnect later."),
+        row("backoff", "message-queue", &[Metastable], overload::job_backoff, "A failed job waits longer."),
+        row("load shedding", "blocking-queue", &[Metastable, HealthCheck], overload::short_queue,
+            "A burst gets errors at once, and not slow responses."),
+        row("deadline propagation", "retry-storm", &[Metastable], overload::deadline,
+            "Each component must honour the deadline."),
+        row("rate limit", "rate-limiter", &[Metastable, HealthCheck], overload::rate_limit,
+            "The limit must grow with the traffic."),
+        row("fewer retries", "retry-storm", &[Metastable], overload::fewer_retries, "More blips reach the users."),
+        row("cache", "cache-strategies", &[Overload], sizes::cache, "Reads can be stale until their entry expires."),
+        row("sharded counter", "locks", LOAD, sizes::sharded_counter, "A read must sum all counters."),
+        row("horizontal scaling", "load-balancing", LOAD, sizes::machines, ""),
+        row("vertical scaling", "database-scaling", LOAD, sizes::cores, ""),
+        row("sharding", "database-scaling", LOAD, sizes::shards, "Moving the data is free here."),
+        row("connection pooling", "blocking-queue", LOAD, sizes::pools, ""),
+        row("more threads", "threads", LOAD, sizes::threads, "Threads need memory, which is free here."),
+        row("more partitions", "message-queue", LOAD, sizes::partitions, ""),
+        row("batching", "message-queue", LOAD, sizes::batches, ""),
+    ]
+};
+
+impl Remedy {
+    /// The design with this edit against a symptom, if that changes it and leaves it valid.
+    pub fn apply(
+        &self,
+        design: &Design,
+        symptom: &Symptom,
+        baseline: &Baseline,
+    ) -> Option<(Design, Change)> {
+        if !self.causes.contains(&symptom.cause) {
+            return None;
+        }
+        // As its own task, a design keeps what its flows promise.
+        let (task, words) = (Some(Rc::new(design.clone())), Cell::new(None));
+        let edit = Edit::apply(design, task, &|edit| {
+            words.set((self.edit)(&mut Draft { edit, symptom, baseline }))
+        })
+        .ok()?;
+        let change = Change {
+            edit: words.take()?,
+            pattern: self.pattern,
+            lab: self.lab,
+            trade_off: self.trade_off,
+        };
+        let keeps_needs = edit
+            .design
+            .flows
+            .iter()
+            .zip(&design.flows)
+            .all(|(after, before)| after.needs == before.needs);
+        let is_changed = Design { places: design.places.clone(), ..edit.design.clone() } != *design;
+        (is_changed && keeps_needs).then_some((edit.design, change))
+    }
+}

@@ -1,0 +1,105 @@
+//! Edits that let a design do without a machine or a region.
+
+use super::draft::Draft;
+use crate::symptom::Cause;
+use crate::wiring;
+use design::{ANY_REGION, Kind, Location, QUORUM, Setting, Verb};
+use design_sim::simulation::machine_label;
+use number_words::{counted, list};
+
+/// The copies of the database that is the symptom's subject.
+fn copies(draft: &Draft<'_>) -> Option<u64> {
+    let store =
+        draft.design().part(&draft.symptom.subject).filter(|part| part.kind == Kind::Store)?;
+    Some((1 + store.get(Setting::Replicas)) * draft.design().spread(store))
+}
+
+pub fn quorum(draft: &mut Draft<'_>) -> Option<String> {
+    let is_due =
+        draft.symptom.cause == Cause::Failover || draft.symptom.experiment.region().is_some();
+    let copies = copies(draft).filter(|copies| *copies >= 3 && is_due)?;
+    draft.subject()?.set(Setting::Sync, QUORUM);
+    Some(format!(
+        "{}: a write waits for {} of {copies} copies",
+        draft.symptom.subject,
+        copies / 2 + 1
+    ))
+}
+
+pub fn synchronous(draft: &mut Draft<'_>) -> Option<String> {
+    let replicas = if copies(draft)? > 2 { "all replicas" } else { "the replica" };
+    draft.subject()?.set(Setting::Sync, 1);
+    Some(format!("{}: a write waits for {replicas}", draft.symptom.subject))
+}
+
+pub fn replica(draft: &mut Draft<'_>) -> Option<String> {
+    let is_first = copies(draft)? == 1;
+    let store = draft.subject()?;
+    let replicas = (store.get(Setting::Replicas) + 1)
+        .max(if store.get(Setting::Sync) == QUORUM && is_first { 2 } else { 1 });
+    store.set(Setting::Replicas, replicas);
+    if is_first {
+        store.set(Setting::Sync, store.get(Setting::Sync).max(1));
+    }
+    let kind = if store.get(Setting::Sync) == 1 { "synchronous replica" } else { "replica" };
+    let each = if store.get(Setting::Shards) > 1 { " of each shard" } else { "" };
+    Some(format!("{}: {}{each}", store.name, counted(replicas, kind)))
+}
+
+pub fn spare(draft: &mut Draft<'_>) -> Option<String> {
+    // The keys of a dead cache machine never move, so more machines only spare the database.
+    let is_overloaded = draft.symptom.bottleneck.is_some();
+    let part = draft
+        .subject()
+        .filter(|part| part.kind != Kind::Store && (part.kind != Kind::Cache || is_overloaded))?;
+    let machines = if part.kind == Kind::Cache { 2 * part.machines() } else { part.machines() + 1 };
+    part.tune(Setting::Machines, machines);
+    if part.get(Setting::Autoscale) > 0 {
+        part.tune(Setting::MinMachines, machines);
+    }
+    Some(format!("{}: {}", part.name, counted(machines, machine_label(part.kind))))
+}
+
+pub fn minimum(draft: &mut Draft<'_>) -> Option<String> {
+    let service = draft.subject()?;
+    service.tune(Setting::MinMachines, service.machines());
+    Some(format!(
+        "{}: the autoscaler keeps {}",
+        service.name,
+        counted(service.machines(), "instance")
+    ))
+}
+
+/// Lets a request go on when it cannot update a copy in the cache.
+pub fn optional_cache(draft: &mut Draft<'_>) -> Option<String> {
+    let updates = draft.spots(&|_, step| {
+        wiring::calls(step, &draft.symptom.subject)
+            && draft.target(step) == Some(Kind::Cache)
+            && !matches!(step.verb, Verb::Read { .. })
+            && step.verb.data().is_some_and(|data| draft.design().home(data).is_some())
+    });
+    Some(draft.set(&updates, &|options| options.is_optional = true)? + ": optional")
+}
+
+/// Puts what only the lost region has into each region, and sends clients without a region to any.
+pub fn regions(draft: &mut Draft<'_>) -> Option<String> {
+    let (region, before, mut spread) =
+        (draft.symptom.experiment.region()?, draft.design().clone(), Vec::new());
+    for part in &mut draft.edit.design.parts {
+        if wiring::is_only_in(&before, part, region) && part.kind.can_spread() {
+            part.locate(Location::Each);
+            if part.kind == Kind::Store {
+                part.set(Setting::Replicas, 0);
+                part.set(Setting::Sync, if before.run.regions.len() > 2 { QUORUM } else { 1 });
+            }
+            spread.push(part.name.clone());
+        }
+    }
+    for flow in &mut draft.edit.design.flows {
+        if flow.region.is_none() && !flow.is_own && flow.receives.is_none() {
+            flow.region = Some(ANY_REGION.to_owned());
+            spread.push(flow.name.clone());
+        }
+    }
+    Some(format!("{}: served in each region", list(&spread)))
+}

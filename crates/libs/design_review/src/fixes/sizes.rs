@@ -1,0 +1,131 @@
+//! Edits that give a bottleneck more room, or less to do.
+
+use super::draft::Draft;
+use crate::report::Resource::{self, Connections, Cpu, HotKey, Network, Partitions, Pool, Threads};
+use crate::wiring;
+use design::{Keys, Kind, Setting, Verb};
+use design_sim::simulation::machine_label;
+use number_words::{counted, list};
+
+/// The utilisation for which an overloaded component is sized.
+const TARGET: f64 = 0.7;
+/// The shortfall of a database from which a cache is tried before more cores.
+const WORTH_A_CACHE: f64 = 3.0;
+
+impl Draft<'_> {
+    fn grown(&self, size: u64) -> u64 {
+        (size as f64 * self.symptom.shortfall.map_or(2.0, |shortfall| shortfall / TARGET)).ceil()
+            as u64
+    }
+
+    /// Raises a setting of the bottleneck, if it has that setting and lacks one of these resources.
+    fn grow(&mut self, resources: &[Resource], setting: Setting, noun: &str) -> Option<String> {
+        let part = self.bottleneck(resources)?;
+        let most = if setting == Setting::Machines { part.get(Setting::Autoscale) } else { 0 };
+        let size = Some(part.get(setting).max(most)).filter(|size| *size > 0)?;
+        let size = self.grown(size).min(setting.range().2);
+        let part = self.bottleneck(resources)?;
+        part.tune(setting, size);
+        Some(format!("{}: {}", part.name, counted(size, noun)))
+    }
+}
+
+pub fn machines(draft: &mut Draft<'_>) -> Option<String> {
+    let resources = [Cpu, Network, Connections];
+    let kind = draft.bottleneck(&resources).filter(|part| part.kind != Kind::Queue)?.kind;
+    draft.grow(&resources, Setting::Machines, machine_label(kind))
+}
+
+pub fn cores(draft: &mut Draft<'_>) -> Option<String> {
+    draft.grow(&[Cpu], Setting::Cores, "core")
+}
+
+pub fn shards(draft: &mut Draft<'_>) -> Option<String> {
+    draft.grow(&[Cpu, Network], Setting::Shards, "shard")
+}
+
+pub fn threads(draft: &mut Draft<'_>) -> Option<String> {
+    // More threads only put off the day on which all of them wait for ever.
+    let victim = draft.symptom.experiment.part();
+    victim.is_none_or(|victim| wiring::untimed(draft.design(), victim).is_empty()).then_some(())?;
+    draft.grow(&[Threads], Setting::Threads, "thread")
+}
+
+pub fn partitions(draft: &mut Draft<'_>) -> Option<String> {
+    draft.bottleneck(&[Partitions]).filter(|queue| !queue.is_work_queue())?;
+    draft.grow(&[Partitions], Setting::Partitions, "partition")
+}
+
+pub fn batches(draft: &mut Draft<'_>) -> Option<String> {
+    let queue = draft.bottleneck(&[Partitions]).filter(|queue| queue.get(Setting::Batch) < 100)?;
+    queue.set(Setting::Batch, 100);
+    Some(format!("{}: batches of 100 jobs", queue.name))
+}
+
+/// Enlarges a pool that is too small, or fits all pools into the connections of their database.
+pub fn pools(draft: &mut Draft<'_>) -> Option<String> {
+    if let Some(words) = draft.grow(&[Pool], Setting::Pool, "pooled connection") {
+        return Some(words);
+    }
+    let store = draft.bottleneck(&[Connections]).filter(|part| part.kind == Kind::Store)?.clone();
+    let design = draft.design().clone();
+    let calls = draft.spots(&|_, step| wiring::calls(step, &store.name));
+    let callers = || {
+        design
+            .parts
+            .iter()
+            .filter(|part| calls.iter().any(|spot| wiring::service(&design, *spot) == part.name))
+    };
+    let machines: u64 =
+        callers().map(|part| design.machines(part).max(part.get(Setting::Autoscale))).sum();
+    let size = (store.get(Setting::Connections) / machines.max(1)).max(1);
+    let names = Vec::from_iter(callers().map(|part| part.name.clone()));
+    for name in &names {
+        draft.part(name)?.set(Setting::Pool, size);
+    }
+    Some(format!("{}: {}", list(&names), counted(size, "pooled connection")))
+}
+
+pub fn sharded_counter(draft: &mut Draft<'_>) -> Option<String> {
+    let store = draft.bottleneck(&[HotKey])?.name.clone();
+    let adds = draft.spots(&|_, step| matches!(&step.verb, Verb::Add { to, .. } if *to == store));
+    let counters =
+        adds.iter().map(|spot| spot.step(draft.design()).options.split.unwrap_or(1)).max()?;
+    let counters = draft.grown(counters.into()).next_power_of_two().min(1_000) as u32;
+    Some(format!(
+        "{}: one of {counters} counters",
+        draft.set(&adds, &|options| options.split = Some(counters))?
+    ))
+}
+
+/// Caches the reads of endpoints that write nothing of that data.
+pub fn cache(draft: &mut Draft<'_>) -> Option<String> {
+    draft.symptom.shortfall.filter(|shortfall| *shortfall >= WORTH_A_CACHE)?;
+    let store =
+        draft.bottleneck(&[Cpu, Network]).filter(|part| part.kind == Kind::Store)?.name.clone();
+    let design = draft.design().clone();
+    let mut reads = draft.spots(&|_, step| {
+        matches!(&step.verb, Verb::Read { from, .. } if *from == store) && !step.options.is_primary
+    });
+    let data = |spot: &design::edit::Spot| design.data_set(spot.step(&design).verb.data()?);
+    reads.retain(|spot| {
+        let steps = design.endpoints[spot.endpoint].stages.iter().flatten();
+        data(spot).is_some_and(|data| {
+            !data.is_unique
+                && data.keys != Keys::New
+                && steps.filter(|step| step.verb.data() == Some(&data.name)).count() == 1
+        })
+    });
+    let entries = reads
+        .iter()
+        .filter_map(|spot| design.key_count(data(spot)?))
+        .map(u64::from)
+        .reduce(|sum, keys| sum + keys)?;
+    let cache = draft.add(
+        "cache",
+        Kind::Cache,
+        &[(Setting::Machines, 3), (Setting::Entries, entries), (Setting::Ttl, 600_000_000)],
+    );
+    reads.iter().for_each(|spot| draft.edit.put_cache(*spot, cache.clone()));
+    Some(format!("Reads from {store}: through a cache with a TTL of 10 minutes"))
+}

@@ -1,0 +1,49 @@
+//! The review of a design: where it breaks, and the smallest fix that was found. `docs/review.md` has the rules.
+//!
+//! A [`Review`] simulates nothing. It hands out [`Trial`]s, which a [`Runner`] on any thread or worker turns into
+//! [`Observation`]s. The finished [`Report`] does not depend on their order, or on the number of runners.
+//!
+//! # The modules
+//!
+//! Each uses only those before it.
+//!
+//! | module | its job |
+//! | --- | --- |
+//! | `report` | the result, in words and figures |
+//! | `trial` | one run or search, and what is observed in it |
+//! | `schedule` | lets the modules below await trials, and runs none twice |
+//! | `wiring` | who waits for whom in a design |
+//! | `baseline` | the design under its own load |
+//! | `capacity` | the load at which each component saturates |
+//! | `experiments` | the table of faults. **A new experiment is a row.** |
+//! | `symptom` | what an experiment shows, and its cause |
+//! | `survey` | all experiments on one design |
+//! | `fixes` | the table of edits. **A new fix is a row.** |
+//! | `repair` | the search for a chain of edits, and its checks |
+//! | `wording` | symptoms and fixes as a report has them |
+//! | `review` | all of it in order |
+//! | `threads` | a review on all cores of a machine |
+
+#![doc(hidden)]
+
+mod baseline;
+mod capacity;
+mod experiments;
+mod fixes;
+mod repair;
+mod report;
+mod review;
+mod schedule;
+mod survey;
+mod symptom;
+#[cfg(not(target_arch = "wasm32"))]
+mod threads;
+mod trial;
+mod wiring;
+mod wording;
+
+pub use report::*;
+pub use review::{Review, Scope};
+#[cfg(not(target_arch = "wasm32"))]
+pub use threads::{Fixed, fix_all, review};
+pub use trial::{Observation, Runner, Trial};

@@ -1,0 +1,266 @@
+//! The result of a review. All its texts are plain, and may hold the user's names.
+
+use kernel::Cue;
+use kernel::decimal::plain;
+use number_words::{count, duration, things};
+use serde::{Deserialize, Serialize};
+
+/// The limit of every review, to be shown beside it.
+pub const CAVEAT: &str =
+    "A review compares designs in a simulation. It predicts no production system.";
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Report {
+    /// The worst first. Until all experiments have run, more may come at any place.
+    pub findings: Vec<Finding>,
+    pub capacity: Option<Capacity>,
+    /// The experiments without a finding.
+    pub survived: Vec<Survived>,
+    /// The number of experiments that have run, and of all. The second is 0 until the first has run.
+    pub tried: usize,
+    pub experiments: usize,
+    /// A few words each.
+    pub not_tried: Vec<String>,
+    /// Whether all experiments, the capacity and all fixes are done.
+    pub is_done: bool,
+}
+
+impl Report {
+    /// “3 weaknesses”.
+    pub fn headline(&self) -> String {
+        match self.findings.len() as u64 {
+            0 => "No weakness found".to_owned(),
+            found => things(found, "weakness", "weaknesses"),
+        }
+    }
+
+    /// “Survived 14 of 17 experiments”.
+    pub fn survival(&self) -> String {
+        let tried = things(self.tried as u64, "experiment", "experiments");
+        format!("Survived {} of {tried}", self.survived.len())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Survived {
+    /// “The primary of db dies for 17 s”.
+    pub experiment: String,
+    /// The blip, such as “buy fails for 5 s”. It may be empty.
+    pub figure: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Weakness {
+    DataLoss,
+    Duplicate,
+    Partial,
+    LostUpdate,
+    Overload,
+    NoRecovery,
+    Cascade,
+    SinglePoint,
+}
+
+impl Weakness {
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Weakness::DataLoss => ("data-loss", "Data loss"),
+            Weakness::Duplicate => ("duplicate", "Duplicate write"),
+            Weakness::Partial => ("partial", "Partial write"),
+            Weakness::LostUpdate => ("lost-update", "Lost update"),
+            Weakness::Overload => ("overload", "Overload"),
+            Weakness::NoRecovery => ("no-recovery", "No recovery"),
+            Weakness::Cascade => ("cascade", "Cascading failure"),
+            Weakness::SinglePoint => ("single-point", "Single point of failure"),
+        }
+    }
+
+    /// Its `kind` for programs.
+    pub fn key(self) -> &'static str {
+        self.words().0
+    }
+
+    pub fn label(self) -> &'static str {
+        self.words().1
+    }
+
+    pub fn harms_data(self) -> bool {
+        self <= Weakness::LostUpdate
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Finding {
+    /// The key of its cause. It stays while the review goes on, though a worse run may replace all else.
+    pub id: String,
+    pub kind: Weakness,
+    /// The name of its component.
+    pub part: String,
+    /// “Without Kafka, checkout is down”.
+    pub title: String,
+    /// “down for 12 s”.
+    pub harm: String,
+    /// The fault and the cause, in sentences.
+    pub why: String,
+    /// The other experiments that show the same cause.
+    pub also: Vec<String>,
+    /// A design file with the fault and one goal, which it misses.
+    pub failing: String,
+    pub playback: Playback,
+    pub fix: Fixing,
+}
+
+/// The way to watch the file of a finding or a fix.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Playback {
+    Run {
+        seed: u64,
+        /// The seconds at which the fault begins and ends, and a few words for it.
+        fault: Option<(u32, u32, String)>,
+        /// The label and the unit of a chart, and its value for each second.
+        label: String,
+        unit: &'static str,
+        series: Vec<f64>,
+    },
+    /// Manual traffic with these cues. The harm shows at this step. The cues do not fit the fixed design.
+    Counterexample { cues: Vec<Cue>, steps: u64 },
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Fixing {
+    NotAsked,
+    Searching,
+    /// A sentence that says so, and what was tried.
+    NotFound(String),
+    Found(Box<Fix>),
+}
+
+impl Fixing {
+    pub fn found(&self) -> Option<&Fix> {
+        if let Fixing::Found(fix) = self { Some(fix) } else { None }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Fix {
+    /// The usual names of its patterns: “timeout and circuit breaker”.
+    pub name: String,
+    pub changes: Vec<Change>,
+    /// The user's file with the changes, and with its own comments, faults and goals.
+    pub design: String,
+    /// The finding's `failing` with the changes. It meets the goal.
+    pub fixed: String,
+    /// A run of `fixed`, under the finding's seed.
+    pub playback: Playback,
+    /// The label of the finding's figure, and its value without and with the fix.
+    pub measure: String,
+    pub before: String,
+    pub after: String,
+    /// The added dollars a month.
+    pub cost: i64,
+    /// The added milliseconds of p99 latency without a fault, for the flow that fares worst.
+    pub p99: f64,
+    /// The titles of the findings that only show with the fix.
+    pub reveals: Vec<String>,
+}
+
+impl Fix {
+    /// “+$60” and “+2 ms”.
+    pub fn price(&self) -> (String, String) {
+        let sign = |is_less| if is_less { "−" } else { "+" };
+        (
+            format!("{}${}", sign(self.cost < 0), count(self.cost.unsigned_abs())),
+            format!("{}{}", sign(self.p99 < 0.0), duration(self.p99.abs() / 1e3)),
+        )
+    }
+}
+
+/// One edit of a fix.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Change {
+    /// “db: 1 replica”.
+    pub edit: String,
+    pub pattern: &'static str,
+    /// The slug of the lab that teaches it.
+    pub lab: &'static str,
+    /// What it costs in reality beyond its price, as a sentence. It may be empty.
+    pub trade_off: &'static str,
+}
+
+/// What a component can run out of. Those that others wait for come first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Resource {
+    Cpu,
+    HotKey,
+    Network,
+    RateLimit,
+    Connections,
+    Pool,
+    Threads,
+    Partitions,
+}
+
+impl Resource {
+    pub fn label(self) -> &'static str {
+        match self {
+            Resource::Cpu => "CPU",
+            Resource::HotKey => "hot key",
+            Resource::Network => "bandwidth",
+            Resource::RateLimit => "rate limit",
+            Resource::Connections => "connections",
+            Resource::Pool => "connection pool",
+            Resource::Threads => "thread pool",
+            Resource::Partitions => "partitions",
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bottleneck {
+    /// The factor of the design's load at which it saturates, to two digits.
+    pub factor: f64,
+    pub part: String,
+    pub resource: Resource,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Capacity {
+    pub first: Bottleneck,
+    /// Up to two. They are estimated from utilisation.
+    pub next: Vec<Bottleneck>,
+    /// Whether a run just below the first factor has kept up, and one just above has not.
+    pub is_confirmed: bool,
+    /// The names of the things whose figures are guesses.
+    pub guesses: Vec<String>,
+}
+
+impl Capacity {
+    /// “Capacity: 2.4× today’s load. db saturates first (CPU).”, and what that rests on.
+    pub fn summary(&self) -> String {
+        let Bottleneck { factor, part, resource } = &self.first;
+        let about = if self.is_confirmed && self.guesses.is_empty() { "" } else { "about " };
+        let guesses = match &self.guesses[..] {
+            [] => String::new(),
+            names => format!(" This rests on guesses for {}.", number_words::list(names)),
+        };
+        let (factor, resource) = (plain(*factor), resource.label());
+        format!(
+            "Capacity: {about}{factor}× today’s load. {part} saturates first ({resource}).{guesses}"
+        )
+    }
+
+    /// The next bottlenecks and the method, in sentences.
+    pub fn details(&self) -> String {
+        let words = |next: &Bottleneck| {
+            format!("{} at about {}× ({})", next.part, plain(next.factor), next.resource.label())
+        };
+        let method = match self.is_confirmed {
+            true => "Runs just below and above that load confirm it.",
+            false => "It is estimated from utilisation, and no run has confirmed it.",
+        };
+        match Vec::from_iter(self.next.iter().map(words)).join(", then ") {
+            next if next.is_empty() => method.to_owned(),
+            next => format!("{method} Next: {next}."),
+        }
+    }
+}

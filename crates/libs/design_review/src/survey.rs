@@ -1,0 +1,229 @@
+//! All experiments on one design: each is probed with one seed, and a doubtful result is confirmed with five.
+
+use crate::baseline::{Baseline, SEED};
+use crate::experiments::{self, Demand, Experiment};
+use crate::report::Weakness;
+use crate::schedule::{Task, Trials, join};
+use crate::symptom::{self, Cause, Symptom};
+use crate::trial::{Method, Observation, WARM_UP};
+use crate::{capacity, wiring};
+use design::{Effect, Fault, Victim};
+use design_sim::verdict::SEEDS;
+use kernel::Span;
+use std::rc::Rc;
+
+/// The share of a flow from which its failure cannot be chance.
+const CERTAIN: f64 = 0.5;
+/// The seconds of a fault in the file of a counterexample.
+const NAMED_FAULT: u32 = 10;
+
+/// What came of one experiment.
+#[derive(Clone)]
+pub struct Outcome {
+    /// Model checking has none.
+    pub experiment: Option<Experiment>,
+    pub run: Rc<Observation>,
+    pub symptoms: Vec<Symptom>,
+}
+
+impl Outcome {
+    pub fn overload(&self) -> Option<&Symptom> {
+        self.symptoms.iter().find(|symptom| symptom.cause == Cause::Overload)
+    }
+}
+
+/// The design's own load. An overload gets its size from the capacity.
+pub async fn own_load(trials: &Trials, baseline: &Baseline) -> Outcome {
+    let mut symptoms = symptom::of_baseline(baseline);
+    if let Some(overload) = symptoms.first_mut().filter(|symptom| symptom.bottleneck.is_some()) {
+        let mut estimates = capacity::estimate(trials, baseline).await.into_iter();
+        let tightest = estimates.find(|found| {
+            found.factor < 1.1 && found.resource != crate::report::Resource::RateLimit
+        });
+        if let Some(found) = tightest {
+            overload.part.clone_from(&found.part);
+            (overload.bottleneck, overload.shortfall) =
+                (Some((found.part, found.resource)), Some((1.0 / found.factor).max(1.0)));
+        }
+    }
+    Outcome {
+        experiment: Some(Experiment::own_load(baseline)),
+        run: baseline.run.clone(),
+        symptoms,
+    }
+}
+
+/// Model checking and each fault, for a design that serves its own load.
+pub fn tasks<'a>(trials: &'a Trials, baseline: &'a Baseline) -> Vec<Task<'a, Outcome>> {
+    let runs = experiments::all(baseline)
+        .into_iter()
+        .map(|experiment| Box::pin(run(trials, baseline, experiment)) as Task<'a, Outcome>);
+    model_checking(trials, baseline).into_iter().chain(runs).collect()
+}
+
+pub fn probe<'a>(
+    trials: &'a Trials,
+    baseline: &'a Baseline,
+    experiment: Experiment,
+    seed: u64,
+) -> Task<'a, Outcome> {
+    Box::pin(async move {
+        let run =
+            trials.run(&experiment.on(&baseline.design), seed, Some(experiment.early_stop())).await;
+        Outcome {
+            symptoms: symptom::of_run(baseline, &experiment, &run),
+            experiment: Some(experiment),
+            run,
+        }
+    })
+}
+
+/// Whether a longer fault may have another result.
+fn is_open(baseline: &Baseline, experiment: &Experiment, outcome: &Outcome) -> bool {
+    let (design, run, victim) =
+        (&baseline.design, &outcome.run, experiment.part().unwrap_or_default());
+    let has = |kind| outcome.symptoms.iter().any(|symptom| symptom.kind == kind);
+    if run.length() < experiment.end() || has(Weakness::Cascade) || has(Weakness::NoRecovery) {
+        return false;
+    }
+    let piles_up = run.piles_up(experiment.end() - experiment.lasts / 2, experiment.end());
+    match experiment.demand {
+        Demand::Nothing => false,
+        // The machines that are left may still be working off the failover.
+        Demand::Redundancy if has(Weakness::SinglePoint) => {
+            design.part(victim).is_none_or(|part| wiring::has_spare(design, part))
+        }
+        Demand::Redundancy => piles_up,
+        Demand::Isolation => {
+            let has_others =
+                design.flows.iter().any(|flow| !wiring::depends_on(design, flow, victim));
+            let is_hang = experiment.effect() == Some(Effect::Hang);
+            has_others && (piles_up || is_hang && wiring::is_probed(design, victim))
+                || is_hang && !wiring::untimed(design, victim).is_empty()
+        }
+    }
+}
+
+async fn run(trials: &Trials, baseline: &Baseline, mut experiment: Experiment) -> Outcome {
+    let mut outcome = probe(trials, baseline, experiment.clone(), SEED).await;
+    if is_open(baseline, &experiment, &outcome) {
+        experiment = experiment.lengthened();
+        outcome = probe(trials, baseline, experiment.clone(), SEED).await;
+    }
+    if outcome.symptoms.iter().any(|symptom| symptom.severity < CERTAIN) {
+        let others = join(
+            SEEDS[1..]
+                .iter()
+                .map(|seed| probe(trials, baseline, experiment.clone(), *seed))
+                .collect(),
+        )
+        .await;
+        outcome.symptoms.retain(|symptom| {
+            let alike = others
+                .iter()
+                .filter(|other| other.symptoms.iter().any(|other| other.kind == symptom.kind));
+            symptom.severity >= CERTAIN || 2 * (1 + alike.count()) > SEEDS.len()
+        });
+    }
+    outcome
+}
+
+/// The model checker with every kind of fault, if the design writes anything.
+pub fn model_checking<'a>(trials: &'a Trials, baseline: &'a Baseline) -> Option<Task<'a, Outcome>> {
+    let mut design = baseline.design.clone();
+    let writes = design
+        .steps()
+        .any(|step| matches!(step.verb, design::Verb::Write { .. } | design::Verb::Add { .. }));
+    let mut faults = Vec::new();
+    for part in &design.parts {
+        let effects = [Effect::Hang, Effect::Kill].into_iter().take(if part.kind.is_managed() {
+            1
+        } else {
+            2
+        });
+        for fault in effects.map(|effect| (effect, Victim::Each(part.kind))) {
+            if !faults.contains(&fault) {
+                faults.push(fault);
+            }
+        }
+    }
+    let regions = design.run.regions.iter().filter(|_| design.run.regions.len() > 1);
+    faults.extend(regions.map(|region| (Effect::Partition, Victim::Region(region.clone()))));
+    let (at, lasts) = (Span::secs(WARM_UP.into()), Some(Span::secs(NAMED_FAULT.into())));
+    design.run.faults = faults
+        .into_iter()
+        .map(|(effect, victim)| Fault { effect, victim, is_all: false, at, lasts })
+        .collect();
+    let goals = &mut design.run.goals;
+    [goals.lost, goals.duplicates, goals.partial, goals.lost_updates] = [Some(0); 4];
+    writes.then(|| -> Task<'a, Outcome> {
+        Box::pin(async move {
+            let run = trials.observe(&design, Method::Search { is_quick: true }).await;
+            let mut symptoms = Vec::new();
+            for violation in &run.violations {
+                let named = violation.witness.as_ref().and_then(|witness| witness.fault.clone());
+                let faults = Vec::from_iter(named.map(|(nth, part)| {
+                    let fault = design.run.faults[nth].clone();
+                    Fault { victim: part.map_or(fault.victim, Victim::Part), ..fault }
+                }));
+                let words = "Model checking".to_owned();
+                let experiment = Experiment {
+                    faults,
+                    words,
+                    lasts: 0,
+                    recovery: NAMED_FAULT + 5,
+                    ..Experiment::own_load(baseline)
+                };
+                // The counterexample must be one of the file, which has only this fault and this goal.
+                let file =
+                    symptom::of_data(&design, &experiment, &run, violation).file(&baseline.design);
+                let alone = trials.observe(&file, Method::Search { is_quick: false }).await;
+                symptoms.extend(
+                    alone
+                        .violations
+                        .first()
+                        .map(|found| symptom::of_data(&design, &experiment, &alone, found)),
+                );
+            }
+            Outcome { experiment: None, run, symptoms }
+        })
+    })
+}
+
+/// The symptoms of each cause, the worst cause first. The first symptom of each stands for it.
+pub fn by_cause<'a>(outcomes: &mut dyn Iterator<Item = &'a Outcome>) -> Vec<Vec<&'a Symptom>> {
+    let mut causes: Vec<Vec<&Symptom>> = Vec::new();
+    for symptom in outcomes.flat_map(|outcome| &outcome.symptoms) {
+        match causes.iter_mut().find(|cause| cause[0].id() == symptom.id()) {
+            Some(cause) if clarity(symptom) > clarity(cause[0]) => cause.insert(0, symptom),
+            Some(cause) => cause.push(symptom),
+            None => causes.push(vec![symptom]),
+        }
+    }
+    kernel::order::sorted(causes, |cause| (!u64::from(cause[0].harm().0), !cause[0].harm().1))
+}
+
+/// The greater shows a cause better: the harm that needs no fault or an everyday one, in a run that one can count.
+fn clarity(symptom: &Symptom) -> [u64; 4] {
+    let (tier, amount) = symptom.harm();
+    let effect = symptom.experiment.effect();
+    match symptom.violation() {
+        Some(violation) => {
+            let everyday = effect
+                .map_or(2, |effect| u64::from(effect == Effect::Kill && violation.cases >= 5));
+            [amount >> 32, violation.witness.is_none().into(), everyday, amount]
+        }
+        None if symptom.cause == Cause::Metastable => [
+            0,
+            0,
+            matches!(effect, Some(Effect::Surge(_))).into(),
+            !u64::from(symptom.experiment.lasts),
+        ],
+        None => [
+            (symptom.kind == Weakness::Cascade).into(),
+            tier.into(),
+            (effect == Some(Effect::Hang)).into(),
+            amount,
+        ],
+    }
+}

@@ -1,0 +1,121 @@
+//! A symptom, its rank, and the file that reproduces it.
+
+use crate::experiments::Experiment;
+use crate::report::{Resource, Weakness};
+use crate::trial::{Observation, Violation};
+use design::{Design, Share};
+use kernel::Span;
+use std::rc::Rc;
+
+/// The mechanism behind a symptom. Each has a subject, which is a component unless it says otherwise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// A database acknowledges writes before a replica has them.
+    Failover,
+    /// Any other harm to data. The subject of a partial write is its flow, and else the data set.
+    Data(Weakness),
+    /// It cannot serve the design's own load.
+    Overload,
+    /// It stays overloaded after the trigger has ended.
+    Metastable,
+    /// The threads of a service wait for ever.
+    NoTimeout,
+    /// The calls to a dependency take what other flows need.
+    SharedThreads,
+    /// A health check takes working instances out.
+    HealthCheck,
+    /// An autoscaler has removed instances that only waited.
+    ScaleIn,
+    /// The loss of a machine or a region is not made up for.
+    NoSpare,
+    /// It can stand in only one region, or the subject is a flow that goes to only one.
+    OneRegion,
+}
+
+#[derive(Clone, Debug)]
+pub enum Harmed {
+    Data(Violation),
+    /// The flows that fail or stall, the worst first.
+    Flows(Vec<usize>),
+    /// The jobs of a queue.
+    Jobs(usize),
+}
+
+/// The one goal of a finding's file.
+#[derive(Clone, Copy, Debug)]
+pub enum Slo {
+    NoCase(Weakness),
+    Availability(usize, Share),
+    P99(usize, Span),
+    Lag(Span),
+    Recovery(Span),
+}
+
+#[derive(Clone, Debug)]
+pub struct Symptom {
+    pub kind: Weakness,
+    pub cause: Cause,
+    pub subject: String,
+    /// The component to which it is pinned.
+    pub part: String,
+    pub harmed: Harmed,
+    /// The service whose threads are all taken.
+    pub holder: Option<String>,
+    pub bottleneck: Option<(String, Resource)>,
+    /// Of an overload: so many times its size does the bottleneck need.
+    pub shortfall: Option<f64>,
+    /// The seconds in which it was judged, and the share of the worst flow that failed in them.
+    pub window: (u32, u32),
+    pub severity: f64,
+    /// The failed requests of each harmed flow, in seconds of its traffic.
+    pub downtime: Vec<f64>,
+    /// Whether it outlasts its fault.
+    pub is_lasting: bool,
+    pub experiment: Experiment,
+    pub run: Rc<Observation>,
+    /// The length and the goal of its file.
+    pub seconds: u32,
+    pub slo: Slo,
+}
+
+impl Symptom {
+    /// The key of its cause.
+    pub fn id(&self) -> String {
+        format!("{:?} {}", self.cause, self.subject)
+    }
+
+    /// Its harm: data, then no recovery, then downtime. The greater is the worse.
+    pub fn harm(&self) -> (u8, u64) {
+        let downtime = (1e3 * self.downtime.iter().sum::<f64>()) as u64;
+        match &self.harmed {
+            Harmed::Data(violation) => {
+                (3, (3 - violation.kind as u64) << 32 | u64::from(violation.cases))
+            }
+            _ if self.kind == Weakness::Overload => (2, u64::MAX),
+            _ if self.is_lasting => (2, downtime),
+            _ => (1, downtime),
+        }
+    }
+
+    pub fn violation(&self) -> Option<&Violation> {
+        if let Harmed::Data(violation) = &self.harmed { Some(violation) } else { None }
+    }
+
+    /// A system with the fault and the goal of this symptom.
+    pub fn file(&self, system: &Design) -> Design {
+        let mut design = self.experiment.on(system);
+        design.run.seconds = self.seconds;
+        let goals = &mut design.run.goals;
+        match self.slo {
+            Slo::NoCase(Weakness::DataLoss) => goals.lost = Some(0),
+            Slo::NoCase(Weakness::Duplicate) => goals.duplicates = Some(0),
+            Slo::NoCase(Weakness::Partial) => goals.partial = Some(0),
+            Slo::NoCase(_) => goals.lost_updates = Some(0),
+            Slo::Availability(flow, bound) => design.flows[flow].answered = Some(bound),
+            Slo::P99(flow, bound) => design.flows[flow].p99 = Some(bound),
+            Slo::Lag(bound) => goals.lag = Some(bound),
+            Slo::Recovery(bound) => goals.recovers = Some(bound),
+        }
+        design
+    }
+}

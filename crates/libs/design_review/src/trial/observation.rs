@@ -1,0 +1,140 @@
+//! What a trial shows. Components, flows and endpoints are positions in its design.
+
+use super::witness::Witness;
+use crate::report::{Resource, Weakness};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Observation {
+    /// The state after so many seconds, from 0 to the last request. A search has none.
+    pub(crate) seconds: Vec<Second>,
+    /// Each flow's requests as a verdict counts them, and their p99 latency in milliseconds.
+    pub(crate) totals: Vec<(Counts, f64)>,
+    /// The highest consumer lag in seconds.
+    pub(crate) lag: f64,
+    /// In the second half of a run without faults, the highest first.
+    pub(crate) usage: Vec<Usage>,
+    /// For each endpoint: its calls a second, and the mean microseconds of each step.
+    pub(crate) endpoints: Vec<(f64, Vec<u64>)>,
+    pub(crate) violations: Vec<Violation>,
+    /// The labels of the goals that are missed, without those on cost.
+    pub(crate) missed: Vec<String>,
+    /// The requests and faults of the searches that have seen all states.
+    pub(crate) searched: Vec<(u8, u8)>,
+    pub(crate) events: u64,
+    /// Whether the design was refused, or its run has passed the engine's limits.
+    pub(crate) is_past_limits: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Second {
+    /// The requests of each flow so far. One that is overdue counts as failed until it is answered.
+    pub flows: Vec<Counts>,
+    /// For each component, the jobs that are due and not done.
+    pub jobs: Vec<u32>,
+    /// The requests without an answer, and the calls under way.
+    pub open: u32,
+    /// The cases so far of each weakness that harms data.
+    pub cases: [u32; 4],
+    /// A bit for each service whose calls wait for threads, and for each that has instances out of service.
+    pub exhausted: u32,
+    pub unhealthy: u32,
+    pub bottleneck: Option<(usize, Resource)>,
+    /// Whether a run that ended here would miss the goal `recovers`.
+    pub is_unwell: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Counts {
+    pub answered: u32,
+    pub failed: u32,
+    /// The failures by a rate limit.
+    pub limited: u32,
+}
+
+/// The utilisation of a resource, from 0 to 1.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Usage {
+    pub part: usize,
+    pub resource: Resource,
+    pub share: f64,
+}
+
+/// Harm to data, with the first case as evidence.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Violation {
+    pub kind: Weakness,
+    pub cases: u32,
+    pub flow: usize,
+    pub part: String,
+    /// The data set that is harmed. Of a partial write: the one that is missing, and the one that stands.
+    pub data: String,
+    pub standing: String,
+    /// Whether a failover has undone a write in it.
+    pub is_by_failover: bool,
+    /// Whether two requests have met.
+    pub is_race: bool,
+    pub why: String,
+    pub witness: Option<Witness>,
+}
+
+impl Counts {
+    pub fn ended(self) -> f64 {
+        f64::from(self.answered + self.failed)
+    }
+
+    pub fn error_rate(self) -> f64 {
+        f64::from(self.failed) / self.ended().max(1.0)
+    }
+
+    /// The failures beyond those that are `usual`.
+    pub fn excess(self, usual: Counts) -> f64 {
+        (f64::from(self.failed) - usual.error_rate() * self.ended()).max(0.0)
+    }
+
+    /// Whether that excess is at least a share of the requests that usually succeed, and too great to be chance.
+    pub fn is_worse(self, usual: Counts, share: f64) -> bool {
+        let expected = usual.error_rate() * self.ended();
+        let variance =
+            expected * (1.0 - usual.error_rate()) * (1.0 + self.ended() / usual.ended().max(1.0));
+        self.excess(usual) >= (3.0 + 3.0 * variance.sqrt()).max(share * (self.ended() - expected))
+    }
+}
+
+impl Observation {
+    /// Its seconds under load.
+    pub(crate) fn length(&self) -> u32 {
+        self.seconds.len().saturating_sub(1) as u32
+    }
+
+    /// The state at a second, or at the end of a shorter run.
+    pub(crate) fn at(&self, second: u32) -> &Second {
+        &self.seconds[second.min(self.length()) as usize]
+    }
+
+    pub(crate) fn counts(&self, flow: usize, from: u32, to: u32) -> Counts {
+        let (before, after) = (self.at(from).flows[flow], self.at(to).flows[flow]);
+        Counts {
+            answered: after.answered.saturating_sub(before.answered),
+            failed: after.failed.saturating_sub(before.failed),
+            limited: after.limited.saturating_sub(before.limited),
+        }
+    }
+
+    /// Whether open calls pile up between two seconds, by more than chance.
+    pub(crate) fn piles_up(&self, from: u32, to: u32) -> bool {
+        let (before, after) = (f64::from(self.at(from).open), f64::from(self.at(to).open));
+        after > 1.1 * before + 6.0 * before.sqrt() + 20.0
+    }
+
+    /// The jobs that a queue gains between two seconds.
+    pub(crate) fn growth(&self, queue: usize, from: u32, to: u32) -> f64 {
+        f64::from(self.at(to).jobs[queue]) - f64::from(self.at(from).jobs[queue])
+    }
+
+    /// The resource that was overloaded most often between two seconds.
+    pub(crate) fn bottleneck(&self, from: u32, to: u32) -> Option<(usize, Resource)> {
+        let all = || (from + 1..=to).filter_map(|second| self.at(second).bottleneck);
+        all().max_by_key(|found| all().filter(|other| other == found).count())
+    }
+}

@@ -1,0 +1,257 @@
+//! Runs trials.
+
+use super::observation::{Counts, Observation, Second};
+use super::{usage, violation};
+use crate::report::Resource;
+use design::{Design, Effect, Kind};
+use design_sim::engine::{Engine, SLICE, State};
+use design_sim::gauges::bottleneck::Cause;
+use design_sim::gauges::{FlowTally, WINDOW};
+use design_sim::goals::{self, Goal};
+use design_sim::plan::{Caller, nanos};
+use design_sim::simulation::Simulation;
+use design_sim::system::call::{Job, Outcome};
+use design_sim::system::controls::Duty;
+use design_sim::system::events::End;
+use design_sim::verdict;
+use kernel::Span;
+use serde::{Deserialize, Serialize};
+
+/// The seconds before the fault of an experiment.
+pub const WARM_UP: u32 = 5;
+/// The age from which a request is overdue, unless its timeout is shorter.
+const OVERDUE: Span = Span::secs(10);
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Trial {
+    pub(crate) method: Method,
+    /// A design file.
+    pub(crate) text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Method {
+    Run { seed: u64, stop: Option<EarlyStop> },
+    Search { is_quick: bool },
+}
+
+/// A run ends once it has been healthy for `window` seconds, all of them after the second `from`.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub struct EarlyStop {
+    pub from: u32,
+    pub window: u32,
+}
+
+/// Runs one trial after the other. Those of one system and seed start from a checkpoint after the warm-up.
+#[derive(Default)]
+pub struct Runner {
+    checkpoint: Option<(Design, u64, Recording)>,
+}
+
+/// A run under way.
+struct Recording {
+    state: State,
+    observation: Observation,
+    /// The requests of each flow that have ended.
+    ended: Vec<Counts>,
+}
+
+impl Runner {
+    pub fn run(&mut self, trial: &Trial) -> Observation {
+        match (Simulation::of_text(&trial.text), trial.method) {
+            (Err(_), _) => Observation { is_past_limits: true, ..Observation::default() },
+            (Ok(model), Method::Search { is_quick }) => search(&model, is_quick),
+            (Ok(model), Method::Run { seed, stop }) => {
+                self.start(&model, seed).finish(&model, stop)
+            }
+        }
+    }
+
+    fn start(&mut self, model: &Simulation, seed: u64) -> Recording {
+        let run = &model.design.run;
+        let is_late = |fault: &design::Fault| {
+            fault.at >= Span::secs(WARM_UP.into()) && fault.effect != Effect::Do
+        };
+        if run.seconds < 2 * WARM_UP || !run.faults.iter().all(is_late) {
+            return Recording::new(model, seed);
+        }
+        let mut system = Design::clone(&model.design);
+        (system.run.faults, system.run.seconds) = (Vec::new(), 2 * WARM_UP);
+        self.checkpoint.take_if(|(design, warm_seed, _)| *design != system || *warm_seed != seed);
+        let (.., warm) = self.checkpoint.get_or_insert_with(|| {
+            let model = Simulation::of_design("", system.clone(), false, 1.0, None)
+                .expect("it has the same load");
+            let mut recording = Recording::new(&model, seed);
+            (0..WARM_UP).for_each(|_| recording.advance(&model));
+            (system, seed, recording)
+        });
+        Recording {
+            state: warm.state.with_faults(&model.plan),
+            observation: warm.observation.clone(),
+            ended: warm.ended.clone(),
+        }
+    }
+}
+
+fn search(model: &Simulation, is_quick: bool) -> Observation {
+    let (checked, manual) = (verdict::check(model, is_quick), model.manual());
+    let lines = goals::lines(&manual, &State::new(&manual.plan, 0)).into_iter();
+    let violated =
+        lines.filter(|line| checked.violations.iter().any(|found| found.goal == line.goal));
+    Observation {
+        missed: violated.map(|line| line.label).collect(),
+        violations: checked
+            .violations
+            .iter()
+            .filter_map(|found| violation::of_search(&manual, found))
+            .collect(),
+        searched: checked.finished,
+        ..Observation::default()
+    }
+}
+
+fn add(counts: Counts, flow: &FlowTally) -> Counts {
+    Counts {
+        answered: counts.answered + flow.answered() as u32,
+        failed: counts.failed + (flow.ended() - flow.answered()) as u32,
+        limited: counts.limited + flow.outcomes[Outcome::Limited as usize] as u32,
+    }
+}
+
+impl Recording {
+    fn new(model: &Simulation, seed: u64) -> Recording {
+        let ended = vec![Counts::default(); model.design.flows.len()];
+        let mut recording = Recording {
+            state: State::new(&model.plan, seed),
+            observation: Observation::default(),
+            ended,
+        };
+        recording.observation.seconds.push(recording.read(model));
+        recording
+    }
+
+    /// Simulates a second.
+    fn advance(&mut self, model: &Simulation) {
+        for _ in 0..nanos(Span::secs(1)) / nanos(WINDOW) {
+            for _ in 0..nanos(WINDOW) / nanos(SLICE) {
+                if self.state.is_over() {
+                    return;
+                }
+                Engine::simulate(&model.plan, &mut self.state);
+            }
+            for (counts, flow) in self.ended.iter_mut().zip(&self.state.gauges.0.reading.flows) {
+                *counts = add(*counts, flow);
+            }
+        }
+        self.observation.seconds.push(self.read(model));
+    }
+
+    fn read(&self, model: &Simulation) -> Second {
+        let (plan, system, gauges) = (&*model.plan, &self.state.system, &self.state.gauges.0);
+        let now = self.state.calendar.as_ref().map_or(0, |calendar| calendar.now);
+        let mut second = Second {
+            flows: self.ended.clone(),
+            jobs: vec![0; plan.sites.len()],
+            open: system.calls.len() as u32,
+            cases: violation::cases(&self.state),
+            bottleneck: gauges
+                .bottleneck
+                .and_then(|found| Some((found.part.into(), resource(found.cause)?))),
+            is_unwell: gauges.recovery.is_unwell,
+            ..Second::default()
+        };
+        for (_, request) in
+            system.observer.requests.iter().filter(|(_, request)| request.answer == Outcome::Open)
+        {
+            let flow = usize::from(request.flow);
+            let patience = nanos(model.design.flows[flow].timeout.min(OVERDUE));
+            second.open += 1;
+            second.flows[flow].failed += u32::from(now - request.trace.0.sent > patience);
+        }
+        let queue = |job: &Job| match plan.op(job.op).caller {
+            Caller::Part(queue) if plan.site(queue).kind == Kind::Queue => usize::from(queue),
+            _ => plan.op(job.op).part.into(),
+        };
+        system.jobs().chain(system.unsent()).for_each(|job| second.jobs[queue(job)] += 1);
+        system.delayed.values().flatten().for_each(|job| second.jobs[queue(job)] -= 1);
+        for (machine, part) in system.machines.iter().zip(&plan.owners) {
+            let site = plan.site(*part);
+            if site.kind == Kind::Service && machine.duty.0 != Duty::Spare {
+                second.exhausted |=
+                    u32::from(machine.threads.serving.len() >= site.threads.machines) << part;
+                second.unhealthy |= u32::from(machine.is_dead || machine.is_out) << part;
+            }
+        }
+        second
+    }
+
+    fn is_healthy(&self, EarlyStop { from, window }: EarlyStop) -> bool {
+        let (run, now) = (&self.observation, self.observation.length());
+        let Some(since) = now.checked_sub(window).filter(|since| *since >= from) else {
+            return false;
+        };
+        let fails = |flow| {
+            let (latest, usual) = (run.counts(flow, since, now), run.counts(flow, 0, WARM_UP));
+            latest.is_worse(usual, 0.0) || latest.answered * WARM_UP * 3 < usual.answered * window
+        };
+        let lags = |queue: usize| {
+            let [usual, before, after] =
+                [WARM_UP, since, now].map(|second| run.at(second).jobs[queue]);
+            after > 2 * usual + 5 && 10 * after > 9 * before
+        };
+        !(run.piles_up(since, now)
+            || (0..self.ended.len()).any(fails)
+            || (0..run.at(0).jobs.len()).any(lags))
+    }
+
+    fn finish(mut self, model: &Simulation, stop: Option<EarlyStop>) -> Observation {
+        let (run, mut halfway, mut is_stopped) = (&model.design.run, None, false);
+        while self.observation.length() < run.seconds && !self.state.is_over() && !is_stopped {
+            if self.observation.length() == run.seconds / 2 && run.faults.is_empty() {
+                halfway = Some(self.state.gauges.0.total.clone());
+            }
+            self.advance(model);
+            is_stopped = stop.is_some_and(|stop| self.is_healthy(stop));
+        }
+        let usage =
+            halfway.map_or_else(Vec::new, |halfway| usage::since(model, &self.state, &halfway));
+        while !self.state.is_over() && !is_stopped {
+            Engine::simulate(&model.plan, &mut self.state);
+        }
+        let (state, tally) = (&self.state, self.state.gauges.0.so_far());
+        let calendar = state.calendar.as_ref().expect("a run under load has one");
+        let total = |flow: &FlowTally| {
+            (
+                add(Counts::default(), flow),
+                flow.latencies.percentile(99).map_or(0.0, |p99| nanos(p99) as f64 / 1e6),
+            )
+        };
+        let missed = goals::lines(model, state)
+            .into_iter()
+            .filter(|line| !line.is_met && line.goal != Goal::Cost);
+        Observation {
+            totals: tally.flows.iter().map(total).collect(),
+            lag: goals::lag(model, state, &tally) as f64 / 1e9,
+            usage,
+            endpoints: usage::endpoints(model, &tally),
+            violations: violation::of_run(model, state),
+            missed: missed.map(|line| line.label).collect(),
+            events: calendar.events,
+            is_past_limits: calendar.end == Some(End::Overrun),
+            ..self.observation
+        }
+    }
+}
+
+fn resource(cause: Cause) -> Option<Resource> {
+    Some(match cause {
+        Cause::Busiest => return None,
+        Cause::Cores => Resource::Cpu,
+        Cause::Lock { .. } => Resource::HotKey,
+        Cause::Threads => Resource::Threads,
+        Cause::Pool => Resource::Pool,
+        Cause::Connections => Resource::Connections,
+        Cause::Jobs => Resource::Partitions,
+        Cause::Link => Resource::Network,
+    })
+}

@@ -1,0 +1,211 @@
+//! The utilisation of each resource in a run. Threads, connections and locks follow from Little's law.
+
+use super::observation::Usage;
+use crate::report::Resource;
+use design::{Kind, Setting};
+use design_sim::engine::State;
+use design_sim::gauges::{OpTally, Tally};
+use design_sim::plan::{Action, Caller, DataId, Op, PartId, Plan};
+use design_sim::simulation::Simulation;
+use design_sim::system::timing::Waited;
+
+/// The stretch of a run between two of its sums.
+struct Stretch<'a> {
+    plan: &'a Plan,
+    before: &'a Tally,
+    after: &'a Tally,
+}
+
+/// The utilisation since an earlier sum of the run, the highest first.
+pub fn since(model: &Simulation, state: &State, before: &Tally) -> Vec<Usage> {
+    let stretch = Stretch { plan: &model.plan, before, after: &state.gauges.0.total };
+    let mut all = Vec::new();
+    for (id, part) in (0..).zip(&model.design.parts) {
+        let site = model.plan.site(id);
+        let machines = model.design.machines(part).max(part.get(Setting::Autoscale)) as f64;
+        let connections = match part.kind {
+            Kind::Gateway => {
+                let held = site
+                    .machines
+                    .clone()
+                    .map(|id| f64::from(state.system.machine(id).connections.0));
+                held.sum::<f64>() / machines
+            }
+            _ => stretch.connections(id, None),
+        };
+        let stores = (0..).zip(&model.plan.sites).filter(|(_, site)| site.kind == Kind::Store);
+        let pooled =
+            stores.map(|(store, _)| stretch.connections(store, Some(id))).fold(0.0, f64::max);
+        let threads =
+            stretch.mean(&|op| op.part == id && op.action.stages().is_some(), |calls| calls.held);
+        let demands = [
+            (
+                Resource::Cpu,
+                stretch.per_machine(id, machines, |tally| &tally.busy),
+                part.cores() as f64,
+            ),
+            (
+                Resource::Network,
+                1e9 * stretch.per_machine(id, machines, |tally| &tally.bytes),
+                site.bandwidth as f64,
+            ),
+            (Resource::HotKey, stretch.hot_key(id), 1.0),
+            (Resource::RateLimit, stretch.rate_limit(id), 1.0),
+            (Resource::Connections, connections, site.connections.into()),
+            (Resource::Pool, pooled, machines * f64::from(site.pool)),
+            (Resource::Threads, threads, machines * part.get(Setting::Threads) as f64),
+            (Resource::Partitions, stretch.partition(id), 1.0),
+        ];
+        for (resource, demand, supply) in demands {
+            if demand > 0.0 && supply > 0.0 {
+                all.push(Usage { part: id.into(), resource, share: demand / supply });
+            }
+        }
+    }
+    kernel::order::sorted(all, |usage| (!usage.share.to_bits(), 0))
+}
+
+impl Stretch<'_> {
+    fn length(&self) -> f64 {
+        (self.after.length - self.before.length).max(1) as f64
+    }
+
+    /// A figure of some ops for each nanosecond. Of a time, that is the mean number of calls at once.
+    fn mean(&self, which: &dyn Fn(&Op) -> bool, figure: fn(&OpTally) -> u64) -> f64 {
+        let sum = |tally: &Tally| figure(&tally.of_ops(|op| which(self.plan.op(op)))) as f64;
+        (sum(self.after) - sum(self.before)) / self.length()
+    }
+
+    /// The calls of one op in a nanosecond.
+    fn rate(&self, op: &Op) -> f64 {
+        self.mean(&|other| std::ptr::eq(op, other), |calls| calls.sent)
+    }
+
+    /// A figure of the busiest machine for each nanosecond. A balancer evens out the machines of a region.
+    fn per_machine(&self, part: PartId, machines: f64, figures: fn(&Tally) -> &Vec<u64>) -> f64 {
+        let site = self.plan.site(part);
+        let figure = |id: u16| {
+            (figures(self.after)[usize::from(id)] - figures(self.before)[usize::from(id)]) as f64
+        };
+        let of_region = |region| {
+            site.near(region as u8).map(figure).sum::<f64>() * f64::from(site.spread) / machines
+        };
+        let most = match site.kind {
+            Kind::Service | Kind::LoadBalancer | Kind::Gateway => {
+                (0..site.spread).map(of_region).fold(0.0, f64::max)
+            }
+            _ => site.machines.clone().map(figure).fold(0.0, f64::max),
+        };
+        most / self.length()
+    }
+
+    /// The connections to a database that are in use: those of one service, or all.
+    fn connections(&self, store: PartId, user: Option<PartId>) -> f64 {
+        let is_used = |op: &Op| {
+            op.part == store
+                && matches!(op.caller, Caller::Step { service, .. } if user.is_none_or(|user| user == service))
+        };
+        self.mean(&is_used, |calls| {
+            calls.time.saturating_sub(calls.waits[Waited::Connection as usize])
+        })
+    }
+
+    /// The share of a data set's requests that its most popular key gets.
+    fn top_share(&self, data: Option<DataId>) -> f64 {
+        match data.map(|data| self.plan.table(self.plan.table(data).root)) {
+            Some(root) if root.keys > 0 => {
+                f64::from(root.popularity.chance(0)) / f64::from(u32::MAX)
+            }
+            _ => 0.0,
+        }
+    }
+
+    /// Whether an op is a step of jobs that a queue merges. Their keys are then not those of the requests.
+    fn is_batched(&self, step: &Op) -> bool {
+        self.plan.ops.iter().any(|op| match (op.caller, op.action, step.caller) {
+            (
+                Caller::Part(queue),
+                Action::Run { endpoint, can_merge },
+                Caller::Step { endpoint: own, .. },
+            ) => can_merge && endpoint == own && self.plan.site(queue).batch > 1,
+            _ => false,
+        })
+    }
+
+    /// The share of the time for which the most popular key of a database is locked.
+    fn hot_key(&self, store: PartId) -> f64 {
+        let site = self.plan.site(store);
+        let locked = |op: &Op| match (op.action, op.caller) {
+            _ if op.is_under_lock || op.options.each.is_some() || self.is_batched(op) => 0.0,
+            (Action::Change(change), _) if !change.is_new => {
+                self.rate(op) * op.work(site.work).0 as f64 / f64::from(change.split.max(1))
+            }
+            (_, Caller::Step { endpoint, nth: first, .. }) if op.options.is_for_update => {
+                let follows = |step: &Op| matches!(step.caller, Caller::Step { endpoint: own, nth, .. } if own == endpoint && nth >= first);
+                self.mean(&follows, |calls| calls.time.saturating_sub(calls.waits.iter().sum()))
+            }
+            _ => 0.0,
+        };
+        let of_data = |data| {
+            let ops = self.plan.ops.iter().filter(|op| {
+                site.kind == Kind::Store && op.part == store && op.action.data() == data
+            });
+            let time: f64 = ops.map(locked).sum();
+            if time > 0.0 { time * self.top_share(data) } else { 0.0 }
+        };
+        (0..self.plan.tables.len() as DataId).map(Some).map(of_data).fold(0.0, f64::max)
+    }
+
+    /// The use of a limit for all keys together. One for each key is meant to stop single users.
+    fn rate_limit(&self, part: PartId) -> f64 {
+        let used = |op: &Op| match op.action {
+            Action::Limit(limit) if op.part == part && !limit.is_per_key => {
+                1e9 * self.rate(op) / limit.rule.limit as f64
+            }
+            _ => 0.0,
+        };
+        self.plan.ops.iter().map(used).fold(0.0, f64::max)
+    }
+
+    /// The share of the time for which the busiest partition of an ordered queue delivers.
+    fn partition(&self, queue: PartId) -> f64 {
+        let (plan, site) = (self.plan, self.plan.site(queue));
+        let is_delivery = |op: &Op| {
+            site.kind == Kind::Queue && !site.is_work_queue && op.caller == Caller::Part(queue)
+        };
+        let busiest = |(id, delivery): (u16, &Op)| {
+            let senders = plan
+                .sources
+                .iter()
+                .filter(|source| source.op.is_some_and(|op| plan.reached(op).contains(&id)));
+            let is_merged =
+                site.batch > 1 && matches!(delivery.action, Action::Run { can_merge: true, .. });
+            let keyed =
+                senders.filter(|source| site.is_keyed && !is_merged && source.crawl.is_none());
+            let top = keyed.map(|source| self.top_share(source.root)).fold(0.0, f64::max);
+            let at_once =
+                self.mean(&|op| is_delivery(op) && op.group == delivery.group, |calls| calls.time);
+            at_once * (top + (1.0 - top) / f64::from(site.partitions))
+        };
+        (0..).zip(&plan.ops).filter(|(_, op)| is_delivery(op)).map(busiest).fold(0.0, f64::max)
+    }
+}
+
+/// For each endpoint: its calls a second, and the mean microseconds of each step's slowest kind of call.
+pub fn endpoints(model: &Simulation, tally: &Tally) -> Vec<(f64, Vec<u64>)> {
+    let steps =
+        model.design.endpoints.iter().map(|endpoint| endpoint.stages.iter().flatten().count());
+    let mut all = Vec::from_iter(steps.map(|steps| (0.0, vec![0; steps])));
+    for (op, calls) in model.plan.ops.iter().zip(&tally.ops) {
+        if let Action::Run { endpoint, .. } = op.action {
+            all[usize::from(endpoint)].0 += calls.sent as f64 * 1e9 / tally.length.max(1) as f64;
+        }
+        if let Caller::Step { endpoint, nth, .. } = op.caller {
+            let mean =
+                (calls.time / calls.ended.max(1)).max(op.work(model.plan.site(op.part).work).0);
+            let slowest = &mut all[usize::from(endpoint)].1[usize::from(nth)];
+            *slowest = (mean / 1_000).max(*slowest);
+        }
+    }
+    all
+}

@@ -1,0 +1,95 @@
+//! Harm to data, read off the evidence of a run or a search.
+
+use super::observation::Violation;
+use super::witness::{PlainCue, Witness};
+use crate::report::Weakness;
+use design::{Effect, Fault, Victim};
+use design_sim::causes::{self, Guilt};
+use design_sim::engine::State;
+use design_sim::goals::Goal;
+use design_sim::simulation::Simulation;
+use design_sim::system::call::Outcome;
+use design_sim::system::events::Action;
+use design_sim::verdict;
+
+const KINDS: [(Goal, Weakness); 4] = [
+    (Goal::Lost, Weakness::DataLoss),
+    (Goal::Duplicates, Weakness::Duplicate),
+    (Goal::Partial, Weakness::Partial),
+    (Goal::LostUpdates, Weakness::LostUpdate),
+];
+
+/// The cases so far, in the order of [`Weakness`].
+pub fn cases(state: &State) -> [u32; 4] {
+    let (harm, anomalies) = (state.system.observer.harm, state.system.observer.anomalies.0);
+    [harm.lost, harm.duplicates, anomalies.partial, anomalies.lost_updates]
+}
+
+pub fn of_run(model: &Simulation, state: &State) -> Vec<Violation> {
+    let found = KINDS.into_iter().zip(cases(state)).filter(|(_, cases)| *cases > 0);
+    found
+        .filter_map(|((goal, kind), cases)| {
+            Some(of_guilt(model, kind, cases, &causes::explain(model, state, goal)?))
+        })
+        .collect()
+}
+
+pub fn of_search(model: &Simulation, found: &verdict::Violation) -> Option<Violation> {
+    let (_, kind) = KINDS.into_iter().find(|(goal, _)| *goal == found.goal)?;
+    let part = |id: u8| &model.design.parts[usize::from(id)];
+    let (effect, struck, region) = match found.fault {
+        Some(Action::Kill(machine)) => (Effect::Kill, Some(part(model.plan.owner(machine))), ""),
+        Some(Action::Late(_, op)) => (Effect::Hang, Some(part(model.plan.op(op).part)), ""),
+        Some(Action::Partition(region)) => (Effect::Partition, None, model.region_name(region)),
+        _ => (Effect::Partition, None, ""),
+    };
+    let allows = |fault: &Fault| {
+        fault.effect == effect
+            && match &fault.victim {
+                Victim::Region(name) => name == region,
+                victim => struck.is_some_and(|part| victim.includes(part)),
+            }
+    };
+
+    let witness = Witness {
+        fault: model
+            .design
+            .run
+            .faults
+            .iter()
+            .position(allows)
+            .map(|nth| (nth, struck.map(|part| part.name.clone()))),
+        cues: found.counterexample.cues.iter().filter_map(PlainCue::of).collect(),
+        steps: found.counterexample.steps,
+    };
+    let violation = of_guilt(model, kind, 1, &found.guilt.clone().unwrap_or_default());
+    Some(Violation { why: found.counterexample.why.clone(), witness: Some(witness), ..violation })
+}
+
+fn of_guilt(model: &Simulation, kind: Weakness, cases: u32, guilt: &Guilt) -> Violation {
+    let (plan, trace) = (&model.plan, guilt.traces.last());
+    let mut bars = guilt.traces.iter().flat_map(|trace| &trace.bars);
+    let erased = bars.find(|bar| bar.outcome == Outcome::Erased).map(|bar| plan.op(bar.op));
+    let flow = trace.map_or(0, |trace| trace.flow);
+    let partial = trace.and_then(|trace| trace.partial).filter(|_| kind == Weakness::Partial);
+    let touched = || plan.reached(guilt.op?).into_iter().find_map(|op| plan.op(op).action.data());
+    let data = partial.map(|(_, missing)| missing).or_else(touched).or(plan
+        .source(flow)
+        .changes
+        .iter()
+        .next());
+    let entry = plan.source(flow).entry.map_or(0, |op| plan.op(op).part);
+    let name = |data: Option<u8>| data.map_or("data", |data| model.data_name(data)).to_owned();
+    Violation {
+        kind,
+        cases,
+        flow: flow.into(),
+        part: model.part_name(erased.map(|op| op.part).or(guilt.part).unwrap_or(entry)).to_owned(),
+        data: name(data),
+        standing: name(partial.map(|(standing, _)| standing)),
+        is_by_failover: erased.is_some(),
+        is_race: trace.is_some_and(|trace| trace.duplicated.is_none()),
+        why: guilt.why.clone(),
+        witness: None,
+    }
+}

@@ -1,0 +1,121 @@
+//! Who waits for whom in a design. The wiring chooses experiments and edits. It never makes a finding.
+
+use design::edit::Spot;
+use design::{Address, Design, Flow, Kind, Location, Part, QUORUM, Setting, Step, Verb};
+
+/// The spots of the steps that `which` picks. It gets each step with the name of its service.
+pub fn spots(design: &Design, which: &dyn Fn(&str, &Step) -> bool) -> Vec<Spot> {
+    let all = (0..design.endpoints.len()).flat_map(|endpoint| Spot::all(design, endpoint));
+    all.filter(|spot| which(service(design, *spot), spot.step(design))).collect()
+}
+
+pub fn service(design: &Design, spot: Spot) -> &str {
+    &design.endpoints[spot.endpoint].address.service
+}
+
+/// The components for whose reply a step waits.
+pub fn callees(step: &Step) -> impl Iterator<Item = &str> {
+    let awaited = match step.verb {
+        _ if step.options.has_outbox => 0,
+        Verb::Poll { .. } => 0,
+        Verb::Send { .. } => 1,
+        _ => 2,
+    };
+    step.verb.parts().take(awaited)
+}
+
+pub fn calls(step: &Step, part: &str) -> bool {
+    callees(step).any(|callee| callee == part)
+}
+
+/// Whether an endpoint is of a component, or waits for it through steps that `counts`.
+fn reaches(design: &Design, start: &Address, part: &str, counts: &dyn Fn(&Step) -> bool) -> bool {
+    let (mut found, mut next) = (vec![start], 0);
+    while let Some(address) = found.get(next) {
+        let steps = design
+            .endpoint(address)
+            .into_iter()
+            .flat_map(|endpoint| endpoint.stages.iter().flatten());
+        for step in steps.filter(|step| counts(step)) {
+            if calls(step, part) {
+                return true;
+            }
+            for target in
+                design.targets(&step.verb).filter(|_| matches!(step.verb, Verb::Call { .. }))
+            {
+                if !found.contains(&target) {
+                    found.push(target);
+                }
+            }
+        }
+        next += 1;
+    }
+    start.service == part
+}
+
+/// Whether a step waits for a component, by itself or through other services.
+pub fn waits_for(design: &Design, step: &Step, part: &str) -> bool {
+    calls(step, part)
+        || matches!(step.verb, Verb::Call { .. })
+            && design.targets(&step.verb).any(|target| reaches(design, target, part, &|_| true))
+}
+
+/// Whether the response to a flow waits for a component.
+pub fn uses(design: &Design, flow: &Flow, part: &str) -> bool {
+    flow.via.as_deref() == Some(part)
+        || flow.to.as_ref().is_some_and(|to| reaches(design, to, part, &|_| true))
+}
+
+/// Whether a flow may fail while a component hangs. An optional step without a timeout gives it no such excuse.
+pub fn depends_on(design: &Design, flow: &Flow, part: &str) -> bool {
+    let is_needed = |step: &Step| !step.options.is_optional || step.options.timeout.is_some();
+    flow.to.as_ref().is_some_and(|to| reaches(design, to, part, &is_needed))
+}
+
+/// The spots of all steps that a flow causes, those of its jobs too.
+pub fn spots_of_flow(design: &Design, flow: &Flow) -> Vec<Spot> {
+    let reached = flow.to.as_ref().map_or_else(Vec::new, |to| design.reached(to));
+    let mut all = spots(design, &|_, _| true);
+    all.retain(|spot| reached.iter().any(|(endpoint, _)| *endpoint == spot.endpoint));
+    all
+}
+
+/// The steps that call a component without a timeout.
+pub fn untimed(design: &Design, part: &str) -> Vec<Spot> {
+    spots(design, &|_, step| calls(step, part) && step.options.timeout.is_none())
+}
+
+/// Whether the health check of another service waits for a component.
+pub fn is_probed(design: &Design, part: &str) -> bool {
+    let mut probes = design
+        .parts
+        .iter()
+        .filter(|other| other.name != part)
+        .filter_map(|other| other.probe.as_ref());
+    probes.any(|probe| reaches(design, &probe.endpoint, part, &|_| true))
+}
+
+/// Whether another machine can take over from one that dies.
+pub fn has_spare(design: &Design, part: &Part) -> bool {
+    let copies = (1 + part.get(Setting::Replicas)) * design.spread(part);
+    match part.kind {
+        Kind::Store => copies > 1 + u64::from(part.get(Setting::Sync) == QUORUM),
+        Kind::Cache => false,
+        _ => part.machines().max(part.get(Setting::MinMachines)) > 1,
+    }
+}
+
+/// Whether all machines of a component are in a region.
+pub fn is_only_in(design: &Design, part: &Part, region: &str) -> bool {
+    !part.kind.is_managed()
+        && part.location != Location::Each
+        && design.region(part.location.word()) == design.region(Some(region))
+}
+
+/// Whether a flow's users are placed in a region on purpose, so that they fail with it.
+pub fn lives_in(design: &Design, flow: &Flow, region: &str) -> bool {
+    let is_placed = flow.region.is_some() || flow.is_own || flow.receives.is_some();
+    is_placed
+        && !design.is_anycast(flow)
+        && design.region(flow.region.as_deref()) == design.region(Some(region))
+}

@@ -1,0 +1,173 @@
+//! The chart of a finding, and the figures of its fix.
+
+use super::findings::{title, whole_percent};
+use crate::baseline::SEED;
+use crate::repair::{Check, Problem, Rejection, Repair};
+use crate::report::{Change, Fix, Playback, Weakness};
+use crate::survey;
+use crate::symptom::{Harmed, Symptom};
+use crate::trial::{Observation, WARM_UP};
+use crate::wiring;
+use design::Design;
+use design_sim::gauges::cost;
+use number_words::{count, counted, duration, list};
+
+const CASES: [&str; 4] = ["lost writes", "duplicate writes", "partial writes", "lost updates"];
+
+/// The flow that a chart shows. Of a cascade, that is one which should have been spared.
+fn shown(design: &Design, symptom: &Symptom, flows: &[usize]) -> usize {
+    let is_spared = |flow: &&usize| {
+        symptom.kind == Weakness::Cascade
+            && !wiring::depends_on(design, &design.flows[**flow], &symptom.part)
+    };
+    *flows.iter().find(is_spared).unwrap_or(&flows[0])
+}
+
+/// The way to watch a run or search of a symptom's file.
+pub fn playback(design: &Design, symptom: &Symptom, run: &Observation) -> Playback {
+    if let Some(witness) = symptom
+        .violation()
+        .and_then(|violation| violation.witness.as_ref())
+        .filter(|_| run.length() == 0)
+    {
+        return Playback::Counterexample { cues: witness.cues(), steps: witness.steps };
+    }
+    let series = |value: &dyn Fn(u32) -> u32| {
+        (1..=symptom.seconds.min(run.length())).map(|second| f64::from(value(second))).collect()
+    };
+    let (label, unit, series) = match &symptom.harmed {
+        Harmed::Data(_) => {
+            let kind = symptom.kind as usize;
+            (format!("{} so far", CASES[kind]), "", series(&|second| run.at(second).cases[kind]))
+        }
+        Harmed::Jobs(queue) => (
+            format!("{}: queue depth", design.parts[*queue].name),
+            "jobs",
+            series(&|second| run.at(second).jobs[*queue]),
+        ),
+        Harmed::Flows(flows) => {
+            let flow = shown(design, symptom, flows);
+            (
+                format!("{}: throughput", design.flows[flow].name),
+                "req/s",
+                series(&|second| run.counts(flow, second - 1, second).answered),
+            )
+        }
+    };
+    let experiment = &symptom.experiment;
+    let fault = (experiment.lasts > 0)
+        .then(|| (WARM_UP, experiment.end().min(symptom.seconds), experiment.words.clone()));
+    Playback::Run { seed: SEED, fault, label, unit, series }
+}
+
+/// The label of a symptom's figure, and its value in a run of the symptom's file.
+fn measure(design: &Design, symptom: &Symptom, run: &Observation) -> (String, String) {
+    let flow = match &symptom.harmed {
+        Harmed::Jobs(_) => return ("consumer lag".to_owned(), duration(run.lag)),
+        Harmed::Data(violation) => {
+            let cases = run
+                .violations
+                .iter()
+                .find(|found| found.kind == violation.kind)
+                .map_or(0, |found| found.cases);
+            let value = match (&violation.witness, cases) {
+                (None, _) => count(cases),
+                (Some(_), 0) => "none found".to_owned(),
+                (Some(_), _) => "possible".to_owned(),
+            };
+            return (CASES[violation.kind as usize].to_owned(), value);
+        }
+        Harmed::Flows(flows) => shown(design, symptom, flows),
+    };
+    let (name, (from, to), end) =
+        (&design.flows[flow].name, symptom.window, symptom.experiment.end());
+    let availability = |from| whole_percent(1.0 - run.counts(flow, from, to).error_rate());
+    match symptom.kind {
+        Weakness::Overload if symptom.severity < 0.005 => {
+            (format!("{name}: p99 latency"), duration(run.totals[flow].1 / 1e3))
+        }
+        Weakness::Overload => (format!("{name}: availability"), availability(from)),
+        Weakness::SinglePoint => {
+            let seconds =
+                run.counts(flow, WARM_UP, end).error_rate() * f64::from(symptom.experiment.lasts);
+            (
+                format!("{name}: downtime"),
+                kernel::decimal::plain((seconds * 10.0).round() / 10.0) + " s",
+            )
+        }
+        _ if to > end => (format!("{name}: availability afterwards"), availability(from)),
+        _ => (format!("{name}: availability in the fault"), availability(WARM_UP)),
+    }
+}
+
+fn patterns(changes: &[Change]) -> String {
+    let mut names: Vec<String> = Vec::new();
+    for change in changes {
+        if !names.iter().any(|name| name == change.pattern) {
+            names.push(change.pattern.to_owned());
+        }
+    }
+    list(&names)
+}
+
+/// A repair as a report has it. `text` is the user's file, and `premise` the fix on which the finding's runs rest.
+pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&Fix>) -> Fix {
+    let (symptom, system) = (problem.symptom, &repair.baseline.design);
+    let ((label, before), (_, after)) = (
+        measure(problem.design, symptom, &symptom.run),
+        measure(problem.design, symptom, &repair.run),
+    );
+    let mut changes = repair.changes.clone();
+    changes.extend(premise.iter().flat_map(|fix| &fix.changes).cloned());
+    let added = problem.baseline.run.totals.iter().zip(&repair.baseline.run.totals).map(
+        |((counts, before), (_, after))| {
+            // The p99 of n requests varies by about 2 / √n of itself, so a smaller difference is chance.
+            if (after - before).abs() * counts.ended().sqrt() > 6.0 * before.min(*after) {
+                after - before
+            } else {
+                0.0
+            }
+        },
+    );
+    let causes = survey::by_cause(&mut repair.outcomes.iter());
+    let is_new = |cause: &&Vec<&Symptom>| {
+        symptom.kind != Weakness::Overload
+            && problem.known.iter().all(|known| known.id() != cause[0].id())
+    };
+    Fix {
+        name: patterns(&repair.changes),
+        changes,
+        design: repair.design.rewrite(text),
+        fixed: symptom.file(system).write(),
+        playback: playback(problem.design, symptom, &repair.run),
+        measure: label,
+        before,
+        after,
+        cost: i64::from(cost::total(&repair.design)) - i64::from(cost::total(problem.design))
+            + premise.map_or(0, |fix| fix.cost),
+        p99: (added.fold(f64::MIN, f64::max) * 10.0).round() / 10.0,
+        reveals: causes.iter().filter(is_new).map(|cause| title(system, cause[0])).collect(),
+    }
+}
+
+/// The sentences for a search without a fix.
+pub fn no_fix(symptom: &Symptom, tried: usize, best: Option<Rejection>) -> String {
+    let Some(best) = best else {
+        return "No fix found. None of the known edits applies.".to_owned();
+    };
+    let reason = match (best.check, &best.symptom) {
+        (Check::Goals, _) if !best.goal.is_empty() => format!("the design misses “{}”", best.goal),
+        (_, Some(other)) if other.id() != symptom.id() => format!(
+            "it has another weakness: {} at {}",
+            other.kind.label().to_lowercase(),
+            other.part
+        ),
+        (Check::OwnLoad, None) => "requests fail without a fault".to_owned(),
+        _ => "the weakness remains".to_owned(),
+    };
+    format!(
+        "No fix found among {}. With {}, {reason}.",
+        counted(tried as u64, "changed design"),
+        patterns(&best.changes)
+    )
+}

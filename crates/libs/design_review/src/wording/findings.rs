@@ -1,0 +1,260 @@
+//! The title, the harm and the explanation of a finding.
+
+use crate::report::{Resource, Weakness};
+use crate::symptom::{Cause, Harmed, Symptom};
+use crate::trial::Violation;
+use crate::wiring;
+use design::{Design, Effect, Kind, QUORUM, Setting};
+use design_sim::simulation::machine_label;
+use kernel::decimal::plain;
+use number_words::{count, counted, duration, list, percentage};
+
+/// The share of a flow from which it is down, and not only failing in part.
+const DOWN: f64 = 0.8;
+
+pub fn whole_percent(share: f64) -> String {
+    percentage(if share > 0.99 || share < 0.01 {
+        (share * 1e3).floor() / 1e3
+    } else {
+        (share * 100.0).round() / 100.0
+    })
+}
+
+/// The flows that a finding names, and whether they are several. A cascade names those that it should have spared.
+fn victims(design: &Design, symptom: &Symptom) -> (String, bool) {
+    let Harmed::Flows(flows) = &symptom.harmed else { return ("jobs".to_owned(), true) };
+    let is_named = |flow: &&design::Flow| {
+        symptom.kind != Weakness::Cascade || !wiring::depends_on(design, flow, &symptom.part)
+    };
+    let names = Vec::from_iter(
+        flows
+            .iter()
+            .map(|flow| &design.flows[*flow])
+            .filter(is_named)
+            .map(|flow| flow.name.clone()),
+    );
+    match names.len() {
+        0..=2 => (list(&names), names.len() > 1),
+        all if all == design.flows.len() => ("all flows".to_owned(), true),
+        some => (format!("{some} flows"), true),
+    }
+}
+
+/// “checkout is down”.
+fn state(design: &Design, symptom: &Symptom) -> String {
+    let (victims, are_several) = victims(design, symptom);
+    let verbs = match symptom.harmed {
+        Harmed::Jobs(_) => ["pile up"; 2],
+        _ if symptom.severity >= DOWN => ["is down", "are down"],
+        _ => ["partly fails", "partly fail"],
+    };
+    format!("{victims} {}", verbs[usize::from(are_several)])
+}
+
+pub fn title(design: &Design, symptom: &Symptom) -> String {
+    let (part, subject, experiment) = (&symptom.part, &symptom.subject, &symptom.experiment);
+    if let Some(Violation { kind, data, standing, flow, is_race, .. }) = symptom.violation() {
+        return match kind {
+            Weakness::DataLoss if symptom.cause == Cause::Failover => {
+                format!("A failover of {part} loses acknowledged writes")
+            }
+            Weakness::DataLoss => format!("Acknowledged writes of {data} are lost"),
+            Weakness::Duplicate if *is_race => format!("Two requests get the same {data}"),
+            Weakness::Duplicate => format!("A retry writes {data} twice"),
+            Weakness::Partial => {
+                format!("{} can write {standing} without {data}", design.flows[*flow].name)
+            }
+            _ => format!("Concurrent updates of {data} overwrite each other"),
+        };
+    }
+    let state = state(design, symptom);
+    match (symptom.cause, experiment.region(), design.part(part)) {
+        (Cause::Overload, ..) => {
+            overload(design, symptom).unwrap_or_else(|| format!("{state} without any fault"))
+        }
+        (Cause::Metastable, ..) => {
+            let trigger = match experiment.effect() {
+                Some(Effect::Surge(_)) => "a short surge",
+                Some(Effect::Slow(_)) => "a short slowdown",
+                Some(Effect::Kill) if experiment.faults[0].is_all => "a cache restart",
+                _ => "a short outage",
+            };
+            format!(
+                "After {trigger}, {part} {}",
+                if symptom.bottleneck.is_some() { "stays overloaded" } else { "does not recover" }
+            )
+        }
+        (Cause::HealthCheck, ..) if symptom.kind == Weakness::NoRecovery => {
+            format!("Health checks keep restarting {subject}")
+        }
+        (Cause::ScaleIn, ..) => format!("The autoscaler shrinks {subject} during an outage"),
+        _ if symptom.kind == Weakness::NoRecovery => {
+            format!("After {part} hangs, {state} for good")
+        }
+        _ if symptom.kind == Weakness::Cascade => {
+            format!(
+                "When {part} {}, {state} too",
+                if experiment.effect() == Some(Effect::Hang) { "hangs" } else { "is slow" }
+            )
+        }
+        (_, Some(region), _) => format!("Without region {region}, {state}"),
+        (_, _, Some(found)) if design.machines(found) > 1 => {
+            format!("Without one {} of {part}, {state}", machine_label(found.kind))
+        }
+        _ => format!("Without {part}, {state}"),
+    }
+}
+
+fn overload(design: &Design, symptom: &Symptom) -> Option<String> {
+    let (name, resource) = symptom.bottleneck.as_ref()?;
+    let part = design.part(name)?;
+    let machines = design.machines(part).max(part.get(Setting::Autoscale));
+    let size = match resource {
+        Resource::Cpu if part.kind == Kind::Store && machines > 1 => {
+            Some((part.cores(), "cores a machine"))
+        }
+        Resource::Cpu if part.kind != Kind::Queue => Some((machines * part.cores(), "cores")),
+        Resource::Threads => Some((machines * part.get(Setting::Threads), "threads")),
+        Resource::Pool => Some((machines * part.get(Setting::Pool), "connections")),
+        _ => None,
+    };
+    Some(match (size, symptom.shortfall, resource) {
+        (Some((has, unit)), Some(shortfall), _) => {
+            let needs = ((has as f64 * shortfall).round() as u64).max(has + 1);
+            format!("{name} needs {} {unit}, and has {}", count(needs), count(has))
+        }
+        (.., Resource::HotKey) => format!("A hot key overloads {name}"),
+        (.., Resource::Partitions) => format!("The consumers of {name} fall behind"),
+        _ => format!("{name} exhausts its {}", resource.label()),
+    })
+}
+
+pub fn harm(symptom: &Symptom) -> String {
+    let downtime = symptom.downtime.first().map_or(0.0, |seconds| seconds.round().max(1.0));
+    match &symptom.harmed {
+        Harmed::Data(violation) if violation.witness.is_some() => {
+            "found by model checking".to_owned()
+        }
+        Harmed::Data(violation) if symptom.experiment.faults.is_empty() => {
+            format!("{} in {} s", counted(violation.cases, "request"), symptom.seconds)
+        }
+        Harmed::Data(violation) => counted(violation.cases, "request"),
+        Harmed::Flows(_) if symptom.kind == Weakness::Overload && symptom.severity < 0.005 => {
+            "latency keeps growing".to_owned()
+        }
+        Harmed::Jobs(_) if symptom.is_lasting => "consumer lag keeps growing".to_owned(),
+        Harmed::Jobs(_) => format!("consumer lag {}", duration(symptom.run.lag)),
+        _ if symptom.is_lasting && symptom.kind != Weakness::Overload => {
+            format!("still failing {} s later", symptom.experiment.recovery)
+        }
+        _ if symptom.severity >= DOWN && !symptom.is_lasting => {
+            format!("down for {} s", plain(downtime))
+        }
+        _ => format!("{} errors", whole_percent(symptom.severity)),
+    }
+}
+
+pub fn why(design: &Design, symptom: &Symptom) -> String {
+    let cause = match symptom.violation() {
+        Some(violation) => violation.why.clone() + shared_transaction(design, violation),
+        None => mechanism(design, symptom),
+    };
+    match symptom.violation() {
+        Some(violation) if violation.witness.is_some() => cause,
+        _ if symptom.experiment.faults.is_empty() => format!("It needs no fault. {cause}"),
+        _ => format!("{}. {cause}", symptom.experiment.label()),
+    }
+}
+
+fn shared_transaction(design: &Design, violation: &Violation) -> &'static str {
+    let home = design.home(&violation.data).filter(|home| home.kind == Kind::Store);
+    match violation.kind == Weakness::Partial
+        && home.is_some()
+        && home == design.home(&violation.standing)
+    {
+        true => {
+            " Here each write commits by itself. One transaction around both would prevent this."
+        }
+        false => "",
+    }
+}
+
+fn mechanism(design: &Design, symptom: &Symptom) -> String {
+    let (part, subject) = (&symptom.part, &symptom.subject);
+    let holder = symptom.holder.as_ref().unwrap_or(subject);
+    let saturated = symptom
+        .bottleneck
+        .as_ref()
+        .map(|(name, resource)| format!("{name} is saturated ({}).", resource.label()));
+    let shared = match (&symptom.harmed, &symptom.bottleneck) {
+        (Harmed::Jobs(_), _) => "The jobs behind them wait too.".to_owned(),
+        (_, Some((name, resource))) if name != part && *resource < Resource::Threads => {
+            format!("They saturate {name} ({}).", resource.label())
+        }
+        _ if symptom.kind == Weakness::Cascade => format!(
+            "They exhaust the thread pool of {holder}, which also serves {}.",
+            victims(design, symptom).0
+        ),
+        _ => format!("They hold the threads of {holder}, even when {part} is back."),
+    };
+    match symptom.cause {
+        Cause::Overload => saturated.unwrap_or_else(|| "Nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
+        Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, part)).trim_end().to_owned(),
+        Cause::NoTimeout => format!("The calls of {subject} have no timeout. {shared}"),
+        Cause::SharedThreads if !wiring::untimed(design, subject).is_empty() => format!("Calls to {subject} have no timeout. {shared}"),
+        Cause::SharedThreads if symptom.experiment.effect() == Some(Effect::Hang) => format!("Calls to {subject} wait for their whole timeout. {shared}"),
+        Cause::SharedThreads => format!("Calls to {subject} pile up. {shared}"),
+        Cause::HealthCheck if symptom.kind == Weakness::NoRecovery => "Busy instances fail their health check, and are restarted. The others get their load, and fail it too.".to_owned(),
+        Cause::HealthCheck => format!("The health check of {subject} calls {part}. So all instances fail it, and are taken out of service."),
+        Cause::ScaleIn => format!("The threads of {subject} wait, so its CPU is low. The autoscaler removes instances, which are missing afterwards."),
+        _ => missing_spare(design, symptom, saturated),
+    }
+}
+
+/// What the design has that can keep an overload going.
+fn feedback(design: &Design, part: &str) -> &'static str {
+    let steps = || design.steps().filter(|step| wiring::waits_for(design, step, part));
+    let mut flows = design.flows.iter().filter(|flow| wiring::uses(design, flow, part));
+    let is_miss = |step: &design::Step| matches!(&step.verb, design::Verb::Read { or_else: Some(home), .. } if home == part);
+    if steps().any(|step| step.options.retries > 0 && !step.options.has_budget) {
+        "Calls time out in its queue, and their retries refill it: a retry storm."
+    } else if steps().any(|step| is_miss(step) && step.options.timeout.is_some()) {
+        "Reads that time out fill no cache, so the misses go on."
+    } else if flows.any(|flow| flow.retries > 0 || flow.receives.is_some()) {
+        "Requests time out in its queue, and their clients send them again: a retry storm."
+    } else if design.steps().any(|step| step.verb.is_message()) {
+        "Each job that fails is delivered again."
+    } else {
+        "It works on requests whose callers have given up."
+    }
+}
+
+fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) -> String {
+    let Some(part) = design.part(&symptom.subject) else {
+        return format!("The clients of {} go only to that region.", symptom.subject);
+    };
+    let (name, has_spare) = (&part.name, wiring::has_spare(design, part));
+    match (symptom.experiment.region(), part.kind, saturated) {
+        (Some(region), ..) if wiring::is_only_in(design, part, region) => {
+            format!("All machines of {name} are in that region.")
+        }
+        (Some(_), Kind::Store, _) if part.get(Setting::Sync) != QUORUM => {
+            format!("{name} has no quorum that could go on without that region.")
+        }
+        (_, Kind::Cache, Some(saturated)) => format!("Its reads become misses, and {saturated}"),
+        (_, Kind::Cache, None) => {
+            "Steps that need its keys fail. A cache has no replica here.".to_owned()
+        }
+        (None, Kind::Store, _) if !has_spare && part.get(Setting::Replicas) == 0 => {
+            "It has no replica to fail over to.".to_owned()
+        }
+        (_, Kind::Store, None) if part.get(Setting::Sync) == QUORUM => {
+            "The copies that are left are no majority.".to_owned()
+        }
+        (None, kind, _) if !has_spare => {
+            format!("No second {} can take over.", machine_label(kind))
+        }
+        (.., Some(saturated)) => format!("The rest cannot carry the load: {saturated}"),
+        (.., None) => "The machines that are left do not serve all requests.".to_owned(),
+    }
+}

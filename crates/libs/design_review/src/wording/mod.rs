@@ -1,0 +1,9 @@
+//! Symptoms, fixes and experiments as a report has them. A name keeps its letter case, also at a sentence's start.
+
+mod figures;
+mod findings;
+mod scope;
+
+pub use figures::{fix, no_fix, playback};
+pub use findings::{harm, title, why};
+pub use scope::{not_tried, survived};
