@@ -10,6 +10,7 @@
 //! | module | its job |
 //! | --- | --- |
 //! | `report` | the result, in words and figures |
+//! | `markdown` | a report for a pull request |
 //! | `trial` | one run or search, and what is observed in it |
 //! | `schedule` | lets the modules below await trials, and runs none twice |
 //! | `wiring` | who waits for whom in a design |
@@ -30,6 +31,7 @@ mod baseline;
 mod capacity;
 mod experiments;
 mod fixes;
+mod markdown;
 mod repair;
 mod report;
 mod review;

@@ -49,6 +49,14 @@ pub struct Survived {
     pub figure: String,
 }
 
+impl Survived {
+    /// The experiment, and its blip in brackets.
+    pub fn words(&self) -> String {
+        let Survived { experiment, figure } = self;
+        if figure.is_empty() { experiment.clone() } else { format!("{experiment} ({figure})") }
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Weakness {
     DataLoss,
@@ -165,6 +173,12 @@ pub struct Fix {
 }
 
 impl Fix {
+    /// The finding's figure without and with the fix, and the price, in sentences.
+    pub fn effect(&self) -> String {
+        let (Fix { measure, before, after, .. }, (cost, p99)) = (self, self.price());
+        format!("{measure}: {before} → {after}. Price: {cost} a month, p99 {p99}.")
+    }
+
     /// “+$60” and “+2 ms”.
     pub fn price(&self) -> (String, String) {
         let sign = |is_less| if is_less { "−" } else { "+" };

@@ -50,7 +50,7 @@ fn fenced(language: &str, code: &str) -> String {
 }
 
 /// One line of text that makes no markup.
-fn escape(line: &str) -> String {
+pub fn escape(line: &str) -> String {
     let line = line.trim();
     let digits = line.bytes().take_while(u8::is_ascii_digit).count();
     let mut text = String::new();
@@ -66,7 +66,7 @@ fn escape(line: &str) -> String {
 }
 
 /// An address that cannot end its angle brackets.
-fn destination(link: &str) -> String {
+pub fn destination(link: &str) -> String {
     let escape = |letter: char| match letter {
         '\0'..=' ' | '<' | '>' | '\\' => format!("%{:02X}", u32::from(letter)),
         _ => letter.to_string(),

@@ -1,0 +1,144 @@
+//! A report as Markdown, for a pull request. What a user wrote stays text.
+
+use crate::report::{CAVEAT, Finding, Fix, Fixing, Playback, Report, Survived};
+use design::export::{destination, escape};
+
+impl Report {
+    /// The report on the design with this title. `link` gives the address that plays a design file, or an empty text.
+    pub fn markdown(&self, title: &str, link: &dyn Fn(&str, &Playback) -> String) -> String {
+        let mut blocks = vec![match escape(title) {
+            title if title.is_empty() => "## Design review".to_owned(),
+            title => format!("## Design review: {title}"),
+        }];
+        if !self.is_done {
+            blocks.push(
+                "> **This review is not finished.** Findings and fixes may be missing.".to_owned(),
+            );
+        }
+        let so_far = if self.is_done { "" } else { " so far" };
+        blocks.push(format!("**{}{so_far}.**", self.headline()));
+        for (number, finding) in (1..).zip(&self.findings) {
+            blocks.push(format!("### {number}. {}", escape(&finding.title)));
+            blocks.extend(finding_blocks(finding, link));
+        }
+        blocks.push("### Capacity and scope".to_owned());
+        if let Some(capacity) = &self.capacity {
+            blocks.push(escape(&format!("{} {}", capacity.summary(), capacity.details())));
+        }
+        if !self.survived.is_empty() {
+            blocks.push(format!("<details><summary>{}</summary>", self.survival()));
+            blocks.push(list(self.survived.iter().map(Survived::words)));
+            blocks.push("</details>".to_owned());
+        }
+        if !self.not_tried.is_empty() {
+            blocks.push(format!("Not tried: {}.", escape(&self.not_tried.join("; "))));
+        }
+        blocks.push(format!("*{CAVEAT}*"));
+        blocks.join("\n\n") + "\n"
+    }
+}
+
+fn finding_blocks(finding: &Finding, link: &dyn Fn(&str, &Playback) -> String) -> Vec<String> {
+    let Finding { kind, harm, why, also, failing, playback, .. } = finding;
+    let watch = anchor("Watch it fail", &link(failing, playback));
+    let mut blocks =
+        vec![format!("**{}: {}.** {}{watch}", kind.label(), escape(harm), escape(why))];
+    if !also.is_empty() {
+        blocks.push(format!("Same cause: {}.", escape(&also.join("; "))));
+    }
+    match &finding.fix {
+        Fixing::NotAsked => {}
+        Fixing::Searching => blocks.push("The search for a fix is not finished.".to_owned()),
+        Fixing::NotFound(why) => blocks.push(escape(why)),
+        Fixing::Found(fix) => blocks.extend(fix_blocks(fix, &link(&fix.fixed, &fix.playback))),
+    }
+    blocks
+}
+
+fn fix_blocks(fix: &Fix, link: &str) -> Vec<String> {
+    let watch = anchor("Watch it with the fix", link);
+    let mut blocks = vec![
+        format!("**Fix: {}.** {}{watch}", escape(&fix.name), escape(&fix.effect())),
+        list(fix.changes.iter().map(|change| format!("{}. {}", change.edit, change.trade_off))),
+    ];
+    if !fix.reveals.is_empty() {
+        blocks.push(format!("The fix reveals: {}.", escape(&fix.reveals.join("; "))));
+    }
+    blocks
+}
+
+fn list(items: impl Iterator<Item = String>) -> String {
+    Vec::from_iter(items.map(|item| format!("- {}", escape(&item)))).join("\n")
+}
+
+/// A link to follow a sentence, or nothing without an address.
+fn anchor(words: &str, link: &str) -> String {
+    if link.is_empty() { String::new() } else { format!(" [{words}](<{}>)", destination(link)) }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::report::*;
+
+    /// A report in which each text of the user is `name`.
+    fn report(name: &str) -> Report {
+        let text = || name.to_owned();
+        let playback = Playback::Counterexample { cues: Vec::new(), steps: 0 };
+        let fix = Fix {
+            name: text(),
+            changes: vec![Change { edit: text(), pattern: "", lab: "", trade_off: "" }],
+            design: text(),
+            fixed: "fixed".to_owned(),
+            playback: playback.clone(),
+            measure: text(),
+            before: text(),
+            after: text(),
+            cost: 60,
+            p99: 2.0,
+            reveals: vec![text()],
+        };
+        let finding = Finding {
+            id: text(),
+            kind: Weakness::SinglePoint,
+            part: text(),
+            title: text(),
+            harm: text(),
+            why: text(),
+            also: vec![text()],
+            failing: "failing".to_owned(),
+            playback,
+            fix: Fixing::Found(Box::new(fix)),
+        };
+        Report {
+            findings: vec![Finding { fix: Fixing::NotFound(text()), ..finding.clone() }, finding],
+            survived: vec![Survived { experiment: text(), figure: text() }],
+            not_tried: vec![text()],
+            is_done: true,
+            ..Report::default()
+        }
+    }
+
+    #[test]
+    fn a_name_makes_no_markup_and_an_empty_link_is_left_out() {
+        let name = "<b>[a](b)\n# @all";
+        let page = report(name).markdown(name, &|_, _| String::new());
+        let rest = page.replace(r"\<b\>\[a\](b) \# \@all", "");
+        assert!(rest != page && !rest.contains(['@', '[']), "{page}");
+    }
+
+    #[test]
+    fn a_finding_and_its_fix_have_their_own_links() {
+        let page = report("db").markdown("", &|design, _| format!("/{design}>"));
+        assert!(page.contains("[Watch it fail](</failing%3E>)"), "{page}");
+        assert!(page.contains("[Watch it with the fix](</fixed%3E>)"), "{page}");
+    }
+
+    #[test]
+    fn only_an_unfinished_review_says_so() {
+        for is_done in [false, true] {
+            let page = Report { is_done, ..Report::default() }.markdown("", &|_, _| String::new());
+            assert_eq!(page.contains("not finished"), !is_done);
+            assert_eq!(page.contains("No weakness found."), is_done);
+        }
+    }
+}
