@@ -86,7 +86,13 @@ pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
             break;
         }
         let limit = |run: &Observation| {
-            let top = run.usage.first().filter(|top| top.share > 1.0);
+            let fails = |flow| {
+                run.counts(flow, 0, run.length())
+                    .errors()
+                    .is_worse(baseline.usual(flow).errors(), 0.1)
+            };
+            let is_failing = (0..design.flows.len()).any(fails);
+            let top = run.usage.first().filter(|top| top.share > 1.0 || is_failing);
             let (part, resource) = saturation(run).or(top.map(|top| (top.part, top.resource)))?;
             Some(Bottleneck {
                 factor: first.factor,

@@ -60,7 +60,16 @@ const TABLE: [Row; 8] = {
     }
     [
         row(Parts(|_, part| !part.kind.is_managed()), Effect::Kill, false, 10, Redundancy, "dies"),
-        row(Parts(is_dependency), Effect::Hang, false, 8, Isolation, "hangs"),
+        row(
+            Parts(|baseline, part| {
+                is_dependency(baseline, part) && !has_unmodelled_breaker(&baseline.design, part)
+            }),
+            Effect::Hang,
+            false,
+            8,
+            Isolation,
+            "hangs",
+        ),
         row(Traffic, Effect::Surge(3), false, 5, Nothing, "surges"),
         row(
             Parts(|_, part| part.kind == Kind::Cache),
@@ -73,12 +82,21 @@ const TABLE: [Row; 8] = {
         row(Parts(is_dependency), Effect::Slow(10), true, 8, Isolation, "is 10× slower"),
         row(Regions(|_| true), Effect::Kill, false, 10, Redundancy, "is down"),
         row(Regions(has_anycast), Effect::Partition, false, 10, Redundancy, "is partitioned"),
-        row(Parts(can_idle_an_autoscaler), Effect::Slow(100), true, 360, Nothing, "is 100× slower"),
+        row(Parts(can_idle_an_autoscaler), Effect::Hang, false, 360, Nothing, "has a long outage"),
     ]
 };
 
 fn is_dependency(baseline: &Baseline, part: &Part) -> bool {
     baseline.design.steps().any(|step| wiring::calls(step, &part.name))
+}
+
+/// Whether a cache is behind circuit breakers that the engine applies only to the read after a miss.
+pub fn has_unmodelled_breaker(design: &Design, part: &Part) -> bool {
+    let is_aside = |step: &&design::Step| matches!(&step.verb, design::Verb::Read { from, or_else: Some(_), .. } if *from == part.name);
+    let mut reads = design.steps().filter(is_aside).peekable();
+    reads.peek().is_some()
+        && reads.all(|step| step.options.has_breaker)
+        && wiring::untimed(design, &part.name).is_empty()
 }
 
 /// Only clients that may go to any region were promised to outlast a partition.
@@ -100,7 +118,9 @@ fn can_idle_an_autoscaler(baseline: &Baseline, part: &Part) -> bool {
     let callers = wiring::spots(design, &|service, step| {
         wiring::calls(step, &part.name) && design.part(service).is_some_and(can_scale_in)
     });
-    is_light(baseline) && !callers.is_empty()
+    is_light(baseline)
+        && !callers.is_empty()
+        && (part.kind == Kind::Outside || wiring::untimed(design, &part.name).is_empty())
 }
 
 #[derive(Clone, Debug, PartialEq)]

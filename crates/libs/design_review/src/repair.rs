@@ -160,7 +160,12 @@ impl Problem<'_> {
                 .try_fold(Chain::new(self.design), |chain, (_, (remedy, symptom))| {
                     chain.with(remedy, symptom, self.baseline)
                 });
+            // An edit against something else ends a finding only by luck.
             if let Some(shorter) = shorter
+                && shorter
+                    .edits
+                    .iter()
+                    .any(|(remedy, _)| remedy.causes.contains(&self.symptom.cause))
                 && let Ok(smaller) = self.check(&shorter).await
             {
                 (chain, repair) = (shorter, smaller);

@@ -4,13 +4,13 @@ use super::draft::{Draft, names};
 use crate::symptom::Cause;
 use crate::wiring;
 use design::edit::Spot;
-use design::{Kind, Part, Setting, Share};
+use design::{Kind, Part, Setting, Share, Verb};
 use kernel::Span;
 use number_words::{counted, duration};
 
 /// The timeouts that people choose, in milliseconds.
-const TIMEOUTS: [u64; 14] =
-    [20, 50, 100, 200, 300, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 60_000, 600_000];
+const TIMEOUTS: [u64; 12] =
+    [100, 200, 300, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 20_000, 60_000, 600_000];
 
 impl Draft<'_> {
     /// The steps in which the exhausted service waits for the victim.
@@ -31,7 +31,7 @@ impl Draft<'_> {
                 part.get(Setting::Stalls) > 0 && wiring::waits_for(design, &step, &part.name)
             });
             let stall = stalling.map(|part| 2 * part.get(Setting::Stall)).max().unwrap_or(0);
-            let (means, least) = if is_tight { (6, 0) } else { (8, 500_000) };
+            let (means, least) = if is_tight { (6, 100_000) } else { (8, 500_000) };
             let mean = self.usual_time(&step).as_micros();
             let tail = step
                 .options
@@ -87,6 +87,8 @@ pub fn breaker(draft: &mut Draft<'_>) -> Option<String> {
     let (mut spots, victim) =
         (timed(draft)?, draft.design().part(draft.symptom.experiment.part()?)?);
     spots.retain(|spot| !spot.step(draft.design()).options.has_breaker);
+    // The breaker of a cache-aside read guards only its database.
+    spots.retain(|spot| !matches!(&spot.step(draft.design()).verb, Verb::Read { from, or_else: Some(_), .. } if *from == victim.name));
     // Failures in a row would let one dead shard open it for all.
     let rate =
         (victim.kind == Kind::Store && victim.get(Setting::Shards) > 2).then_some(Share(500_000));

@@ -11,6 +11,9 @@ use design::{Design, Effect, Flow, Kind, Location, Part};
 /// The seconds for which an autoscaler waits before it removes an instance.
 const SCALE_IN: u32 = 300;
 
+/// The seconds in which an instance fails three health checks.
+const PROBE_CYCLE: u32 = 30;
+
 /// A cause, its subject, and the component that gets the pin.
 type Attribution<'a> = (Cause, &'a str, &'a str);
 
@@ -68,9 +71,10 @@ impl<'a> Scene<'a> {
         }
     }
 
-    /// The components that have their bit in any second of the window.
+    /// The components that have their bit in any second of the window, or of the last cycle of restarts.
     fn marked(self, bits: fn(&Second) -> u32) -> impl Iterator<Item = &'a Part> {
         let (from, to) = self.symptom.window;
+        let from = if self.symptom.is_lasting { to.saturating_sub(PROBE_CYCLE) } else { from };
         let all = (from..=to).fold(0, |all, second| all | bits(self.symptom.run.at(second)));
         self.design
             .parts

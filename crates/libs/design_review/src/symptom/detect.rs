@@ -49,7 +49,12 @@ pub fn of_run(baseline: &Baseline, experiment: &Experiment, run: &Rc<Observation
     let data = case.data(after.is_some());
     let outages = match (during, after) {
         (Some(during), Some(after)) if during.id() == after.id() => {
-            vec![Symptom { is_lasting: true, ..during }]
+            vec![Symptom {
+                is_lasting: true,
+                severity: after.severity.max(during.severity),
+                downtime: after.downtime,
+                ..during
+            }]
         }
         // The spare machine has done its part, so the blip was only the trigger.
         (Some(during), Some(after)) if during.kind == Weakness::SinglePoint && case.has_spare() => {
@@ -242,9 +247,9 @@ impl Case<'_> {
         let (design, run) = (&self.baseline.design, self.run);
         let flows = if let Harmed::Flows(flows) = &harmed { &flows[..] } else { &[] };
         let downtime = |flow: &usize| {
-            let counts = run.counts(*flow, WARM_UP, run.length());
+            let counts = run.counts(*flow, WARM_UP, window.1);
             counts.excess(self.usual(*flow)) / counts.ended().max(1.0)
-                * f64::from(run.length().saturating_sub(WARM_UP))
+                * f64::from(window.1.saturating_sub(WARM_UP))
         };
         let (seconds, slo) = self.slo(kind, flows.first().copied(), window);
         let mut symptom = Symptom {

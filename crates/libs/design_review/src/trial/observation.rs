@@ -34,6 +34,8 @@ pub struct Second {
     pub jobs: Vec<u32>,
     /// The requests without an answer, and the calls under way.
     pub open: u32,
+    /// The repeated attempts so far: of steps, of clients, and of jobs.
+    pub retries: [u32; 3],
     /// The cases so far of each weakness that harms data.
     pub cases: [u32; 4],
     /// A bit for each service whose calls wait for threads, and for each that has instances out of service.
@@ -85,6 +87,11 @@ impl Counts {
 
     pub fn error_rate(self) -> f64 {
         f64::from(self.failed) / self.ended().max(1.0)
+    }
+
+    /// The same counts without what a rate limit refuses by design.
+    pub fn errors(self) -> Counts {
+        Counts { failed: self.failed.saturating_sub(self.limited), limited: 0, ..self }
     }
 
     /// The failures beyond those that are `usual`.

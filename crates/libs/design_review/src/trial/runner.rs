@@ -168,6 +168,18 @@ impl Recording {
             second.open += 1;
             second.flows[flow].failed += u32::from(now - request.trace.0.sent > patience);
         }
+        for (op, calls) in plan.ops.iter().zip(&gauges.total.ops) {
+            match op.caller {
+                Caller::Step { .. } | Caller::Balancer(_) => {
+                    second.retries[0] += calls.retries as u32
+                }
+                Caller::Flow(_) => second.retries[1] += calls.retries as u32,
+                Caller::Part(part) if plan.site(part).kind == Kind::Queue => {
+                    second.retries[2] += calls.failed as u32
+                }
+                Caller::Part(_) => {}
+            }
+        }
         let queue = |job: &Job| match plan.op(job.op).caller {
             Caller::Part(queue) if plan.site(queue).kind == Kind::Queue => usize::from(queue),
             _ => plan.op(job.op).part.into(),

@@ -158,13 +158,22 @@ impl Stretch<'_> {
 
     /// The use of a limit for all keys together. One for each key is meant to stop single users.
     fn rate_limit(&self, part: PartId) -> f64 {
-        let used = |op: &Op| match op.action {
+        // A limit that lets a request pass makes no call, so the runs of its endpoint count.
+        let runs = |id: u16| {
+            let has_it = |op: &Op| {
+                op.action.stages().is_some_and(|nth| {
+                    self.plan.endpoints[nth].iter().flatten().any(|step| *step == id)
+                })
+            };
+            self.mean(&has_it, |calls| calls.sent)
+        };
+        let used = |(id, op): (u16, &Op)| match op.action {
             Action::Limit(limit) if op.part == part && !limit.is_per_key => {
-                1e9 * self.rate(op) / limit.rule.limit as f64
+                1e9 * runs(id) / limit.rule.limit as f64
             }
             _ => 0.0,
         };
-        self.plan.ops.iter().map(used).fold(0.0, f64::max)
+        (0..).zip(&self.plan.ops).map(used).fold(0.0, f64::max)
     }
 
     /// The share of the time for which the busiest partition of an ordered queue delivers.

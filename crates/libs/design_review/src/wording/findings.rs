@@ -186,11 +186,18 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
         .bottleneck
         .as_ref()
         .map(|(name, resource)| format!("{name} is saturated ({}).", resource.label()));
+    let has_bit = |nth: usize| {
+        (symptom.window.0..=symptom.window.1)
+            .any(|second| symptom.run.at(second).exhausted >> nth & 1 == 1)
+    };
+    let is_exhausted =
+        design.parts.iter().position(|part| part.name == *holder).is_some_and(has_bit);
     let shared = match (&symptom.harmed, &symptom.bottleneck) {
         (Harmed::Jobs(_), _) => "The jobs behind them wait too.".to_owned(),
         (_, Some((name, resource))) if name != part && *resource < Resource::Threads => {
             format!("They saturate {name} ({}).", resource.label())
         }
+        _ if !is_exhausted => "They hold locks or connections that other requests need.".to_owned(),
         _ if symptom.kind == Weakness::Cascade => format!(
             "They exhaust the thread pool of {holder}, which also serves {}.",
             victims(design, symptom).0
@@ -199,7 +206,7 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
     };
     match symptom.cause {
         Cause::Overload => saturated.unwrap_or_else(|| "Nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
-        Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, part)).trim_end().to_owned(),
+        Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, symptom)).trim_end().to_owned(),
         Cause::NoTimeout => format!("The calls of {subject} have no timeout. {shared}"),
         Cause::SharedThreads if !wiring::untimed(design, subject).is_empty() => format!("Calls to {subject} have no timeout. {shared}"),
         Cause::SharedThreads if symptom.experiment.effect() == Some(Effect::Hang) => format!("Calls to {subject} wait for their whole timeout. {shared}"),
@@ -211,21 +218,29 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
     }
 }
 
-/// What the design has that can keep an overload going.
-fn feedback(design: &Design, part: &str) -> &'static str {
-    let steps = || design.steps().filter(|step| wiring::waits_for(design, step, part));
-    let mut flows = design.flows.iter().filter(|flow| wiring::uses(design, flow, part));
-    let is_miss = |step: &design::Step| matches!(&step.verb, design::Verb::Read { or_else: Some(home), .. } if home == part);
-    if steps().any(|step| step.options.retries > 0 && !step.options.has_budget) {
-        "Calls time out in its queue, and their retries refill it: a retry storm."
-    } else if steps().any(|step| is_miss(step) && step.options.timeout.is_some()) {
-        "Reads that time out fill no cache, so the misses go on."
-    } else if flows.any(|flow| flow.retries > 0 || flow.receives.is_some()) {
-        "Requests time out in its queue, and their clients send them again: a retry storm."
-    } else if design.steps().any(|step| step.verb.is_message()) {
-        "Each job that fails is delivered again."
-    } else {
-        "It works on requests whose callers have given up."
+/// What keeps an overload going, by the attempts that were repeated most in its window.
+fn feedback(design: &Design, symptom: &Symptom) -> &'static str {
+    let (run, (from, to)) = (&symptom.run, symptom.window);
+    let repeated = (0..3).map(|who| (run.at(to).retries[who] - run.at(from).retries[who], who));
+    let failed: u32 = (0..design.flows.len()).map(|flow| run.counts(flow, from, to).failed).sum();
+    let is_miss = |step: &design::Step| {
+        step.options.timeout.is_some()
+            && matches!(&step.verb, design::Verb::Read { or_else: Some(home), .. } if *home == symptom.part)
+    };
+    let has_lost_cache = symptom
+        .experiment
+        .part()
+        .and_then(|victim| design.part(victim))
+        .is_some_and(|victim| victim.kind == Kind::Cache);
+    match repeated.max().filter(|(attempts, _)| 3 * attempts > failed) {
+        _ if symptom.bottleneck.is_none() => "",
+        _ if has_lost_cache && design.steps().any(is_miss) => {
+            "Reads that time out fill no cache, so the misses go on."
+        }
+        Some((_, 0)) => "Calls fail, and their retries keep its queue full: a retry storm.",
+        Some((_, 1)) => "Requests fail, and their clients send them again: a retry storm.",
+        Some(_) => "Jobs fail, and their redelivery keeps its queue full.",
+        None => "Its queue does not drain.",
     }
 }
 
@@ -241,8 +256,15 @@ fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) 
         (Some(_), Kind::Store, _) if part.get(Setting::Sync) != QUORUM => {
             format!("{name} has no quorum that could go on without that region.")
         }
-        (_, Kind::Cache, Some(saturated)) => format!("Its reads become misses, and {saturated}"),
-        (_, Kind::Cache, None) => {
+        (_, Kind::Cache, Some(saturated))
+            if symptom
+                .bottleneck
+                .as_ref()
+                .is_some_and(|(_, resource)| *resource != Resource::Partitions) =>
+        {
+            format!("Its reads become misses, and {saturated}")
+        }
+        (_, Kind::Cache, _) => {
             "Steps that need its keys fail. A cache has no replica here.".to_owned()
         }
         (None, Kind::Store, _) if !has_spare && part.get(Setting::Replicas) == 0 => {

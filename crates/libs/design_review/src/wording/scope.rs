@@ -1,7 +1,7 @@
 //! What held, and what was not tried.
 
 use crate::baseline::Baseline;
-use crate::experiments::{can_scale_in, is_light};
+use crate::experiments::{can_scale_in, has_unmodelled_breaker, is_light};
 use crate::report::Survived;
 use crate::survey::Outcome;
 use design::Design;
@@ -65,6 +65,9 @@ pub fn not_tried(
     for flow in design.flows.iter().filter(|flow| flow.rate * f64::from(baseline.window) < TOO_FEW)
     {
         all.push(format!("outages of {} (too few requests)", flow.name));
+    }
+    for cache in design.parts.iter().filter(|part| has_unmodelled_breaker(design, part)) {
+        all.push(format!("a hang of {} behind its circuit breaker", cache.name));
     }
     for outcome in outcomes.iter().filter(|outcome| outcome.symptoms.is_empty()) {
         match &outcome.experiment {
