@@ -10,7 +10,9 @@ use std::rc::Rc;
 /// The loads of the two confirming runs, as factors of the estimate.
 const MARGINS: [f64; 2] = [0.85, 1.15];
 /// The events that one of them should cost.
-const EVENTS: f64 = 300_000.0;
+const EVENTS: f64 = 200_000.0;
+/// The greatest factor that is worth those runs.
+const CONFIRMED_MAX: f64 = 50.0;
 /// The number of times that a wrong estimate is corrected.
 const ROUNDS: usize = 5;
 
@@ -79,6 +81,9 @@ pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
     // The greatest load that has kept up, and the least that has not.
     let (mut held, mut failed) = (0.0_f64, f64::MAX);
     for _ in 0..ROUNDS {
+        if first.factor > CONFIRMED_MAX {
+            break;
+        }
         let loads = MARGINS.map(|margin| margin * first.factor);
         let runs =
             join(loads.map(|load| trials.run(&scaled(baseline, load), SEED, None)).into()).await;

@@ -270,13 +270,25 @@ impl Problem<'_> {
                 .iter()
                 .find(|symptom| self.forbids(symptom))
                 .or(symptoms.iter().find(is_alike).filter(|_| is_missed));
-            (is_missed || next.is_some())
+            (is_missed || next.is_some() || self.is_still_starved(run))
                 .then(|| chain.reject(Check::Finding, next.or(Some(self.symptom))))
         };
         let first = self.trials.run(&file, SEED, None).await;
         rejection(&first).map_or(Ok(()), Err)?;
         let all = join_until(verdict(self.trials, &file), &|run| rejection(run).is_some()).await;
         all.last().and_then(rejection).map_or(Ok(first), Err)
+    }
+
+    /// Whether the flows of a cascade still queue for threads. They may not fail yet, but take seconds.
+    fn is_still_starved(self, run: &Observation) -> bool {
+        let (symptom, end) = (self.symptom, self.symptom.experiment.end());
+        let holder =
+            self.design.parts.iter().position(|part| Some(&part.name) == symptom.holder.as_ref());
+        symptom.kind == crate::report::Weakness::Cascade
+            && run.length() >= end
+            && holder.is_some_and(|holder| {
+                (end - 2..=end).all(|second| run.at(second).exhausted >> holder & 1 == 1)
+            })
     }
 
     /// The design must keep each goal that it met under its own faults, but the cost.
