@@ -142,5 +142,6 @@ pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
         .chain(data)
         .filter(|(is_guess, _)| *is_guess)
         .map(|(_, name)| name.clone());
-    Some(Capacity { first, next, is_confirmed, guesses: guesses.collect() })
+    let rate = first.factor * design.flows.iter().map(|flow| flow.rate).sum::<f64>();
+    Some(Capacity { first, rate, next, is_confirmed, guesses: guesses.collect() })
 }

@@ -240,6 +240,8 @@ pub struct Bottleneck {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Capacity {
     pub first: Bottleneck,
+    /// The requests a second of all flows at that factor.
+    pub rate: f64,
     /// Up to two. They are estimated from utilisation.
     pub next: Vec<Bottleneck>,
     /// Whether a run just below the first factor has kept up, and one just above has not.
@@ -272,8 +274,12 @@ impl Capacity {
             true => "Runs just below and above that load confirm it.",
             false => "It is estimated from utilisation, and no run has confirmed it.",
         };
+        let method = format!(
+            "That is about {} requests a second. {method}",
+            number_words::amount(self.rate)
+        );
         match Vec::from_iter(self.next.iter().map(words)).join(", then ") {
-            next if next.is_empty() => method.to_owned(),
+            next if next.is_empty() => method,
             next => format!("{method} Next: {next}."),
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::baseline::{Baseline, SEED};
 use crate::experiments::{self, Demand, Experiment};
-use crate::report::Weakness;
+use crate::report::{Resource, Weakness};
 use crate::schedule::{Task, Trials, join};
 use crate::symptom::{self, Cause, Symptom};
 use crate::trial::{Method, Observation, WARM_UP};
@@ -37,9 +37,8 @@ pub async fn own_load(trials: &Trials, baseline: &Baseline) -> Outcome {
     let mut symptoms = symptom::of_baseline(baseline);
     if let Some(overload) = symptoms.first_mut().filter(|symptom| symptom.bottleneck.is_some()) {
         let mut estimates = capacity::estimate(trials, baseline).await.into_iter();
-        let tightest = estimates.find(|found| {
-            found.factor < 1.1 && found.resource != crate::report::Resource::RateLimit
-        });
+        let tightest =
+            estimates.find(|found| found.factor < 1.1 && found.resource != Resource::RateLimit);
         if let Some(found) = tightest {
             overload.part.clone_from(&found.part);
             (overload.bottleneck, overload.shortfall) =
@@ -222,7 +221,8 @@ fn clarity(symptom: &Symptom) -> [u64; 4] {
         None => [
             (symptom.kind == Weakness::Cascade).into(),
             tier.into(),
-            (effect == Some(Effect::Hang)).into(),
+            u64::from(effect == Some(Effect::Hang))
+                + u64::from(symptom.experiment.part().is_some()),
             amount,
         ],
     }

@@ -23,20 +23,26 @@ pub fn whole_percent(share: f64) -> String {
 /// The flows that a finding names, and whether they are several. A cascade names those that it should have spared.
 fn victims(design: &Design, symptom: &Symptom) -> (String, bool) {
     let Harmed::Flows(flows) = &symptom.harmed else { return ("jobs".to_owned(), true) };
-    let is_named = |flow: &&design::Flow| {
-        symptom.kind != Weakness::Cascade || !wiring::depends_on(design, flow, &symptom.part)
+    let (from, to) = if symptom.is_lasting {
+        (symptom.run.length().saturating_sub(5), symptom.run.length())
+    } else {
+        symptom.window
     };
-    let names = Vec::from_iter(
-        flows
-            .iter()
-            .map(|flow| &design.flows[*flow])
-            .filter(is_named)
-            .map(|flow| flow.name.clone()),
-    );
+    let is_down = |flow: &usize| symptom.run.counts(*flow, from, to).error_rate() >= DOWN;
+    let mut named = flows.clone();
+    named.retain(|flow| {
+        symptom.kind != Weakness::Cascade
+            || !wiring::depends_on(design, &design.flows[*flow], &symptom.part)
+    });
+    // “Down” must be true of each flow that is named.
+    if symptom.severity >= DOWN && named.iter().any(is_down) {
+        named.retain(is_down);
+    }
+    let names = Vec::from_iter(named.iter().map(|flow| design.flows[*flow].name.clone()));
     match names.len() {
         0..=2 => (list(&names), names.len() > 1),
         all if all == design.flows.len() => ("all flows".to_owned(), true),
-        some => (format!("{some} flows"), true),
+        some => (format!("{} and {} other flows", names[0], some - 1), true),
     }
 }
 
@@ -157,12 +163,29 @@ pub fn harm(symptom: &Symptom) -> String {
 pub fn why(design: &Design, symptom: &Symptom) -> String {
     let cause = match symptom.violation() {
         Some(violation) => violation.why.clone() + shared_transaction(design, violation),
-        None => mechanism(design, symptom),
+        None => mechanism(design, symptom) + &guess(design, symptom),
     };
     match symptom.violation() {
         Some(violation) if violation.witness.is_some() => cause,
-        _ if symptom.experiment.faults.is_empty() => format!("It needs no fault. {cause}"),
+        None if symptom.cause == Cause::Overload => format!("At today’s load, {cause}"),
+        _ if symptom.experiment.faults.is_empty() => {
+            format!("This happens without any fault. {cause}")
+        }
         _ => format!("{}. {cause}", symptom.experiment.label()),
+    }
+}
+
+/// The size on which an outage rests, if that was not measured.
+fn guess(design: &Design, symptom: &Symptom) -> String {
+    let is_waiting = matches!(symptom.cause, Cause::NoTimeout | Cause::SharedThreads);
+    let name = symptom.holder.as_ref().filter(|_| is_waiting).unwrap_or(&symptom.part);
+    match design.part(name).filter(|part| part.is_guess) {
+        Some(service) if is_waiting => format!(
+            " Its {} are a guess: async code has no such limit.",
+            counted(service.get(Setting::Threads), "thread")
+        ),
+        Some(_) => format!(" The size of {name} is a guess."),
+        None => String::new(),
     }
 }
 
@@ -205,9 +228,9 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
         _ => format!("They hold the threads of {holder}, even when {part} is back."),
     };
     match symptom.cause {
-        Cause::Overload => saturated.unwrap_or_else(|| "Nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
+        Cause::Overload => saturated.unwrap_or_else(|| "nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
         Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, symptom)).trim_end().to_owned(),
-        Cause::NoTimeout => format!("The calls of {subject} have no timeout. {shared}"),
+        Cause::NoTimeout => format!("Calls from {subject} to {} have no timeout. {shared}", untimed(design, subject)),
         Cause::SharedThreads if !wiring::untimed(design, subject).is_empty() => format!("Calls to {subject} have no timeout. {shared}"),
         Cause::SharedThreads if symptom.experiment.effect() == Some(Effect::Hang) => format!("Calls to {subject} wait for their whole timeout. {shared}"),
         Cause::SharedThreads => format!("Calls to {subject} pile up. {shared}"),
@@ -216,6 +239,14 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
         Cause::ScaleIn => format!("The threads of {subject} wait, so its CPU is low. The autoscaler removes instances, which are missing afterwards."),
         _ => missing_spare(design, symptom, saturated),
     }
+}
+
+/// The components that a service calls without a timeout.
+fn untimed(design: &Design, service: &str) -> String {
+    let is_untimed = |name: &&String| {
+        wiring::untimed(design, name).iter().any(|spot| wiring::service(design, *spot) == service)
+    };
+    list(&Vec::from_iter(design.parts.iter().map(|part| &part.name).filter(is_untimed).cloned()))
 }
 
 /// What keeps an overload going, by the attempts that were repeated most in its window.
@@ -272,6 +303,9 @@ fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) 
         }
         (_, Kind::Store, None) if part.get(Setting::Sync) == QUORUM => {
             "The copies that are left are no majority.".to_owned()
+        }
+        (None, kind, _) if !has_spare && design.spread(part) > 1 => {
+            format!("Its region has no second {}.", machine_label(kind))
         }
         (None, kind, _) if !has_spare => {
             format!("No second {} can take over.", machine_label(kind))

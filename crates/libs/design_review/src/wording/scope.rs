@@ -66,6 +66,13 @@ pub fn not_tried(
     {
         all.push(format!("outages of {} (too few requests)", flow.name));
     }
+    all.extend(
+        design
+            .flows
+            .iter()
+            .any(|flow| flow.fetches.is_some())
+            .then(|| "the backlog of a crawl".to_owned()),
+    );
     for cache in design.parts.iter().filter(|part| has_unmodelled_breaker(design, part)) {
         all.push(format!("a hang of {} behind its circuit breaker", cache.name));
     }
