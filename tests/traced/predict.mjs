@@ -1,16 +1,11 @@
 // Loads the blog to 70 % of its capacity, kills its cache, and compares that with the design made from its traces.
 import { execFileSync, spawnSync } from "node:child_process";
-import { setTimeout as sleep } from "node:timers/promises";
 
+import { anyRequest, load, sum, totalRate } from "./load.mjs";
 import { APPLICATIONS, TIMEOUT_MS, withApplication } from "./stack.mjs";
 
 const FAULTLINE = process.env.FAULTLINE ?? "faultline";
 const SECONDS = 20;
-const { mix } = APPLICATIONS.blog;
-
-const anyRequest = () => mix[Math.floor(Math.random() * mix.length)];
-const flowOf = (line) => line.toLowerCase().split(/\W+/).filter((word) => !["1", "new"].includes(word)).join("-");
-const sum = (numbers) => numbers.reduce((all, number) => all + number, 0);
 
 // The answers a second for 32 clients that never pause.
 async function capacity(ask) {
@@ -27,16 +22,8 @@ async function capacity(ask) {
 
 // The figures of each flow under Poisson arrivals. As in a verdict, a time-out counts for the latency.
 async function measure(ask, rate) {
-  const [start, flows] = [performance.now(), {}];
-  for (let due = start; due < start + SECONDS * 1000; due -= (Math.log(1 - Math.random()) * 1000) / rate) {
-    if (due > performance.now()) {
-      await sleep(due - performance.now());
-    }
-    const [line, sent] = [anyRequest(), performance.now()];
-    (flows[flowOf(line)] ??= []).push(ask(line).then((ms) => ({ isAnswered: ms !== null, ms: performance.now() - sent })));
-  }
-  for (const [flow, requests] of Object.entries(flows)) {
-    const ended = await Promise.all(requests);
+  const flows = await load(ask, rate, SECONDS);
+  for (const [flow, ended] of Object.entries(flows)) {
     const times = ended.filter((it) => it.isAnswered || it.ms > TIMEOUT_MS - 2).map((it) => it.ms).sort((a, b) => a - b);
     const answered = ended.filter((it) => it.isAnswered).length / ended.length;
     flows[flow] = { answered, mean_ms: sum(times) / times.length, p99_ms: times[Math.floor(times.length * 0.99)] };
@@ -46,7 +33,7 @@ async function measure(ask, rate) {
 
 // Enters what an owner knows: one core each, no thread for a request, the rates, and the clients' time-out.
 function sized(design, rate, faults) {
-  const guessed = sum([...design.matchAll(/rate = ([\d.]+)/g)].map((it) => Number(it[1])));
+  const guessed = totalRate(design);
   return design
     .replace(/, (cores|threads|machines) = \d+/g, "")
     .replace('kind = "service"', "$&, cores = 1, threads = 100000")

@@ -3,6 +3,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer, request } from "node:http";
+import { connect, createServer as createTcpServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -44,6 +45,22 @@ async function freePorts(count) {
   return ports;
 }
 
+// A proxy to a local port. While it hangs it discards all bytes, and its connections stay open.
+async function proxyTo(port) {
+  let hangsUntil = 0;
+  const forward = (from, to) => {
+    from.setNoDelay().on("data", (bytes) => performance.now() < hangsUntil || to.write(bytes));
+    from.on("error", () => to.destroy()).on("close", () => to.destroy());
+  };
+  const server = createTcpServer((client) => {
+    const upstream = connect(port, HOST);
+    forward(client, upstream);
+    forward(upstream, client);
+  });
+  await once(server.listen(0, HOST), "listening");
+  return { port: server.address().port, hang: (ms) => (hangsUntil = performance.now() + ms), close: () => server.close() };
+}
+
 // Tries for a minute.
 async function eventually(attempt, tries = 300) {
   try {
@@ -57,29 +74,33 @@ async function eventually(attempt, tries = 300) {
 }
 
 // The milliseconds of a request that is answered in time, or else null.
-function ask(port, line) {
+function ask(port, line, timeoutMs = TIMEOUT_MS) {
   unseen += 1;
   const [method, path] = line.replace("new", unseen).split(" ");
   const start = performance.now();
   return new Promise((resolve) => {
-    const options = { host: HOST, port, method, path, signal: AbortSignal.timeout(TIMEOUT_MS) };
+    const options = { host: HOST, port, method, path, signal: AbortSignal.timeout(timeoutMs) };
     const sent = request(options, (answer) => resolve(answer.resume().statusCode === 200 ? performance.now() - start : null));
     sent.on("error", () => resolve(null)).end();
   });
 }
 
 // Gives `use` the running application, and leaves nothing behind.
-export async function withApplication({ services, mix }, use) {
+// `settings` are environment variables, and `hangDatabase` needs `hasProxy`.
+export async function withApplication({ services, mix, settings, hasProxy }, use) {
   const [folder, children, batches] = [mkdtempSync(join(tmpdir(), "traced-")), [], []];
   const collector = await listen(async (posted, answer) => {
     batches.push(await text(posted).catch(() => ""));
     answer.setHeader("content-type", "application/json").end("{}");
   });
   const [postgres, redis, port] = await freePorts(3);
+  const proxy = hasProxy ? await proxyTo(postgres) : null;
+  const databaseAt = (port) => `postgresql://app@${HOST}:${port}/postgres`;
   const env = {
     ...process.env,
+    ...settings,
     PORT: port,
-    POSTGRES_URL: `postgresql://app@${HOST}:${postgres}/postgres`,
+    POSTGRES_URL: databaseAt(proxy?.port ?? postgres),
     REDIS_URL: `redis://${HOST}:${redis}`,
     PYTHONDONTWRITEBYTECODE: "1",
     OTEL_EXPORTER_OTLP_ENDPOINT: `http://${HOST}:${collector.address().port}`,
@@ -119,7 +140,7 @@ export async function withApplication({ services, mix }, use) {
     execFileSync("initdb", ["--no-sync", "--no-locale", "--auth=trust", "--username=app", "data"], owner);
     start(`postgres -D data -k '' -h ${HOST} -p ${postgres} -F -c max_parallel_workers_per_gather=0`, owner, 1);
     const cache = start(`redis-server --bind ${HOST} --port ${redis} --save ''`, { cwd: folder });
-    await eventually(() => execFileSync("psql", [env.POSTGRES_URL, "-f", "schema.sql"], { cwd: import.meta.dirname, stdio: "pipe" }));
+    await eventually(() => execFileSync("psql", [databaseAt(postgres), "-f", "schema.sql"], { cwd: import.meta.dirname, stdio: "pipe" }));
     for (const [name, command] of Object.entries(services)) {
       const json = command.startsWith("node") ? { OTEL_EXPORTER_OTLP_PROTOCOL: "http/json" } : { OTEL_TRACES_EXPORTER: "otlp_json_http" };
       start(command, { env: { ...env, ...json, OTEL_SERVICE_NAME: name } });
@@ -127,12 +148,13 @@ export async function withApplication({ services, mix }, use) {
     await eventually(round);
     // This fills the pools and the cache, and warms the compilers.
     await record(60);
-    return await use({ record, ask: (line) => ask(port, line), killCache: () => cache.kill("SIGKILL") });
+    return await use({ record, ask: ask.bind(null, port), killCache: () => cache.kill("SIGKILL"), hangDatabase: proxy?.hang });
   } finally {
     for (const [child, exit] of children) {
       child.kill("SIGINT");
       await exit;
     }
+    proxy?.close();
     collector.close().closeAllConnections();
     rmSync(folder, { recursive: true });
   }
