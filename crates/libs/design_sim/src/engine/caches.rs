@@ -5,9 +5,9 @@ use super::routing::Route;
 use crate::plan::{Action, Change, DataId, MachineId, OpId, RegionId};
 use crate::system::Role;
 use crate::system::cache::{self, Cache};
-use crate::system::call::{Batch, Call, CallId, Outcome, Waiter};
+use crate::system::call::{Batch, Call, CallId, Outcome, RequestId, Waiter};
 use crate::system::events::{Event, Fact, Wrong};
-use crate::system::observer::{Count, Request};
+use crate::system::observer::Count;
 use crate::system::timing::Effect;
 use crate::system::versions::Version;
 use design::Each;
@@ -138,14 +138,13 @@ impl Engine<'_> {
     }
 
     /// From now on the caches answer for the counts of a request that has succeeded.
-    pub(super) fn entrust_counts(&mut self, request: &Request) {
-        for count in request.extras().into_iter().flat_map(|it| &it.counts.0) {
+    pub(super) fn entrust_counts(&mut self, id: RequestId) {
+        let Some(extras) = self.system.observer.requests[id].extras() else { return };
+        for count in extras.counts.0.clone() {
             self.cache(count.machine).into_iter().for_each(|cache| cache.count(count.slot));
             if let Some(gauges) = &mut self.gauges {
-                gauges
-                    .evidence
-                    .counted
-                    .get_or_insert_with(|| (count.data, request.trace.0.clone().into()));
+                let trace = &self.system.observer.requests[id].trace.0;
+                gauges.evidence.counted.get_or_insert_with(|| (count.data, trace.clone().into()));
             }
         }
     }

@@ -1,12 +1,12 @@
 //! Time and chance under load: the booked events, and dice that the run's seed has set.
 
+use super::event_queue::EventQueue;
 use crate::plan::{FlowId, OpId, PROBE_PERIOD, Plan, Source, nanos};
 use crate::system::call::WaitId;
 use crate::system::events::{End, Event};
 use design::Arrivals;
 use kernel::{Aside, Span, rng};
-use std::cmp::Reverse;
-use std::collections::{BinaryHeap, VecDeque};
+use std::collections::VecDeque;
 use traffic_policies::autoscaler;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,9 +15,7 @@ pub struct Calendar {
     /// The number of events so far.
     pub events: u64,
     pub end: Option<End>,
-    booked: Aside<BinaryHeap<Reverse<(u64, Event)>>>,
-    /// The events that come one hop after their booking, which most do. They are in order, and so need no heap.
-    hops: Aside<VecDeque<(u64, Event)>>,
+    booked: Aside<EventQueue>,
     /// The time-outs of each op. All of one op are equally long, so they are in order, and only the first is booked.
     pub deadlines: Vec<VecDeque<(u64, WaitId)>>,
     pub has_deadline: Vec<bool>,
@@ -34,7 +32,6 @@ impl Calendar {
             events: 0,
             end: None,
             booked: Aside::default(),
-            hops: Aside::default(),
             deadlines: vec![VecDeque::new(); plan.ops.len()],
             has_deadline: vec![false; plan.ops.len()],
             workload: (0..plan.sources.len() as u64).map(|flow| dice(flow + 1)).collect(),
@@ -85,16 +82,13 @@ impl Calendar {
     #[inline]
     pub fn book(&mut self, due: u64, event: Event) {
         debug_assert!(due >= self.now, "no event is booked in the past");
-        self.booked.0.push(Reverse((due, event)));
+        self.booked.0.push(due, event);
     }
 
     /// Books an event that comes one hop from now.
     #[inline]
     pub fn book_hop(&mut self, due: u64, event: Event) {
-        match self.hops.0.back() {
-            Some(last) if due <= last.0 && (due, event) < *last => self.book(due, event),
-            _ => self.hops.0.push_back((due, event)),
-        }
+        self.booked.0.push_hop(due, event);
     }
 
     /// Books the first time-out of an op, unless one is booked.
@@ -107,31 +101,20 @@ impl Calendar {
     }
 
     pub fn cancel_where(&mut self, which: &dyn Fn(&Event) -> bool) {
-        while let Some((due, event)) = self.hops.0.pop_front() {
-            self.book(due, event);
-        }
-        self.booked.0.retain(|Reverse((_, event))| !which(event));
+        self.booked.0.remove_where(which);
     }
 
     /// Moves each event for which `change` gives another wait from now.
     pub fn rebook(&mut self, change: &mut dyn FnMut(Event, u64) -> Option<u64>) {
-        let booked = std::mem::take(&mut self.booked.0).into_iter().map(|Reverse(entry)| entry);
-        for (due, event) in booked.chain(std::mem::take(&mut self.hops.0)) {
+        for &(due, event) in std::mem::take(&mut self.booked.0).iter() {
             self.book(change(event, due - self.now).map_or(due, |wait| self.now + wait), event);
         }
     }
 
     /// Goes to the next event, unless it comes at this instant or later.
-    #[inline]
+    #[inline(always)]
     pub fn take_before(&mut self, until: u64) -> Option<Event> {
-        let (hop, other) = (self.hops.0.front(), self.booked.0.peek().map(|Reverse(entry)| entry));
-        let first_hop = hop.filter(|hop| other.is_none_or(|other| *hop < other));
-        let &(due, event) = first_hop.or(other).filter(|(due, _)| *due < until)?;
-        if first_hop.is_some() {
-            self.hops.0.pop_front();
-        } else {
-            self.booked.0.pop();
-        }
+        let (due, event) = self.booked.0.pop_before(until)?;
         (self.now, self.events) = (due, self.events + 1);
         Some(event)
     }
@@ -139,17 +122,12 @@ impl Calendar {
     /// The booked events, in any order.
     #[cfg(debug_assertions)]
     pub fn booked(&self) -> impl Iterator<Item = Event> {
-        self.booked
-            .0
-            .iter()
-            .map(|Reverse(entry)| entry)
-            .chain(&self.hops.0)
-            .map(|(_, event)| *event)
+        self.booked.0.iter().map(|(_, event)| *event)
     }
 
     /// Numbers that tell two runs apart.
     pub fn digest(&self) -> [u64; 4] {
-        [self.now, self.events, self.luck.0, (self.booked.0.len() + self.hops.0.len()) as u64]
+        [self.now, self.events, self.luck.0, self.booked.0.len() as u64]
     }
 }
 

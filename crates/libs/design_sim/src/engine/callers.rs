@@ -9,6 +9,7 @@ use crate::system::call::{
     Batch, Call, CallId, Flight, Got, NEVER, Outcome, Parent, Phase, Retries, Wait, WaitId, Waiter,
 };
 use crate::system::events::{Event, Fact};
+use crate::system::storage::Rare;
 use crate::system::timing::Timing;
 use crate::system::transaction::Connection;
 use design::Kind;
@@ -50,7 +51,7 @@ impl Engine<'_> {
             flight: Added(Flight::None),
         };
         let id = self.system.waits.insert_from(lane, self.plan.op(op).slot, wait);
-        self.start_try(id);
+        self.start_try(id, op);
         if retries > 0 {
             self.mark_retry(id);
         }
@@ -65,9 +66,9 @@ impl Engine<'_> {
         }
     }
 
-    fn start_try(&mut self, id: WaitId) {
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn start_try(&mut self, id: WaitId, at: OpId) {
         self.launch(id, 0);
-        let at = self.system.waits[id].op;
         let op = self.plan.op(at);
         if let Some(hedge) = op.hedge {
             self.system.waits[id].timer = self.after(hedge, Event::Timer(id, at));
@@ -75,9 +76,10 @@ impl Engine<'_> {
         self.set_deadline(id, at);
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn set_deadline(&mut self, id: WaitId, at: OpId) {
-        let timeout = self.system.controls.0.of(at).timeout.or(self.plan.op(at).timeout);
+        let op = self.plan.op(at);
+        let timeout = self.system.controls.0.of(at).timeout.or(op.timeout);
         if let (Some(timeout), Driver::Calendar(calendar)) = (timeout, &mut self.driver) {
             let (waits, deadlines) =
                 (&mut self.system.waits, &mut calendar.deadlines[usize::from(at)]);
@@ -88,69 +90,64 @@ impl Engine<'_> {
             deadlines.push_back((self.now + timeout, id));
             calendar.book_deadline(at);
         }
-        if self.plan.op(at).has_deadline {
+        if op.has_deadline {
             self.pass_deadline_on(id);
         }
     }
 
     /// Sends a try or its hedge.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn launch(&mut self, id: WaitId, nth: usize) {
         let Wait { op, key, mut item, tried, parent, ref batch, .. } = self.system.waits[id];
-        let batch = batch.clone();
-        if let Action::Change(change) = self.plan.op(op).action
+        let (plan, lane, batch) = (self.plan, batch.lead(), batch.clone());
+        let planned = plan.op(op);
+        if let Action::Change(change) = planned.action
             && change.split > 1
         {
             // A retry must find its idempotency key, so it goes to the same counter.
-            item = self.system.observer.requests[batch.lead()].number % change.split;
+            item = self.system.observer.requests[lane].number % change.split;
         }
         let origin = self.origin(op, parent);
-        let route = Route { tried, lane: batch.lead(), origin };
-        let machine = match (parent, self.plan.op(op).spreads) {
+
+        let machine = match (parent, planned.spreads) {
             (Parent::Lease(lease), _) => {
                 self.system.leases.0[lease].worker.expect("a worker has the job")
             }
-            (_, Some(flow)) => {
-                let origin = self.any_region(flow, op);
-                self.route(op, key, item, Route { origin, ..route })
+            (_, spreads) => {
+                let origin = spreads.map_or(origin, |flow| self.any_region(flow, op));
+                self.route(op, key, item, Route { tried, lane, origin })
             }
-            _ => self.route(op, key, item, route),
         };
-        let call = self.open_call(op, batch, machine, Waiter::Wait(id), self.number_of(parent));
-        let (is_job, is_in_retry) = match parent {
+        let (number, is_job, is_in_retry) = match parent {
             Parent::Call(caller) => {
                 let caller = &self.system.calls[caller];
-                (caller.is_job, caller.timing.0.is_in_retry)
+                (caller.timing.0.number, caller.is_job, caller.timing.0.is_in_retry)
             }
-            parent => (!matches!(parent, Parent::Client | Parent::Machine(_)), false),
+            parent => (0, !matches!(parent, Parent::Client | Parent::Machine(_)), false),
         };
+        let (is_far, hop) = (origin != plan.region(machine), plan.hop_to(origin, machine));
+        let call = self.open_call(op, batch, machine, Waiter::Wait(id), number);
         let opened = &mut self.system.calls[call];
         opened.timing.0.is_in_retry = is_in_retry;
         (opened.key, opened.item, opened.is_job) = (key, item, is_job);
-        (opened.origin.0, opened.timing.0.is_far) = (origin, origin != self.plan.region(machine));
+        (opened.origin.0, opened.timing.0.is_far) = (origin, is_far);
         let wait = &mut self.system.waits[id];
         (wait.calls[nth], wait.tried) = (Some(call), Some(machine));
-        if let Some(barrier) = self.barrier(id, op, nth > 0) {
+        if self.has_barriers(planned)
+            && let Some(barrier) = self.barrier(id, op, nth > 0)
+        {
             self.system.calls[call].timing.0.barrier = Some(barrier);
             return self.reply(call, Outcome::Limited);
         }
-        if self.plan.op(op).needs_connection && !self.take_connection(call) {
+        if planned.needs_connection && !self.take_connection(call) {
             return;
         }
         // With manual traffic, the work and the way back take their time on the way there.
-        let hop = self.plan.hop_to(origin, machine);
-        let rest = hop + self.plan.site(self.plan.op(op).part).work;
-        self.after(hop + if self.plan.is_manual { rest } else { 0 }, Event::Arrive(call, op));
+        let rest = if plan.is_manual { hop + plan.site(planned.part).work } else { 0 };
+        self.book(hop + rest, Event::Arrive(call, op));
     }
 
-    /// The number that a wait's parent has in traces.
-    fn number_of(&self, parent: Parent) -> u32 {
-        match parent {
-            Parent::Call(call) => self.system.calls[call].timing.0.number,
-            _ => 0,
-        }
-    }
-
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn open_call(
         &mut self,
         op: OpId,
@@ -177,7 +174,7 @@ impl Engine<'_> {
             got: Got::default(),
             stage: 0,
             open: 0,
-            next_items: Vec::new(),
+            next_items: Rare::default(),
             origin,
             transfer: Added::default(),
             slowdown: Added(None),
@@ -208,6 +205,7 @@ impl Engine<'_> {
     }
 
     /// A reply reaches its caller.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn receive(&mut self, id: CallId) {
         debug_assert_eq!(self.system.calls[id].phase, Phase::Replying, "a reply arrives once");
         if self.is_parted(id) {
@@ -217,23 +215,24 @@ impl Engine<'_> {
             let call = &mut self.system.calls[id];
             (call.outcome, call.timing.0.is_cut_off) = (Outcome::TimedOut, true);
         }
-        if let Call { op, waiter: Waiter::Wait(_), outcome: Outcome::Done, .. } =
-            self.system.calls[id]
+        if self.plan.has_needs
+            && let Call { op, waiter: Waiter::Wait(_), outcome: Outcome::Done, .. } =
+                self.system.calls[id]
             && let Action::Read { data, .. } = self.plan.op(op).action
         {
             self.note_success(id, |history| history.read.insert(data));
         }
         let call = &mut self.system.calls[id];
         let Call { op: called, key, version, origin, outcome, waiter, .. } = *call;
-        let (got, batch, parent) =
-            (std::mem::take(&mut call.got), call.batch.clone(), call.timing.0.parent);
+        let (got, parent) = (std::mem::take(&mut call.got), call.timing.0.parent);
         self.close_call(id);
         let Waiter::Wait(at) = waiter else { return };
-        let calls = &mut self.system.waits[at].calls;
-        *calls = calls.map(|other| other.filter(|other| *other != id));
-        let has_other = calls.iter().any(Option::is_some);
-        if !matches!(self.plan.op(called).caller, Caller::Flow(_)) {
-            self.tell_by_hand(Fact::Got(batch.lead(), called, outcome));
+        let (wait, op) = (&mut self.system.waits[at], self.plan.op(called));
+        wait.calls[usize::from(wait.calls[0] != Some(id))] = None;
+        let (has_other, request) = (wait.calls != [None; 2], wait.batch.lead());
+        let (has_timer, has_permit) = (wait.timer != NEVER, wait.permit.0.is_some());
+        if self.plan.is_manual && !matches!(op.caller, Caller::Flow(_)) {
+            self.tell_by_hand(Fact::Got(request, called, outcome));
         }
         if outcome.is_failure() {
             if !has_other {
@@ -241,17 +240,24 @@ impl Engine<'_> {
             }
             return;
         }
-        self.give_up(at, false);
-        self.report(at, true);
-        let op = self.plan.op(called);
-        self.note_fetch(batch.lead(), called, key);
-        if let (Action::Read { data, .. }, Some(next)) = (op.action, op.next)
+        if has_other || has_timer {
+            self.give_up(at, false);
+        } else {
+            self.system.waits[at].deadline = NEVER;
+        }
+        if has_permit {
+            self.report(at, true);
+        }
+        let Action::Read { data, .. } = op.action else { return self.finish(at, outcome, &got) };
+        self.note_fetch(request, called, key);
+        if let Some(next) = op.next
             && self.plan.table(data).shards == 0
         {
             if outcome == Outcome::Miss {
                 return self.fall_back(at, next, true);
             }
             if self.plan.site(op.part).kind != Kind::Cache {
+                let batch = self.system.waits[at].batch.clone();
                 self.fill(Fill { op: next, batch, key, version, origin: origin.0, parent });
                 if self.system.waits[at].flight.0 == Flight::Leads && outcome == Outcome::Done {
                     self.share(called, data, key, version);
@@ -268,7 +274,7 @@ impl Engine<'_> {
         if self.joins_flight(id, is_miss) {
             self.set_deadline(id, next)
         } else {
-            self.start_try(id)
+            self.start_try(id, next)
         }
     }
 
@@ -339,7 +345,7 @@ impl Engine<'_> {
         } else if let Some(stage) = self.plan.op(op).retry_stage {
             return self.retry_from(id, stage);
         } else {
-            self.start_try(id);
+            self.start_try(id, op);
         }
         if is_hedge || self.system.waits[id].tries.0 > 0 {
             self.mark_retry(id);

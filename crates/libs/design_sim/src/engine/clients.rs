@@ -28,7 +28,7 @@ impl Engine<'_> {
         let (id, clock) = (self.system.observer.open(self.plan, flow, draw, user), self.clock());
         let request = &mut self.system.observer.requests[id];
         if let Some(gauges) = &mut self.gauges {
-            request.trace.0 = gauges.begin_trace(request.number, flow, clock);
+            gauges.begin_trace(&mut request.trace.0, request.number, flow, clock);
         }
         if let Some(crawl) = self.plan.source(flow).crawl.filter(|it| request.key >= it.busy_keys) {
             request.extras_mut().deadline = Some(self.now + self.plan.table(crawl.data).fresh);
@@ -121,7 +121,11 @@ impl Engine<'_> {
         let trace = &mut request.trace.0;
         (trace.answer, trace.lack, trace.stale) =
             (Some((outcome, clock - trace.sent)), lack, stale);
-        let own_stale = got.own_stale.0.filter(|_| !outcome.is_failure());
+        let own_stale = got
+            .details
+            .get()
+            .and_then(|details| details.own_stale.0)
+            .filter(|_| !outcome.is_failure());
         trace.own_stale = own_stale;
         if let Some(gauges) = &mut self.gauges {
             gauges.count_answer(trace);
@@ -156,29 +160,37 @@ impl Engine<'_> {
     }
 
     /// Something has stopped working for these requests.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn release(&mut self, batch: &Batch) {
-        for id in batch.requests() {
-            let holders = &mut self.system.observer.requests[*id].holders;
-            *holders -= 1;
-            if *holders == 0 {
-                self.settle(*id);
-            }
+        match batch {
+            Batch::None => {}
+            Batch::One(id) => self.release_one(*id),
+            Batch::Many(ids) => ids.iter().for_each(|id| self.release_one(*id)),
+        }
+    }
+
+    #[inline]
+    fn release_one(&mut self, id: RequestId) {
+        let holders = &mut self.system.observer.requests[id].holders;
+        *holders -= 1;
+        if *holders == 0 {
+            self.settle(id);
         }
     }
 
     fn settle(&mut self, id: RequestId) {
         let observer = &mut self.system.observer;
-        let mut request = observer.requests.remove(id);
+        let request = &mut observer.requests[id];
         request.trace.0.premature = request.history.0.premature;
-        let (settlement, harm) = (observer.settle(self.plan, &request), observer.harm);
+        let (partial, has_failed) = (request.partial(self.plan), request.answer.is_failure());
+        let (settlement, harm) = (observer.settle(self.plan, id), observer.harm);
         if settlement.lost.is_some() {
             self.tell_wrong(Wrong::Lost, harm.lost);
-        } else if !request.answer.is_failure() {
-            self.entrust_counts(&request);
+        } else if !has_failed {
+            self.entrust_counts(id);
         }
-        request.trace.0.partial = request.partial(self.plan);
-        if request.trace.0.partial.is_some() {
+        if partial.is_some() {
+            self.system.observer.requests[id].trace.0.partial = partial;
             self.system.observer.anomalies.0.partial += 1;
             if self.plan.goals.partial.is_some() {
                 self.tell_wrong(Wrong::Partial, self.system.observer.anomalies.0.partial);
@@ -188,8 +200,9 @@ impl Engine<'_> {
             self.tell_wrong(Wrong::Duplicate, harm.duplicates);
         }
         if let Some(gauges) = &mut self.gauges {
-            gauges.file(self.plan, request.trace.0, settlement);
+            gauges.file(self.plan, &mut self.system.observer.requests[id].trace.0, settlement);
         }
+        self.system.observer.requests.discard(id);
     }
 
     /// At the end of a run, settles the requests that are still open. What is left to a job is late, and not lost.

@@ -8,6 +8,7 @@ use crate::system::history::Premature;
 use crate::system::timing::Effect;
 use crate::system::versions::Version;
 use design::{Each, Kind};
+use std::ops::Range;
 
 /// The places of a data set's versions.
 const PRIMARY: usize = 0;
@@ -20,14 +21,23 @@ impl Engine<'_> {
         usize::from(site.slices.start + (machine - site.machines.start) / site.copies)
     }
 
-    /// The other machines of its shard that have all writes, or are receiving them.
-    pub(super) fn replicas(&self, machine: MachineId) -> impl Iterator<Item = MachineId> {
+    /// The machines of its shard.
+    fn copies(&self, machine: MachineId) -> Range<MachineId> {
         let site = self.plan.site(self.plan.owner(machine));
         let first = machine - (machine - site.machines.start) % site.copies;
-        (first..first + site.copies)
-            .filter(move |id| *id != machine && !self.system.machine(*id).is_behind)
+        first..first + site.copies
     }
 
+    fn is_replica(&self, copy: MachineId, primary: MachineId) -> bool {
+        copy != primary && !self.system.machine(copy).is_behind
+    }
+
+    /// The other machines of its shard that have all writes, or are receiving them.
+    pub(super) fn replicas(&self, machine: MachineId) -> impl Iterator<Item = MachineId> {
+        self.copies(machine).filter(move |id| self.is_replica(*id, machine))
+    }
+
+    #[inline(never)]
     pub(super) fn read(&mut self, id: CallId, data: DataId) -> Outcome {
         let Call { op: at, machine, key, item, ref batch, .. } = self.system.calls[id];
         let (op, table, lead) = (self.plan.op(at), self.plan.table(data), batch.lead());
@@ -96,12 +106,17 @@ impl Engine<'_> {
                 ),
                 false => request.owed.iter().any(|owed| owed.0 == data && version < owed.1),
             };
-        let mut got = Got { stale: is_stale.then_some((at, key)), ..Got::default() };
+        let mut got = Got::default();
+        if is_stale {
+            got.details.make().stale = Some((at, key));
+        }
         if !is_gathered {
-            let mut own = request.extras().into_iter().flat_map(|it| &it.own);
-            got.own_stale.0 = own.any(|own| own.0 == data && version < own.1).then_some(at);
+            let own = request.extras().map_or(&[][..], |extras| &extras.own);
+            if own.iter().any(|own| own.0 == data && version < own.1) {
+                got.details.make().own_stale.0 = Some(at);
+            }
             if self.plan.source(request.flow).tracked.has(data) {
-                got.versions.0.push((data, version));
+                got.details.make().versions.0.push((data, version));
             }
         }
         if is_gathered || op.options.each == Some(Each::Shard) {
@@ -110,7 +125,9 @@ impl Engine<'_> {
             (0..table.shards).for_each(|nth| got.set_bit(table.first_bit + nth));
         } else {
             got.reads.insert(data);
-            got.feed = table.is_feed.then_some((at, version));
+            if table.is_feed {
+                got.details.make().feed = Some((at, version));
+            }
         }
         got
     }
@@ -222,6 +239,7 @@ impl Engine<'_> {
         authors.map(|it| it.number).max().or_else(read)
     }
 
+    #[inline(never)]
     pub(super) fn change(&mut self, id: CallId, change: Change) -> Outcome {
         let Call { op: at, machine, key, is_job, ref batch, .. } = self.system.calls[id];
         let (op, table, data) = (self.plan.op(at), self.plan.table(change.data), change.data);
@@ -318,8 +336,10 @@ impl Engine<'_> {
     /// Each replica works on a write as long as the primary did.
     fn burden_replicas(&mut self, apply: Option<OpId>, primary: MachineId, weight: u32) {
         let Some(apply) = apply.filter(|_| !self.plan.is_manual) else { return };
-        let replicas: Vec<MachineId> = self.replicas(primary).collect();
-        for replica in replicas {
+        for replica in self.copies(primary) {
+            if !self.is_replica(replica, primary) {
+                continue;
+            }
             let call = self.open_call(apply, Batch::None, replica, Waiter::Nobody, 0);
             (self.system.calls[call].item, self.system.calls[call].phase) = (weight, Phase::Served);
             self.take_core(call);

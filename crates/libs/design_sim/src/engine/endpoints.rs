@@ -3,6 +3,7 @@
 use super::Engine;
 use crate::plan::{Action, MachineId, OpId, Plan};
 use crate::system::call::{Batch, Call, CallId, Got, Outcome, Parent, Waiter};
+use crate::system::storage::Rare;
 use crate::system::timing::Waited;
 use design::{Each, Share};
 use traffic_policies::station::Admission;
@@ -14,6 +15,7 @@ fn stages(plan: &Plan, endpoint: OpId) -> &[Vec<OpId>] {
 
 impl Engine<'_> {
     /// A call of an endpoint arrives at its machine.
+    #[inline(never)]
     pub(super) fn take_thread(&mut self, id: CallId) {
         let machine = self.system.calls[id].machine;
         let capacity = self.plan.site(self.plan.owner(machine)).threads;
@@ -55,6 +57,7 @@ impl Engine<'_> {
     }
 
     /// Tells the balancer how many calls a machine has.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn count_open(&mut self, machine: MachineId) {
         let threads = &self.system.machine(machine).threads;
         let open = (threads.serving.len() + threads.waiting.len()) as u32;
@@ -90,8 +93,10 @@ impl Engine<'_> {
                 }
                 let call = &mut self.system.calls[id];
                 call.stage += 1;
-                call.next_items.clear();
-                steps.iter().enumerate().for_each(|(nth, op)| self.start_step(id, nth, *op));
+                call.next_items = Rare::default();
+                for (nth, op) in steps.iter().enumerate() {
+                    self.start_step(id, nth, *op);
+                }
                 continue;
             }
             let goes_on =
@@ -140,15 +145,19 @@ impl Engine<'_> {
         }
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn start_repetitions(&mut self, id: CallId, nth: usize, at: OpId) {
         let count = self.repetitions(at, &self.system.calls[id].batch);
         let (call, first) = (&mut self.system.calls[id], count.min(self.plan.op(at).at_once));
         call.open += first;
         if first < count {
-            call.next_items.resize(call.next_items.len().max(nth + 1), u32::MAX);
-            call.next_items[nth] = first;
+            let next_items = call.next_items.make();
+            next_items.resize(next_items.len().max(nth + 1), u32::MAX);
+            next_items[nth] = first;
         }
-        (0..first).for_each(|item| self.start_item(id, at, item));
+        for item in 0..first {
+            self.start_item(id, at, item);
+        }
     }
 
     /// Whether a step with a `chance` is taken. A search tries both.
@@ -161,6 +170,7 @@ impl Engine<'_> {
     }
 
     /// Opens a step that an endpoint's own machine takes.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn open_local(&mut self, id: CallId, op: OpId) -> CallId {
         let call = &mut self.system.calls[id];
         call.open += 1;
@@ -194,6 +204,7 @@ impl Engine<'_> {
         self.plan.source(self.system.observer.requests[batch.lead()].flow).is_celebrity
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn start_item(&mut self, id: CallId, at: OpId, item: u32) {
         let (op, batch) = (self.plan.op(at), self.system.calls[id].batch.clone());
         let request = &self.system.observer.requests[batch.lead()];
@@ -217,13 +228,14 @@ impl Engine<'_> {
     /// One repetition of a step has ended. The endpoint ends with the worst outcome, once its whole stage has.
     pub(super) fn step_done(&mut self, id: CallId, step: OpId, outcome: Outcome, got: &Got) {
         let (plan, op) = (self.plan, self.plan.op(step));
-        let Call { op: endpoint, stage, .. } = self.system.calls[id];
-        let position = || {
+        let call = &mut self.system.calls[id];
+        let Call { op: endpoint, stage, .. } = *call;
+        let position = move || {
             stages(plan, endpoint)[usize::from(stage) - 1]
                 .iter()
                 .position(|it| *it == step || plan.op(*it).next == Some(step))
         };
-        self.system.calls[id].got.merge(got);
+        call.got.merge(got);
         if let Some(shards) = plan.fan_out(op).filter(|_| outcome != Outcome::Done) {
             self.system.calls[id].open -= 1;
             return self.start_repetitions(id, position().unwrap_or(0), shards);
@@ -238,9 +250,10 @@ impl Engine<'_> {
         if is_fatal || outcome == Outcome::Taken {
             call.outcome = call.outcome.max(outcome);
         }
-        if !call.next_items.is_empty() && call.outcome == Outcome::Done {
+        if call.next_items.get().is_some() && call.outcome == Outcome::Done {
             let count = self.repetitions(step, &self.system.calls[id].batch);
-            let next = position().and_then(|nth| self.system.calls[id].next_items.get_mut(nth));
+            let next =
+                position().and_then(|nth| self.system.calls[id].next_items.make().get_mut(nth));
             if let Some(next) = next.filter(|next| **next < count) {
                 *next += 1;
                 let item = *next - 1;

@@ -26,7 +26,7 @@ impl Engine<'_> {
     }
 
     /// The lock that a call needs. Nobody competes for a new key, nor with a write that takes no time.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn lock_key(&self, call: &Call) -> Option<LockKey> {
         let op = self.plan.op(call.op);
         let change = match op.action {
@@ -91,7 +91,7 @@ impl Engine<'_> {
     }
 
     /// Gives back the lock that a call has for itself.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn unlock(&mut self, id: CallId) {
         if let Some(key) = self.lock_key(&self.system.calls[id]) {
             self.hand_on(key, id);
@@ -128,6 +128,7 @@ impl Engine<'_> {
     }
 
     /// A read `for-update` leaves its lock and its connection to its endpoint.
+    #[inline(never)]
     pub(super) fn keep_lock(&mut self, id: CallId) {
         let call = &self.system.calls[id];
         let (Some(endpoint), Some(key), primary) =

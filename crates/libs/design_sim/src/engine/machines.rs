@@ -2,7 +2,7 @@
 
 use super::Engine;
 use crate::plan::{Action, MachineId, Site, nanos};
-use crate::system::call::{Call, CallId, Got, Outcome, Phase, Waiter};
+use crate::system::call::{Call, CallId, Got, Outcome, Phase, RequestId, Waiter};
 use crate::system::events::{Event, Fact};
 use crate::system::timing::{Barrier, Waited};
 
@@ -21,7 +21,7 @@ impl Engine<'_> {
         let (clock, call) = (self.clock(), &mut self.system.calls[id]);
         debug_assert_eq!(call.phase, Phase::Travelling, "a call arrives once");
         (call.phase, call.timing.0.since) = (Phase::Served, clock);
-        let (at, machine, request) = (call.op, call.machine, call.batch.lead());
+        let (at, machine) = (call.op, call.machine);
         let op = self.plan.op(at);
         let site = self.plan.site(op.part);
         if self.is_parted(id) {
@@ -38,7 +38,7 @@ impl Engine<'_> {
             self.system.calls[id].timing.0.barrier = Some(Barrier::Probe);
             self.reply(id, Outcome::Dead);
         } else if op.action.stages().is_some() {
-            self.tell_by_hand(Fact::Began(request, at, machine));
+            self.tell_of_call(id, |request| Fact::Began(request, at, machine));
             self.take_thread(id);
         } else if self.plan.is_manual {
             match self.lock_key(&self.system.calls[id]) {
@@ -50,8 +50,16 @@ impl Engine<'_> {
         }
     }
 
-    /// Begins a call that runs no endpoint.
+    /// With manual traffic, tells of a call's request.
     #[inline]
+    fn tell_of_call(&mut self, id: CallId, fact: impl FnOnce(RequestId) -> Fact) {
+        if self.plan.is_manual {
+            self.facts.push(fact(self.system.calls[id].batch.lead()));
+        }
+    }
+
+    /// Begins a call that runs no endpoint.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn serve(&mut self, id: CallId) {
         let site = self.plan.site(self.plan.op(self.system.calls[id].op).part);
         if site.kind.is_managed() {
@@ -75,6 +83,7 @@ impl Engine<'_> {
     }
 
     /// A managed part has no queue. Half of the calls that a provider drops have their effect.
+    #[inline(never)]
     fn reach_provider(&mut self, id: CallId, site: &Site) {
         if self.is_throttled(id, site) {
             return self.reply(id, Outcome::Limited);
@@ -93,13 +102,13 @@ impl Engine<'_> {
     }
 
     /// Books the end of a call's work, which takes longer on a slow machine.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn end_work_after(&mut self, id: CallId, time: u64) {
         let call = &mut self.system.calls[id];
         let (op, slowdown) = (call.op, self.system.machines[usize::from(call.machine)].slowdown.0);
         call.timing.0.is_slowed = slowdown.is_some();
         call.slowdown.0 = slowdown.and_then(NonZeroU32::new);
-        self.after(time * u64::from(slowdown.unwrap_or(1)), Event::Done(id, op));
+        self.book(time * u64::from(slowdown.unwrap_or(1)), Event::Done(id, op));
     }
 
     pub(super) fn fall_silent(&mut self, id: CallId) {
@@ -137,7 +146,7 @@ impl Engine<'_> {
         admission != Admission::Refused
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn count_busy(&mut self, machine: MachineId) {
         let own = self.system.machine_mut(machine);
         if self.plan.has_autoscaler {
@@ -146,7 +155,7 @@ impl Engine<'_> {
                 * own.cores.serving.len() as u64;
         }
         if let Some(gauges) = &mut self.gauges {
-            gauges.count_busy(machine, self.system.machine(machine), self.now);
+            gauges.count_busy(machine, own, self.now);
         }
     }
 
@@ -162,6 +171,7 @@ impl Engine<'_> {
         true
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn start_work(&mut self, id: CallId) {
         if self.drops_work(id) {
             return self.end_work_after(id, 0);
@@ -184,7 +194,7 @@ impl Engine<'_> {
         self.end_work_after(id, time);
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn varied(&mut self, mean: u64, spread: Spread) -> u64 {
         match (spread, self.calendar()) {
             (Spread::Normal(deviation), Some(calendar)) => {
@@ -195,21 +205,28 @@ impl Engine<'_> {
         }
     }
 
-    /// The number of records that a call touches, with its outbox. Each user stands for many followers of a celebrity.
+    /// The number of records that a call touches, with its outbox.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn weight(&self, call: &Call) -> u32 {
         let op = self.plan.op(call.op);
-        match (op.action, op.action.data().map(|data| self.plan.table(data))) {
-            (Action::Apply, _) => call.item,
-            (Action::Read { .. }, Some(table)) if self.plan.site(op.part).kind == Kind::Store => {
-                table.split
+        match op.action {
+            Action::Apply => call.item,
+            Action::Read { data, .. } if self.plan.site(op.part).kind == Kind::Store => {
+                self.plan.table(data).split
             }
-            (_, Some(table))
-                if op.options.each == Some(Each::Follower) && self.is_celebrity(&call.batch) =>
-            {
-                table.celebrity.div_ceil(table.keys)
-            }
-            _ => 1 + op.outbox.len() as u32,
+            _ => self.followers_of_each(call).unwrap_or(1 + op.outbox.len() as u32),
         }
+    }
+
+    /// The followers of a celebrity for whom a call stands.
+    #[inline]
+    fn followers_of_each(&self, call: &Call) -> Option<u32> {
+        let op = self.plan.op(call.op);
+        if op.options.each != Some(Each::Follower) || !self.is_celebrity(&call.batch) {
+            return None;
+        }
+        let table = self.plan.table(op.action.data()?);
+        Some(table.celebrity.div_ceil(table.keys))
     }
 
     /// Notes that a call has got what it waited for.
@@ -223,16 +240,19 @@ impl Engine<'_> {
     }
 
     /// A call's work ends, or its replicas have its write.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn done(&mut self, id: CallId) {
-        let Call { machine, phase, op, outcome, .. } = self.system.calls[id];
-        self.system.calls[id].slowdown.0 = None;
+        let call = &mut self.system.calls[id];
+        let Call { machine, phase, op, outcome, .. } = *call;
+        call.slowdown.0 = None;
         let site = self.plan.site(self.plan.owner(machine));
         if phase == Phase::Served && !site.kind.is_managed() {
             self.count_busy(machine);
-            let cores = &mut self.system.machine_mut(machine).cores;
-            let held = cores.finish(|other| *other == id);
-            debug_assert!(held.is_some(), "a call gives back the core that it took");
-            self.start_next_work(machine);
+            let own = self.system.machine_mut(machine);
+            own.free_core(id);
+            if !own.cores.waiting.is_empty() {
+                self.start_next_work(machine);
+            }
         }
         match (self.plan.op(op).action, self.system.calls[id].waiter) {
             (_, Waiter::Call(endpoint)) if outcome.is_failure() => {
@@ -260,8 +280,9 @@ impl Engine<'_> {
     /// Does what a call asks for, and replies.
     fn perform(&mut self, id: CallId) {
         let at = self.system.calls[id].op;
-        let site = self.plan.site(self.plan.op(at).part);
-        let outcome = match self.plan.op(at).action {
+        let op = self.plan.op(at);
+        let site = self.plan.site(op.part);
+        let outcome = match op.action {
             _ if site.is_quorum && self.lacks_quorum(id) => Outcome::Dead,
             Action::Change(change) if self.must_sync(id, change) => {
                 if self.is_split(self.system.calls[id].machine) {
@@ -282,16 +303,16 @@ impl Engine<'_> {
             Action::Push(data) => self.push(id, data),
             _ => Outcome::Done,
         };
-        self.tell_by_hand(Fact::Did(self.system.calls[id].batch.lead(), at, outcome));
+        self.tell_of_call(id, |request| Fact::Did(request, at, outcome));
         if matches!(outcome, Outcome::Done | Outcome::Repeated) {
-            let confirms = self.plan.op(at).confirms.0;
+            let confirms = op.confirms.0;
             self.system.calls[id].got.confirmed.0 |= confirms;
             self.note_success(id, |history| history.stored.0 |= confirms);
         }
         if site.kind == Kind::Cache {
             self.count_forgotten(self.system.calls[id].machine);
         }
-        if self.plan.op(at).options.is_for_update && !outcome.is_failure() {
+        if op.options.is_for_update && !outcome.is_failure() {
             self.keep_lock(id);
         }
         self.unlock(id);
@@ -323,7 +344,7 @@ impl Engine<'_> {
         if self.plan.is_manual {
             self.replies.push_back(id);
         } else {
-            self.after(hop, Event::Reply(id, op));
+            self.book(hop, Event::Reply(id, op));
         }
     }
 }

@@ -13,6 +13,8 @@
 //! - A call that meets a partition times out at once.
 //! - A user reconnects and polls only when all is at rest. The writes for that user are due after that.
 //! - Time passes only at rest, and bytes take none. A record has a link only where an optional step may lose it.
+//!
+//! The rules that each call passes are always inlined in a native program. In wasm they are not, to keep the page small.
 
 mod caches;
 mod calendar;
@@ -24,6 +26,7 @@ mod deadlines;
 mod deploys;
 mod driver;
 mod endpoints;
+mod event_queue;
 mod faults;
 mod fleet;
 mod hangs;
@@ -79,6 +82,8 @@ pub struct Engine<'a> {
     driver: Driver<'a>,
     /// The present instant. With manual traffic it stays 0, so that equal states are found equal.
     now: u64,
+    /// With manual traffic, the time that traces give to the steps so far: a millisecond each.
+    stepped: u64,
     facts: Vec<Fact>,
     /// With manual traffic, the replies that arrive in this step.
     replies: VecDeque<CallId>,
@@ -143,7 +148,17 @@ impl<'a> Engine<'a> {
         if let Some(gauges) = gauges.as_mut().filter(|_| plan.is_manual) {
             gauges.steps += 1;
         }
-        Engine { plan, system, gauges, driver, now, facts: Vec::new(), replies: VecDeque::new() }
+        let stepped = gauges.as_ref().map_or(0, |gauges| gauges.steps * 1_000_000);
+        Engine {
+            plan,
+            system,
+            gauges,
+            driver,
+            now,
+            stepped,
+            facts: Vec::new(),
+            replies: VecDeque::new(),
+        }
     }
 
     /// Does the work of one step, and marks its faults at the step's beginning.
@@ -162,7 +177,7 @@ impl<'a> Engine<'a> {
         }
     }
 
-    #[inline]
+    #[inline(always)]
     fn dispatch(&mut self, event: Event) {
         if self.system.controls.0.paused != 0 && self.hold(event) {
             return;
@@ -171,6 +186,14 @@ impl<'a> Engine<'a> {
             Event::Arrive(call, _) => self.arrive(call),
             Event::Done(call, _) => self.done(call),
             Event::Reply(call, _) => self.receive(call),
+            _ => self.dispatch_other(event),
+        }
+    }
+
+    /// Handles the rarer events, out of the way of those that each call has.
+    #[inline(never)]
+    fn dispatch_other(&mut self, event: Event) {
+        match event {
             Event::Timer(wait, _) => self.ring(wait),
             Event::Deadline(op) => self.pass_deadlines(op),
             Event::Request(flow) => self.request_by_chance(flow),
@@ -205,7 +228,7 @@ impl<'a> Engine<'a> {
             Event::Drain(machine, looks) => self.drain(machine, looks),
             Event::RollOn(machine) => self.roll_on(machine),
             Event::CheckRegions => self.check_regions(),
-            Event::Slice => {}
+            Event::Slice | Event::Arrive(..) | Event::Done(..) | Event::Reply(..) => {}
         }
     }
 
@@ -222,15 +245,7 @@ impl<'a> Engine<'a> {
         let Some(before) = self.calendar().map(|calendar| calendar.events) else { return };
         let most = (before + EVENTS_A_SECOND_MAX)
             .min(EVENTS_A_SECOND_MAX * (1 + 3 * until.div_ceil(nanos(Span::secs(1)))));
-        let mut is_overrun = false;
-        while let Some(calendar) = self.calendar()
-            && !is_overrun
-            && let Some(event) = calendar.take_before(until)
-        {
-            is_overrun = calendar.events >= most;
-            self.now = calendar.now;
-            self.dispatch(event);
-        }
+        let mut is_overrun = self.run_events(until, most);
         self.now = until;
         is_overrun |= self.system.calls.len() + self.stranded_writes() > OPEN_CALLS_MAX;
         let is_drained =
@@ -258,6 +273,22 @@ impl<'a> Engine<'a> {
         self.facts.extend(end.map(Fact::Ended));
     }
 
+    /// Handles the events before an instant. Returns whether it has stopped because the run has had the `most`.
+    #[inline(never)]
+    fn run_events(&mut self, until: u64, most: u64) -> bool {
+        while let Some(calendar) = self.calendar()
+            && let Some(event) = calendar.take_before(until)
+        {
+            let is_overrun = calendar.events >= most;
+            self.now = calendar.now;
+            self.dispatch(event);
+            if is_overrun {
+                return true;
+            }
+        }
+        false
+    }
+
     fn read_gauges(&mut self, is_last: bool) {
         self.advance_links();
         if let Some(gauges) = &mut self.gauges {
@@ -266,20 +297,21 @@ impl<'a> Engine<'a> {
     }
 
     /// Books an event, and returns its instant.
-    #[inline]
+    #[inline(never)]
     fn after(&mut self, wait: u64, event: Event) -> u64 {
+        self.book(wait, event);
+        if self.plan.is_manual { 0 } else { self.now + wait }
+    }
+
+    /// Books one of the events that each call has, for which inlining pays.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn book(&mut self, wait: u64, event: Event) {
         match &mut self.driver {
-            Driver::Calendar(calendar) => {
-                match wait == self.plan.hop {
-                    true => calendar.book_hop(self.now + wait, event),
-                    false => calendar.book(self.now + wait, event),
-                }
-                self.now + wait
+            Driver::Calendar(calendar) if wait == self.plan.hop => {
+                calendar.book_hop(self.now + wait, event)
             }
-            Driver::Kernel(cx) => {
-                cx.after(Span::micros(wait / 1_000), event);
-                0
-            }
+            Driver::Calendar(calendar) => calendar.book(self.now + wait, event),
+            Driver::Kernel(cx) => cx.after(Span::micros(wait / 1_000), event),
         }
     }
 
@@ -321,10 +353,10 @@ impl<'a> Engine<'a> {
         }
     }
 
-    /// The instant that traces note. With manual traffic each step counts as a millisecond.
+    /// The instant that traces note.
     #[inline]
     fn clock(&self) -> u64 {
-        self.now + self.gauges.as_ref().map_or(0, |gauges| gauges.steps * 1_000_000)
+        self.now + self.stepped
     }
 
     /// Tells of a single request, unless there are too many to tell.

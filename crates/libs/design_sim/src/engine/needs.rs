@@ -9,7 +9,10 @@ impl Engine<'_> {
     /// Notes a success in the history of a call's requests, if their flow has needs.
     #[inline]
     pub(super) fn note_success(&mut self, call: CallId, note: impl Fn(&mut History)) {
-        for id in self.system.calls[call].batch.requests().iter().filter(|_| self.plan.has_needs) {
+        if !self.plan.has_needs {
+            return;
+        }
+        for id in self.system.calls[call].batch.requests() {
             let request = &mut self.system.observer.requests[*id];
             let (source, history) = (self.plan.source(request.flow), &mut request.history.0);
             if !source.needs.is_empty() {
@@ -21,6 +24,7 @@ impl Engine<'_> {
     }
 
     /// A step begins.
+    #[inline(never)]
     pub(super) fn check_needs(&mut self, op: OpId, batch: &Batch) {
         for id in batch.requests() {
             let request = &mut self.system.observer.requests[*id];

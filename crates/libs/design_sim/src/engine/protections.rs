@@ -1,7 +1,7 @@
 //! What keeps tries from a part: back-off, a retry budget, a circuit breaker, single flight, and an operator's rules.
 
 use super::Engine;
-use crate::plan::{DataId, OpId, nanos, token_bucket};
+use crate::plan::{DataId, Op, OpId, nanos, token_bucket};
 use crate::system::added::Added;
 use crate::system::breaker::RateBreaker;
 use crate::system::call::{Flight, Got, Outcome, Parent, Wait, WaitId};
@@ -54,8 +54,16 @@ impl Engine<'_> {
         self.system.controls.0.guards.entry((wait.op, caller)).or_insert(new)
     }
 
-    /// What fails a try at once, if anything does. A hedge has the permit of its try.
+    /// Whether anything may fail the tries of an op at once.
     #[inline]
+    pub(super) fn has_barriers(&self, op: &Op) -> bool {
+        op.options.has_budget
+            || op.options.has_breaker
+            || !self.system.controls.0.overrides.is_empty()
+    }
+
+    /// What fails a try at once, if anything does. A hedge has the permit of its try.
+    #[inline(never)]
     pub(super) fn barrier(&mut self, id: WaitId, op: OpId, is_hedge: bool) -> Option<Barrier> {
         let (options, set) = (&self.plan.op(op).options, self.system.controls.0.of(op));
         if options.has_budget && !is_hedge && self.system.waits[id].tries.0 == 0 {
@@ -141,6 +149,7 @@ impl Engine<'_> {
     }
 
     /// The leading read hands its record to the steps whose cache has failed.
+    #[inline(never)]
     pub(super) fn share(&mut self, op: OpId, data: DataId, key: u32, version: Version) {
         for id in self.system.controls.0.flights.get(&(op, key)).cloned().unwrap_or_default() {
             if self.role(id, op, key) != Some(Flight::Shares) {
@@ -158,6 +167,7 @@ impl Engine<'_> {
     }
 
     /// The leading read has ended. The others share its failure, or else find its record in the cache.
+    #[inline(never)]
     pub(super) fn land(&mut self, op: OpId, key: u32, outcome: Outcome) {
         for id in self.system.controls.0.flights.remove(&(op, key)).unwrap_or_default() {
             if !matches!(self.role(id, op, key), Some(Flight::Follows | Flight::Shares)) {

@@ -9,6 +9,7 @@ use crate::system::call::{Batch, Call, CallId, Job, Outcome, Parent, RequestId, 
 use crate::system::events::{Event, Fact, Wrong};
 use design::{Each, Excess};
 use kernel::{Aside, rng};
+use std::rc::Rc;
 
 impl Engine<'_> {
     /// The number of a queue's jobs that are not done.
@@ -19,6 +20,7 @@ impl Engine<'_> {
         }
     }
 
+    #[inline(never)]
     pub(super) fn enqueue(&mut self, id: CallId, delay: u64) -> Outcome {
         let Call { op: at, mut key, item, ref batch, .. } = self.system.calls[id];
         let (op, mut request) = (self.plan.op(at), batch.lead());
@@ -105,10 +107,21 @@ impl Engine<'_> {
             partition.taken.push(first);
             if let Action::Run { can_merge: true, .. } = self.plan.op(op).action {
                 let seen = partition.waiting.len().min(self.plan.site(queue).batch - 1);
-                let (alike, others): (Vec<Job>, Vec<Job>) =
-                    partition.waiting.drain(..seen).partition(|job| (job.op, job.key) == (op, key));
-                partition.taken.extend(alike);
-                others.into_iter().rev().for_each(|job| partition.waiting.push_front(job));
+                // The others move to the back of those seen, in their order.
+                let mut alike = seen;
+                for nth in (0..seen).rev() {
+                    let job = &partition.waiting[nth];
+                    if (job.op, job.key) == (op, key) {
+                        partition.taken.push(job.clone());
+                    } else {
+                        alike -= 1;
+                        partition.waiting[alike] = job.clone();
+                    }
+                }
+                if alike > 0 {
+                    partition.waiting.drain(..alike);
+                    partition.taken[1..].reverse();
+                }
             }
             for job in partition.taken.iter().filter(|_| self.gauges.is_some()) {
                 self.system.observer.requests[job.request].trace.0.note_job(job, clock, true);
@@ -118,7 +131,7 @@ impl Engine<'_> {
         let Job { request, op, key, .. } = partition.taken[0];
         let batch = match partition.taken.len() {
             1 => Batch::One(request),
-            _ => Batch::Many(partition.taken.iter().map(|job| job.request).collect()),
+            _ => Batch::Many(Rc::new(partition.taken.iter().map(|job| job.request).collect())),
         };
         if is_again {
             self.tell_by_hand(Fact::Redelivered(request, op));
@@ -130,6 +143,7 @@ impl Engine<'_> {
     }
 
     /// A consumer has done the jobs of a delivery, or failed. A dead one takes no job, and so uses up no attempt.
+    #[inline(never)]
     pub(super) fn delivered(&mut self, wait: &Wait, at: u16, outcome: Outcome) {
         let Caller::Part(queue) = self.plan.op(wait.op).caller else { return };
         let partition = &mut self.system.partitions[usize::from(at)];

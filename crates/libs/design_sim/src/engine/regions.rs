@@ -92,6 +92,9 @@ impl Engine<'_> {
     /// Whether a partition lies between a call and its caller.
     #[inline]
     pub(super) fn is_parted(&self, id: CallId) -> bool {
+        if self.system.cut_off.0 == 0 {
+            return false;
+        }
         let call = &self.system.calls[id];
         self.system.is_parted(self.plan, call.origin.0, call.machine)
     }

@@ -1,7 +1,7 @@
 //! The machine that gets a call.
 
 use super::{Driver, Engine};
-use crate::plan::{Action, MachineId, OpId, RegionId};
+use crate::plan::{Action, MachineId, Op, OpId, RegionId, Site};
 use crate::system::Role;
 use crate::system::controls::Duty;
 use balance::Tries;
@@ -20,7 +20,22 @@ pub(super) struct Route {
     pub origin: RegionId,
 }
 
+/// The number of a key's shard within its store.
+fn shard(site: &Site, op: &Op, key: u32, item: u32) -> u16 {
+    let spread = match (op.options.each, op.action) {
+        (Some(Each::Shard), _) => key.into(),
+        (_, Action::Change(change)) if change.split > 1 => {
+            rng::mix(key.into()) / 2 + u64::from(item)
+        }
+        _ => rng::mix(key.into()) / 2,
+    };
+    let nth = (spread % site.slices.len() as u64) as u16;
+    // The shards of the home regions take turns, as the keys of their users do.
+    nth - nth % site.homes + (key % u32::from(site.homes)) as u16
+}
+
 impl Engine<'_> {
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn route(&mut self, at: OpId, key: u32, item: u32, route: Route) -> MachineId {
         let op = self.plan.op(at);
         let site = self.plan.site(op.part);
@@ -35,16 +50,7 @@ impl Engine<'_> {
             Role::Queue { leader, .. } => *leader,
             Role::Plain if site.kind == Kind::Gateway => self.gateway(at, key, route.origin),
             Role::Plain => {
-                let spread = match (op.options.each, op.action) {
-                    (Some(Each::Shard), _) => key.into(),
-                    (_, Action::Change(change)) if change.split > 1 => {
-                        rng::mix(key.into()) / 2 + u64::from(item)
-                    }
-                    _ => rng::mix(key.into()) / 2,
-                };
-                let nth = (spread % site.slices.len() as u64) as u16;
-                // The shards of the home regions take turns, as the keys of their users do.
-                let nth = nth - nth % site.homes + (key % u32::from(site.homes)) as u16;
+                let nth = if site.slices.len() == 1 { 0 } else { shard(site, op, key, item) };
                 match op.action {
                     Action::Read { is_primary: false, .. } if site.copies > 1 => {
                         let first = first + nth * site.copies;
@@ -57,6 +63,7 @@ impl Engine<'_> {
     }
 
     /// The choice of a service's balancer among the machines of one region.
+    #[inline(never)]
     fn balance(&mut self, near: Range<MachineId>, route: Route) -> MachineId {
         let (Some((balancer, _)), Driver::Calendar(calendar)) =
             (self.system.balancer(self.plan, near.start), &mut self.driver)

@@ -4,11 +4,12 @@ use super::calendar::Calendar;
 use crate::gauges::Gauges;
 use crate::plan::Plan;
 use crate::system::System;
+use crate::system::storage::clone_by_fields;
 use kernel::Aside;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug, PartialEq, Eq)]
 pub struct State {
     pub system: System,
     /// Under load the engine has its own. With manual traffic the kernel books the events.
@@ -16,6 +17,8 @@ pub struct State {
     /// A search leaves them as they are, and so never copies them.
     pub gauges: Aside<Rc<Gauges>>,
 }
+
+clone_by_fields!(State { system, calendar, gauges });
 
 /// Under load the state is large, and each event changes the calendar's dice or count. These stand for all of it.
 impl Hash for State {

@@ -153,22 +153,30 @@ impl Gauges {
         let op = &mut self.open.ops[usize::from(call.op)];
         op.ended += 1;
         let (timing, has_failed) = (&call.timing.0, call.outcome.is_failure());
-        let is_late = timing.left.is_some_and(|it| it.1);
-        op.failed += u64::from(has_failed || is_late);
-        op.wasted += u64::from(is_late && !has_failed);
-        op.shed += u64::from(call.outcome == Outcome::Refused && call.stage == 0);
-        op.barred +=
-            u64::from(!matches!(timing.barrier, None | Some(Barrier::Deadline | Barrier::Quorum)));
-        op.far += u64::from(timing.is_far);
-        op.conflicts += u64::from(call.outcome == Outcome::Conflict);
-        op.lost_updates += u64::from(matches!(timing.effect, Some(Effect::LostUpdate(_))));
-        op.unconnected += u64::from(timing.barrier == Some(Barrier::Connections));
-        op.retries += u64::from(timing.is_retry);
-        op.in_retries += u64::from(timing.is_in_retry);
-        op.missed += u64::from(call.outcome == Outcome::Miss);
-        op.cut_off += u64::from(call.timing.0.is_cut_off);
         op.time += now - timing.sent;
         op.held += now - timing.sent - timing.thread_wait;
+        op.missed += u64::from(call.outcome == Outcome::Miss);
+        if has_failed {
+            op.failed += 1;
+            op.shed += u64::from(call.outcome == Outcome::Refused && call.stage == 0);
+            op.conflicts += u64::from(call.outcome == Outcome::Conflict);
+        } else if let Some((_, true)) = timing.left {
+            op.failed += 1;
+            op.wasted += 1;
+        }
+        if let Some(barrier) = timing.barrier {
+            op.barred += u64::from(!matches!(barrier, Barrier::Deadline | Barrier::Quorum));
+            op.unconnected += u64::from(barrier == Barrier::Connections);
+        }
+        if let Some(Effect::LostUpdate(_)) = timing.effect {
+            op.lost_updates += 1;
+        }
+        if timing.is_in_retry {
+            op.in_retries += 1;
+            op.retries += u64::from(timing.is_retry);
+        }
+        op.far += u64::from(timing.is_far);
+        op.cut_off += u64::from(timing.is_cut_off);
     }
 
     #[inline]
@@ -207,8 +215,9 @@ impl Gauges {
         self.open.traffic = self.open.traffic.saturating_add(bytes * cents);
     }
 
-    pub fn begin_trace(&mut self, number: Version, flow: FlowId, sent: u64) -> Trace {
-        Trace { number, flow, sent, bars: self.spare.pop().unwrap_or_default(), ..Trace::default() }
+    pub fn begin_trace(&mut self, trace: &mut Trace, number: Version, flow: FlowId, sent: u64) {
+        (trace.number, trace.flow, trace.sent) = (number, flow, sent);
+        trace.bars = self.spare.pop().unwrap_or_default();
     }
 
     pub fn count_answer(&mut self, trace: &Trace) {
@@ -230,12 +239,12 @@ impl Gauges {
     }
 
     /// Keeps the trace of a settled request if it is evidence.
-    pub fn file(&mut self, plan: &Plan, mut trace: Trace, settlement: Settlement) {
+    pub fn file(&mut self, plan: &Plan, trace: &mut Trace, settlement: Settlement) {
         self.open.flows[usize::from(trace.flow)].partial += u64::from(trace.partial.is_some());
         let Some((outcome, took)) = trace.answer else { return };
         let (evidence, flow, mut shared) = (&mut self.evidence, usize::from(trace.flow), None);
         let mut keep = || Rc::clone(shared.get_or_insert_with(|| Rc::new(trace.clone())));
-        Timeline::offer(&mut self.timeline, &trace, &mut keep);
+        Timeline::offer(&mut self.timeline, trace, &mut keep);
         if has_latency(outcome) {
             let (classes, class) = (&mut evidence.slow[flow], class(took));
             if classes.len() <= class {
@@ -296,7 +305,7 @@ impl Gauges {
         }
         if self.spare.len() < CLAIMS {
             trace.bars.clear();
-            self.spare.push(trace.bars);
+            self.spare.push(std::mem::take(&mut trace.bars));
         }
     }
 

@@ -118,10 +118,11 @@ impl Simulation {
 
     /// The machines that can die.
     fn mortals(&self, state: &State) -> impl Iterator<Item = MachineId> {
-        let sites = self.plan.sites.iter().filter(|site| !site.kind.is_managed());
-        sites
-            .flat_map(|site| site.machines.clone())
-            .filter(|id| state.system.machine(*id).duty.0 == Duty::Running)
+        let plan = &*self.plan;
+        (0..plan.owners.len() as MachineId).filter(|id| {
+            !plan.site(plan.owner(*id)).kind.is_managed()
+                && state.system.machine(*id).duty.0 == Duty::Running
+        })
     }
 
     /// Whether the menu has the death of a machine. All others are like one of the first two of a part in one region.

@@ -5,6 +5,7 @@
 mod build;
 mod flows;
 mod guards;
+pub(crate) mod memo;
 mod op;
 mod operations;
 mod parts;
@@ -21,6 +22,7 @@ pub use popularity::Popularity;
 use balance::Policy;
 use design::{Arrivals, Each, Goals, Kind, Need, Share};
 use kernel::Span;
+use std::num::NonZeroU16;
 use std::ops::Range;
 use traffic_policies::station::Capacity;
 
@@ -75,7 +77,12 @@ impl DataSets {
     }
 
     pub fn iter(self) -> impl Iterator<Item = DataId> {
-        (0..(u16::BITS - self.0.leading_zeros()) as DataId).filter(move |data| self.has(*data))
+        let mut rest = self.0;
+        std::iter::from_fn(move || {
+            let lowest = NonZeroU16::new(rest)?.trailing_zeros();
+            rest &= rest - 1;
+            Some(lowest as DataId)
+        })
     }
 }
 

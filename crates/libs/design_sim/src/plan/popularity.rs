@@ -1,5 +1,6 @@
 //! The popularity of keys, by Zipf's law.
 
+use super::memo::{Numbers, Subject, recall};
 use std::cell::OnceCell;
 
 const GUIDE_BITS: u32 = 13;
@@ -10,9 +11,9 @@ pub struct Popularity {
     keys: u32,
     exponent: f64,
     /// The chance of each key and all before it, out of 2³². Only a run under load needs them.
-    sums: OnceCell<Vec<u32>>,
+    sums: OnceCell<Numbers>,
     /// The first key of each of equal ranges of random numbers, so that a search is short.
-    guide: OnceCell<Vec<u32>>,
+    guide: OnceCell<Numbers>,
 }
 
 impl Popularity {
@@ -20,8 +21,13 @@ impl Popularity {
         Popularity { keys, exponent, ..Popularity::default() }
     }
 
+    /// All that the chances depend on.
+    pub(crate) fn inputs(&self) -> [u64; 2] {
+        [self.keys.into(), self.exponent.to_bits()]
+    }
+
     fn sums(&self) -> &[u32] {
-        self.sums.get_or_init(|| {
+        let compute = || {
             let weights = (1..=self.keys).map(|rank| libm::pow(rank.into(), -self.exponent));
             let sums = weights.scan(0.0, |sum, weight| {
                 *sum += weight;
@@ -30,7 +36,8 @@ impl Popularity {
             let sums: Vec<f64> = sums.collect();
             let scale = f64::from(u32::MAX) / sums.last().unwrap_or(&1.0);
             sums.iter().map(|sum| (sum * scale) as u32).collect()
-        })
+        };
+        self.sums.get_or_init(|| recall(Subject::ZipfSums, &self.inputs(), &compute))
     }
 
     /// The key that a uniform random number stands for.
@@ -40,12 +47,13 @@ impl Popularity {
             return ((u64::from(draw) * u64::from(self.keys)) >> 32) as u32;
         }
         let sums = self.sums();
-        let guide = self.guide.get_or_init(|| {
+        let compute = || {
             let first = |range: u64| {
                 sums.partition_point(|sum| u64::from(*sum) < range << (32 - GUIDE_BITS))
             };
             (0..=1 << GUIDE_BITS).map(|range| first(range) as u32).collect()
-        });
+        };
+        let guide = self.guide.get_or_init(|| recall(Subject::ZipfGuide, &self.inputs(), &compute));
         let range = (draw >> (32 - GUIDE_BITS)) as usize;
         let among = &sums[guide[range] as usize..guide[range + 1] as usize];
         (guide[range] + among.partition_point(|sum| *sum < draw) as u32).min(self.keys - 1)

@@ -4,6 +4,8 @@ use super::searches::broken;
 use super::{assert_near, edited, file, play};
 use crate::goals::Goal;
 use crate::model::laws::{KEPT, ONCE};
+use crate::simulation::Simulation;
+use crate::system::cache::Cache;
 
 const PARTS: &str = "api = { kind = 'service' }\nhot = { kind = 'cache' }\ndb = { kind = 'store' }";
 const KILL: &str = "seconds = 4\nfaults = ['kill hot at 2s for 1ms']";
@@ -71,4 +73,26 @@ fn a_stored_record_must_outlive_the_cache_that_it_is_read_from() {
     assert_eq!(broken(&text), [KEPT]);
     assert!(broken(&edited(&text, "from hot", "from hot else db")).is_empty());
     assert!(broken(&edited(&text, "keys = 9", "keys = 9, durable = false")).is_empty());
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+#[test]
+fn a_warm_cache_does_not_depend_on_the_designs_before_it() {
+    let parts = edited(PARTS, "'cache'", "'cache', entries = 20");
+    let (data, steps) =
+        ("link = { keys = 90, zipf = 1.0 }", "api.go = ['read link from hot else db']");
+    let first = file(&parts, data, steps, "rate = 9, reads = 'link'", "seconds = 4");
+    for (seed, from, to) in [
+        (1, "= 20", "= 20"),
+        (2, "= 20", "= 20"),
+        (1, "= 20", "= 30"),
+        (1, "= 20", "= 20, machines = 2"),
+        (1, "= 20", "= 20, ttl = '9s'"),
+        (1, "= 90", "= 50"),
+        (1, "1.0", "0.5"),
+    ] {
+        let text = edited(&first, from, to);
+        let warm = move || Cache::warm(&Simulation::of_text(&text).unwrap().plan, 1, seed);
+        assert_eq!(warm(), std::thread::spawn(warm).join().unwrap(), "{to}");
+    }
 }

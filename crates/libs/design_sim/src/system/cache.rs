@@ -2,6 +2,7 @@
 
 use super::added::Added;
 use super::versions::{Version, Versions};
+use crate::plan::memo::{Subject, recall};
 use crate::plan::{DataId, PartId, Plan, Site};
 use cache_sim::eviction::{Evict, Lru};
 use kernel::{order, rng};
@@ -61,9 +62,29 @@ impl Cache {
         site.entries.div_ceil(site.near(0).len() as u64)
     }
 
-    /// The machines of a cache that has run for long. The time since the last request for a key is exponential, with
-    /// a mean inverse to its popularity. The cache holds the keys for which that time is shortest.
+    /// The machines of a cache that has run for long.
     pub fn warm(plan: &Plan, part: PartId, seed: u64) -> Vec<Cache> {
+        let site = plan.site(part);
+        let mut inputs =
+            vec![seed, part.into(), site.near(0).len() as u64, site.entries, plan.ttl(site)];
+        for data in site.cached.iter() {
+            let table = plan.table(data);
+            inputs.extend_from_slice(&[data.into(), table.cache_keys.into()]);
+            inputs.extend_from_slice(&plan.table(table.root).popularity.inputs());
+        }
+        let copies = recall(Subject::WarmCache, &inputs, &|| Cache::warm_copies(plan, part, seed));
+        let mut near: Vec<Cache> = site.near(0).map(|_| Cache::empty(plan, site)).collect();
+        for &[machine, slot, left] in copies.as_chunks().0 {
+            near[machine as usize].put(slot, 0, 0, u64::from(left) * 1_000_000);
+        }
+        std::iter::repeat_n(near, site.spread.into()).flatten().collect()
+    }
+
+    /// The machine, the slot and the milliseconds to live of each copy in such a cache, the oldest first.
+    ///
+    /// The time since the last request for a key is exponential, with a mean inverse to its popularity. The cache holds
+    /// the keys for which that time is shortest.
+    fn warm_copies(plan: &Plan, part: PartId, seed: u64) -> Vec<u32> {
         let site = plan.site(part);
         let mut ages = vec![Vec::new(); site.near(0).len()];
         for data in site.cached.iter() {
@@ -75,16 +96,14 @@ impl Cache {
                 ages[(key % machines) as usize].push((age, first + key / machines));
             }
         }
-        let fill = |ages: Vec<(u64, u32)>| {
-            let mut cache = Cache::empty(plan, site);
+        let mut copies = Vec::new();
+        for (machine, ages) in (0..).zip(ages) {
             for (age, slot) in youngest(ages, Cache::room(site)).iter().rev() {
                 let left = if plan.ttl(site) > 0 { 1 + rng::mix(*age) % site.ttl } else { 0 };
-                cache.put(*slot, 0, 0, left);
+                copies.extend_from_slice(&[machine, *slot, millis(left)]);
             }
-            cache
-        };
-        let near: Vec<Cache> = ages.into_iter().map(fill).collect();
-        std::iter::repeat_n(near, site.spread.into()).flatten().collect()
+        }
+        copies
     }
 
     /// The version of a copy that has not expired. This is a use of it.

@@ -4,6 +4,7 @@
 //! called. A call that runs an endpoint has waits of its own, so each request is a tree.
 
 use super::added::Added;
+use super::storage::Rare;
 use super::timing::Timing;
 use super::transaction::{Connection, Transaction};
 use super::versions::Version;
@@ -27,7 +28,7 @@ pub const NEVER: u64 = u64::MAX;
 pub enum Batch {
     None,
     One(RequestId),
-    Many(Rc<[RequestId]>),
+    Many(Rc<Vec<RequestId>>),
 }
 
 impl Batch {
@@ -43,7 +44,10 @@ impl Batch {
     /// The first of them.
     #[inline]
     pub fn lead(&self) -> RequestId {
-        self.requests().first().copied().unwrap_or(0)
+        match self {
+            Batch::One(request) => *request,
+            _ => self.requests().first().copied().unwrap_or(0),
+        }
     }
 }
 
@@ -92,6 +96,12 @@ pub struct Got {
     pub confirmed: DataSets,
     /// The sum of the means of the `work` steps.
     pub work: u64,
+    pub details: Rare<Details>,
+}
+
+/// What few replies carry.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Details {
     /// The shards and followees that were read: see [`Table::first_bit`](crate::plan::Table::first_bit).
     pub bits: Vec<u64>,
     /// The read of a feed, and its version.
@@ -106,22 +116,18 @@ pub struct Got {
 
 impl Got {
     pub fn version(&self, data: DataId) -> Option<Version> {
-        self.versions.0.iter().find(|it| it.0 == data).map(|it| it.1)
+        self.details.get()?.versions.0.iter().find(|it| it.0 == data).map(|it| it.1)
     }
 
     pub fn has_bit(&self, bit: u32) -> bool {
-        self.bits.get(bit as usize / 64).is_some_and(|word| word >> (bit % 64) & 1 == 1)
+        self.details
+            .get()
+            .and_then(|details| details.bits.get(bit as usize / 64))
+            .is_some_and(|word| word >> (bit % 64) & 1 == 1)
     }
 
     pub fn set_bit(&mut self, bit: u32) {
-        self.or_word(bit as usize / 64, 1 << (bit % 64));
-    }
-
-    fn or_word(&mut self, at: usize, word: u64) {
-        if self.bits.len() <= at {
-            self.bits.resize(at + 1, 0);
-        }
-        self.bits[at] |= word;
+        self.details.make().or_word(bit as usize / 64, 1 << (bit % 64));
     }
 
     #[inline]
@@ -129,6 +135,22 @@ impl Got {
         self.reads.0 |= other.reads.0;
         self.confirmed.0 |= other.confirmed.0;
         self.work += other.work;
+        if let Some(details) = other.details.get() {
+            self.details.make().merge(details);
+        }
+    }
+}
+
+impl Details {
+    fn or_word(&mut self, at: usize, word: u64) {
+        if self.bits.len() <= at {
+            self.bits.resize(at + 1, 0);
+        }
+        self.bits[at] |= word;
+    }
+
+    #[inline(never)]
+    fn merge(&mut self, other: &Details) {
         self.feed = self.feed.or(other.feed);
         self.stale = self.stale.or(other.stale);
         self.own_stale.0 = self.own_stale.0.or(other.own_stale.0);
@@ -162,7 +184,7 @@ pub struct Call {
     /// Of an endpoint: its next stage, its open steps, and the next repetition of each step of its stage.
     pub stage: u16,
     pub open: u32,
-    pub next_items: Vec<u32>,
+    pub next_items: Rare<Vec<u32>>,
     /// The region of its caller.
     pub origin: Added<RegionId>,
     pub transfer: Added<Transfer>,

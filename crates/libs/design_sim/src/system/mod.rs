@@ -10,6 +10,7 @@ pub mod history;
 pub mod link;
 pub mod observer;
 pub mod slab;
+pub mod storage;
 pub mod timing;
 pub mod trace;
 pub mod transaction;
@@ -30,6 +31,7 @@ use link::Link;
 use observer::Observer;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
+use storage::{Shared, clone_by_fields};
 use traffic_policies::limits::{Algorithm, Limiter};
 use traffic_policies::station::{Capacity, Station};
 use users::Users;
@@ -38,15 +40,15 @@ use versions::Versions;
 /// A balancer is told of a machine only once its health is decided.
 pub const AT_ONCE: Thresholds = Thresholds { fall: 1, rise: 1 };
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Debug, PartialEq, Eq, Hash)]
 pub struct System {
     pub machines: Vec<Machine>,
     /// Each part's own state.
-    pub roles: Vec<Role>,
-    pub shards: Vec<Shard>,
-    pub partitions: Vec<Partition>,
+    pub roles: Shared<Role>,
+    pub shards: Shared<Shard>,
+    pub partitions: Shared<Partition>,
     /// For each data set, the versions at its primaries and at their replicas.
-    pub records: Vec<[Versions; 2]>,
+    pub records: Shared<[Versions; 2]>,
     /// The call that holds each lock, and those that wait for it.
     pub locks: BTreeMap<LockKey, Lock>,
     pub limiters: BTreeMap<LimitKey, Limiter>,
@@ -66,6 +68,25 @@ pub struct System {
     pub leases: Added<Slab<Lease>>,
 }
 
+clone_by_fields!(System {
+    machines,
+    roles,
+    shards,
+    partitions,
+    records,
+    locks,
+    limiters,
+    delayed,
+    calls,
+    waits,
+    observer,
+    users,
+    cut_off,
+    awaited,
+    controls,
+    leases
+});
+
 /// The op that is limited, and the key if each has its own limit.
 pub type LimitKey = (OpId, Added<Option<u32>>);
 
@@ -78,7 +99,7 @@ pub struct Lock {
     pub waiting: VecDeque<CallId>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Debug, Default, PartialEq, Eq, Hash)]
 pub struct Machine {
     pub is_dead: bool,
     /// Whether its death was noticed, so that it gets no calls.
@@ -153,7 +174,63 @@ pub struct Partition {
     pub is_delivering: bool,
 }
 
+impl Clone for Machine {
+    fn clone(&self) -> Machine {
+        let mut copy = Machine::default();
+        copy.clone_from(self);
+        copy
+    }
+
+    /// Reuses the lists, of which most are empty in a search.
+    fn clone_from(&mut self, source: &Machine) {
+        let Machine {
+            is_dead,
+            is_out,
+            is_behind,
+            cores,
+            threads,
+            locked_out,
+            slowdown,
+            link,
+            connections,
+            duty,
+            watch,
+            held,
+            leases,
+            is_deploying,
+        } = source;
+        for (own, station) in [(&mut self.cores, cores), (&mut self.threads, threads)] {
+            own.serving.clear();
+            own.waiting.clear();
+            station.serving.iter().for_each(|call| own.serving.push(*call));
+            if !station.waiting.is_empty() {
+                own.waiting = station.waiting.clone();
+            }
+        }
+        self.held.0.clear();
+        held.0.iter().for_each(|event| self.held.0.push(*event));
+        self.link = link.clone();
+        (self.is_dead, self.is_out, self.is_behind) = (*is_dead, *is_out, *is_behind);
+        (self.locked_out, self.connections, self.leases) = (*locked_out, *connections, *leases);
+        (self.slowdown, self.duty, self.watch) = (*slowdown, *duty, *watch);
+        self.is_deploying = *is_deploying;
+    }
+}
+
 impl Machine {
+    /// Gives back a call's core. The later calls move up one by one, which for so few is faster than `Vec::remove`.
+    #[inline]
+    pub fn free_core(&mut self, call: CallId) {
+        let mut moved = self.cores.serving.pop().expect("a core is busy");
+        for earlier in self.cores.serving.iter_mut().rev() {
+            if moved == call {
+                break;
+            }
+            std::mem::swap(earlier, &mut moved);
+        }
+        debug_assert_eq!(moved, call, "a call gives back the core that it took");
+    }
+
     /// Whether it is in use and alive.
     pub fn runs(&self) -> bool {
         !self.is_dead && self.duty.0 == Duty::Running
@@ -186,6 +263,7 @@ impl System {
             duty: Added(if is_spare { Duty::Spare } else { Duty::Running }),
             ..Machine::default()
         };
+        let shard = |primary| Shard { primary, log: VecDeque::new(), outbox: Added::default() };
         let of_kind = |kind| plan.sites.iter().filter(move |site| site.kind == kind);
         let primaries =
             of_kind(Kind::Store).flat_map(|site| site.machines.clone().step_by(site.copies.into()));
@@ -208,12 +286,10 @@ impl System {
                         .map(move |id| machine(id + site.spare >= site.machines.end))
                 })
                 .collect(),
-            roles: (0..).zip(&plan.sites).map(role).collect(),
-            shards: primaries
-                .map(|primary| Shard { primary, log: VecDeque::new(), outbox: Added::default() })
-                .collect(),
-            partitions: vec![Partition::default(); partitions],
-            records: vec![Default::default(); plan.tables.len()],
+            roles: Shared::new((0..).zip(&plan.sites).map(role).collect()),
+            shards: Shared::new(primaries.map(shard).collect()),
+            partitions: Shared::new(vec![Partition::default(); partitions]),
+            records: Shared::new(vec![Default::default(); plan.tables.len()]),
             locks: BTreeMap::new(),
             limiters: limits.fold(BTreeMap::new(), |mut all, (id, _)| {
                 all.insert((id, Added(None)), Limiter::new(Algorithm::TokenBucket));
@@ -245,6 +321,9 @@ impl System {
     #[inline]
     pub fn cores(&self, plan: &Plan, part: PartId) -> Capacity {
         let planned = plan.site(part).cores;
+        if self.controls.0.cores.is_empty() {
+            return planned;
+        }
         self.controls
             .0
             .cores
@@ -253,7 +332,7 @@ impl System {
     }
 
     /// The balancer of a service's machine, and the machine's number there.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn balancer(&mut self, plan: &Plan, machine: MachineId) -> Option<(&mut Balancer, usize)> {
         let (part, region) = (plan.owner(machine), plan.region(machine));
         let Role::Service(first, others) = &mut self.roles[usize::from(part)] else { return None };

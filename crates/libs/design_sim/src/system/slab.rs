@@ -5,11 +5,31 @@ use std::ops::{Index, IndexMut};
 /// The number of requests that a user can send by hand.
 pub const LANES: u32 = 4;
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Slab<T> {
     slots: Vec<Option<T>>,
     /// The free slots. A slab with lanes has no such list, because its order would tell equal states apart.
     free: Option<Vec<u32>>,
+}
+
+impl<T: Clone> Clone for Slab<T> {
+    fn clone(&self) -> Self {
+        let mut copy = Slab { slots: Vec::with_capacity(self.slots.len()), free: None };
+        copy.clone_from(self);
+        copy
+    }
+
+    /// Skips the empty slots, of which lanes leave many.
+    fn clone_from(&mut self, source: &Self) {
+        self.free = source.free.clone();
+        self.slots.resize_with(source.slots.len(), || None);
+        for (own, slot) in self.slots.iter_mut().zip(&source.slots) {
+            *own = None;
+            if let Some(thing) = slot {
+                own.get_or_insert_with(|| thing.clone());
+            }
+        }
+    }
 }
 
 impl<T> Default for Slab<T> {
@@ -33,10 +53,19 @@ impl<T> Slab<T> {
     }
 
     /// The same, but it skips so many slots of its lane.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn insert_from(&mut self, lane: u32, slot: u8, make: impl FnOnce() -> T) -> u32 {
-        let id = match &mut self.free {
-            Some(free) => free.pop().unwrap_or(self.slots.len() as u32),
+        let reused = self.free.as_mut().and_then(Vec::pop);
+        let id = reused.unwrap_or_else(|| self.vacancy(lane, slot));
+        self.slots[id as usize].get_or_insert_with(make);
+        id
+    }
+
+    /// An empty slot, if the list of free ones has none.
+    #[cold]
+    fn vacancy(&mut self, lane: u32, slot: u8) -> u32 {
+        let id = match self.free {
+            Some(_) => self.slots.len() as u32,
             None => {
                 let mut id = lane % LANES + u32::from(slot) * LANES;
                 while self.get(id).is_some() {
@@ -48,11 +77,10 @@ impl<T> Slab<T> {
         if self.slots.len() <= id as usize {
             self.slots.resize_with(id as usize + 1, || None);
         }
-        self.slots[id as usize].get_or_insert_with(make);
         id
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn remove(&mut self, id: u32) -> T {
         let thing = self.slots[id as usize].take().expect("a number is removed once");
         self.recycle(id);
@@ -71,8 +99,14 @@ impl<T> Slab<T> {
     fn recycle(&mut self, id: u32) {
         match &mut self.free {
             Some(free) => free.push(id),
-            None => while self.slots.pop_if(|slot| slot.is_none()).is_some() {},
+            None => self.trim(),
         }
+    }
+
+    #[cold]
+    fn trim(&mut self) {
+        let used = self.slots.iter().rposition(Option::is_some);
+        self.slots.truncate(used.map_or(0, |last| last + 1));
     }
 
     #[inline]
@@ -108,14 +142,14 @@ impl<T> Slab<T> {
 impl<T> Index<u32> for Slab<T> {
     type Output = T;
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn index(&self, id: u32) -> &T {
         self.slots[id as usize].as_ref().expect("a number is not used after its removal")
     }
 }
 
 impl<T> IndexMut<u32> for Slab<T> {
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn index_mut(&mut self, id: u32) -> &mut T {
         self.slots[id as usize].as_mut().expect("a number is not used after its removal")
     }

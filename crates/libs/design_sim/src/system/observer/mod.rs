@@ -10,6 +10,7 @@ pub use request::{Count, Request};
 use super::added::Added;
 use super::call::{Batch, Got, Outcome, RequestId};
 use super::slab::Slab;
+use super::storage::{Shared, clone_by_fields};
 use super::trace::Lack;
 use super::updates::Writers;
 use super::versions::{Version, Versions};
@@ -19,7 +20,7 @@ use kernel::Aside;
 use request::{Extras, key};
 use std::collections::VecDeque;
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Debug, PartialEq, Eq, Hash)]
 pub struct Observer {
     pub requests: Slab<Request>,
     /// The number of requests so far.
@@ -29,12 +30,24 @@ pub struct Observer {
     /// These two count like a history, in a design whose SLOs or steps depend on them.
     pub anomalies: Aside<Anomalies>,
     pub writers: Aside<Writers>,
-    ledgers: Vec<Ledger>,
+    ledgers: Shared<Ledger>,
     /// Whether a fault has emptied a cache. A durable record that no step can read from then on is lost.
     pub has_seen_emptying: Added<bool>,
     /// With manual traffic, the acknowledged writes that are due once time passes. They count like a history.
     pub unripe: Aside<Vec<(DataId, u32, Version)>>,
 }
+
+clone_by_fields!(Observer {
+    requests,
+    sent,
+    harm,
+    lapses,
+    anomalies,
+    writers,
+    ledgers,
+    has_seen_emptying,
+    unripe
+});
 
 /// The numbers of requests whose data went wrong.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -97,7 +110,7 @@ impl Observer {
             writers: Aside::default(),
             has_seen_emptying: Added(false),
             unripe: Aside::default(),
-            ledgers: vec![Ledger::default(); plan.tables.len()],
+            ledgers: Shared::new(vec![Ledger::default(); plan.tables.len()]),
         }
     }
 
@@ -108,7 +121,7 @@ impl Observer {
         let drawn =
             || plan.source(flow).root.map_or(number, |root| key(plan, flow, root, draw, number));
         let key = user.unwrap_or_else(drawn);
-        let mut request = Request {
+        let id = self.requests.insert(number - 1, || Request {
             number,
             flow,
             draw,
@@ -127,22 +140,29 @@ impl Observer {
             history: Aside::default(),
             seen: Aside::default(),
             trace: Aside::default(),
-        };
+        });
+        let request = &mut self.requests[id];
         for data in plan.source(flow).reads.iter() {
             let (ledger, key) = (&self.ledgers[usize::from(data)], request.key_in(plan, data));
             let (due, own) =
                 (ledger.due.get(plan.table(data).author(key, 0)), ledger.own.0.get(key));
-            request.owed.extend((due > 0).then_some((data, due)));
+            if due > 0 {
+                request.owed.push((data, due));
+            }
             if own > 0 && plan.source(flow).own.is_some() {
                 request.extras_mut().own.push((data, own));
             }
         }
-        self.requests.insert(number - 1, || request)
+        id
     }
 
     #[inline]
     pub fn hold(&mut self, batch: &Batch) {
-        batch.requests().iter().for_each(|id| self.requests[*id].holders += 1);
+        match batch {
+            Batch::None => {}
+            Batch::One(id) => self.requests[*id].holders += 1,
+            Batch::Many(ids) => ids.iter().for_each(|id| self.requests[*id].holders += 1),
+        }
     }
 
     /// Whether a request was owed a later version of a followee’s key when it was sent. It errs towards no, if a still
@@ -156,7 +176,7 @@ impl Observer {
     /// From this instant on, the writes whose time is up must be seen.
     #[inline]
     pub fn ripen(&mut self, now: u64) {
-        for ledger in &mut self.ledgers {
+        for ledger in self.ledgers.iter_mut() {
             while let Some((_, key, version)) = ledger.ripening.pop_front_if(|it| it.0 <= now) {
                 if version > ledger.due.get(key) {
                     ledger.due.set(key, version);
@@ -209,7 +229,8 @@ impl Observer {
         got: &Got,
     ) -> Result<Option<(OpId, u32)>, Lack> {
         let request = &self.requests[id];
-        let (source, mut stale) = (plan.source(request.flow), got.stale);
+        let source = plan.source(request.flow);
+        let mut stale = got.details.get().and_then(|details| details.stale);
         if request.is_excused {
             return Ok(None);
         }
@@ -260,10 +281,10 @@ impl Observer {
         got: &Got,
     ) -> Result<Option<(OpId, u32)>, Lack> {
         let (root, user) = (plan.table(feed).root, request.key_in(plan, feed));
-        let posts = plan.table(root);
+        let (posts, read) = (plan.table(root), got.details.get().and_then(|details| details.feed));
         let is_read = |nth: u32| got.has_bit(posts.first_bit + nth);
         for nth in (0..posts.followees()).filter(|nth| !is_read(*nth)) {
-            let (op, version) = got.feed.filter(|_| got.reads.has(feed)).ok_or(Lack::Data(feed))?;
+            let (op, version) = read.filter(|_| got.reads.has(feed)).ok_or(Lack::Data(feed))?;
             let author = posts.author(posts.followee(user, nth), nth);
             let is_celebrity = posts.celebrity > 0 && author == 0;
             if !(is_celebrity && is_read(posts.followers))
@@ -276,8 +297,8 @@ impl Observer {
     }
 
     /// Judges a request for which nothing works any more.
-    pub fn settle(&mut self, plan: &Plan, request: &Request) -> Settlement {
-        let mut settlement = Settlement::default();
+    pub fn settle(&mut self, plan: &Plan, id: RequestId) -> Settlement {
+        let (request, mut settlement) = (&self.requests[id], Settlement::default());
         if request.answer.is_failure() && request.answer != Outcome::Incomplete {
             return settlement;
         }
