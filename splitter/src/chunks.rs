@@ -71,7 +71,16 @@ const STORY_WEIGHT: usize = 5;
 const LARGE_STORY_WEIGHT: usize = 30;
 
 /// What only one lab needs is called like the lab, behind one of these.
-const OF_LAB: [&str; 6] = ["real_", "page_board_", "page_judge_", "page_tools_", BELOW, SEARCH];
+const OF_LAB: [&str; 8] = [
+    "real_",
+    "page_board_",
+    "page_judge_",
+    "page_tools_",
+    "page_review_",
+    "worker_review_",
+    BELOW,
+    SEARCH,
+];
 
 /// What a lab has below its picture. It comes with [`CONTROLS`].
 const BELOW: &str = "page_below_";

@@ -343,6 +343,10 @@ impl LabPage {
             self.wake(ctx);
             return true;
         }
+        if session.entry().document.is_some() && session.is_playing() && keyboard::is_replaced() {
+            session.pause();
+            self.show.is_behind = true;
+        }
         if session.branch() != branch {
             // A link has arrived.
             (self.show.buttons, self.show.is_arranged) = Default::default();

@@ -119,7 +119,13 @@ fn heard(event: &KeyboardEvent) -> Option<Intent> {
     }
     let intent = BINDINGS.iter().find(|binding| binding.key == key)?.intent;
     // Where no run is in sight, Space and Home scroll the page.
-    (intent == Intent::Help || browser::find(".stage").is_some()).then_some(intent)
+    let is_in_sight = browser::find(".stage").is_some() && !is_replaced();
+    (intent == Intent::Help || is_in_sight).then_some(intent)
+}
+
+/// Whether a lab's column shows a player of its own, in the place of the page's.
+pub fn is_replaced() -> bool {
+    browser::find("[data-own-player]").is_some()
 }
 
 /// Whether an element has a use of its own for a key.

@@ -1,10 +1,11 @@
 // Takes the pictures that stand in the repository, of the page as it is: each lab's card and link preview, the ring and
 // the briefs of the ways in, the animation of the README, and the pictures of the docs. `cargo xtask pictures` builds
 // the site, serves it and runs this. Arguments choose among `PICTURES` by the start of their paths, as in `docs/`.
-import { mkdirSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import { animation } from "./support/animation.mjs";
+import { linkTo } from "./support/board.mjs";
 import { launch, open, started } from "./support/chromium.mjs";
 import { openLab } from "./support/lab.mjs";
 
@@ -17,6 +18,7 @@ const PICTURES = [
   { path: "docs/cdn.png", ...DOCS, show: story("cdn", 2) },
   { path: "docs/chat.png", ...DOCS, show: chat },
   { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
+  { path: "docs/review.png", ...DOCS, show: reviewedDesign },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
   { path: "docs/on-call.png", ...DOCS, show: incident },
 ];
@@ -45,6 +47,15 @@ async function judgedDesign(page) {
   await page.locator(".board-main > button.go").click();
   await page.locator(".board-reasons").waitFor();
   await settled(page);
+}
+
+async function reviewedDesign(page) {
+  const text = readFileSync(new URL("crates/chapters/whiteboard/src/whiteboard/picture/tests/food-delivery.toml", root));
+  await openLab(page, process.env.FAULTLINE_URL, linkTo(text), "whiteboard");
+  await page.locator(".board-main > button.go").click();
+  await page.locator(".review[data-done]").waitFor({ timeout: 300_000 });
+  await page.getByRole("button", { name: /Cascading failure|Single point of failure/ }).first().click();
+  await page.locator(".review-stage:not([data-behind]) .review-fixed").waitFor({ state: "attached" });
 }
 
 async function refutedScript(page) {

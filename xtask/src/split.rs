@@ -13,8 +13,16 @@ const RECORD: &str = ".chunks.json";
 const PARTS: [&str; 2] = ["page_", "worker_"];
 
 /// ... and what a lab does for real, its charts, tools and search, which are wanted once the lab itself is here.
-const OF_LAB: [&str; 6] =
-    ["real_", "page_board_", "page_judge_", "page_below_", "page_tools_", "worker_search_"];
+const OF_LAB: [&str; 8] = [
+    "real_",
+    "page_board_",
+    "page_judge_",
+    "page_below_",
+    "page_tools_",
+    "page_review_",
+    "worker_review_",
+    "worker_search_",
+];
 
 /// The page that shows a lab.
 pub const LAB_PAGE: &str = "page_lab";

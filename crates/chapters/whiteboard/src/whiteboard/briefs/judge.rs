@@ -6,7 +6,7 @@ use design_sim::goals::Line;
 use design_sim::simulation::Simulation;
 use design_sim::verdict::{Counterexample, Judge, SEEDS, Searched, Verdict};
 use kernel::link::document::Document;
-use kernel::{Knob, Machine, Recipe, Run, Time, World, link};
+use kernel::{Cue, Knob, Machine, Recipe, Run, Time, World, link};
 use lab_kit::document;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
 
@@ -34,16 +34,21 @@ pub fn deliberate(start: &dyn Machine, solution: &dyn Machine) -> Result<Deliber
 
 /// The link to the end of a run that the search has found.
 pub fn link_to(model: &Simulation, found: &Counterexample) -> String {
+    link_to_step(model, &found.cues, found.steps)
+}
+
+/// The link to a step of manual traffic under these cues.
+pub fn link_to_step(model: &Simulation, cues: &[Cue], steps: u64) -> String {
     let value =
         |knob: &Knob| if knob.key == "traffic" { Traffic::Manual as i64 } else { knob.default };
     let knobs = Knobs::KNOBS.iter().map(value).collect();
     let data = Some(Document { key: "design", packed: document::pack(&model.text) }.register());
-    let recipe = Recipe { knobs, data, cues: found.cues.clone(), ..Recipe::default() };
+    let recipe = Recipe { knobs, data, cues: cues.to_vec(), ..Recipe::default() };
     let mut run = Run::new(
         Box::new(World::new(Whiteboard(model.manual()), recipe.seed, recipe.nature)),
         recipe,
     );
-    run.advance(Time::END, found.steps);
+    run.advance(Time::END, steps);
     link::write(Knobs::KNOBS, &run)
 }
 

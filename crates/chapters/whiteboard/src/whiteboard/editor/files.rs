@@ -1,8 +1,9 @@
 //! Designs as files: choosing, reading, naming and saving one.
 
+use crate::whiteboard::model::Whiteboard;
 use design::Design;
-use lab_kit::document;
 use lab_kit::web::{download, file};
+use lab_kit::{Lab, document};
 use web_sys::{File, HtmlInputElement};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -43,4 +44,11 @@ pub fn name(title: &str, ending: &str) -> String {
     let words: Vec<_> = words.filter(|word| !word.is_empty()).take(6).collect();
     let stem = if words.is_empty() { "design".to_owned() } else { words.join("-") };
     [&stem, ".", ending].concat()
+}
+
+/// The address of a link on this site, for an exported file.
+pub fn address(link: &str) -> String {
+    let here = gloo::utils::window().location().href().unwrap_or_default();
+    let site = here.split(['?', '#']).next().unwrap_or_default();
+    [site, "#/lab/", Whiteboard::CARD.slug, "?", link].concat()
 }

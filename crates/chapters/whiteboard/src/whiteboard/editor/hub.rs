@@ -13,6 +13,8 @@ use yew::{Callback, Component, Context};
 #[derive(Clone)]
 pub enum ToEditor {
     Apply(Rc<Edit>),
+    /// Makes this text the next version of the design.
+    Replace(Rc<str>),
     /// Opens a menu, and with `true` gives it the focus.
     Open(Menu, bool),
     Close,
@@ -39,6 +41,10 @@ pub struct Hub {
     pub charts: Port<ToCharts>,
     /// Begins a verdict.
     pub judge: Port<()>,
+    /// Begins a review.
+    pub review: Port<()>,
+    /// Puts a folded sidebar back beside the board.
+    pub unfold: Port<()>,
     /// Shows the templates.
     pub templates: Port<()>,
 }

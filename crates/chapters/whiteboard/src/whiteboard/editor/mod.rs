@@ -3,6 +3,7 @@
 //! `board` changes a design. `gestures` and `menu` say which changes a drop and each place offer. These know no
 //! browser, so a test can try every one. `workspace` draws the board and the charts, `page` draws whatever a menu
 //! holds, and `column` puts brief, goals and verdict around it. `library` keeps designs in the browser.
+//! `review` is the column’s second tab.
 
 mod agreement;
 mod amount;
@@ -21,6 +22,7 @@ mod menu;
 mod options;
 #[cfg(feature = "view")]
 mod page;
+mod review;
 mod templates;
 #[cfg(test)]
 mod tests;

@@ -11,6 +11,7 @@ use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts, ToEditor};
+use crate::whiteboard::editor::review;
 use design::edit::Edit;
 use design::{Design, Fault};
 use design_sim::goals::Line;
@@ -54,7 +55,10 @@ pub struct ColumnProps {
 
 pub struct Column {
     hub: Rc<Hub>,
-    _presses: Subscription<()>,
+    _presses: [Subscription<()>; 2],
+    tab: Tab,
+    /// The number of times that the user has asked for a review. Its code comes with the first.
+    reviews: u32,
     /// The brief whose rules hold.
     brief: Option<&'static Brief>,
     /// The start of the page's task, or else that of the brief.
@@ -73,7 +77,16 @@ pub struct Column {
     headline: (NodeRef, bool),
 }
 
+#[derive(Clone, Copy, PartialEq)]
+pub enum Tab {
+    Design,
+    Review,
+}
+
 pub enum Msg {
+    Show(Tab),
+    Review,
+
     /// Begins to judge, or cancels that.
     Press,
     JudgeOn,
@@ -93,7 +106,12 @@ impl Component for Column {
         let of_brief = |it: &Brief| Some((Rc::new(Design::read(it.text).ok()?), it.text.into()));
         Column {
             hub: Hub::of(ctx),
-            _presses: Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
+            _presses: [
+                Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
+                Hub::of(ctx).review.listen(ctx.link().callback(|()| Msg::Review)),
+            ],
+            tab: Tab::Design,
+            reviews: 0,
             brief,
             start: props.task.clone().or_else(|| brief.and_then(of_brief)),
             judging: None,
@@ -142,6 +160,9 @@ impl Component for Column {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
         match (msg, self.judging.take()) {
+            (Msg::Show(Tab::Design), judging) => (self.tab, self.judging) = (Tab::Design, judging),
+            (Msg::Show(Tab::Review), _) => self.show_review(self.reviews.max(1)),
+            (Msg::Review, _) => self.show_review(self.reviews + 1),
             (Msg::Press, None) => self.begin(ctx),
             (Msg::JudgeOn, Some((mut judge, _))) => match work(&mut judge) {
                 Some(verdict) => self.announce(props, &judge, verdict),
@@ -167,15 +188,24 @@ impl Component for Column {
             why: self.own_brief().map(|brief| brief.why),
             headline: &self.headline.0,
         });
-        tag!(section, class: "board-side", "aria-label": "Design")
+        let review = (self.reviews > 0).then(|| {
+            review::page::draw(review::page::Props {
+                design: design.clone(),
+                text: text.clone(),
+                is_graded: self.start.is_some(),
+                is_shown: self.tab == Tab::Review,
+                requests: self.reviews,
+            })
+        });
+        tag!(section, class: "board-side", "aria-label": "Design", "data-reviewing": self.tab == Tab::Review)
             .child(tag!(h2).text(title.to_owned()))
-            .child(about.text(asked.about.clone()))
+            .child(self.tabs(ctx)).child(about.text(asked.about.clone()))
             .child(standing)
             .child(html! {
                 <Editor {design} text={text.clone()} task={self.start.as_ref().map(|it| it.0.clone())}
                     on_text={&self.on_text} act={&props.act} />
             })
-            .child(self.foot(ctx))
+            .child(tag!(div, class: "board-review", hidden: self.tab != Tab::Review).maybe(review)).child(self.foot(ctx))
             .into()
     }
 
@@ -193,6 +223,21 @@ impl Component for Column {
 }
 
 impl Column {
+    fn show_review(&mut self, reviews: u32) {
+        (self.tab, self.reviews) = (Tab::Review, reviews);
+        self.hub.unfold.listener().into_iter().for_each(|board| board.emit(()));
+    }
+
+    fn tabs(&self, ctx: &Context<Self>) -> Tag {
+        let button = |(tab, name): (Tab, &'static str)| {
+            tag!(button, "aria-pressed": (self.tab == tab).to_string())
+                .text(name)
+                .clicked(ctx.link().callback(move |_| Msg::Show(tab)))
+        };
+        tag!(div, class: "board-tabs", role: "group", "aria-label": "View")
+            .children([(Tab::Design, "Design"), (Tab::Review, "Review")].map(button))
+    }
+
     /// The brief, unless a teacher has made another task of it.
     fn own_brief(&self) -> Option<&'static Brief> {
         self.brief.filter(|brief| self.start.as_ref().is_some_and(|it| *it.1 == *brief.text))
@@ -264,16 +309,20 @@ impl Column {
             .maybe(button)
     }
 
-    /// The button that judges, and the tools.
+    /// The main buttons and the tools. In a task the verdict comes first, and else the review.
     fn foot(&self, ctx: &Context<Self>) -> Tag {
         let props = ctx.props();
+        let review = self.start.is_none().then(|| {
+            tag!(button, class: "go").text("Review").clicked(ctx.link().callback(|_| Msg::Review))
+        });
         let button = match &self.judging {
             Some((judge, _)) => {
                 let percent = (judge.progress() * 100.0) as u32;
-                tag!(button, class: "go judging", style: format!("--judged:{percent}%"))
+                tag!(button, class: if review.is_some() { "judging" } else { "go judging" }, style: format!("--judged:{percent}%"))
                     .text("Cancel judging")
             }
-            None => tag!(button, class: "go", style: None::<String>).text("Run and judge"),
+            None => tag!(button, class: review.is_none().then_some("go"), style: None::<String>)
+                .text("Run and judge"),
         };
         let (design, text) = (props.design.clone(), props.text.clone());
         let too_long = (!props.fits_address).then(|| {
@@ -292,7 +341,7 @@ impl Column {
                 tag!(p, class: "error", role: "alert").text(format!("It cannot be judged: {why}."))
             }))
             .child(
-                tag!(div, class: "board-main")
+                tag!(div, class: "board-main").maybe(review)
                     .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
                     .child(html! { <MyDesigns text={text.clone()} task={props.task.clone()} /> }),
             )

@@ -8,8 +8,9 @@ mod my_designs;
 mod standing;
 mod tools;
 mod traces;
+mod worker;
 
-pub use traces::WORK;
+pub use worker::WORK;
 
 use super::agreement::Observed;
 use crate::whiteboard::briefs::judge::board;

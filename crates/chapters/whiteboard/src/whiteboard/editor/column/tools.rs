@@ -1,19 +1,19 @@
 //! The row of folds below the button that judges: advice, another start, *Compare*, and exports.
 
 use super::component::Written;
-use super::traces::{self, Import};
+use super::traces::{self, Import, Next};
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, Subscription};
 use crate::whiteboard::editor::page::focus;
 use crate::whiteboard::editor::templates::TEMPLATES;
-use crate::whiteboard::model::Whiteboard;
+
 use design::edit::task::empty_board;
 use design::{Design, export};
 
 use gloo::events::EventListener;
+use lab_kit::document;
 use lab_kit::view::side::Request;
 use lab_kit::web::download;
-use lab_kit::{Lab, document};
 use std::rc::Rc;
 use web_sys::{File, HtmlElement};
 use widgets::tag;
@@ -84,7 +84,7 @@ pub enum Msg {
     OpenDesign(File),
     Read(Result<String, String>),
     OpenTraces(File),
-    Imported(Option<String>),
+    Imported(Option<(String, Next)>),
     Compare(Rc<str>),
     Save(Format),
 }
@@ -151,8 +151,15 @@ impl Component for Tools {
                 });
                 return true;
             }
-            Msg::Imported(text) => text.into_iter().for_each(|it| props.on_text.emit(it)),
-            Msg::Close => {}
+            Msg::Imported(Some((text, next))) => {
+                props.on_text.emit(text);
+                if next == Next::Review
+                    && let Some(column) = Hub::of(ctx).review.listener()
+                {
+                    column.emit(());
+                }
+            }
+            Msg::Imported(None) | Msg::Close => {}
             Msg::Start { is_empty } => props.on_text.emit(match (&props.start, is_empty) {
                 (Some((_, text)), false) => text.to_string(),
                 (Some((design, _)), true) => empty_board(design).write(),
@@ -295,15 +302,9 @@ fn save(props: &ToolsProps, format: Format) {
             &export::mermaid(design),
         ),
         Format::Markdown => {
-            let markdown = export::markdown(design, &props.goals, &address(text));
+            let address = files::address(&["design=", &document::pack(text)].concat());
+            let markdown = export::markdown(design, &props.goals, &address);
             download::save(&files::name(&design.title, "md"), "text/markdown", &markdown);
         }
     }
-}
-
-/// The address of a text on this site.
-fn address(text: &str) -> String {
-    let here = gloo::utils::window().location().href().unwrap_or_default();
-    let site = here.split(['?', '#']).next().unwrap_or_default();
-    [site, "#/lab/", Whiteboard::CARD.slug, "?design=", &document::pack(text)].concat()
 }

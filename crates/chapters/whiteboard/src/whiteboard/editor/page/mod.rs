@@ -204,6 +204,7 @@ impl Component for Editor {
             Msg::Open(_) | Msg::Close => self.close(),
             Msg::Board(ToEditor::Apply(edit)) => self.apply_drawn(props, &edit),
             Msg::Board(ToEditor::Open(menu, takes_focus)) => self.follow(menu, takes_focus),
+            Msg::Board(ToEditor::Replace(text)) => self.replace(props, text),
             Msg::Board(ToEditor::Close) => self.viewpoint.menu = None,
             Msg::Board(ToEditor::Undo) => return Component::update(self, cx, Msg::Undo),
             Msg::Fold(fold) => self.unfold(fold),

@@ -91,6 +91,14 @@ impl Editor {
         }
     }
 
+    pub(super) fn replace(&mut self, props: &Props, text: Rc<str>) {
+        if let Ok(design) = self.parse(props, &text) {
+            self.viewpoint = self.viewpoint.after(&self.design(), &design, None);
+            self.history.push(self.next(design, text));
+            self.publish(props);
+        }
+    }
+
     /// Takes a change from the board, and shows the steps that it has made. The focus stays on the board.
     pub(super) fn apply_drawn(&mut self, props: &Props, edit: &Edit) {
         if edit.place.is_some() {

@@ -13,6 +13,7 @@ use design_sim::engine::State;
 use design_sim::gauges::snapshot::{Snapshot, Status};
 use design_sim::gauges::{Gauges, Tally};
 use design_sim::plan::{MachineId, OpId, PartId, Plan, RegionId};
+use design_sim::simulation::Simulation;
 use design_sim::system::controls::Duty;
 use design_sim::system::trace::Trace;
 use kernel::{Frame, Tone};
@@ -76,6 +77,16 @@ impl Reading {
             },
             messages: messages::under_way(frame),
             ..Reading::of_state(model, state, headline, frame.now.as_micros() as f64 / 1e6)
+        }
+    }
+
+    /// The diagram of a design without a run.
+    pub fn at_rest(model: Simulation) -> Reading {
+        let state = State::new(&model.plan, 1);
+        let headline = Headline::of(&model, &state, None);
+        Reading {
+            topic: Topic::Design,
+            ..Reading::of_state(&Whiteboard(model), &state, headline, 0.0)
         }
     }
 

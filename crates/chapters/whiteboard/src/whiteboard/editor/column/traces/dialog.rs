@@ -11,7 +11,14 @@ use yew::prelude::*;
 pub struct ImportProps {
     pub file: File,
     /// Hears the text of the design, or nothing if the user has cancelled.
-    pub on_end: Callback<Option<String>>,
+    pub on_end: Callback<Option<(String, Next)>>,
+}
+
+/// Where the user goes with the design.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Next {
+    Board,
+    Review,
 }
 
 #[derive(Default)]
@@ -34,7 +41,7 @@ pub enum Msg {
     Heard(Heard),
     Correct(Correction),
     Undo(usize),
-    End { is_wanted: bool },
+    End(Option<Next>),
 }
 
 impl Component for Import {
@@ -87,12 +94,12 @@ impl Component for Import {
                 corrections.remove(nth);
                 self.order(ctx, corrections);
             }
-            Msg::End { is_wanted } => {
+            Msg::End(next) => {
                 // Until then, the page behind it cannot take the focus.
                 self.dialog.cast().iter().for_each(HtmlDialogElement::close);
                 ctx.props()
                     .on_end
-                    .emit(self.imported.take().filter(|_| is_wanted).map(|it| it.1.text));
+                    .emit(self.imported.take().map(|(_, imported)| imported.text).zip(next));
             }
         }
         true
@@ -100,7 +107,7 @@ impl Component for Import {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (link, name, is_busy) = (ctx.link(), ctx.props().file.name(), self.underway.is_some());
-        let end = |is_wanted| link.callback(move |_| Msg::End { is_wanted });
+        let end = |next| link.callback(move |_| Msg::End(next));
         let report = self.imported.as_ref().map(|(corrections, imported)| {
             let verdict = report::verdict(imported).node_ref(self.verdict.0.clone());
             tag!(fieldset, disabled: is_busy)
@@ -119,13 +126,18 @@ impl Component for Import {
                     .text(format!("This did not work, because {why}."))
             }))
             .maybe(progress)
-            .child(tag!(button).clicked(end(false)).text(if is_over { "Close" } else { "Cancel" }))
+            .child(tag!(button).clicked(end(None)).text(if is_over { "Close" } else { "Cancel" }))
+            .maybe(report.is_some().then(|| {
+                tag!(button, disabled: is_busy)
+                    .clicked(end(Some(Next::Board)))
+                    .text("Open the design")
+            }))
             .maybe(report.is_some().then(|| {
                 tag!(button, class: "go", disabled: is_busy)
-                    .clicked(end(true))
-                    .text("Open the design")
+                    .clicked(end(Some(Next::Review)))
+                    .text("Open and review")
             }));
-        let oncancel = link.callback(|_: Event| Msg::End { is_wanted: false });
+        let oncancel = link.callback(|_: Event| Msg::End(None));
         tag!(dialog, class: "import", "aria-labelledby": "import-title")
             .node_ref(self.dialog.clone())
             .on(std::rc::Rc::new(html::oncancel::Wrapper::new(oncancel)))

@@ -4,8 +4,8 @@ mod dialog;
 mod report;
 mod worker;
 
-pub use dialog::Import;
-pub use worker::WORK;
+pub use dialog::{Import, Next};
+pub use worker::load_and_work;
 
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;

@@ -12,7 +12,7 @@ use web_sys::File;
 /// A tab has less memory than the command.
 pub const BYTES_MAX: u64 = 128 << 20;
 
-pub static WORK: Chunk<Work> = chunk!(real_whiteboard: Work = work);
+static WORK: Chunk<Work> = chunk!(real_whiteboard: Work = work);
 
 pub type Outcome = Result<Imported, String>;
 
@@ -22,8 +22,21 @@ pub fn order(file: &File, corrections: &[Correction]) -> JsValue {
 }
 
 pub fn outcome(answer: &JsValue) -> Outcome {
+    if let Some(why) = answer.as_string() {
+        return Err(why);
+    }
     postcard::from_bytes(&Uint8Array::new(answer).to_vec())
         .unwrap_or_else(|_| Err("the worker’s answer cannot be read".into()))
+}
+
+/// Loads the code of the import, which a review does without, and runs it.
+pub fn load_and_work(order: JsValue, post: Post) {
+    yew::platform::spawn_local(async move {
+        match WORK.load(|_| ()).await {
+            Ok(work) => work(order, post),
+            Err(why) => post(&why.to_string().into()),
+        }
+    });
 }
 
 fn work(order: JsValue, post: Post) {

@@ -28,6 +28,7 @@ pub enum BarMsg {
     Sidebar(Sidebar),
     Charts,
     Judge,
+    Review,
     Templates,
 }
 
@@ -37,6 +38,7 @@ impl Surface {
             BarMsg::Sidebar(sidebar) => return self.sidebar = sidebar,
             BarMsg::Charts => return self.has_charts = !self.has_charts,
             BarMsg::Judge => self.hub.judge.listener(),
+            BarMsg::Review => self.hub.review.listener(),
             BarMsg::Templates => self.hub.templates.listener(),
         };
         self.reveal_sidebar();
@@ -99,12 +101,17 @@ impl Surface {
             style: self.margin().map(|margin| format!("max-width:{}px", length(margin - 8.0))))
         .text(own.unwrap_or("Add a title").to_owned());
         let is_folded = self.sidebar != Sidebar::Beside;
-        let judge = tag!(button, class: "go").text("Judge").clicked(on(Msg::Bar(BarMsg::Judge)));
+        let is_own = self.hub.task.borrow().is_none();
+        let review = tag!(button, class: "go").text("Review").clicked(on(Msg::Bar(BarMsg::Review)));
+        let judge = tag!(button, class: (!is_own).then_some("go"))
+            .text("Judge")
+            .clicked(on(Msg::Bar(BarMsg::Judge)));
         let note = tag!(button, class: "wb-add-note", "aria-label": "Add a note").text("+ Note");
         tag!(div, class: "wb-bar", role: "toolbar", "aria-label": "Board",
             "data-folded": is_folded, "data-drawer": self.sidebar == Sidebar::Drawer,
             "data-chartless": !self.has_charts)
         .child(title.clicked(on(Msg::Note(NoteMsg::Edit(Subject::Title)))))
+        .maybe((is_folded && is_own).then_some(review))
         .maybe(is_folded.then_some(judge))
         .maybe(is_folded.then(|| sidebar("wb-fold-drawer", "Details", Sidebar::Drawer)))
         .child(note.clicked(on(Msg::Note(NoteMsg::Add))))

@@ -142,6 +142,7 @@ struct Surface {
     listeners: Vec<EventListener>,
     hub: Rc<Hub>,
     _messages: Subscription<usize>,
+    _unfolds: Subscription<()>,
 }
 
 impl Component for Surface {
@@ -171,6 +172,9 @@ impl Component for Surface {
             has_charts: true,
             listeners: Vec::new(),
             _messages: hub.board.listen(ctx.link().callback(Msg::Connect)),
+            _unfolds: hub
+                .unfold
+                .listen(ctx.link().callback(|()| Msg::Bar(BarMsg::Sidebar(Sidebar::Beside)))),
             hub,
         }
     }

@@ -1,12 +1,9 @@
 //! The board as a picture for a document: all of the design, with its title and notes, and nothing to press.
 
 use crate::whiteboard::editor::files::PICTURE_FILE;
-use crate::whiteboard::model::Whiteboard;
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::stage::{Board, key};
 use crate::whiteboard::picture::draw::{rect, stickies};
-use crate::whiteboard::picture::headline::Headline;
-use design_sim::engine::State;
 use design_sim::simulation::Simulation;
 use gloo::utils::document;
 use std::rc::Rc;
@@ -38,14 +35,9 @@ pub fn figure(reading: Rc<Reading>) -> Tag {
 
 /// The design as it is written, whatever the parameters.
 fn at_rest(shown: &Simulation) -> Option<Reading> {
-    let model = Whiteboard(
-        Simulation::of_design(&shown.text, (*shown.design).clone(), false, 1.0, None).ok()?,
-    );
-    let state = State::new(&model.plan, 1);
-    Some(Reading {
-        topic: Topic::Design,
-        ..Reading::of_state(&model, &state, Headline::of(&model, &state, None), 0.0)
-    })
+    Simulation::of_design(&shown.text, (*shown.design).clone(), false, 1.0, None)
+        .ok()
+        .map(Reading::at_rest)
 }
 
 fn draw(reading: &Reading) -> Tag {

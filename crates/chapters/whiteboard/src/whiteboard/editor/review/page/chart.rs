@@ -1,0 +1,95 @@
+//! A finding's figure over time, without and with the fix, on the axis of the playhead.
+
+use crate::whiteboard::editor::review::player::{Player, Track, Variant};
+use design_review::Playback;
+use lab_kit::measure::numbers::count;
+use widgets::circle::Place;
+use widgets::diagram::{Canvas, Colour, Rect, Size, label};
+use widgets::path::{command, path};
+use widgets::tag;
+use widgets::tag::Tag;
+
+/// The pixels to the left and right of the axis, wide and narrow. The player's ruler has the same.
+pub fn margins(canvas: Canvas) -> (f64, f64) {
+    canvas.pick((200.0, 28.0), (12.0, 12.0))
+}
+
+fn series(track: &Track) -> &[f64] {
+    if let Playback::Run { series, .. } = &track.playback { series } else { &[] }
+}
+
+pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
+    let track = player.track();
+    let Playback::Run { fault, label: name, unit, series: shown, .. } = &track.playback else {
+        return tag!(g);
+    };
+    let ((left, right), top) = (margins(canvas), canvas.pick(28.0, 48.0));
+    let plot = Rect::new(left, top, area.width - left - right, area.height - top - 22.0);
+    let [designed, fixed] = [series(&player.designed), player.fixed.as_ref().map_or(&[], series)]
+        .map(|all| &all[..all.len().min(shown.len())]);
+    let most = designed.iter().chain(fixed).copied().fold(1.0, f64::max);
+    let place =
+        |second: f64, value: f64| plot.at(second / track.end().max(1.0), 1.0 - 0.82 * value / most);
+    let band = fault.as_ref().map(|(from, to, words)| {
+        let [from, to] = [from, to].map(|second| place(f64::from(*second), 0.0).x);
+        let words = |x| {
+            label(Place::new(x, top - 11.0), words.clone())
+                .size(canvas.pick(Size::Normal, Size::Small))
+                .colour(Colour::Lost)
+        };
+        let half = words(0.0).width().min(plot.width) / 2.0;
+        tag!(g)
+            .child(Rect { x: from, width: (to - from).max(2.0), ..plot }.draw("review-fault", 0.0))
+            .child(
+                words(from.midpoint(to).max(plot.x + half).min(plot.right() - half))
+                    .within(plot.width, 1),
+            )
+    });
+    // The names stand at the right end: that of the upper line above it, and the other below its line.
+    let tail = |values: &[f64]| {
+        let covered = (values.len() as f64 * 90.0 / plot.width) as usize + 1;
+        values
+            .iter()
+            .rev()
+            .take(covered)
+            .fold((most, 0.0_f64), |(low, high), value| (low.min(*value), high.max(*value)))
+    };
+    let is_fix_above = !fixed.is_empty() && tail(fixed).1 >= tail(designed).1;
+    let line = |values: &[f64], class: &'static str, words: &str, colour, is_above| {
+        let mut line = path(&[('M', &[plot.x, place(0.0, *values.first()?).y])]);
+        for (second, value) in (1..).zip(values) {
+            let at = place(f64::from(second), *value);
+            command(&mut line, 'L', &[at.x, at.y]);
+        }
+        let (value, down) = if is_above { (tail(values).1, -12.0) } else { (tail(values).0, 12.0) };
+        let words = label(place(track.end(), value).moved(0.0, down), words)
+            .end()
+            .bold()
+            .halo()
+            .colour(colour);
+        Some(tag!(g).child(tag!(path, class: class, d: line)).child(words))
+    };
+    let now = if player.is_behind { track.frame().now.as_secs_f64() } else { player.position };
+    let value = shown.get((now as usize).saturating_sub(1)).copied().unwrap_or_default();
+    let figure = label(
+        canvas.pick(Place::new(24.0, 44.0), Place::new(plot.right(), 15.0)),
+        format!("{} {unit}", count(value as u64)),
+    )
+    .size(Size::Large)
+    .bold()
+    .colour(if player.variant == Variant::Fixed { Colour::Ok } else { Colour::Lost });
+    let name = label(canvas.pick(Place::new(24.0, 68.0), Place::new(left, 15.0)), name.clone())
+        .start()
+        .colour(Colour::Soft);
+    let tick =
+        |value: f64| label(place(0.0, value).moved(-6.0, 0.0), count(value as u64)).note().end();
+    tag!(g)
+        .maybe(band)
+        .child(tag!(path, class: "hairline", d: path(&[('M', &[plot.x, plot.bottom()]), ('h', &[plot.width])])))
+        .children([0.0, most].into_iter().filter(|_| canvas.is_wide).map(tick))
+        .child(tag!(path, class: "review-playhead", d: path(&[('M', &[place(now, 0.0).x, plot.y]), ('v', &[plot.height])])))
+        .maybe(line(designed, "review-designed", "as designed", Colour::Lost, !is_fix_above))
+        .maybe(line(fixed, "review-fixed", "with the fix", Colour::Ok, is_fix_above))
+        .child(if canvas.is_wide { figure.start() } else { figure.end() })
+        .child(name.within(canvas.pick(160.0, plot.width - 100.0), canvas.pick(3, 1)))
+}

@@ -1,0 +1,48 @@
+//! The diagram of a design, with a numbered pin for each finding.
+
+use crate::whiteboard::picture::draw::reading::Reading;
+use crate::whiteboard::picture::draw::stage::Board;
+use crate::whiteboard::picture::draw::{controls, rect};
+use crate::whiteboard::picture::graph::Thing;
+use crate::whiteboard::picture::layout::Node;
+use design_review::Finding;
+use widgets::diagram::Rect;
+use widgets::path::length;
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::Callback;
+
+/// The side of a pin's button, and the most by which a diagram is enlarged.
+const PIN: f64 = 24.0;
+const SCALE_MAX: f64 = 1.35;
+
+pub fn draw(
+    reading: &Reading,
+    board: &Board,
+    findings: &[Finding],
+    open: Option<&str>,
+    on_toggle: &Callback<String>,
+) -> Tag {
+    let pins = findings.iter().enumerate().filter_map(|(nth, finding)| {
+        let is_its = |node: &&Node| matches!(node.thing, Thing::Part(part) if reading.model.part_name(part) == finding.part);
+        let shape = rect(board.layout.nodes.iter().find(is_its)?.shape);
+        let count = |some: &[Finding]| some.iter().filter(|other| other.part == finding.part).count() as f64;
+        // On a phone the name stands to the right of its shape.
+        let at = board.canvas.pick(
+            shape.at(1.0, 0.0).moved(2.0 - PIN * count(&findings[nth + 1..]), -10.0),
+            shape.at(0.0, 0.0).moved(-10.0, PIN * count(&findings[..nth])),
+        );
+        let (id, on_toggle) = (finding.id.clone(), on_toggle.clone());
+        let name = format!("Finding {}: {}", nth + 1, finding.title);
+        let pin = tag!(g, class: "review-pin", "data-open": open == Some(&finding.id))
+            .child(tag!(circle, cx: at.x, cy: at.y, r: 10.0))
+            .child(tag!(text, x: at.x, y: at.y + 4.0, "aria-hidden": "true").text(nth + 1));
+        Some(pin.child(controls::button(Rect::around(at, PIN, PIN), name, Vec::new(), move || on_toggle.emit(id.clone()))))
+    });
+    let view = rect(board.layout.extent).inset(-12.0, board.canvas.pick(-18.0, -8.0));
+    let picture = tag!(svg, class: "picture", role: "group", "aria-label": reading.summary.clone(),
+        style: format!("max-width:{}px", length(view.width * board.canvas.pick(SCALE_MAX, 1.05))),
+        viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "));
+    tag!(div, class: "review-diagram")
+        .child(picture.child(board.draw(reading, None)).child(tag!(g).children(pins)))
+}

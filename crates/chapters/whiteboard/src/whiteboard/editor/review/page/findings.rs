@@ -1,0 +1,137 @@
+//! The report in the column: capacity, findings with their fixes, and scope.
+
+use crate::whiteboard::editor::review::listing::{Listing, Phase};
+use design_review::{CAVEAT, Change, Finding, Fix, Fixing, Survived};
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::{Callback, Html, MouseEvent};
+
+pub fn button_id(finding: &str) -> String {
+    format!("review-finding-{}", finding.replace(' ', "-"))
+}
+
+fn fold(class: &'static str, summary: String, lines: Vec<String>) -> Tag {
+    tag!(details, class: class, hidden: lines.is_empty())
+        .child(tag!(summary).text(summary))
+        .child(tag!(ul).children(lines.into_iter().map(|line| tag!(li).text(line))))
+}
+
+/// The lines below the headline: why the review is incomplete, and the capacity.
+pub fn capacity(listing: &Listing) -> Tag {
+    let is_running = listing.phase == Phase::Running;
+    let capacity = match listing.report.capacity.as_ref().filter(|_| !listing.is_stale) {
+        Some(capacity) => fold("", capacity.summary(), vec![capacity.details()]),
+        None => tag!(p, hidden: !is_running).text("Capacity: not measured yet."),
+    };
+    tag!(div, class: "review-capacity")
+        .child(tag!(p, role: "status").maybe(listing.status().filter(|_| !is_running)))
+        .child(capacity)
+}
+
+pub fn scope(listing: &Listing) -> Tag {
+    let report = &listing.report;
+    let so_far = if report.is_done { "" } else { " so far" };
+    let survived = report.survived.iter().map(Survived::words).collect();
+    tag!(div, class: "review-scope", hidden: listing.is_stale)
+        .child(fold(
+            if report.is_done { "review-survived" } else { "" },
+            report.survival() + so_far,
+            survived,
+        ))
+        .child(fold(
+            "review-untried",
+            format!("Not tried: {}", report.not_tried.join(", ")),
+            report.not_tried.clone(),
+        ))
+        .child(tag!(small).text(CAVEAT))
+}
+
+pub struct Rows<'a> {
+    pub listing: &'a Listing,
+    /// It stands in the open finding, where a phone shows it and the keyboard finds it.
+    pub stage: &'a Html,
+    pub on_toggle: Callback<String>,
+    pub on_apply: Callback<MouseEvent>,
+}
+
+impl Rows<'_> {
+    pub fn draw(&self) -> Tag {
+        let rows =
+            (1..).zip(self.listing.rows()).map(|(number, finding)| self.row(number, finding));
+        tag!(ol, class: "review-findings", "aria-label": "Findings").children(rows)
+    }
+
+    fn row(&self, number: u32, finding: &Finding) -> Tag {
+        let id = finding.id.clone();
+        let is_open = self.listing.open().is_some_and(|open| open.id == id);
+        let button = tag!(button, id: button_id(&id), "aria-expanded": is_open.to_string(), disabled: self.listing.is_stale)
+            .child(tag!(span, class: "review-number").text(number))
+            .child(tag!(b).text(finding.title.clone()))
+            .child(tag!(small).text(format!("{} · {}", finding.kind.label(), finding.harm)))
+            .clicked(self.on_toggle.reform(move |_| id.clone()));
+        let body = is_open.then(|| {
+            tag!(div, class: "review-body")
+                .child(tag!(p).text(finding.why.clone()))
+                .child(fold("", "Other faults that show it".to_owned(), finding.also.clone()))
+                .child(self.stage.clone())
+                .child(self.fixing(&finding.fix))
+        });
+        tag!(li, class: "review-finding", "data-open": is_open)
+            .key(finding.id.clone())
+            .child(button)
+            .maybe(body)
+    }
+
+    fn fixing(&self, fixing: &Fixing) -> Tag {
+        let is_searching = *fixing == Fixing::Searching && self.listing.phase == Phase::Running;
+        let section =
+            tag!(div, class: "review-fix", "aria-live": "polite", "data-searching": is_searching);
+        let words = match fixing {
+            Fixing::Found(fix) => return section.children(self.fix(fix)),
+            Fixing::NotAsked => "In a task, the fix is yours to find.",
+            Fixing::Searching if is_searching => "Looking for a fix…",
+            Fixing::Searching => "The review ended before it had a fix.",
+            Fixing::NotFound(why) => why,
+        };
+        section.child(tag!(p, class: "tone-soft").text(words.to_owned()))
+    }
+
+    fn fix(&self, fix: &Fix) -> [Tag; 5] {
+        let figure = |name: &str, value: String| {
+            tag!(div).child(tag!(dt).text(name.to_owned())).child(tag!(dd).text(value))
+        };
+        let is_first = |nth: usize, key: fn(&Change) -> &'static str| {
+            let own = key(&fix.changes[nth]);
+            !own.is_empty() && fix.changes[..nth].iter().all(|earlier| key(earlier) != own)
+        };
+        let changes = fix.changes.iter().enumerate().map(|(nth, change)| {
+            let trade_off = is_first(nth, |change| change.trade_off)
+                .then(|| tag!(small).text(change.trade_off));
+            tag!(li).text(change.edit.clone()).maybe(trade_off)
+        });
+        // In another tab, so that the review stays.
+        let labs = fix
+            .changes
+            .iter()
+            .enumerate()
+            .filter(|(nth, _)| is_first(*nth, |change| change.lab))
+            .map(|(_, change)| {
+                tag!(a, href: format!("#/lab/{}", change.lab), target: "_blank", rel: "noopener")
+                    .text(format!("Lab: {}", change.pattern))
+            });
+        let (cost, p99) = fix.price();
+        [
+            tag!(h4).text(format!("Fix: {}", fix.name)),
+            tag!(ul).children(changes),
+            tag!(dl)
+                .child(figure(&fix.measure, format!("{} → {}", fix.before, fix.after)))
+                .child(figure("cost a month", cost))
+                .child(figure("p99 without a fault", p99)),
+            tag!(p, class: "board-warning", hidden: fix.reveals.is_empty())
+                .text(format!("It reveals: {}.", fix.reveals.join("; "))),
+            tag!(div, class: "review-actions")
+                .child(tag!(button, class: "go").text("Apply fix").clicked(self.on_apply.clone()))
+                .child(tag!(div).children(labs)),
+        ]
+    }
+}

@@ -1,0 +1,33 @@
+//! The tab *Review* of the column, and the stage that takes the board's place. They are a chunk of their own.
+
+mod chart;
+mod diagram;
+mod findings;
+mod panel;
+mod pool;
+mod stage;
+
+pub use panel::Props;
+pub use pool::run_trial;
+
+use lab_kit::apart;
+use panel::Panel;
+use std::sync::Once;
+use web_sys::CssStyleSheet;
+use yew::{Html, html};
+
+pub fn draw(props: Props) -> Html {
+    apart!(page_review_whiteboard, props, |props: Props| {
+        static STYLE: Once = Once::new();
+        STYLE.call_once(adopt_style);
+        html!(<Panel ..props />)
+    })
+}
+
+fn adopt_style() {
+    if let Ok(sheet) = CssStyleSheet::new()
+        && sheet.replace_sync(include_str!("style.css")).is_ok()
+    {
+        gloo::utils::document().adopted_style_sheets().push(&sheet);
+    }
+}

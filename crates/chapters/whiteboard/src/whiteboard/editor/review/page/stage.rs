@@ -1,0 +1,262 @@
+//! The picture of a review: the design with its pins, or the run of the open finding with switch, chart and player.
+
+use super::{chart, diagram};
+use crate::whiteboard::editor::review::player::{Player, Variant};
+use crate::whiteboard::picture::draw::reading::{Reading, Topic};
+use crate::whiteboard::picture::draw::size::Measured;
+use crate::whiteboard::picture::draw::stage::Board;
+use crate::whiteboard::picture::draw::waterfall;
+use crate::whiteboard::picture::places::pins;
+use design::Design;
+use design_review::{Finding, Fixing};
+use design_sim::simulation::Simulation;
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::render::{AnimationFrame, request_animation_frame};
+use lab_kit::web::browser::now_ms;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use widgets::diagram::{Canvas, Rect};
+use widgets::path::length;
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::prelude::*;
+
+/// The least and the most milliseconds that one picture stands for. Fewer pictures leave the cores to the workers.
+const FRAME_MS: (f64, f64) = (45.0, 250.0);
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The user's design.
+    pub text: Rc<str>,
+    pub findings: Rc<[Finding]>,
+    pub open: Option<String>,
+    pub on_toggle: Callback<String>,
+}
+
+impl Props {
+    fn finding(&self) -> Option<&Finding> {
+        self.findings.iter().find(|finding| Some(&finding.id) == self.open.as_ref())
+    }
+}
+
+#[derive(Default)]
+pub struct Stage {
+    player: Option<Player>,
+    picture: Option<(Reading, Board)>,
+    size: Measured,
+    frame: Option<AnimationFrame>,
+    drawn_ms: f64,
+    _keys: Option<EventListener>,
+}
+
+pub enum Msg {
+    Resized,
+    Frame,
+    Toggle,
+    Seek(f64),
+    Show(Variant),
+}
+
+impl Component for Stage {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Stage {
+        Stage {
+            player: player(ctx.props()),
+            _keys: Some(listen_to_space(ctx.link().callback(|()| Msg::Toggle))),
+            ..Stage::default()
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
+        let props = ctx.props();
+        let [now, before] = [props, old]
+            .map(|props| (&props.text, props.finding().map(|finding| &finding.failing)));
+        if now != before {
+            self.player = player(props);
+            self.read(props);
+        } else if let Some((player, finding)) = self.player.as_mut().zip(props.finding()) {
+            player.take_fix(finding);
+        }
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let now = now_ms();
+        self.frame.take_if(|_| matches!(msg, Msg::Frame));
+        match (msg, &mut self.player) {
+            (Msg::Resized, _) => self.size.measure(),
+            (_, None) => return false,
+            (Msg::Frame, Some(player)) if !player.is_behind && now - self.drawn_ms < FRAME_MS.0 => {
+                self.wake(ctx);
+                return false;
+            }
+            (Msg::Frame, Some(player)) => {
+                let elapsed = now - std::mem::replace(&mut self.drawn_ms, now);
+                player.advance(elapsed.min(FRAME_MS.1) / 1e3, &|| now_ms() < now + FRAME_MS.0);
+            }
+            (Msg::Toggle, Some(player)) => player.toggle(),
+            (Msg::Seek(position), Some(player)) => player.seek(position),
+            (Msg::Show(variant), Some(player)) => player.show(variant),
+        }
+        self.read(ctx.props());
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        let stage = tag!(div, class: "review-stage scene wb-picture", role: "group", "aria-label": "Picture of the review",
+            "data-narrow": !self.canvas().is_wide, "data-behind": self.player.as_ref().is_some_and(|player| player.is_behind))
+            .node_ref(self.size.node.clone());
+        let Some((reading, board)) = &self.picture else { return stage.into() };
+        let diagram =
+            diagram::draw(reading, board, &props.findings, props.open.as_deref(), &props.on_toggle);
+        let caption = tag!(p, class: "review-caption");
+        let Some(player) = &self.player else {
+            let hint = props.findings.first().map(|_| "Press a finding to watch it happen.");
+            return stage.child(caption.maybe(hint)).child(diagram).into();
+        };
+        let words = player.designed.is_by_steps().then(|| match player.track().is_by_steps() {
+            true => reading.headline.text.clone(),
+            false => {
+                "The model checker finds no such order of events now. This is a run under load."
+                    .to_owned()
+            }
+        });
+        stage
+            .child(switch(ctx, player))
+            .maybe(words.map(|words| caption.text(words)))
+            .child(diagram)
+            .child(self.evidence(player, reading))
+            .child(self.transport(ctx, player))
+            .into()
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first {
+            self.size.observe(ctx.link().callback(|()| Msg::Resized));
+        }
+        self.wake(ctx);
+    }
+}
+
+impl Stage {
+    fn canvas(&self) -> Canvas {
+        Canvas::of(self.size.area.width as u32)
+    }
+
+    fn wake(&mut self, ctx: &Context<Self>) {
+        if self.frame.is_none()
+            && self.player.as_ref().is_some_and(|player| player.is_playing || player.is_behind)
+        {
+            let link = ctx.link().clone();
+            self.frame = Some(request_animation_frame(move |_| link.send_message(Msg::Frame)));
+        }
+    }
+
+    /// Reads the moment that is shown. The layout stays for as long as it fits.
+    fn read(&mut self, props: &Props) {
+        let reading = match &self.player {
+            Some(player) => Some(Reading::of(&player.track().frame(), Topic::Run)),
+            None => Simulation::of_text(&props.text).ok().map(Reading::at_rest),
+        };
+        let (canvas, before) = (self.canvas(), self.picture.take());
+        self.picture = reading.map(|reading| match before {
+            Some((old, board))
+                if Rc::ptr_eq(&old.model.plan, &reading.model.plan)
+                    && (old.failovers, board.canvas) == (reading.failovers, canvas) =>
+            {
+                (reading, board)
+            }
+            _ => {
+                // Things stand where the user has put them, whatever a finding's file says.
+                let places = Design::read(&props.text).map(|own| own.places).unwrap_or_default();
+                let placed = Design { places, ..Design::clone(&reading.model.design) };
+                let board = Board::endless(&reading, &pins(&placed), canvas);
+                (reading, board)
+            }
+        });
+    }
+
+    /// The chart of a run, or the requests of a counterexample.
+    fn evidence(&self, player: &Player, reading: &Reading) -> Tag {
+        let (canvas, is_by_steps) = (self.canvas(), player.track().is_by_steps());
+        let height = if player.designed.is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
+        let area = Rect { height, ..self.size.area };
+        tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
+            .maybe(area.is_seen().then(|| match is_by_steps {
+                true => waterfall::draw(reading, waterfall::subject(reading, 0), area, canvas),
+                false => chart::draw(player, area, canvas),
+            }))
+    }
+
+    fn transport(&self, ctx: &Context<Self>, player: &Player) -> Tag {
+        let (name, shape) = match player.is_playing {
+            true => ("Pause", "M4.5 3h2v10h-2zM9.5 3h2v10h-2z"),
+            false => (if player.is_at_end() { "Play again" } else { "Play" }, "M5 3l8 5-8 5z"),
+        };
+        let button = tag!(button, class: "icon", "aria-label": name, title: name)
+            .child(
+                tag!(svg, class: "icon-shape", viewBox: "0 0 16 16", "aria-hidden": "true")
+                    .child(tag!(path, d: shape)),
+            )
+            .clicked(ctx.link().callback(|_| Msg::Toggle));
+        let (whole, end) = (player.position as u32, player.track().end());
+        let (clock, position, step) = match player.track().is_by_steps() {
+            true => (format!("step {whole} of {}", end as u32), whole.into(), "1"),
+            false => (format!("{}:{:02}", whole / 60, whole % 60), player.position, "0.25"),
+        };
+        let seek = |event: InputEvent| {
+            Msg::Seek(event.target_unchecked_into::<HtmlInputElement>().value_as_number())
+        };
+        let ruler = tag!(input, "type": "range", "aria-label": "Moment", "aria-valuetext": clock.clone(), max: end, step: step,
+            style: format!("--share:{}%", length(100.0 * position / end.max(1.0))))
+            .value(kernel::decimal::fixed(position, 2).into())
+            .typed(ctx.link().callback(seek));
+        let (left, right) = chart::margins(self.canvas());
+        tag!(div, class: "review-transport", style: format!("--left:{}px;--right:{}px", length(left), length(right)))
+            .child(tag!(div).child(button).child(tag!(b).text(clock)))
+            .child(ruler)
+    }
+}
+
+fn player(props: &Props) -> Option<Player> {
+    let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
+    Player::new(props.finding()?, query.ok().flatten().is_some_and(|query| query.matches())).ok()
+}
+
+fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
+    let button = |variant, name: &'static str, is_off: bool| {
+        tag!(button, "aria-pressed": (player.variant == variant).to_string(), disabled: is_off)
+            .text(name)
+            .clicked(ctx.link().callback(move |_| Msg::Show(variant)))
+    };
+    let is_graded = ctx.props().finding().is_some_and(|finding| finding.fix == Fixing::NotAsked);
+    tag!(div, class: "review-switch", role: "group", "aria-label": "Variant", hidden: is_graded)
+        .child(button(Variant::Designed, "As designed", false))
+        .child(button(Variant::Fixed, "With the fix", player.fixed.is_none()))
+}
+
+/// Space plays and pauses, also on the open finding. Other controls keep their own use of it.
+fn listen_to_space(on_space: Callback<()>) -> EventListener {
+    const PLAYS: &str =
+        "body, main, .side, .review-transport input, .review-finding[data-open] > button";
+    EventListener::new_with_options(
+        &gloo::utils::document(),
+        "keydown",
+        EventListenerOptions::enable_prevent_default(),
+        move |event| {
+            let is_space = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == " ");
+            if is_space
+                && event
+                    .target_dyn_into::<Element>()
+                    .is_some_and(|target| target.matches(PLAYS) == Ok(true))
+            {
+                event.prevent_default();
+                on_space.emit(());
+            }
+        },
+    )
+}

@@ -1,0 +1,133 @@
+use super::listing::{Listing, Phase};
+use super::player::{Player, Variant};
+use design_review::{Finding, Fix, Fixing, Playback, Report, Review, Runner, Scope, Weakness};
+use kernel::Tone;
+
+const SEATS: &str = r#"format = 1
+[parts]
+api = { kind = "service", machines = 1 }
+db = { kind = "store" }
+[data]
+seat = { keys = 1_000_000, unique = true }
+[endpoints]
+api.buy = ["read seat from db", "write seat to db"]
+[flows]
+buy = { to = "api.buy", rate = 5, writes = "seat" }
+"#;
+
+fn finding(is_wanted: fn(&Finding) -> bool) -> Finding {
+    let (mut review, mut runner) =
+        (Review::new(SEATS, Scope::Findings).unwrap(), Runner::default());
+    loop {
+        let trial = review.next_trial().expect("the design has such a finding");
+        review.record(&trial, runner.run(&trial));
+        if let Some(finding) = review.report().findings.into_iter().find(is_wanted) {
+            return finding;
+        }
+    }
+}
+
+fn outage() -> Finding {
+    finding(|finding| finding.kind == Weakness::SinglePoint && finding.part == "api")
+}
+
+fn play(player: &mut Player, seconds: f64) {
+    player.advance(0.0, &|| true);
+    player.advance(seconds, &|| true);
+}
+
+fn answered(player: &Player) -> f64 {
+    player.track().frame().state.gauges.0.total.all_flows().answered() as f64
+}
+
+#[test]
+fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
+    let mut finding = outage();
+    let Playback::Run { fault: Some((from, ..)), series, .. } = finding.playback.clone() else {
+        panic!("an outage is a run")
+    };
+    let mut player = Player::new(&finding, false).unwrap();
+    assert_eq!(player.position, f64::from(from - 2));
+    play(&mut player, 5.0);
+    let (moment, designed) = (player.track().frame().now, answered(&player));
+    assert_eq!(designed, series[..player.position as usize].iter().sum::<f64>());
+    player.show(Variant::Fixed);
+    assert_eq!(player.variant, Variant::Designed);
+
+    let mut design = design::Design::read(&finding.failing).unwrap();
+    design.run.faults.clear();
+    let [name, text, measure, before, after] = Default::default();
+    finding.fix = Fixing::Found(Box::new(Fix {
+        name,
+        changes: Vec::new(),
+        design: text,
+        fixed: design.write(),
+        playback: finding.playback.clone(),
+        measure,
+        before,
+        after,
+        cost: 0,
+        p99: 0.0,
+        reveals: Vec::new(),
+    }));
+    player.take_fix(&finding);
+    player.show(Variant::Fixed);
+    while player.is_behind {
+        player.advance(1.0, &|| false);
+    }
+    assert_eq!(player.track().frame().now, moment);
+    assert!(answered(&player) > designed);
+}
+
+#[test]
+fn a_counterexample_ends_with_its_harm_and_plays_again() {
+    let race = finding(|finding| {
+        finding.kind == Weakness::Duplicate
+            && matches!(finding.playback, Playback::Counterexample { .. })
+    });
+    let mut player = Player::new(&race, false).unwrap();
+    let state = |player: &Player| {
+        (player.track().frame().state.system.observer.harm.duplicates, player.is_playing)
+    };
+    play(&mut player, 1_000.0);
+    assert_eq!(state(&player), (1, false));
+    player.toggle();
+    play(&mut player, 1.0);
+    assert_eq!(state(&player), (0, true));
+}
+
+#[test]
+fn the_open_finding_keeps_its_place_until_it_is_closed() {
+    let (outage, mut listing) = (outage(), Listing::default());
+    let report = |ids: &str| Report {
+        findings: ids.chars().map(|id| Finding { id: id.into(), ..outage.clone() }).collect(),
+        ..Report::default()
+    };
+    let order = |listing: &Listing| String::from_iter(listing.rows().iter().map(|row| &*row.id));
+    listing.update(report("bde"));
+    listing.toggle("d");
+    listing.update(report("abcde"));
+    assert_eq!((&*order(&listing), &*listing.open().unwrap().id), ("bdace", "d"));
+    listing.toggle("d");
+    assert_eq!((&*order(&listing), listing.open()), ("abcde", None));
+}
+
+#[test]
+fn only_a_finished_review_of_the_present_design_reads_as_clean() {
+    let is_clean =
+        |listing: &Listing| [listing.headline().1 == Tone::Ok, listing.status().is_none()];
+    let report = Report { tried: 9, experiments: 9, ..Report::default() };
+    for phase in [Phase::Running, Phase::Cancelled, Phase::Failed("No worker.".into())] {
+        let mut listing = Listing::default();
+        listing.update(report.clone());
+        listing.stop(phase);
+        assert_eq!(is_clean(&listing), [false; 2]);
+        assert!(listing.progress() < 1.0);
+    }
+    let mut listing = Listing::default();
+    listing.update(Report { is_done: true, ..report });
+    listing.stop(Phase::Cancelled);
+    assert_eq!(is_clean(&listing), [true; 2]);
+    listing.is_stale = true;
+    assert_eq!(is_clean(&listing), [false; 2]);
+}
