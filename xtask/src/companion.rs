@@ -34,7 +34,7 @@ const START_LIMIT: Duration = Duration::from_secs(20);
 pub enum Profile {
     /// Fast to build, with all commands, for tests.
     Dev,
-    /// Faster to build: without the commands that need SQLite.
+    /// Faster to build: without the commands that need SQLite, and without `mcp`.
     Quick,
 }
 

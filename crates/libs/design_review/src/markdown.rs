@@ -50,13 +50,16 @@ fn finding_blocks(finding: &Finding, link: &dyn Fn(&str, &Playback) -> String) -
         Fixing::NotAsked => {}
         Fixing::Searching => blocks.push("The search for a fix is not finished.".to_owned()),
         Fixing::NotFound(why) => blocks.push(escape(why)),
-        Fixing::Found(fix) => blocks.extend(fix_blocks(fix, &link(&fix.fixed, &fix.playback))),
+        Fixing::Found(fix) => blocks.extend(fix_blocks(fix, link)),
     }
     blocks
 }
 
-fn fix_blocks(fix: &Fix, link: &str) -> Vec<String> {
-    let watch = anchor("Watch it with the fix", link);
+fn fix_blocks(fix: &Fix, link: &dyn Fn(&str, &Playback) -> String) -> Vec<String> {
+    let watch = match fix.playback {
+        Playback::Run { .. } => anchor("Watch it with the fix", &link(&fix.fixed, &fix.playback)),
+        Playback::Counterexample { .. } => String::new(),
+    };
     let mut blocks = vec![
         format!("**Fix: {}.** {}{watch}", escape(&fix.name), escape(&fix.effect())),
         list(fix.changes.iter().map(|change| format!("{}. {}", change.edit, change.trade_off))),
@@ -83,7 +86,8 @@ mod tests {
     /// A report in which each text of the user is `name`.
     fn report(name: &str) -> Report {
         let text = || name.to_owned();
-        let playback = Playback::Counterexample { cues: Vec::new(), steps: 0 };
+        let playback =
+            Playback::Run { seed: 1, fault: None, label: text(), unit: "", series: Vec::new() };
         let fix = Fix {
             name: text(),
             changes: vec![Change { edit: text(), pattern: "", lab: "", trade_off: "" }],

@@ -176,7 +176,7 @@ impl Fix {
     /// The finding's figure without and with the fix, and the price, in sentences.
     pub fn effect(&self) -> String {
         let (Fix { measure, before, after, .. }, (cost, p99)) = (self, self.price());
-        format!("{measure}: {before} → {after}. Price: {cost} a month, p99 {p99}.")
+        format!("{measure} {before} → {after}. Price: {cost} a month, p99 {p99}.")
     }
 
     /// “+$60” and “+2 ms”.

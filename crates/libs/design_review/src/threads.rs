@@ -31,8 +31,11 @@ pub fn review(text: &str, scope: Scope) -> Result<Report, String> {
 }
 
 /// Applies the fix of the worst finding and reviews the result, until no finding has one. So each fix was run together
-/// with those before it.
-pub fn fix_all(text: &str, on_fix: &mut dyn FnMut(&Finding)) -> Result<Fixed, String> {
+/// with those before it. `is_enough` also gets the number of applied fixes, and can end the work early.
+pub fn fix_all(
+    text: &str,
+    is_enough: &mut dyn FnMut(&Review, usize) -> bool,
+) -> Result<Fixed, String> {
     let (mut review, mut text, mut applied) =
         (Review::new(text, Scope::FindingsAndFixes)?, text.to_owned(), Vec::new());
     loop {
@@ -41,11 +44,14 @@ pub fn fix_all(text: &str, on_fix: &mut dyn FnMut(&Finding)) -> Result<Fixed, St
             let first = findings.find(|finding| !matches!(finding.fix, Fixing::NotFound(_)))?;
             Some((first.fix.found()?.design.clone(), first)).filter(|_| applied.len() < FIXES_MAX)
         };
-        review.run_until(&mut |review| next(review).is_some());
-        let Some((fixed, finding)) = next(&review) else {
+        let mut is_stopped = false;
+        review.run_until(&mut |review| {
+            is_stopped = is_enough(review, applied.len());
+            is_stopped || next(review).is_some()
+        });
+        let Some((fixed, finding)) = next(&review).filter(|_| !is_stopped) else {
             return Ok(Fixed { text, applied, report: review.report() });
         };
-        on_fix(&finding);
         applied.push(finding);
         (review, text) = (review.again(&fixed)?, fixed);
     }
@@ -85,5 +91,21 @@ impl Review {
         for (_, trial, observation) in observations.try_iter() {
             self.record(&trial, observation.unwrap_or_else(|panic| resume_unwind(panic)));
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::fix_all;
+
+    #[test]
+    fn fixing_ends_as_soon_as_it_is_enough() {
+        let (text, mut asked) = (include_str!("../../../../examples/shop.toml"), 0);
+        let fixed = fix_all(text, &mut |_, _| {
+            asked += 1;
+            asked == 2
+        })
+        .unwrap();
+        assert_eq!((asked, fixed.report.is_done, &*fixed.text), (2, false, text));
     }
 }

@@ -78,7 +78,7 @@ enum Fit {
 }
 
 /// The exercise that a script was written for, and the reason to think so.
-fn infer(entry: &Entry, script: u64) -> anyhow::Result<(&'static str, String)> {
+pub(super) fn infer(entry: &Entry, script: u64) -> anyhow::Result<(&'static str, String)> {
     let mut trials = Vec::new();
     for &(key, _) in STARTERS {
         let recipe =

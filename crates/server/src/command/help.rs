@@ -7,7 +7,7 @@ const WIDTH: usize = 100;
 
 const GROUPS: [(&str, &[&str]); 5] = [
     ("Run the labs", &["serve", "labs", "check", "sweep", "replay"]),
-    ("Judge your own work", &["design", "new", "judge"]),
+    ("Judge your own work", &["design", "new", "judge", "mcp"]),
     ("Use your own data", &["hash", "cache", "id"]),
     (
         "Compare a model with a real system",
@@ -26,8 +26,9 @@ const GROUPS: [(&str, &[&str]); 5] = [
 ];
 
 /// The examples of the program's own help, each with what it does.
-const FIRST_EXAMPLES: [(&str, &str); 5] = [
+const FIRST_EXAMPLES: [(&str, &str); 6] = [
     ("serve", "the playground, for a browser"),
+    ("design review shop.toml", "find where your design breaks"),
     ("labs raft", "one lab's parameters"),
     ("check 2pc --question half-done", "model-check two-phase commit"),
     ("sweep hash-ring --question moved", "simulate under many seeds"),
@@ -48,12 +49,17 @@ const EXAMPLES: &[&str] = &[
     "replay 'http://127.0.0.1:3000/#/lab/two-phase-commit'",
     "replay raft",
     "design problems designs",
+    "design review designs/tickets.toml",
+    "design review designs/tickets.toml --markdown > review.md",
+    "design review designs/tickets.toml --fix > fixed.toml",
     "design judge designs/tickets.toml designs/feed.toml",
     "design check designs/tickets.toml",
     "design import traces.json > design.toml",
     "new script broadcast",
     "new outage slack-2022 my-outage.toml",
     "judge solutions.csv",
+    "mcp",
+    "mcp --base-url https://example.org/faultline/",
     "hash --strategy ring --shards 1000 --keys keys.txt --remove 50",
     "cache --policy lru,w-tinylfu --size 1000,64000 access.log.gz",
     "id --layout twitter --worker 7 --count 3",

@@ -46,7 +46,12 @@ pub(super) fn url_of(mut address: SocketAddr) -> String {
 
 /// Prints a text for people, with each link as a whole URL.
 pub(super) fn print_linked(text: &str) -> anyhow::Result<()> {
-    print(&linked(text, BASE.get_or_init(served_url)))
+    print(&with_base(text))
+}
+
+/// A text with each link as a whole URL.
+pub(super) fn with_base(text: &str) -> String {
+    linked(text, BASE.get_or_init(served_url))
 }
 
 fn served_url() -> String {

@@ -21,6 +21,8 @@ mod judge;
 mod lab_name;
 mod labs;
 mod links;
+#[cfg(feature = "mcp")]
+mod mcp;
 mod misplaced;
 mod new;
 #[cfg(unix)]
@@ -101,6 +103,8 @@ enum Command {
     Sweep(sweep::Sweep),
     Design(design::Design),
     New(new::New),
+    #[cfg(feature = "mcp")]
+    Mcp(mcp::Mcp),
     Completions(completions::Completions),
     Hash(hash::Hash),
     Cache(cache::Cache),
@@ -136,6 +140,8 @@ impl Command {
             Self::Sweep(sweep) => sweep.run(),
             Self::Design(design) => design.run(),
             Self::New(new) => new.run(),
+            #[cfg(feature = "mcp")]
+            Self::Mcp(mcp) => mcp.run(),
             Self::Completions(completions) => completions.run(&Faultline::command()),
             Self::Hash(hash) => hash.run(),
             Self::Cache(cache) => cache.run(),

@@ -16,6 +16,7 @@ pub struct TextFile {
     /// The key of a link that carries it.
     key: &'static str,
     pub text: String,
+    has_crlf: bool,
 }
 
 impl TextFile {
@@ -25,10 +26,25 @@ impl TextFile {
             Some("-") => ("standard input".to_owned(), Ok(Box::new(io::stdin()))),
             _ => (path.display().to_string(), File::open(path).map(|file| Box::new(file) as _)),
         };
-        let file = TextFile { name, key, text: String::new() };
         if path.is_dir() {
-            return Err(file.refuse(format!("this is a folder: name the file of the {key}")));
+            return Err(bad_input(format!("{name}: this is a folder: name the file of the {key}")));
         }
+        TextFile::read(name, source, key, text_max)
+    }
+
+    /// Takes a text under the same rules, without a file.
+    #[cfg(feature = "mcp")]
+    pub fn of_text(text: &str, key: &'static str, text_max: usize) -> anyhow::Result<TextFile> {
+        TextFile::read(key.to_owned(), Ok(text.as_bytes()), key, text_max)
+    }
+
+    fn read(
+        name: String,
+        source: io::Result<impl Read>,
+        key: &'static str,
+        text_max: usize,
+    ) -> anyhow::Result<TextFile> {
+        let mut file = TextFile { name, key, text: String::new(), has_crlf: false };
         // In UTF-16, a line end of Windows takes four bytes, and the byte order mark two.
         let (mut bytes, bytes_max) = (Vec::new(), 4 * text_max as u64 + 2);
         let read = source.and_then(|source| source.take(bytes_max + 1).read_to_end(&mut bytes));
@@ -38,6 +54,7 @@ impl TextFile {
             Err(Unreadable::TooLarge(_)) => return Err(file.refuse(too_long)),
             // A text gets the same link, whichever system has saved it.
             Ok(text) if !text.as_str().contains('\0') => {
+                file.has_crlf = text.as_str().contains("\r\n");
                 text.as_str().replace("\r\n", "\n").replace('\r', "\n")
             }
             _ => {
@@ -48,6 +65,11 @@ impl TextFile {
             return Err(file.refuse(too_long));
         }
         Ok(TextFile { text, ..file })
+    }
+
+    /// A new version of the text, with the line ends of Windows if the file has them.
+    pub fn with_its_line_ends(&self, text: &str) -> String {
+        text.replace('\n', if self.has_crlf { "\r\n" } else { "\n" })
     }
 
     pub fn refuse(&self, why: impl Display) -> anyhow::Error {

@@ -13,6 +13,7 @@ mod labs;
 #[cfg(target_os = "linux")]
 mod leftovers;
 mod limit_req;
+mod mcp;
 #[cfg(unix)]
 mod on_call;
 mod one_seat;
@@ -22,6 +23,7 @@ mod power_cut;
 mod readme;
 mod released;
 mod replay;
+mod review;
 mod scope;
 mod script;
 #[path = "../common/skip.rs"]

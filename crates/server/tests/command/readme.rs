@@ -33,14 +33,14 @@ fn outputs(with_script: bool) -> Vec<String> {
 }
 
 #[test]
-fn each_command_runs_and_the_design_has_the_verdict_beside_it() {
+fn each_command_runs_and_the_design_has_the_review_beside_it() {
     assert_eq!(
         blocks("toml").collect::<Vec<_>>(),
         [include_str!("../../../../examples/shop.toml")]
     );
-    let (outputs, verdict) = (outputs(false), blocks("text").next().unwrap());
+    let (outputs, review) = (outputs(false), blocks("text").next().unwrap());
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(words(&outputs[0]).starts_with(&words(verdict)), "{}", outputs[0]);
+    assert!(words(&outputs[0]).starts_with(&words(review)), "{}", outputs[0]);
 }
 
 #[test]

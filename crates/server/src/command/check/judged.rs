@@ -25,11 +25,8 @@ pub fn run(
     recipe: &Recipe,
     is_json: bool,
 ) -> anyhow::Result<findings::Verdict> {
-    let (machine, began) = (entry.machine(recipe, None).map_err(bad_input)?, Instant::now());
-    let verdict =
-        verdict::of_machine(&*machine, means::note_peak).context("the lab has no script")?;
-    let (mut laws, foreign) = (machine.laws(), script::foreign_laws(entry, recipe));
-    laws.retain(|law| !foreign.contains(&law.name));
+    let began = Instant::now();
+    let (verdict, laws) = judge(entry, recipe)?;
     let findings = findings(&verdict, &laws, began);
     match is_json {
         true => print_json(&json(entry, recipe, &verdict, &laws, &findings)?)?,
@@ -38,7 +35,18 @@ pub fn run(
     Ok(findings.verdict())
 }
 
-fn text(
+/// The verdict on the script of a recipe, and the laws of its exercise.
+pub fn judge(entry: &'static Entry, recipe: &Recipe) -> anyhow::Result<(Verdict, Vec<LawInfo>)> {
+    let machine = entry.machine(recipe, None).map_err(bad_input)?;
+    let verdict =
+        verdict::of_machine(&*machine, means::note_peak).context("the lab has no script")?;
+    let (mut laws, foreign) = (machine.laws(), script::foreign_laws(entry, recipe));
+    laws.retain(|law| !foreign.contains(&law.name));
+    Ok((verdict, laws))
+}
+
+/// The verdict as a person reads it. A counterexample ends with its link.
+pub fn text(
     entry: &'static Entry,
     recipe: &Recipe,
     verdict: &Verdict,

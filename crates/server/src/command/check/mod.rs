@@ -3,7 +3,7 @@
 mod beyond;
 mod counts;
 mod grid;
-mod judged;
+pub(super) mod judged;
 mod means;
 mod question;
 mod report;

@@ -72,6 +72,7 @@ impl Import {
         } else {
             print(&imported.text)?;
             note(printable(&imported.report()));
+            note("Next: `faultline design review` finds where this design breaks.");
         }
         Ok(ExitCode::SUCCESS)
     }

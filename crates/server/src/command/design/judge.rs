@@ -11,6 +11,7 @@ use super::{NO_FLOWS, case, link, open, report};
 use crate::command::links::print_linked;
 use crate::command::misplaced::{Input, with_hint};
 use crate::command::output::{BAD_INPUT, BadInput, note, print, print_json, printable};
+use crate::command::text_file::TextFile;
 
 /// Simulate a design under five seeds, model-check it, and print each SLO with its result.
 ///
@@ -39,9 +40,9 @@ pub(super) struct Judge {
     orders: bool,
 }
 
-struct Verdict {
+pub struct Verdict {
     is_met: bool,
-    text: String,
+    pub text: String,
     json: Value,
 }
 
@@ -91,12 +92,13 @@ impl Judge {
     }
 
     fn judge(&self, path: &Path) -> anyhow::Result<Verdict> {
-        verdict(path, self.orders).map_err(|why| with_hint(why, path, &[Input::Design]))
+        open(path)
+            .and_then(|file| verdict(&file, self.orders))
+            .map_err(|why| with_hint(why, path, &[Input::Design]))
     }
 }
 
-fn verdict(path: &Path, with_orders: bool) -> anyhow::Result<Verdict> {
-    let file = &open(path)?;
+pub fn verdict(file: &TextFile, with_orders: bool) -> anyhow::Result<Verdict> {
     let case = labs::on_call::judge(&file.text, with_orders).map_err(|why| file.refuse(why))?;
     let report = command::judge(&file.text).map_err(|why| file.refuse(why))?;
     if report.flows.is_empty() && report.foul.is_none() {
@@ -105,7 +107,7 @@ fn verdict(path: &Path, with_orders: bool) -> anyhow::Result<Verdict> {
     let is_missed_in_run = report.goals.iter().any(|goal| !goal.is_met && goal.link.is_none());
     let found = report.goals.iter().find_map(report::link_of).filter(|_| !is_missed_in_run);
     let worst = report.series.miss.as_ref().map(|miss| miss.worst);
-    let link = found.map_or_else(|| link(file, report.seed, worst), Ok)?;
+    let link = found.map_or_else(|| link(&file.text, report.seed, worst), Ok)?;
     let (mut text, mut json) = (report::text(&report, &link)?, report::json(&report, &link));
     if let Some(case) = &case {
         text += &case::text(case, report.seeds);

@@ -2,8 +2,9 @@
 
 mod case;
 mod import;
-mod judge;
+pub(super) mod judge;
 mod report;
+pub(super) mod review;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -11,7 +12,8 @@ use std::process::ExitCode;
 
 use clap::{Args, Subcommand};
 use kernel::{Recipe, Time};
-use lab_kit::document::TEXT_MAX;
+use lab_kit::Entry;
+use lab_kit::document::{Document, TEXT_MAX, pack};
 use labs_whiteboard::command;
 
 use super::check::{Check, Means};
@@ -26,7 +28,7 @@ const LAB: &str = "whiteboard";
 /// An empty file must not pass in CI.
 const NO_FLOWS: &str = "the design has no [flows], so no request would be sent";
 
-/// Judge a system design against its SLOs, model-check it, or import it from traces.
+/// Review a system design, judge it against its SLOs, or import it from traces.
 ///
 /// A design is a TOML file of components, data, endpoints, flows and service level objectives (SLOs).
 /// The lab Whiteboard shows and saves such files. `faultline design problems` writes ten to start from.
@@ -38,6 +40,7 @@ pub struct Design {
 
 #[derive(Debug, Subcommand)]
 enum Action {
+    Review(review::Review),
     Judge(judge::Judge),
     Import(import::Import),
     /// Model-check every order of two requests and one fault for a lost, duplicate or stale write.
@@ -78,6 +81,7 @@ impl Design {
     /// Runs the subcommand.
     pub fn run(self) -> anyhow::Result<ExitCode> {
         match self.action {
+            Action::Review(review) => review.run(),
             Action::Judge(judge) => judge.run(),
             Action::Import(import) => import.run(),
             Action::Check { file, budgets, means, json } => {
@@ -95,12 +99,25 @@ fn open(path: &Path) -> anyhow::Result<TextFile> {
 }
 
 /// The address of a design's run under a seed, at an instant or at its start, from the `#` on.
-fn link(file: &TextFile, seed: u64, at: Option<Time>) -> anyhow::Result<String> {
-    let (entry, data) = (find_lab(LAB)?, Some(file.register()));
-    let recipe = Recipe { knobs: entry.defaults(), seed, data, ..Recipe::default() };
+pub(super) fn link(design: &str, seed: u64, at: Option<Time>) -> anyhow::Result<String> {
+    let entry = find_lab(LAB)?;
+    link_of_run(entry, Recipe { seed, ..recipe(entry, design) }, at.map(|at| (at, u64::MAX)))
+}
+
+fn recipe(entry: &Entry, design: &str) -> Recipe {
+    let data = Some(Document { key: "design", packed: pack(design) }.register());
+    Recipe { knobs: entry.defaults(), data, ..Recipe::default() }
+}
+
+/// The address of a run at its start, or at the earlier of an instant and a step.
+fn link_of_run(
+    entry: &'static Entry,
+    recipe: Recipe,
+    until: Option<(Time, u64)>,
+) -> anyhow::Result<String> {
     let mut run = entry.start(recipe).map_err(bad_input)?;
-    if let Some(at) = at {
-        run.advance(at, u64::MAX);
+    if let Some((at, steps)) = until {
+        run.advance(at, steps);
     }
     Ok(fragment(entry, &kernel::link::write(entry.knobs, &run)))
 }
@@ -110,7 +127,7 @@ fn link_to_check(path: &Path) -> anyhow::Result<String> {
     if !command::has_flows(&file.text).map_err(|why| file.refuse(why))? {
         return Err(file.refuse(NO_FLOWS));
     }
-    link(&file, 1, None)
+    link(&file.text, 1, None)
 }
 
 fn write_briefs(folder: &Path) -> anyhow::Result<ExitCode> {

@@ -90,6 +90,7 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
     for caveat in &report.caveats {
         writeln!(text, "  {caveat}")?;
     }
+    writeln!(text, "Next: `faultline design review` tries other faults, and searches for fixes.")?;
     writeln!(text, "\n{link}")?;
     Ok(text)
 }

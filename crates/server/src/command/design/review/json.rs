@@ -1,0 +1,51 @@
+//! A review as a program reads it. `docs/cli.md` lists the keys.
+
+use design_review::{Bottleneck, Capacity, Finding, Fix, Report, Survived};
+use serde_json::{Value, json};
+
+use super::links;
+
+pub fn report(title: &str, report: &Report) -> Value {
+    json!({
+        "title": title,
+        "capacity": report.capacity.as_ref().map(capacity),
+        "findings": Value::from_iter(report.findings.iter().map(finding)),
+        "survived": Value::from_iter(report.survived.iter().map(Survived::words)),
+        "not_tried": report.not_tried,
+    })
+}
+
+fn capacity(capacity: &Capacity) -> Value {
+    let mut all = bottleneck(&capacity.first);
+    all["next"] = capacity.next.iter().map(bottleneck).collect();
+    all["confirmed"] = json!(capacity.is_confirmed);
+    all["guesses"] = json!(capacity.guesses);
+    all
+}
+
+fn bottleneck(Bottleneck { factor, part, resource }: &Bottleneck) -> Value {
+    json!({ "factor": factor, "part": part, "resource": resource.label() })
+}
+
+fn finding(finding: &Finding) -> Value {
+    json!({
+        "kind": finding.kind.key(),
+        "part": finding.part,
+        "title": finding.title,
+        "harm": finding.harm,
+        "why": finding.why,
+        "link": links::playing(&finding.failing, &finding.playback),
+        "failing": finding.failing,
+        "fixed": finding.fix.found().map(|fix| &fix.fixed),
+        "fix": finding.fix.found().map(fix),
+    })
+}
+
+fn fix(fix: &Fix) -> Value {
+    json!({
+        "name": fix.name,
+        "changes": Vec::from_iter(fix.changes.iter().map(|change| &change.edit)),
+        "added_cost": fix.cost,
+        "added_p99_ms": fix.p99,
+    })
+}

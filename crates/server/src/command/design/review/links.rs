@@ -1,0 +1,44 @@
+//! The links that play the findings of a review.
+
+use design_review::{Finding, Playback};
+use kernel::{Recipe, Span, Time};
+
+use crate::command::design::{LAB, link, link_of_run, recipe};
+use crate::command::lab_name::find_lab;
+use crate::command::recipe::turned;
+
+/// The seconds that a link shows before a fault.
+const LEAD_IN: u32 = 1;
+
+/// The address of a run just before its fault, or of a counterexample at its last step. A design that has grown too
+/// long for a link has none.
+pub fn playing(design: &str, playback: &Playback) -> Option<String> {
+    match playback {
+        Playback::Run { seed, fault, .. } => {
+            let second = fault.as_ref().map(|(begin, ..)| begin.saturating_sub(LEAD_IN));
+            link(design, *seed, second.map(|second| Time::ZERO + Span::secs(second.into()))).ok()
+        }
+        Playback::Counterexample { cues, steps } => {
+            let entry = find_lab(LAB).ok()?;
+            let manual = turned(entry, recipe(entry, design), "traffic=manual").ok()?;
+            link_of_run(entry, Recipe { cues: cues.clone(), ..manual }, Some((Time::END, *steps)))
+                .ok()
+        }
+    }
+}
+
+/// The numbered links of findings, until they fill `bytes`. Without a finding, the link of the design.
+pub fn list(design: &str, findings: &[Finding], bytes: usize) -> anyhow::Result<String> {
+    if findings.is_empty() {
+        return Ok(format!("\n{}\n", link(design, 1, None)?));
+    }
+    let mut text = "\nWatch the findings:\n".to_owned();
+    for (number, finding) in (1..).zip(findings) {
+        if text.len() >= bytes {
+            return Ok(text + "`faultline design review` prints the other links.\n");
+        }
+        let link = playing(&finding.failing, &finding.playback);
+        text += &format!("{number}. {}\n", link.as_deref().unwrap_or("too long for a link"));
+    }
+    Ok(text)
+}

@@ -1,0 +1,104 @@
+//! A review as a person reads it. A valid design has no characters that a terminal would obey.
+
+use design_review::{CAVEAT, Finding, Fix, Fixed, Fixing, Report};
+use number_words::things;
+
+/// The column at which lines are wrapped.
+const WIDTH: usize = 96;
+/// The words that stay on the line of their number.
+const UNITS: [&str; 3] = ["s", "ms", "%"];
+
+/// A report with its first `findings_max` findings.
+pub fn report(title: &str, report: &Report, findings_max: usize) -> String {
+    let mut text = wrap("", title) + &format!("{}. {}.\n", report.headline(), report.survival());
+    text += &numbered(&report.findings, findings_max);
+    text += "\n";
+    if let Some(capacity) = &report.capacity {
+        text += &(wrap("", &capacity.summary()) + &wrap("  ", &capacity.details()));
+    }
+    let survived = Vec::from_iter(report.survived.iter().map(|survived| survived.words()));
+    text + &series("Survived: ", &survived)
+        + &series("Not tried: ", &report.not_tried)
+        + CAVEAT
+        + "\n"
+}
+
+/// The fixes that were applied, and the first `findings_max` findings that are left.
+pub fn fixes(Fixed { applied, report, .. }: &Fixed, findings_max: usize) -> String {
+    let mut text = match applied.len() as u64 {
+        0 => "The design is unchanged.\n".to_owned(),
+        count => format!("Applied {}:\n", things(count, "fix", "fixes")),
+    };
+    for finding in applied {
+        text += &format!("\n{}", wrap("- ", &finding.title));
+        text.extend(finding.fix.found().map(|found| fix("  ", found)));
+    }
+    if report.findings.is_empty() {
+        return text + "\nNo finding is left.\n";
+    }
+    format!("{text}\n{} left:\n{}", report.headline(), numbered(&report.findings, findings_max))
+}
+
+fn numbered(findings: &[Finding], findings_max: usize) -> String {
+    let mut text = String::new();
+    for (number, shown) in (1..).zip(findings).take(findings_max) {
+        text += &format!("\n{}", finding(&format!("{number}. "), shown));
+    }
+    if findings.len() > findings_max {
+        let more = findings.len() - findings_max;
+        text += &format!("\nAnd {more} more. Fix those above, and review again.\n");
+    }
+    text
+}
+
+fn finding(number: &str, finding: &Finding) -> String {
+    let (Finding { kind, title, harm, why, .. }, indent) = (finding, " ".repeat(number.len()));
+    let mut text = wrap(number, &format!("{}: {title} ({harm})", kind.label()));
+    text += &wrap(&indent, why);
+    text += &series(&format!("{indent}Same cause: "), &finding.also);
+    match &finding.fix {
+        Fixing::Found(found) => {
+            text + &fix(&indent, found)
+                + &series(&format!("{indent}The fix reveals: "), &found.reveals)
+        }
+        Fixing::NotFound(why) => text + &wrap(&indent, why),
+        Fixing::NotAsked | Fixing::Searching => text,
+    }
+}
+
+fn fix(indent: &str, fix: &Fix) -> String {
+    let (mut labs, mut trade_offs) = (Vec::new(), Vec::new());
+    for change in &fix.changes {
+        for (all, words) in [(&mut labs, change.lab), (&mut trade_offs, change.trade_off)] {
+            if !all.contains(&words) {
+                all.push(words);
+            }
+        }
+    }
+    let name = format!("{} (lab: {})", fix.name, labs.join(", "));
+    let mut text = wrap(&format!("{indent}Fix: "), &name);
+    text.extend(fix.changes.iter().map(|change| wrap(&format!("{indent}  + "), &change.edit)));
+    text + &wrap(&format!("{indent}  "), &fix.effect())
+        + &wrap(&format!("{indent}  Trade-off: "), &trade_offs.join(" "))
+}
+
+/// A sentence of items after a label, or nothing without an item.
+fn series(label: &str, items: &[String]) -> String {
+    if items.is_empty() { String::new() } else { wrap(label, &(items.join("; ") + ".")) }
+}
+
+/// The lines of `words`, after a label and then indented by its width. Without words there is no line.
+fn wrap(label: &str, words: &str) -> String {
+    let (indent, mut lines) = (label.chars().count(), Vec::<String>::new());
+    for word in words.split_ascii_whitespace() {
+        let is_unit = UNITS.contains(&word.trim_end_matches(['.', ',', ';', ')']));
+        match lines.last_mut() {
+            None => lines.push(format!("{label}{word}")),
+            Some(line) if is_unit || line.chars().count() + word.chars().count() < WIDTH => {
+                line.extend([" ", word])
+            }
+            Some(_) => lines.push(format!("{:indent$}{word}", "")),
+        }
+    }
+    lines.into_iter().map(|line| line + "\n").collect()
+}
