@@ -13,7 +13,7 @@ use number_words::{count, counted, duration, list, percentage};
 const DOWN: f64 = 0.8;
 
 pub fn whole_percent(share: f64) -> String {
-    percentage(if share > 0.99 || share < 0.01 {
+    percentage(if !(0.01..=0.99).contains(&share) {
         (share * 1e3).floor() / 1e3
     } else {
         (share * 100.0).round() / 100.0
@@ -181,7 +181,7 @@ fn guess(design: &Design, symptom: &Symptom) -> String {
     let name = symptom.holder.as_ref().filter(|_| is_waiting).unwrap_or(&symptom.part);
     match design.part(name).filter(|part| part.is_guess) {
         Some(service) if is_waiting => format!(
-            " Its {} are a guess: async code has no such limit.",
+            " Its {} are a guess. For async code, enter many threads and its connection pool.",
             counted(service.get(Setting::Threads), "thread")
         ),
         Some(_) => format!(" The size of {name} is a guess."),
