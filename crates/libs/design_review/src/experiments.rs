@@ -1,6 +1,7 @@
 //! The table of experiments. Each is one fault under the design's own load.
 
 use crate::baseline::Baseline;
+use crate::report::Resource;
 use crate::trial::{EarlyStop, WARM_UP};
 use crate::wiring;
 use design::{Design, EVENTS_A_SECOND_MAX, Effect, Fault, Kind, Part, Setting, Victim};
@@ -9,7 +10,10 @@ use kernel::Span;
 /// The seconds in which a system must recover from a fault, beyond its own start-up and cool-down times.
 const RECOVERY: u32 = 30;
 /// The seconds of a fault whose short form has left the question open. Three health checks fail in them.
-const LONG: u32 = 45;
+pub const LONG: u32 = 45;
+/// The seconds of work that a slight overload should pile up, and the longest that it gets for that.
+const BACKLOG: f64 = 25.0;
+const BUILD_UP_MAX: u32 = 240;
 /// The longest that an experiment waits for any one time of a design.
 const WAIT_MAX: u32 = 600;
 /// The events a second up to which a fault may last for minutes.
@@ -45,7 +49,9 @@ struct Row {
     words: &'static str,
 }
 
-const TABLE: [Row; 8] = {
+pub const ROWS: usize = 8;
+
+const TABLE: [Row; ROWS] = {
     use Demand::*;
     use Victims::*;
     const fn row(
@@ -136,6 +142,8 @@ pub struct Experiment {
     pub recovery: u32,
     /// The seconds over which health is judged.
     pub window: u32,
+    /// Whether its harm may build up slowly, so that a healthy start says nothing.
+    pub is_gradual: bool,
 }
 
 fn seconds(span: Span) -> u32 {
@@ -206,6 +214,38 @@ fn surge(baseline: &Baseline, least: u32) -> u32 {
     wanted.min((EVENTS_A_SECOND_MAX as f64 / baseline.design.events_a_second()) as u32).max(2)
 }
 
+/// The seconds in which requests become overdue, if the machines that are left seem too few. Under a light load, a
+/// slight overload takes that long to stand out from chance.
+fn build_up(baseline: &Baseline, victim: &Victim) -> Option<u32> {
+    let design = &baseline.design;
+    let shared = baseline.run.usage.iter().filter(|usage| {
+        matches!(
+            usage.resource,
+            Resource::Cpu | Resource::Network | Resource::Threads | Resource::Pool
+        )
+    });
+    let without_one = shared.filter_map(|usage| {
+        let part = &design.parts[usage.part];
+        let is_balanced = |step: &design::Step| {
+            matches!(step.verb, design::Verb::Read { .. })
+                && wiring::calls(step, &part.name)
+                && !(step.options.is_primary || step.options.is_for_update)
+        };
+        let peers = match victim {
+            // Each copy makes all writes, and the keys of a dead cache machine never move.
+            _ if part.kind == Kind::Store && !design.steps().any(is_balanced) => 0,
+            _ if matches!(part.kind, Kind::Cache | Kind::Queue) => 0,
+            Victim::Region(_) => design.spread(part),
+            _ if victim.includes(part) => part.machines() / part.get(Setting::Shards).max(1),
+            _ => 0,
+        };
+        (peers > 1).then(|| usage.share * peers as f64 / (peers - 1) as f64)
+    });
+    let excess = without_one.fold(0.0, f64::max) - 1.0;
+    (excess > 0.0 && is_light(baseline))
+        .then(|| ((BACKLOG / excess) as u32).clamp(LONG, BUILD_UP_MAX).next_multiple_of(15))
+}
+
 impl Experiment {
     pub fn own_load(baseline: &Baseline) -> Experiment {
         let (words, window) = ("Today’s load".to_owned(), baseline.window);
@@ -216,6 +256,7 @@ impl Experiment {
             words,
             lasts: 0,
             blip: 0,
+            is_gradual: false,
             recovery,
             window,
         }
@@ -262,6 +303,8 @@ impl Experiment {
             Demand::Isolation => (0, row.lasts.max(2 * window)),
             Demand::Nothing => (0, row.lasts),
         };
+        let build_up = build_up(baseline, &victims[0]).filter(|_| row.demand == Demand::Redundancy);
+        let (lasts, is_gradual) = (lasts.max(build_up.unwrap_or(0)), build_up.is_some());
         let (effect, words) = match row.effect {
             Effect::Surge(least) => {
                 let factor = surge(baseline, least);
@@ -278,7 +321,7 @@ impl Experiment {
         };
         let recovery = RECOVERY.max(2 * window) + cool_down(&|_| true) + timeout + restart;
         let faults = victims.iter().map(fault).collect();
-        Experiment { faults, demand: row.demand, words, lasts, blip, recovery, window }
+        Experiment { faults, demand: row.demand, words, lasts, blip, recovery, window, is_gradual }
             .lasting(lasts)
     }
 
@@ -320,7 +363,11 @@ impl Experiment {
     }
 
     pub fn early_stop(&self) -> EarlyStop {
-        let from = if self.demand == Demand::Redundancy { WARM_UP + self.blip } else { self.end() };
+        let from = if self.demand == Demand::Redundancy && !self.is_gradual {
+            WARM_UP + self.blip
+        } else {
+            self.end()
+        };
         EarlyStop { from, window: self.window }
     }
 

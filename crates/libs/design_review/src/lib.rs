@@ -38,6 +38,8 @@ mod review;
 mod schedule;
 mod survey;
 mod symptom;
+#[cfg(test)]
+mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
 mod trial;

@@ -5,7 +5,7 @@
 
 use crate::baseline::{Baseline, SEED};
 use crate::fixes::{Remedy, TABLE};
-use crate::report::Change;
+use crate::report::{Change, Resource, Weakness};
 use crate::schedule::{Task, Trials, join, join_until};
 use crate::survey::{self, Outcome};
 use crate::symptom::{self, Cause, Symptom};
@@ -189,12 +189,18 @@ impl Problem<'_> {
             return true;
         }
         if own.cause == Cause::Overload && symptom.violation().is_none() {
-            // An overloaded design was not tried under faults. So only a new component brings a new outage.
-            return symptom.is_lasting
-                && symptom
-                    .experiment
-                    .part()
-                    .is_some_and(|victim| self.design.part(victim).is_none());
+            // An overloaded design was not tried under faults. So an outage is new only by a new component, or by
+            // a size that leaves no room to lose a machine.
+            let is_tight = symptom.cause == Cause::NoSpare
+                && symptom.part == own.part
+                && symptom.bottleneck == own.bottleneck
+                && matches!(own.bottleneck, Some((_, Resource::Cpu)));
+            return is_tight
+                || symptom.is_lasting
+                    && symptom
+                        .experiment
+                        .part()
+                        .is_some_and(|victim| self.design.part(victim).is_none());
         }
         let is_same_outage = symptom.violation().is_none()
             && self.known.iter().any(|known| {
@@ -284,7 +290,7 @@ impl Problem<'_> {
         let (symptom, end) = (self.symptom, self.symptom.experiment.end());
         let holder =
             self.design.parts.iter().position(|part| Some(&part.name) == symptom.holder.as_ref());
-        symptom.kind == crate::report::Weakness::Cascade
+        symptom.kind == Weakness::Cascade
             && run.length() >= end
             && holder.is_some_and(|holder| {
                 (end - 2..=end).all(|second| run.at(second).exhausted >> holder & 1 == 1)

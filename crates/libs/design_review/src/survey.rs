@@ -97,7 +97,15 @@ fn is_open(baseline: &Baseline, experiment: &Experiment, outcome: &Outcome) -> b
             let has_others =
                 design.flows.iter().any(|flow| !wiring::depends_on(design, flow, victim));
             let is_hang = experiment.effect() == Some(Effect::Hang);
-            has_others && (piles_up || is_hang && wiring::is_probed(design, victim))
+            let is_starved = run.at(experiment.end()).exhausted != 0;
+            let outlasts = design.steps().any(|step| {
+                wiring::calls(step, victim)
+                    && step.options.timeout >= Some(Span::secs(experiment.lasts.into()))
+            });
+            has_others
+                && (piles_up
+                    || is_starved
+                    || is_hang && (outlasts || wiring::is_probed(design, victim)))
                 || is_hang && !wiring::untimed(design, victim).is_empty()
         }
     }

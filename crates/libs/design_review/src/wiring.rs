@@ -80,6 +80,23 @@ pub fn spots_of_flow(design: &Design, flow: &Flow) -> Vec<Spot> {
     all
 }
 
+pub fn is_write(step: &Step) -> bool {
+    matches!(step.verb, Verb::Write { .. } | Verb::Add { .. })
+}
+
+/// Whether a step makes a durable write of a data set, by itself or by what it calls or queues.
+pub fn leads_to_write(design: &Design, step: &Step, data: &str) -> bool {
+    let is_durable = |step: &Step| {
+        is_write(step)
+            && step.verb.data() == Some(data)
+            && design.home(data).is_some_and(|home| calls(step, &home.name))
+    };
+    let mut later = design.targets(&step.verb).flat_map(|target| design.reached(target));
+    is_durable(step)
+        || later
+            .any(|(endpoint, _)| design.endpoints[endpoint].stages.iter().flatten().any(is_durable))
+}
+
 /// The steps that call a component without a timeout.
 pub fn untimed(design: &Design, part: &str) -> Vec<Spot> {
     spots(design, &|_, step| calls(step, part) && step.options.timeout.is_none())

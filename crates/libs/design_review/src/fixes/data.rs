@@ -1,30 +1,10 @@
 //! Edits against lost, duplicate and partial writes, and lost updates.
 
 use super::draft::{Draft, names};
-use crate::wiring;
+use crate::wiring::{self, is_write};
 use design::edit::Spot;
-use design::{Design, Flow, Keys, Kind, Options, Setting, Step, Verb};
+use design::{Flow, Keys, Kind, Options, Setting, Step, Verb};
 use kernel::Span;
-
-fn is_write(step: &Step) -> bool {
-    matches!(step.verb, Verb::Write { .. } | Verb::Add { .. })
-}
-
-/// Whether a step makes a durable write that a flow promises, by itself or by what it calls or queues.
-fn leads_to_write(design: &Design, flow: &Flow, step: &Step) -> bool {
-    let is_promised = |step: &Step| {
-        is_write(step)
-            && flow.writes.iter().chain(&flow.adds).any(|data| {
-                step.verb.data() == Some(data)
-                    && design.home(data).is_some_and(|home| wiring::calls(step, &home.name))
-            })
-    };
-    let mut later = design.targets(&step.verb).flat_map(|target| design.reached(target));
-    is_promised(step)
-        || later.any(|(endpoint, _)| {
-            design.endpoints[endpoint].stages.iter().flatten().any(is_promised)
-        })
-}
 
 impl Draft<'_> {
     /// The steps on the harmed data set that `which` picks.
@@ -42,7 +22,8 @@ impl Draft<'_> {
         let (design, Some(flow)) = (self.design(), self.flow()) else { return Vec::new() };
         let mut spots = wiring::spots_of_flow(design, flow);
         spots.retain(|spot| {
-            which(spot.step(design)) && leads_to_write(design, flow, spot.step(design))
+            let (step, mut promises) = (spot.step(design), flow.writes.iter().chain(&flow.adds));
+            which(step) && promises.any(|data| wiring::leads_to_write(design, step, data))
         });
         spots
     }

@@ -8,7 +8,7 @@ use design_sim::simulation::machine_label;
 use number_words::{counted, list};
 
 /// The utilisation for which an overloaded component is sized.
-const TARGET: f64 = 0.7;
+const TARGET: f64 = 0.6;
 /// The shortfall of a database from which a cache is tried before more cores.
 const WORTH_A_CACHE: f64 = 3.0;
 

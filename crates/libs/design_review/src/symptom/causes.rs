@@ -3,7 +3,7 @@
 use super::kinds::{Cause, Harmed, Symptom};
 use crate::experiments::can_scale_in;
 use crate::report::{Resource, Weakness};
-use crate::trial::Second;
+use crate::trial::{Second, Violation};
 use crate::wiring;
 use design::edit::Spot;
 use design::{Design, Effect, Flow, Kind, Location, Part};
@@ -46,6 +46,22 @@ pub fn attribute(design: &Design, symptom: &mut Symptom) {
     {
         symptom.kind = Weakness::Cascade;
     }
+}
+
+/// The service whose steps lead to both halves of a partial write. It lacks the protection, whichever component fails.
+pub fn coordinator<'a>(design: &'a Design, violation: &Violation) -> Option<&'a str> {
+    if violation.kind != Weakness::Partial || violation.is_by_failover {
+        return None;
+    }
+    let spots = wiring::spots_of_flow(design, &design.flows[violation.flow]);
+    let writes = |spot: &Spot, data| wiring::leads_to_write(design, spot.step(design), data);
+    let mut standing = spots.iter().filter(|spot| writes(spot, &violation.standing));
+    let fork = standing.find(|first| {
+        spots.iter().any(|second| {
+            second.endpoint == first.endpoint && second != *first && writes(second, &violation.data)
+        })
+    })?;
+    Some(wiring::service(design, *fork))
 }
 
 #[derive(Clone, Copy)]

@@ -3,7 +3,7 @@
 use super::causes;
 use super::kinds::{Cause, Harmed, Slo, Symptom};
 use crate::baseline::{Baseline, saturation};
-use crate::experiments::{Demand, Experiment};
+use crate::experiments::{Demand, Experiment, LONG};
 use crate::report::{Resource, Weakness};
 use crate::trial::{Counts, Observation, Violation, WARM_UP};
 use crate::wiring;
@@ -16,6 +16,8 @@ const LOST_SHARD: f64 = 0.005;
 const OUTAGE: f64 = 0.1;
 /// The share of a flow that must fail without a fault, if nothing is saturated.
 const BROKEN: f64 = 0.25;
+/// The milliseconds of p99 latency from which a flow that waits for threads is harmed.
+const STARVED: f64 = 2_000.0;
 /// The seconds at the end of a run in which it must have recovered.
 const TAIL: u32 = 10;
 
@@ -56,13 +58,22 @@ pub fn of_run(baseline: &Baseline, experiment: &Experiment, run: &Rc<Observation
                 ..during
             }]
         }
-        // The spare machine has done its part, so the blip was only the trigger.
-        (Some(during), Some(after)) if during.kind == Weakness::SinglePoint && case.has_spare() => {
+        // The machines that are left were too few, and their backlog outlasts the fault.
+        (Some(during), Some(_)) if experiment.is_gradual => vec![during],
+        // The death was only the trigger: a spare machine has done its part, or one overload goes on.
+        (Some(during), Some(after))
+            if during.kind == Weakness::SinglePoint
+                && (case.has_spare() || is_one_overload(&during, &after)) =>
+        {
             vec![after]
         }
         (during, after) => during.into_iter().chain(after).collect(),
     };
     outages.into_iter().chain(data).collect()
+}
+
+fn is_one_overload(during: &Symptom, after: &Symptom) -> bool {
+    during.bottleneck == after.bottleneck && matches!(during.bottleneck, Some((_, Resource::Cpu)))
 }
 
 pub fn of_data(
@@ -71,9 +82,12 @@ pub fn of_data(
     run: &Rc<Observation>,
     violation: &Violation,
 ) -> Symptom {
+    let is_unique = design.data_set(&violation.data).is_some_and(|data| data.is_unique);
     let (cause, subject) = match violation.kind {
         _ if violation.is_by_failover => (Cause::Failover, &violation.part),
         Weakness::Partial => (Cause::Data(violation.kind), &design.flows[violation.flow].name),
+        // The second request that gets a unique key also overwrites the first.
+        Weakness::LostUpdate if is_unique => (Cause::Data(Weakness::Duplicate), &violation.data),
         kind => (Cause::Data(kind), &violation.data),
     };
     let seconds =
@@ -82,7 +96,7 @@ pub fn of_data(
         kind: violation.kind,
         cause,
         subject: subject.clone(),
-        part: violation.part.clone(),
+        part: causes::coordinator(design, violation).unwrap_or(&violation.part).to_owned(),
         harmed: Harmed::Data(violation.clone()),
         holder: None,
         bottleneck: None,
@@ -157,6 +171,26 @@ impl Case<'_> {
         (!failing.is_empty()).then_some(Harmed::Flows(failing))
     }
 
+    /// The flows that `count` and wait seconds for a thread, when any breaker has long had time to open.
+    fn starved(
+        &self,
+        (from, to): (u32, u32),
+        counts: &dyn Fn(&design::Flow) -> bool,
+    ) -> Option<Harmed> {
+        let (design, run) = (&self.baseline.design, self.run);
+        let exhausted = (from..=to).fold(u32::MAX, |all, second| all & run.at(second).exhausted);
+        let waits = |nth: &usize| {
+            let (flow, mut parts) = (&design.flows[*nth], design.parts.iter().enumerate());
+            run.totals[*nth].1 >= STARVED.max(10.0 * self.baseline.run.totals[*nth].1)
+                && counts(flow)
+                && parts.any(|(bit, part)| {
+                    exhausted >> bit & 1 == 1 && wiring::uses(design, flow, &part.name)
+                })
+        };
+        let flows = Vec::from_iter((0..design.flows.len()).filter(waits));
+        (self.experiment.lasts >= LONG && !flows.is_empty()).then_some(Harmed::Flows(flows))
+    }
+
     /// The queue whose jobs pile up all through a window, or stand still.
     fn jobs(&self, (from, to): (u32, u32)) -> Option<Harmed> {
         let (run, usual, middle) = (self.run, &self.baseline.run, from.midpoint(to));
@@ -205,10 +239,9 @@ impl Case<'_> {
             Demand::Nothing => return None,
             Demand::Isolation => {
                 let victim = experiment.part()?;
-                (
-                    Weakness::Cascade,
-                    self.flows(window, OUTAGE, &|flow| !wiring::depends_on(design, flow, victim)),
-                )
+                let is_bystander = |flow: &design::Flow| !wiring::depends_on(design, flow, victim);
+                let failing = self.flows(window, OUTAGE, &is_bystander);
+                (Weakness::Cascade, failing.or_else(|| self.starved(window, &is_bystander)))
             }
             Demand::Redundancy => {
                 let is_elsewhere = |flow: &design::Flow| {

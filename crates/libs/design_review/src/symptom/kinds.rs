@@ -97,6 +97,16 @@ impl Symptom {
         }
     }
 
+    /// The flow that a cascade only slows down, if hardly any request fails.
+    pub fn slowed(&self) -> Option<usize> {
+        match self.slo {
+            Slo::P99(flow, _) if self.kind == Weakness::Cascade && self.severity < 0.1 => {
+                Some(flow)
+            }
+            _ => None,
+        }
+    }
+
     pub fn violation(&self) -> Option<&Violation> {
         if let Harmed::Data(violation) = &self.harmed { Some(violation) } else { None }
     }

@@ -83,7 +83,9 @@ fn measure(design: &Design, symptom: &Symptom, run: &Observation) -> (String, St
         (&design.flows[flow].name, symptom.window, symptom.experiment.end());
     let availability = |from| whole_percent(1.0 - run.counts(flow, from, to).error_rate());
     match symptom.kind {
-        Weakness::Overload if symptom.severity < 0.005 => {
+        kind if kind == Weakness::Overload && symptom.severity < 0.005
+            || symptom.slowed().is_some() =>
+        {
             (format!("{name}: p99 latency"), duration(run.totals[flow].1 / 1e3))
         }
         Weakness::Overload => (format!("{name}: availability"), availability(from)),

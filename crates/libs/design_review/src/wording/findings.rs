@@ -51,6 +51,7 @@ fn state(design: &Design, symptom: &Symptom) -> String {
     let (victims, are_several) = victims(design, symptom);
     let verbs = match symptom.harmed {
         Harmed::Jobs(_) => ["pile up"; 2],
+        _ if symptom.slowed().is_some() => ["stalls", "stall"],
         _ if symptom.severity >= DOWN => ["is down", "are down"],
         _ => ["partly fails", "partly fail"],
     };
@@ -136,6 +137,9 @@ fn overload(design: &Design, symptom: &Symptom) -> Option<String> {
 }
 
 pub fn harm(symptom: &Symptom) -> String {
+    if let Some(flow) = symptom.slowed() {
+        return format!("p99 {}", duration(symptom.run.totals[flow].1 / 1e3));
+    }
     let downtime = symptom.downtime.first().map_or(0.0, |seconds| seconds.round().max(1.0));
     match &symptom.harmed {
         Harmed::Data(violation) if violation.witness.is_some() => {

@@ -1,0 +1,158 @@
+//! One weakness gives one finding and a fix. What any design must suffer gives none.
+
+use super::generator;
+use super::harness::{Subject, facts, read, small};
+
+/// Asserts that a design has one finding, whose files a verdict fails and passes. Returns the patterns of its fix.
+#[track_caller]
+fn fix_of(text: &str, finding: &str) -> Vec<&'static str> {
+    let subject = Subject::new(text);
+    assert_eq!(subject.labels(), [finding]);
+    let symptom = &subject.findings()[0];
+    let repair = subject.repair(symptom).expect("a fix");
+    let [failing, fixed] =
+        [&subject.baseline, &repair.baseline].map(|baseline| symptom.file(&baseline.design));
+    assert_eq!(facts(&failing), facts(&fixed));
+    assert_eq!(
+        [failing, fixed].map(|file| design_sim::judge(&file.write()).unwrap().is_met),
+        [false, true]
+    );
+    let left = repair.outcomes.iter().flat_map(|outcome| &outcome.symptoms).map(|left| left.id());
+    assert_eq!(Vec::from_iter(left), [""; 0]);
+    repair.changes.iter().map(|change| change.pattern).collect()
+}
+
+#[test]
+fn an_asynchronous_replica_loses_data() {
+    let text = small(
+        "rate = 5, writes = 'order'",
+        "write order to db timeout 1s",
+        "parts.db = { kind = 'store', replicas = 1 }",
+    );
+    assert_eq!(fix_of(&text, "data-loss db"), ["synchronous replication"]);
+}
+
+#[test]
+fn a_retry_without_a_key_is_a_duplicate() {
+    let text = small("rate = 5, writes = 'charge'", "write charge to psp timeout 1s retries 1", "");
+    assert_eq!(fix_of(&text, "duplicate psp"), ["idempotency key"]);
+}
+
+#[test]
+fn a_message_after_a_write_is_partial() {
+    let steps = "write order to db once timeout 1s, send worker.run via jobs timeout 1s";
+    let job = "endpoints.worker.run = ['write charge to psp once timeout 1s']";
+    assert_eq!(
+        fix_of(&small("rate = 5, writes = ['order', 'charge']", steps, job), "partial api"),
+        ["transactional outbox"]
+    );
+}
+
+#[test]
+fn a_write_after_a_plain_read_loses_updates() {
+    let text = small(
+        "rate = 5, writes = 'item'",
+        "read item from db timeout 1s, write item to db timeout 1s",
+        "",
+    );
+    assert_eq!(fix_of(&text, "lost-update db"), ["row lock"]);
+}
+
+#[test]
+fn an_overload_with_a_second_bottleneck_gets_a_chain() {
+    let text =
+        small("rate = 10", "work 400ms, read item from db primary takes 150ms timeout 3s", "");
+    assert_eq!(fix_of(&text, "overload api"), ["horizontal scaling", "vertical scaling"]);
+}
+
+#[test]
+fn a_retry_storm_does_not_recover() {
+    let text = small("rate = 10", "read item from db primary takes 40ms timeout 1s retries 4", "");
+    assert_eq!(fix_of(&text, "no-recovery db"), ["retry budget"]);
+}
+
+#[test]
+fn a_call_without_a_timeout_cascades() {
+    assert_eq!(
+        fix_of(&small("rate = 5", "read item from psp", "# ping"), "cascade psp"),
+        ["timeout"]
+    );
+}
+
+#[test]
+fn a_database_without_a_replica_is_a_single_point() {
+    let text = small("rate = 5", "read item from db timeout 1s", "parts.db = { kind = 'store' }");
+    assert_eq!(fix_of(&text, "single-point db"), ["replica"]);
+}
+
+#[test]
+fn a_slight_overload_without_one_machine_is_a_single_point() {
+    assert_eq!(
+        fix_of(&small("rate = 12", "work 100ms exactly", ""), "single-point api"),
+        ["redundancy"]
+    );
+}
+
+#[test]
+fn the_fix_of_an_overload_has_room_to_lose_a_machine() {
+    let text = small(
+        "rate = 10, arrivals = 'steady'",
+        "work 116ms exactly",
+        "parts.api = { kind = 'service', cores = 1 }",
+    );
+    assert_eq!(fix_of(&text, "overload api"), ["horizontal scaling", "redundancy"]);
+}
+
+#[test]
+fn a_flow_that_only_waits_seconds_for_threads_is_in_a_cascade() {
+    let api = "parts.api = { kind = 'service', machines = 2 } # ping";
+    assert_eq!(
+        fix_of(&small("rate = 5, arrivals = 'steady'", "read item from psp", api), "cascade psp"),
+        ["timeout"]
+    );
+}
+
+#[test]
+fn a_replica_that_cannot_serve_all_reads_is_a_single_point() {
+    assert_eq!(
+        fix_of(
+            &small("rate = 20", "read item from db takes 60ms timeout 1s", ""),
+            "single-point db"
+        ),
+        ["replica"]
+    );
+}
+
+#[test]
+fn a_dead_cache_and_an_empty_one_are_one_finding() {
+    let text = small(
+        "rate = 30",
+        "read item from hot else db takes 200ms timeout 1s",
+        "data.item = { keys = 1000 }",
+    );
+    assert_eq!(Subject::new(&text).labels(), ["no-recovery db"]);
+}
+
+#[test]
+fn a_slow_failover_and_a_hung_dependency_of_the_flow_itself_are_no_findings() {
+    let db = "parts.db = { kind = 'store', replicas = 1, sync = true, failover = '40s' }";
+    let text =
+        small("rate = 5, writes = 'order'", "read item from psp, write order to db timeout 1s", db);
+    assert_eq!(Subject::new(&text).labels(), [""; 0]);
+}
+
+#[test]
+fn all_generated_designs_are_valid_and_lack_their_protection() {
+    for seed in 0..100 {
+        assert_ne!(read(&generator::planted(seed).text), read(&generator::sound(seed)));
+    }
+}
+
+#[test]
+fn planted_weaknesses_are_the_only_findings() {
+    for seed in [2, 4, 13] {
+        let generator::Planted { text, protection, kind, parts } = generator::planted(seed);
+        assert_eq!(Subject::new(&text).labels(), [format!("{kind} {}", parts[0])], "{protection}");
+    }
+    assert_eq!(Subject::new(&generator::sound(13)).labels(), [""; 0]);
+}

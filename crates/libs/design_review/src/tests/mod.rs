@@ -1,0 +1,9 @@
+//! The tests of the review. Most skip the capacity, whose runs cost more than all experiments on a small design.
+
+mod experiments;
+mod findings;
+mod generator;
+mod harness;
+mod outages;
+mod remedies;
+mod reviews;
