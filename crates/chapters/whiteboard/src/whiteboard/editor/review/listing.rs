@@ -93,6 +93,9 @@ impl Listing {
             Phase::Cancelled if experiments == 0 => {
                 "Cancelled before the first experiment.".to_owned()
             }
+            Phase::Cancelled if self.has_tried_all() => {
+                "Cancelled before its last runs.".to_owned()
+            }
             Phase::Cancelled => format!("Cancelled after {tried} of {experiments} experiments."),
             Phase::Running if experiments == 0 => "Running without a fault…".to_owned(),
             Phase::Running if !self.has_tried_all() => {

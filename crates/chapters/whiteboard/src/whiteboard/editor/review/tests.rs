@@ -8,7 +8,7 @@ const SEATS: &str = r#"format = 1
 api = { kind = "service", machines = 1 }
 db = { kind = "store" }
 [data]
-seat = { keys = 1_000_000, unique = true }
+seat = { keys = 100_000, unique = true }
 [endpoints]
 api.buy = ["read seat from db", "write seat to db"]
 [flows]

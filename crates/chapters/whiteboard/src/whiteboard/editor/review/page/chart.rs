@@ -25,6 +25,9 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
     };
     let ((left, right), top) = (margins(canvas), canvas.pick(28.0, 48.0));
     let plot = Rect::new(left, top, area.width - left - right, area.height - top - 22.0);
+    if !plot.is_seen() {
+        return tag!(g);
+    }
     let [designed, fixed] = [series(&player.designed), player.fixed.as_ref().map_or(&[], series)]
         .map(|all| &all[..all.len().min(shown.len())]);
     let most = designed.iter().chain(fixed).copied().fold(1.0, f64::max);
@@ -47,7 +50,7 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
     });
     // The names stand at the right end: that of the upper line above it, and the other below its line.
     let tail = |values: &[f64]| {
-        let covered = (values.len() as f64 * 90.0 / plot.width) as usize + 1;
+        let covered = (values.len() as f64 * 90.0 / plot.width).ceil() as usize;
         values
             .iter()
             .rev()

@@ -27,10 +27,11 @@ pub fn draw(
         let is_its = |node: &&Node| matches!(node.thing, Thing::Part(part) if reading.model.part_name(part) == finding.part);
         let shape = rect(board.layout.nodes.iter().find(is_its)?.shape);
         let count = |some: &[Finding]| some.iter().filter(|other| other.part == finding.part).count() as f64;
-        // On a phone the name stands to the right of its shape.
+        let (before, after) = (count(&findings[..nth]), count(&findings[nth + 1..]));
+// On a phone the name stands to the right of its shape.
         let at = board.canvas.pick(
-            shape.at(1.0, 0.0).moved(2.0 - PIN * count(&findings[nth + 1..]), -10.0),
-            shape.at(0.0, 0.0).moved(-10.0, PIN * count(&findings[..nth])),
+            shape.at(1.0, 0.0).moved(5.0 - PIN * after, -5.0),
+            shape.at(0.0, 0.5).moved(-12.0, PIN * (before - after) / 2.0),
         );
         let (id, on_toggle) = (finding.id.clone(), on_toggle.clone());
         let name = format!("Finding {}: {}", nth + 1, finding.title);

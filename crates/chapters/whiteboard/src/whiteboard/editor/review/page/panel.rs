@@ -155,6 +155,8 @@ impl Component for Panel {
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         if let Some(id) = self.focus.take() {
             focus::reveal(".review-finding[data-open]");
+            // Of a finding that is higher than its room, the top counts.
+            focus::reveal(".review-finding[data-open] > button");
             focus::give(&[id]);
         }
     }
@@ -191,6 +193,11 @@ impl Panel {
         };
         if report.is_done {
             self.stop(Phase::Done);
+            // “Cancel” is about to go.
+            if matches!(gloo::utils::document().query_selector(".review-foot :focus"), Ok(Some(_)))
+            {
+                self.focus = Some(HEADLINE.to_owned());
+            }
         }
         self.listing.update(report);
         true
