@@ -144,6 +144,16 @@ impl Player {
         (self.is_playing, self.is_behind) = (false, true);
     }
 
+    /// The position that the picture shows.
+    pub fn reached(&self) -> f64 {
+        let track = self.track();
+        if self.is_behind && !track.is_by_steps() {
+            track.run.playhead().at.as_secs_f64()
+        } else {
+            self.position
+        }
+    }
+
     pub fn is_at_end(&self) -> bool {
         self.position >= self.track().end()
     }

@@ -72,7 +72,7 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
             .colour(colour);
         Some(tag!(g).child(tag!(path, class: class, d: line)).child(words))
     };
-    let now = if player.is_behind { track.frame().now.as_secs_f64() } else { player.position };
+    let now = player.reached();
     let value = shown.get((now as usize).saturating_sub(1)).copied().unwrap_or_default();
     let figure = label(
         canvas.pick(Place::new(24.0, 44.0), Place::new(plot.right(), 15.0)),
@@ -94,5 +94,5 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
         .maybe(line(designed, "review-designed", "as designed", Colour::Lost, !is_fix_above))
         .maybe(line(fixed, "review-fixed", "with the fix", Colour::Ok, is_fix_above))
         .child(if canvas.is_wide { figure.start() } else { figure.end() })
-        .child(name.within(canvas.pick(160.0, plot.width - 100.0), canvas.pick(3, 1)))
+        .child(name.within(canvas.pick(136.0, plot.width - 100.0), canvas.pick(3, 1)))
 }

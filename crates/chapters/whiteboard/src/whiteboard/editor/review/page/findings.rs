@@ -1,6 +1,7 @@
 //! The report in the column: capacity, findings with their fixes, and scope.
 
 use crate::whiteboard::editor::review::listing::{Listing, Phase};
+use design::Design;
 use design_review::{CAVEAT, Change, Finding, Fix, Fixing, Survived};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -17,13 +18,14 @@ fn fold(class: &'static str, summary: String, lines: Vec<String>) -> Tag {
 }
 
 /// The lines below the headline: why the review is incomplete, and the capacity.
-pub fn capacity(listing: &Listing) -> Tag {
+pub fn capacity(listing: &Listing, design: &Design) -> Tag {
+    let has_guess = design.parts.iter().any(|part| part.is_guess);
     let is_running = listing.phase == Phase::Running;
     let capacity = match listing.report.capacity.as_ref().filter(|_| !listing.is_stale) {
         Some(capacity) => fold("", capacity.summary(), vec![capacity.details()]),
         None => tag!(p, hidden: !is_running).text("Capacity: not measured yet."),
     };
-    tag!(div, class: "review-capacity")
+    tag!(div, class: "review-capacity", "data-guesses": has_guess)
         .child(tag!(p, role: "status").maybe(listing.status().filter(|_| !is_running)))
         .child(capacity)
 }

@@ -144,7 +144,7 @@ impl Component for Panel {
             .child(tag!(div).maybe(applied).child(
                 tag!(h3, id: HEADLINE, class: tone, tabindex: "-1", "aria-live": "polite").text(headline),
             ))
-            .child(findings::capacity(listing))
+            .child(findings::capacity(listing, &props.design))
             .child(rows.draw())
             .child(tag!(div).maybe(listing.open().is_none().then(|| stage.clone())))
             .child(findings::scope(listing))

@@ -215,6 +215,11 @@ impl Stage {
             style: format!("--share:{}%", length(100.0 * position / end.max(1.0))))
             .value(kernel::decimal::fixed(position, 2).into())
             .typed(ctx.link().callback(seek));
+        let clock = if player.position - player.reached() > 1.0 {
+            "Simulating…".to_owned()
+        } else {
+            clock
+        };
         let (left, right) = chart::margins(self.canvas());
         tag!(div, class: "review-transport", style: format!("--left:{}px;--right:{}px", length(left), length(right)))
             .child(tag!(div).child(button).child(tag!(b).text(clock)))
