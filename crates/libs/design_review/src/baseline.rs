@@ -12,6 +12,9 @@ pub const SEED: u64 = SEEDS[0];
 /// The requests that each flow should have in a window, and the events that a longer window may cost.
 const SAMPLE: f64 = 15.0;
 const WINDOW_EVENTS: f64 = 100_000.0;
+/// The same cost and the most seconds for a design that is almost idle.
+const IDLE_EVENTS: f64 = 3_000.0;
+const WINDOW_MAX: f64 = 700.0;
 /// The utilisation from which a resource is saturated.
 const SATURATED: f64 = 0.97;
 /// The seconds of a run that decides whether a busy design keeps up.
@@ -53,14 +56,25 @@ pub fn saturation(run: &Observation) -> Option<(usize, Resource)> {
     observed.into_iter().chain(full).min_by_key(|(_, resource)| *resource)
 }
 
+/// The seconds of a run in whose second half even the slowest calls end as fast as they begin.
+pub fn settling_time(design: &Design, run: &Observation) -> u32 {
+    (20.0 * run.longest_work).min(10.0 * WINDOW_EVENTS / design.events_a_second()).min(WINDOW_MAX)
+        as u32
+}
+
 impl Baseline {
     pub async fn measure(trials: &Trials, design: &Design) -> Baseline {
         let mut design = system(design);
         let affordable = (WINDOW_EVENTS / design.events_a_second().max(1.0)).clamp(3.0, 30.0);
         let rarest = design.flows.iter().map(|flow| flow.rate).fold(f64::MAX, f64::min);
-        let window = (SAMPLE / rarest).clamp(3.0, affordable).ceil() as u32;
+        let longest = (IDLE_EVENTS / design.events_a_second()).clamp(affordable, WINDOW_MAX);
+        let window = (SAMPLE / rarest).clamp(3.0, longest).ceil() as u32;
         design.run.seconds = 2 * WARM_UP.max(window).max(affordable as u32);
         let mut run = trials.run(&design, SEED, None).await;
+        if settling_time(&design, &run) > design.run.seconds {
+            design.run.seconds = settling_time(&design, &run);
+            run = trials.run(&design, SEED, None).await;
+        }
         // A slight overload needs time to fill its queues, and an autoscaler needs time to end one.
         if !run.is_past_limits
             && (saturation(&run).is_some() || run.usage.first().is_some_and(|top| top.share > 0.9))
@@ -93,6 +107,16 @@ impl Baseline {
                 .parts
                 .iter()
                 .all(|part| part.get(Setting::Drops) + part.get(Setting::Stalls) == 0)
+    }
+
+    /// The share of requests that may fail because of dropped calls and stalls, up to a fifth.
+    pub fn unavoidable_errors(&self) -> f64 {
+        let millionths = self
+            .design
+            .parts
+            .iter()
+            .map(|part| part.get(Setting::Drops) + part.get(Setting::Stalls));
+        (millionths.sum::<u64>() as f64 / 1e6).min(0.2)
     }
 
     /// The factor of the load at which the busiest resource would be full. A rate limit protects, so it is left out.

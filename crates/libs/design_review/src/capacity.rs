@@ -1,6 +1,6 @@
 //! The factor of the load at which each component saturates: estimated from utilisation, then confirmed by runs.
 
-use crate::baseline::{Baseline, SEED, saturation};
+use crate::baseline::{Baseline, SEED, saturation, settling_time};
 use crate::report::{Bottleneck, Capacity, Resource};
 use crate::schedule::{Trials, join};
 use crate::trial::Observation;
@@ -37,10 +37,14 @@ fn scaled(baseline: &Baseline, factor: f64) -> Design {
         baseline.run.totals.iter().map(|(_, p99)| p99 / 1e3).fold(2.0, f64::max).min(10.0);
     design.run.seconds =
         (EVENTS / design.events_a_second().max(1.0)).clamp(2.0 * slowest, 120.0) as u32;
+    design.run.seconds = design.run.seconds.max(settling_time(&design, &baseline.run));
     design
 }
 
 fn two_digits(factor: f64) -> f64 {
+    if factor >= 100.0 && factor.is_finite() {
+        return 10.0 * two_digits(factor / 10.0);
+    }
     let mut scale = 1.0;
     while factor * scale < 10.0 && scale < 1e6 {
         scale *= 10.0;
@@ -60,7 +64,7 @@ fn bottlenecks(design: &Design, run: &Observation, load: f64) -> Vec<Bottleneck>
 /// All resources, the tightest first. A busy design is measured at a lower load, where few calls wait.
 pub async fn estimate(trials: &Trials, baseline: &Baseline) -> Vec<Bottleneck> {
     let (mut load, mut run) = (1.0, Rc::clone(&baseline.run));
-    for _ in 0..ROUNDS {
+    for _ in 0..2 * ROUNDS {
         let top = run.usage.iter().find(|usage| usage.resource != Resource::RateLimit);
         if !run.is_past_limits
             && saturation(&run).is_none()
@@ -74,7 +78,7 @@ pub async fn estimate(trials: &Trials, baseline: &Baseline) -> Vec<Bottleneck> {
     bottlenecks(&baseline.design, &run, load)
 }
 
-/// The capacity, unless the design uses nothing that can run out.
+/// The capacity, unless the design uses nothing that can run out, or lacks something under any load.
 pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
     let (design, estimates) = (&baseline.design, estimate(trials, baseline).await);
     let (mut first, mut is_confirmed) = (estimates.first()?.clone(), false);
@@ -127,6 +131,13 @@ pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
     if !is_confirmed && held == 0.0 {
         first = estimates[0].clone();
     }
+    // Pools take their connections however few the requests are.
+    if first.factor > MARGINS[1]
+        && matches!(saturation(&baseline.run), Some((_, Resource::Connections)))
+    {
+        return None;
+    }
+    let rate = two_digits(first.factor * design.flows.iter().map(|flow| flow.rate).sum::<f64>());
     first.factor = two_digits(first.factor);
     let mut next: Vec<Bottleneck> = Vec::new();
     for other in estimates {
@@ -142,6 +153,6 @@ pub async fn measure(trials: &Trials, baseline: &Baseline) -> Option<Capacity> {
         .chain(data)
         .filter(|(is_guess, _)| *is_guess)
         .map(|(_, name)| name.clone());
-    let rate = first.factor * design.flows.iter().map(|flow| flow.rate).sum::<f64>();
+
     Some(Capacity { first, rate, next, is_confirmed, guesses: guesses.collect() })
 }

@@ -45,7 +45,7 @@ impl Report {
 pub struct Survived {
     /// “The primary of db dies for 17 s”.
     pub experiment: String,
-    /// The blip, such as “buy fails for 5 s”. It may be empty.
+    /// What it has cost: failed requests, latency, lag and dead letters. It may be empty.
     pub figure: String,
 }
 
@@ -207,7 +207,10 @@ pub enum Resource {
     Cpu,
     HotKey,
     Network,
+    /// The design's own limit, which protects it.
     RateLimit,
+    /// The limit of a third-party API.
+    Quota,
     Connections,
     Pool,
     Threads,
@@ -220,7 +223,7 @@ impl Resource {
             Resource::Cpu => "CPU",
             Resource::HotKey => "hot key",
             Resource::Network => "bandwidth",
-            Resource::RateLimit => "rate limit",
+            Resource::RateLimit | Resource::Quota => "rate limit",
             Resource::Connections => "connections",
             Resource::Pool => "connection pool",
             Resource::Threads => "thread pool",
@@ -250,6 +253,10 @@ pub struct Capacity {
     pub guesses: Vec<String>,
 }
 
+fn grouped(figure: f64) -> String {
+    if figure < 1e3 { plain(figure) } else { count(figure as u64) }
+}
+
 impl Capacity {
     /// “Capacity: 2.4× today’s load. db saturates first (CPU).”, and what that rests on.
     pub fn summary(&self) -> String {
@@ -259,7 +266,7 @@ impl Capacity {
             [] => String::new(),
             names => format!(" This rests on guesses for {}.", number_words::list(names)),
         };
-        let (factor, resource) = (plain(*factor), resource.label());
+        let (factor, resource) = (grouped(*factor), resource.label());
         format!(
             "Capacity: {about}{factor}× today’s load. {part} saturates first ({resource}).{guesses}"
         )
@@ -268,16 +275,13 @@ impl Capacity {
     /// The next bottlenecks and the method, in sentences.
     pub fn details(&self) -> String {
         let words = |next: &Bottleneck| {
-            format!("{} at about {}× ({})", next.part, plain(next.factor), next.resource.label())
+            format!("{} at about {}× ({})", next.part, grouped(next.factor), next.resource.label())
         };
         let method = match self.is_confirmed {
             true => "Runs just below and above that load confirm it.",
             false => "It is estimated from utilisation, and no run has confirmed it.",
         };
-        let method = format!(
-            "That is about {} requests a second. {method}",
-            number_words::amount(self.rate)
-        );
+        let method = format!("That is about {} requests a second. {method}", grouped(self.rate));
         match Vec::from_iter(self.next.iter().map(words)).join(", then ") {
             next if next.is_empty() => method,
             next => format!("{method} Next: {next}."),

@@ -160,8 +160,12 @@ impl Progress {
         let system = &subject.baseline.design;
         let premise =
             if subject.premise.is_some() { " This was run with the overload fixed." } else { "" };
-        let mut also = Vec::from_iter(symptoms.iter().map(|other| other.experiment.words.clone()));
-        also.retain(|words| *words != symptom.experiment.words);
+        let runs = symptoms.iter().filter(|other| other.run.length() > 0);
+        let mut also = Vec::from_iter(runs.map(|other| other.experiment.words.clone()));
+        // What happens without a fault happens in every experiment.
+        also.retain(|words| {
+            *words != symptom.experiment.words && !symptom.experiment.faults.is_empty()
+        });
         also.dedup();
         let fix = match (self.fixes.iter().find(|(fixed, _)| *fixed == id), scope) {
             (Some((_, fixing)), _) => fixing.clone(),

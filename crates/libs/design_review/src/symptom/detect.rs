@@ -15,7 +15,7 @@ use std::rc::Rc;
 const LOST_SHARD: f64 = 0.005;
 const OUTAGE: f64 = 0.1;
 /// The share of a flow that must fail without a fault, if nothing is saturated.
-const BROKEN: f64 = 0.25;
+const BROKEN: f64 = 0.05;
 /// The milliseconds of p99 latency from which a flow that waits for threads is harmed.
 const STARVED: f64 = 2_000.0;
 /// The seconds at the end of a run in which it must have recovered.
@@ -221,8 +221,11 @@ impl Case<'_> {
             Some(_) => {
                 self.flows(window, LOST_SHARD, &|_| true).or_else(|| self.jobs(window)).or(stalls)
             }
-            None => self.flows(window, BROKEN, &|_| true).or(stalls.filter(|_| run.is_past_limits)),
+            None => self
+                .flows(window, self.baseline.unavoidable_errors() + BROKEN, &|_| true)
+                .or(stalls.filter(|_| run.is_past_limits)),
         };
+        let harmed = harmed.or(run.discarding.map(Harmed::Jobs));
         Some(self.outage(Weakness::Overload, harmed?, window, full))
     }
 
@@ -314,6 +317,9 @@ impl Case<'_> {
         let length =
             if run.is_past_limits { experiment.end() + experiment.recovery } else { run.length() };
         let Some(flow) = flow else {
+            if kind == Weakness::Overload && run.discarding.is_some() {
+                return (length, Slo::DeadLetters(run.dead_letters / 4));
+            }
             return (length, Slo::Lag(Span::secs((0.8 * run.lag) as u64)));
         };
         let (total, p99) = run.totals[flow];

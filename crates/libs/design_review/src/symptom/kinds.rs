@@ -48,6 +48,7 @@ pub enum Slo {
     Availability(usize, Share),
     P99(usize, Span),
     Lag(Span),
+    DeadLetters(u32),
     Recovery(Span),
 }
 
@@ -123,6 +124,7 @@ impl Symptom {
             Slo::NoCase(_) => goals.lost_updates = Some(0),
             Slo::Availability(flow, bound) => design.flows[flow].answered = Some(bound),
             Slo::P99(flow, bound) => design.flows[flow].p99 = Some(bound),
+            Slo::DeadLetters(most) => goals.dead_letters = Some(most),
             Slo::Lag(bound) => goals.lag = Some(bound),
             Slo::Recovery(bound) => goals.recovers = Some(bound),
         }

@@ -5,4 +5,4 @@ mod detect;
 mod kinds;
 
 pub use detect::{of_baseline, of_data, of_run};
-pub use kinds::{Cause, Harmed, Symptom};
+pub use kinds::{Cause, Harmed, Slo, Symptom};

@@ -1,6 +1,7 @@
 //! The tests of the review. Most skip the capacity, whose runs cost more than all experiments on a small design.
 
 mod experiments;
+mod figures;
 mod findings;
 mod generator;
 mod harness;

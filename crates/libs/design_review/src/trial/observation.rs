@@ -12,6 +12,11 @@ pub struct Observation {
     pub(crate) totals: Vec<(Counts, f64)>,
     /// The highest consumer lag in seconds.
     pub(crate) lag: f64,
+    pub(crate) dead_letters: u32,
+    /// A queue that gives up on a quarter of its jobs, or more.
+    pub(crate) discarding: Option<usize>,
+    /// The mean seconds of the slowest step's own work.
+    pub(crate) longest_work: f64,
     /// In the second half of a run without faults, the highest first.
     pub(crate) usage: Vec<Usage>,
     /// For each endpoint: its calls a second, and the mean microseconds of each step.
@@ -50,7 +55,7 @@ pub struct Second {
 pub struct Counts {
     pub answered: u32,
     pub failed: u32,
-    /// The failures by a rate limit.
+    /// The failures by a rate limit, in a design that has one of its own.
     pub limited: u32,
 }
 

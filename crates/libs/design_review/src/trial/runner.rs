@@ -6,9 +6,9 @@ use crate::report::Resource;
 use design::{Design, Effect, Kind};
 use design_sim::engine::{Engine, SLICE, State};
 use design_sim::gauges::bottleneck::Cause;
-use design_sim::gauges::{FlowTally, WINDOW};
+use design_sim::gauges::{FlowTally, Tally, WINDOW};
 use design_sim::goals::{self, Goal};
-use design_sim::plan::{Caller, nanos};
+use design_sim::plan::{Action, Caller, Plan, nanos};
 use design_sim::simulation::Simulation;
 use design_sim::system::call::{Job, Outcome};
 use design_sim::system::controls::Duty;
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 /// The seconds before the fault of an experiment.
 pub const WARM_UP: u32 = 5;
-/// The age from which a request is overdue, unless its timeout is shorter.
+/// The age from which a request is overdue, unless its timeout is shorter or a step takes seconds.
 const OVERDUE: Span = Span::secs(10);
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -110,11 +110,27 @@ fn search(model: &Simulation, is_quick: bool) -> Observation {
     }
 }
 
-fn add(counts: Counts, flow: &FlowTally) -> Counts {
+/// The mean nanoseconds of the slowest step's own work.
+fn longest_work(plan: &Plan) -> u64 {
+    plan.ops.iter().map(|op| op.work(plan.site(op.part).work).0).max().unwrap_or(0)
+}
+
+fn discarding(plan: &Plan, tally: &Tally) -> Option<usize> {
+    (0..plan.sites.len()).find(|queue| {
+        let jobs = tally.of_ops(
+            |op| matches!(plan.op(op).caller, Caller::Part(part) if usize::from(part) == *queue),
+        );
+        jobs.dead_letters >= (jobs.ended.saturating_sub(jobs.failed) / 3).max(3)
+    })
+}
+
+fn add(plan: &Plan, counts: Counts, flow: &FlowTally) -> Counts {
+    let limited = flow.outcomes[Outcome::Limited as usize] as u32;
+    let is_own = limited > 0 && plan.ops.iter().any(|op| matches!(op.action, Action::Limit(_)));
     Counts {
         answered: counts.answered + flow.answered() as u32,
         failed: counts.failed + (flow.ended() - flow.answered()) as u32,
-        limited: counts.limited + flow.outcomes[Outcome::Limited as usize] as u32,
+        limited: counts.limited + if is_own { limited } else { 0 },
     }
 }
 
@@ -140,7 +156,7 @@ impl Recording {
                 Engine::simulate(&model.plan, &mut self.state);
             }
             for (counts, flow) in self.ended.iter_mut().zip(&self.state.gauges.0.reading.flows) {
-                *counts = add(*counts, flow);
+                *counts = add(&model.plan, *counts, flow);
             }
         }
         self.observation.seconds.push(self.read(model));
@@ -160,11 +176,12 @@ impl Recording {
             is_unwell: gauges.recovery.is_unwell,
             ..Second::default()
         };
+        let overdue = nanos(OVERDUE).max(8 * longest_work(plan));
         for (_, request) in
             system.observer.requests.iter().filter(|(_, request)| request.answer == Outcome::Open)
         {
             let flow = usize::from(request.flow);
-            let patience = nanos(model.design.flows[flow].timeout.min(OVERDUE));
+            let patience = nanos(model.design.flows[flow].timeout).min(overdue);
             second.open += 1;
             second.flows[flow].failed += u32::from(now - request.trace.0.sent > patience);
         }
@@ -234,7 +251,7 @@ impl Recording {
         let calendar = state.calendar.as_ref().expect("a run under load has one");
         let total = |flow: &FlowTally| {
             (
-                add(Counts::default(), flow),
+                add(&model.plan, Counts::default(), flow),
                 flow.latencies.percentile(99).map_or(0.0, |p99| nanos(p99) as f64 / 1e6),
             )
         };
@@ -244,6 +261,9 @@ impl Recording {
         Observation {
             totals: tally.flows.iter().map(total).collect(),
             lag: goals::lag(model, state, &tally) as f64 / 1e9,
+            dead_letters: state.system.observer.anomalies.0.dead_letters,
+            discarding: discarding(&model.plan, &tally),
+            longest_work: longest_work(&model.plan) as f64 / 1e9,
             usage,
             endpoints: usage::endpoints(model, &tally),
             violations: violation::of_run(model, state),

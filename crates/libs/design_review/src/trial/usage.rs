@@ -38,12 +38,13 @@ pub fn since(model: &Simulation, state: &State, before: &Tally) -> Vec<Usage> {
             stores.map(|(store, _)| stretch.connections(store, Some(id))).fold(0.0, f64::max);
         let threads =
             stretch.mean(&|op| op.part == id && op.action.stages().is_some(), |calls| calls.held);
+        let cores = stretch.per_machine(id, machines, |tally| &tally.busy);
+        // Threads that only compute are short of cores, if each core has one. So they rank just behind the CPU.
+        let is_cpu_bound =
+            part.get(Setting::Threads) >= part.cores() && cores * machines > 0.9 * threads;
+        let threads = if is_cpu_bound { threads.min(0.999 * cores * machines) } else { threads };
         let demands = [
-            (
-                Resource::Cpu,
-                stretch.per_machine(id, machines, |tally| &tally.busy),
-                part.cores() as f64,
-            ),
+            (Resource::Cpu, cores, part.cores() as f64),
             (
                 Resource::Network,
                 1e9 * stretch.per_machine(id, machines, |tally| &tally.bytes),
@@ -51,6 +52,7 @@ pub fn since(model: &Simulation, state: &State, before: &Tally) -> Vec<Usage> {
             ),
             (Resource::HotKey, stretch.hot_key(id), 1.0),
             (Resource::RateLimit, stretch.rate_limit(id), 1.0),
+            (Resource::Quota, stretch.quota(id), site.limit as f64),
             (Resource::Connections, connections, site.connections.into()),
             (Resource::Pool, pooled, machines * f64::from(site.pool)),
             (Resource::Threads, threads, machines * part.get(Setting::Threads) as f64),
@@ -174,6 +176,16 @@ impl Stretch<'_> {
             _ => 0.0,
         };
         (0..).zip(&self.plan.ops).map(used).fold(0.0, f64::max)
+    }
+
+    /// The calls a second for the most popular key of a third-party API. A limit for each key may hold them back.
+    fn quota(&self, provider: PartId) -> f64 {
+        let is_paced = |op: &Op| matches!(op.action, Action::Limit(limit) if limit.is_per_key);
+        if self.plan.site(provider).kind != Kind::Outside || self.plan.ops.iter().any(is_paced) {
+            return 0.0;
+        }
+        let calls = self.plan.ops.iter().filter(|op| op.part == provider);
+        calls.map(|op| 1e9 * self.rate(op) * self.top_share(op.action.data())).sum()
     }
 
     /// The share of the time for which the busiest partition of an ordered queue delivers.

@@ -1,6 +1,6 @@
 //! The chart of a finding, and the figures of its fix.
 
-use super::findings::{title, whole_percent};
+use super::findings::{is_discarding, title, whole_percent};
 use crate::baseline::SEED;
 use crate::repair::{Check, Problem, Rejection, Repair};
 use crate::report::{Change, Fix, Playback, Weakness};
@@ -63,6 +63,9 @@ pub fn playback(design: &Design, symptom: &Symptom, run: &Observation) -> Playba
 /// The label of a symptom's figure, and its value in a run of the symptom's file.
 fn measure(design: &Design, symptom: &Symptom, run: &Observation) -> (String, String) {
     let flow = match &symptom.harmed {
+        Harmed::Jobs(_) if is_discarding(symptom) => {
+            return ("dead letters".to_owned(), count(run.dead_letters));
+        }
         Harmed::Jobs(_) => return ("consumer lag".to_owned(), duration(run.lag)),
         Harmed::Data(violation) => {
             let cases = run
@@ -119,8 +122,8 @@ pub fn fix(problem: Problem<'_>, repair: &Repair, text: &str, premise: Option<&F
         measure(problem.design, symptom, &symptom.run),
         measure(problem.design, symptom, &repair.run),
     );
-    let mut changes = repair.changes.clone();
-    changes.extend(premise.iter().flat_map(|fix| &fix.changes).cloned());
+    let earlier = premise.iter().flat_map(|fix| &fix.changes);
+    let changes = earlier.chain(&repair.changes).cloned().collect();
     let added = problem.baseline.run.totals.iter().zip(&repair.baseline.run.totals).map(
         |((counts, before), (_, after))| {
             // The p99 of n requests varies by about 2 / √n of itself, so a smaller difference is chance.

@@ -1,10 +1,10 @@
 //! The title, the harm and the explanation of a finding.
 
 use crate::report::{Resource, Weakness};
-use crate::symptom::{Cause, Harmed, Symptom};
+use crate::symptom::{Cause, Harmed, Slo, Symptom};
 use crate::trial::Violation;
 use crate::wiring;
-use design::{Design, Effect, Kind, QUORUM, Setting};
+use design::{Design, Effect, Kind, QUORUM, Setting, Step, Verb};
 use design_sim::simulation::machine_label;
 use kernel::decimal::plain;
 use number_words::{count, counted, duration, list, percentage};
@@ -46,6 +46,11 @@ fn victims(design: &Design, symptom: &Symptom) -> (String, bool) {
     }
 }
 
+/// Whether jobs become dead letters without a fault.
+pub fn is_discarding(symptom: &Symptom) -> bool {
+    matches!(symptom.slo, Slo::DeadLetters(_))
+}
+
 /// “checkout is down”.
 fn state(design: &Design, symptom: &Symptom) -> String {
     let (victims, are_several) = victims(design, symptom);
@@ -76,14 +81,21 @@ pub fn title(design: &Design, symptom: &Symptom) -> String {
     }
     let state = state(design, symptom);
     match (symptom.cause, experiment.region(), design.part(part)) {
+        (Cause::Overload, ..) if is_discarding(symptom) && symptom.bottleneck.is_none() => {
+            format!("Jobs of {part} become dead letters without any fault")
+        }
         (Cause::Overload, ..) => {
             overload(design, symptom).unwrap_or_else(|| format!("{state} without any fault"))
+        }
+        (Cause::Metastable, ..) if unfilled_cache(design, symptom).is_some() => {
+            format!("After a cache restart, {state}")
         }
         (Cause::Metastable, ..) => {
             let trigger = match experiment.effect() {
                 Some(Effect::Surge(_)) => "a short surge",
                 Some(Effect::Slow(_)) => "a short slowdown",
                 Some(Effect::Kill) if experiment.faults[0].is_all => "a cache restart",
+                _ if experiment.lasts > 30 => "an outage",
                 _ => "a short outage",
             };
             format!(
@@ -130,6 +142,7 @@ fn overload(design: &Design, symptom: &Symptom) -> Option<String> {
             let needs = ((has as f64 * shortfall).round() as u64).max(has + 1);
             format!("{name} needs {} {unit}, and has {}", count(needs), count(has))
         }
+        (.., Resource::Quota) => format!("Calls to {name} exceed its rate limit"),
         (.., Resource::HotKey) => format!("A hot key overloads {name}"),
         (.., Resource::Partitions) => format!("The consumers of {name} fall behind"),
         _ => format!("{name} exhausts its {}", resource.label()),
@@ -151,6 +164,9 @@ pub fn harm(symptom: &Symptom) -> String {
         Harmed::Data(violation) => counted(violation.cases, "request"),
         Harmed::Flows(_) if symptom.kind == Weakness::Overload && symptom.severity < 0.005 => {
             "latency keeps growing".to_owned()
+        }
+        Harmed::Jobs(_) if is_discarding(symptom) => {
+            format!("{} in {} s", counted(symptom.run.dead_letters, "dead letter"), symptom.seconds)
         }
         Harmed::Jobs(_) if symptom.is_lasting => "consumer lag keeps growing".to_owned(),
         Harmed::Jobs(_) => format!("consumer lag {}", duration(symptom.run.lag)),
@@ -225,14 +241,24 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
             format!("They saturate {name} ({}).", resource.label())
         }
         _ if !is_exhausted => "They hold locks or connections that other requests need.".to_owned(),
+        (Harmed::Flows(flows), _)
+            if flows.iter().any(|flow| !wiring::uses(design, &design.flows[*flow], holder)) =>
+        {
+            format!("They exhaust the thread pool of {holder}, and then those of its callers.")
+        }
         _ if symptom.kind == Weakness::Cascade => format!(
             "They exhaust the thread pool of {holder}, which also serves {}.",
             victims(design, symptom).0
         ),
         _ => format!("They hold the threads of {holder}, even when {part} is back."),
     };
+    if let Some(cache) = unfilled_cache(design, symptom) {
+        return format!(
+            "Reads of {cache} have no database to fall back on. Its keys are missing until they are written again."
+        );
+    }
     match symptom.cause {
-        Cause::Overload => saturated.unwrap_or_else(|| "nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
+        Cause::Overload => saturated.map(|words| words + &hidden_demand(design, symptom)).unwrap_or_else(|| "nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
         Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, symptom)).trim_end().to_owned(),
         Cause::NoTimeout => format!("Calls from {subject} to {} have no timeout. {shared}", untimed(design, subject)),
         Cause::SharedThreads if !wiring::untimed(design, subject).is_empty() => format!("Calls to {subject} have no timeout. {shared}"),
@@ -242,6 +268,49 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
         Cause::HealthCheck => format!("The health check of {subject} calls {part}. So all instances fail it, and are taken out of service."),
         Cause::ScaleIn => format!("The threads of {subject} wait, so its CPU is low. The autoscaler removes instances, which are missing afterwards."),
         _ => missing_spare(design, symptom, saturated),
+    }
+}
+
+/// The cache whose restart lasts, because its misses fill nothing.
+fn unfilled_cache<'a>(design: &Design, symptom: &'a Symptom) -> Option<&'a str> {
+    let cache = symptom.experiment.part()?;
+    let is_bare =
+        |step: &Step| matches!(&step.verb, Verb::Read { from, or_else: None, .. } if from == cache);
+    let is_emptied = design.part(cache)?.kind == Kind::Cache
+        && symptom.experiment.effect() == Some(Effect::Kill);
+    (symptom.cause == Cause::Metastable
+        && symptom.bottleneck.is_none()
+        && is_emptied
+        && design.steps().any(is_bare))
+    .then_some(cache)
+}
+
+/// The sentence for an overload that the rate of requests does not explain.
+fn hidden_demand(design: &Design, symptom: &Symptom) -> String {
+    let (run, (from, to)) = (&symptom.run, symptom.window);
+    match &symptom.bottleneck {
+        Some((name, Resource::Connections)) => {
+            let callers = wiring::spots(design, &|_, step| wiring::calls(step, name));
+            let users = design.parts.iter().filter(|part| {
+                callers.iter().any(|spot| wiring::service(design, *spot) == part.name)
+            });
+            let pooled: u64 =
+                users.map(|part| design.machines(part) * part.get(Setting::Pool)).sum();
+            let accepted = design.part(name).map(|part| part.get(Setting::Connections));
+            accepted.filter(|accepted| pooled > *accepted).map_or_else(String::new, |accepted| {
+                format!(
+                    " The pools open {} connections, and it accepts {}.",
+                    count(pooled),
+                    count(accepted)
+                )
+            })
+        }
+        Some((_, Resource::Partitions))
+            if run.at(to).retries[2] - run.at(from).retries[2] >= to - from =>
+        {
+            " Failing jobs are delivered again, and hold up those behind them.".to_owned()
+        }
+        _ => String::new(),
     }
 }
 
@@ -258,9 +327,9 @@ fn feedback(design: &Design, symptom: &Symptom) -> &'static str {
     let (run, (from, to)) = (&symptom.run, symptom.window);
     let repeated = (0..3).map(|who| (run.at(to).retries[who] - run.at(from).retries[who], who));
     let failed: u32 = (0..design.flows.len()).map(|flow| run.counts(flow, from, to).failed).sum();
-    let is_miss = |step: &design::Step| {
+    let is_miss = |step: &Step| {
         step.options.timeout.is_some()
-            && matches!(&step.verb, design::Verb::Read { or_else: Some(home), .. } if *home == symptom.part)
+            && matches!(&step.verb, Verb::Read { or_else: Some(home), .. } if *home == symptom.part)
     };
     let has_lost_cache = symptom
         .experiment
@@ -284,6 +353,16 @@ fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) 
         return format!("The clients of {} go only to that region.", symptom.subject);
     };
     let (name, has_spare) = (&part.name, wiring::has_spare(design, part));
+    let needs_it = |flow: usize| {
+        wiring::spots_of_flow(design, &design.flows[flow]).iter().map(|spot| spot.step(design)).any(
+            |step| {
+                wiring::calls(step, name)
+                    && !step.options.is_optional
+                    && !matches!(step.verb, Verb::Read { or_else: Some(_), .. })
+            },
+        )
+    };
+    let failover = part.span(Setting::Failover).as_micros() as f64 / 1e6;
     match (symptom.experiment.region(), part.kind, saturated) {
         (Some(region), ..) if wiring::is_only_in(design, part, region) => {
             format!("All machines of {name} are in that region.")
@@ -292,10 +371,11 @@ fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) 
             format!("{name} has no quorum that could go on without that region.")
         }
         (_, Kind::Cache, Some(saturated))
-            if symptom
-                .bottleneck
-                .as_ref()
-                .is_some_and(|(_, resource)| *resource != Resource::Partitions) =>
+            if !matches!(&symptom.harmed, Harmed::Flows(flows) if needs_it(flows[0]))
+                && symptom
+                    .bottleneck
+                    .as_ref()
+                    .is_some_and(|(_, resource)| *resource != Resource::Partitions) =>
         {
             format!("Its reads become misses, and {saturated}")
         }
@@ -304,6 +384,9 @@ fn missing_spare(design: &Design, symptom: &Symptom, saturated: Option<String>) 
         }
         (None, Kind::Store, _) if !has_spare && part.get(Setting::Replicas) == 0 => {
             "It has no replica to fail over to.".to_owned()
+        }
+        (_, Kind::Store, _) if has_spare && failover > f64::from(symptom.experiment.blip) => {
+            format!("Its failover takes {}.", duration(failover))
         }
         (_, Kind::Store, None) if part.get(Setting::Sync) == QUORUM => {
             "The copies that are left are no majority.".to_owned()

@@ -2,13 +2,17 @@
 
 use crate::baseline::Baseline;
 use crate::experiments::{can_scale_in, has_unmodelled_breaker, is_light};
-use crate::report::Survived;
+use crate::report::{Resource, Survived};
 use crate::survey::Outcome;
-use design::Design;
-use number_words::{counted, list};
+use crate::trial::Observation;
+use design::{Design, Kind, Setting};
+use number_words::{counted, duration, list};
 
 /// The requests in a window below which a flow's outage can be missed.
 const TOO_FEW: f64 = 5.0;
+
+/// The seconds from which latency and consumer lag are worth a figure.
+const NOTABLE: f64 = 1.0;
 
 /// An experiment that has come to its end without a symptom.
 pub fn survived(baseline: &Baseline, outcome: &Outcome) -> Option<Survived> {
@@ -27,22 +31,41 @@ pub fn survived(baseline: &Baseline, outcome: &Outcome) -> Option<Survived> {
             figure: figure.to_owned(),
         });
     };
-    let (mut names, mut failed) = (Vec::new(), 0);
-    for (flow, (counts, _)) in
-        baseline.design.flows.iter().zip(&run.totals).filter(|(_, (counts, _))| counts.failed > 0)
-    {
-        names.push(flow.name.clone());
+    let usual = (!experiment.faults.is_empty()).then_some(&*baseline.run);
+    Some(Survived { experiment: experiment.label(), figure: toll(&baseline.design, run, usual) })
+}
+
+/// What a run has cost, as far as it stands out from the `usual` one.
+fn toll(design: &Design, run: &Observation, usual: Option<&Observation>) -> String {
+    let stands_out =
+        |figure: &dyn Fn(&Observation) -> f64| figure(run) > 1.2 * usual.map_or(0.0, figure);
+    let p99s = (0..run.totals.len()).filter(|flow| stands_out(&|run| run.totals[*flow].1));
+    let p99 = p99s.map(|flow| run.totals[flow].1 / 1e3).fold(0.0, f64::max);
+    let has_dead_letters = stands_out(&|run| f64::from(run.dead_letters) / f64::from(run.length()));
+    let figures = [
+        failures(design, run),
+        (p99 >= NOTABLE).then(|| format!("p99 {}", duration(p99))),
+        (run.lag >= NOTABLE && stands_out(&|run| run.lag))
+            .then(|| format!("consumer lag {}", duration(run.lag))),
+        has_dead_letters.then(|| counted(run.dead_letters, "dead letter")),
+    ];
+    Vec::from_iter(figures.into_iter().flatten()).join(", ")
+}
+
+fn failures(design: &Design, run: &Observation) -> Option<String> {
+    let (mut names, mut failed, mut limited) = (Vec::new(), 0, 0);
+    for (flow, (counts, _)) in design.flows.iter().zip(&run.totals) {
+        names.extend((counts.failed > 0).then(|| flow.name.clone()));
         failed += counts.failed;
+        limited += counts.limited;
     }
     let fails_in = |second: &u32| {
         (0..run.totals.len()).any(|flow| run.counts(flow, second - 1, *second).failed > 0)
     };
     let seconds = (1..=run.length()).filter(fails_in).count().max(1);
-    let figure = match failed {
-        0 => String::new(),
-        _ => format!("{} of {} in {seconds} s", counted(failed, "failed request"), list(&names)),
-    };
-    Some(Survived { experiment: experiment.label(), figure })
+    let flows = if names.len() > 3 { counted(names.len() as u64, "flow") } else { list(&names) };
+    let noun = if limited == failed { "rate-limited request" } else { "failed request" };
+    (failed > 0).then(|| format!("{} of {flows} in {seconds} s", counted(failed, noun)))
 }
 
 /// What a review of `design` has left out.
@@ -73,6 +96,16 @@ pub fn not_tried(
             .any(|flow| flow.fetches.is_some())
             .then(|| "the backlog of a crawl".to_owned()),
     );
+    for (nth, part) in design.parts.iter().enumerate() {
+        let is_measured = baseline
+            .run
+            .usage
+            .iter()
+            .any(|usage| usage.part == nth && usage.resource == Resource::Quota);
+        if part.kind == Kind::Outside && part.get(Setting::Limit) > 0 && !is_measured {
+            all.push(format!("the rate limit of {} as a bottleneck", part.name));
+        }
+    }
     for cache in design.parts.iter().filter(|part| has_unmodelled_breaker(design, part)) {
         all.push(format!("a hang of {} behind its circuit breaker", cache.name));
     }
@@ -82,7 +115,11 @@ pub fn not_tried(
                 all.push(format!("“{}” (past the simulator’s limits)", experiment.words))
             }
             None if !outcome.run.searched.contains(&(2, 1)) => {
-                all.push("every order of 2 requests and 1 fault (too many)".to_owned())
+                let requests =
+                    if outcome.run.searched.contains(&(1, 1)) { "2 requests" } else { "1 request" };
+                all.push(format!(
+                    "complete model checking of {requests} and 1 fault (too many states)"
+                ))
             }
             _ => {}
         }
