@@ -113,6 +113,23 @@ pub fn of_data(
 }
 
 impl Case<'_> {
+    /// Whether a flow must fail with the struck region: its users live there, or a provider that it needs is cut off.
+    fn is_exempt(&self, flow: &design::Flow) -> bool {
+        let (design, Some(region)) = (&self.baseline.design, self.experiment.region()) else {
+            return false;
+        };
+        let is_cut_off = |part: &design::Part| {
+            part.kind.is_managed()
+                && self.experiment.effect() == Some(design::Effect::Partition)
+                && design.region(part.location.word()) == design.region(Some(region))
+        };
+        wiring::lives_in(design, flow, region)
+            || design
+                .parts
+                .iter()
+                .any(|part| is_cut_off(part) && wiring::depends_on(design, flow, &part.name))
+    }
+
     fn has_spare(&self) -> bool {
         let design = &self.baseline.design;
         self.experiment
@@ -247,9 +264,7 @@ impl Case<'_> {
                 (Weakness::Cascade, failing.or_else(|| self.starved(window, &is_bystander)))
             }
             Demand::Redundancy => {
-                let is_elsewhere = |flow: &design::Flow| {
-                    experiment.region().is_none_or(|region| !wiring::lives_in(design, flow, region))
-                };
+                let is_elsewhere = |flow: &design::Flow| !self.is_exempt(flow);
                 (
                     Weakness::SinglePoint,
                     self.flows(window, LOST_SHARD, &is_elsewhere).or_else(|| self.jobs(window)),
@@ -334,9 +349,7 @@ impl Case<'_> {
             avoidable.max(run.counts(flow, window.0, window.1).excess(self.usual(flow)));
         // Clients that retry for long enough are late, and do not fail.
         let has_failures = total.excess(self.usual(flow)) >= (avoidable / 2.0).max(3.0);
-        let has_exempt = experiment.region().is_some_and(|region| {
-            design.flows.iter().any(|flow| wiring::lives_in(design, flow, region))
-        });
+        let has_exempt = design.flows.iter().any(|flow| self.is_exempt(flow));
         if run.at(window.1).is_unwell
             && (self.baseline.is_flawless() || !has_failures)
             && !has_exempt

@@ -142,6 +142,14 @@ fn a_slow_failover_and_a_hung_dependency_of_the_flow_itself_are_no_findings() {
 }
 
 #[test]
+fn a_provider_behind_a_partition_is_no_finding() {
+    let zones =
+        "run.regions = ['a', 'b']\nparts.api = { kind = 'service', machines = 2, region = 'each' }";
+    let text = small("rate = 5, region = 'any'", "read item from psp timeout 1s", zones);
+    assert_eq!(Subject::new(&text).labels(), [""; 0]);
+}
+
+#[test]
 fn all_generated_designs_are_valid_and_lack_their_protection() {
     for seed in 0..100 {
         assert_ne!(read(&generator::planted(seed).text), read(&generator::sound(seed)));
