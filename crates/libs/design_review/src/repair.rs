@@ -146,7 +146,9 @@ impl Problem<'_> {
                     false => open.extend(extend(&chain, next)),
                 }
             }
-            if best.as_ref().is_none_or(|best| best.check < rejection.check) {
+            if best.as_ref().is_none_or(|best| {
+                (best.check, best.changes.len()) < (rejection.check, rejection.changes.len())
+            }) {
                 best = Some(rejection);
             }
         }

@@ -69,11 +69,12 @@ impl Trials {
         }))
     }
 
-    /// Hands out the first trial that waits. Those of the `preferred` finding come before all others.
+    /// Hands out the first trial that waits. Fixes come last, and among them that of the `preferred` finding first.
     pub fn start_next(&self, preferred: &str) -> Option<Trial> {
         let Ledger { entries, wanted } = &mut *self.ledger.borrow_mut();
         let waiting = wanted.iter().filter(|(id, _)| !entries[*id].is_started);
-        let (id, _) = waiting.min_by_key(|(_, owner)| **owner != *preferred)?;
+        let (id, _) =
+            waiting.min_by_key(|(_, owner)| (!owner.is_empty(), **owner != *preferred))?;
         entries[*id].is_started = true;
         Some(entries[*id].trial.clone())
     }

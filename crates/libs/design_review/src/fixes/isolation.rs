@@ -67,6 +67,7 @@ pub fn timeout(draft: &mut Draft<'_>) -> Option<String> {
             && service == symptom.subject
             && wiring::callees(step).next().is_some()
             && !step.is_by_client()
+            && draft.target(step) != Some(Kind::Outside)
     }));
     spots.retain(|spot| spot.step(draft.design()).options.timeout.is_none());
     draft.set_timeouts(&spots, false)

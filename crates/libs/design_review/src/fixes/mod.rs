@@ -84,6 +84,7 @@ pub const TABLE: &[Remedy] = {
         row("fewer retries", "retry-storm", &[Metastable], overload::fewer_retries, "More blips reach the users."),
         row("cache", "cache-strategies", &[Overload], sizes::cache, "Reads can be stale until their entry expires."),
         row("sharded counter", "locks", LOAD, sizes::sharded_counter, "A read must sum all counters."),
+        row("check before the lock", "locks", LOAD, sizes::check_first, "A key that is free costs one more read."),
         row("horizontal scaling", "load-balancing", LOAD, sizes::machines, ""),
         row("vertical scaling", "database-scaling", LOAD, sizes::cores, ""),
         row("sharding", "database-scaling", LOAD, sizes::shards, "Moving the data is free here."),

@@ -3,7 +3,7 @@
 use super::draft::Draft;
 use crate::report::Resource::{self, Connections, Cpu, HotKey, Network, Partitions, Pool, Threads};
 use crate::wiring;
-use design::{Keys, Kind, Setting, Verb};
+use design::{Keys, Kind, Setting, Step, Verb};
 use design_sim::simulation::machine_label;
 use number_words::{counted, list};
 
@@ -96,6 +96,21 @@ pub fn sharded_counter(draft: &mut Draft<'_>) -> Option<String> {
         "{}: one of {counters} counters",
         draft.set(&adds, &|options| options.split = Some(counters))?
     ))
+}
+
+/// Lets a read, which takes no lock, turn away the requests for a unique key that is taken.
+pub fn check_first(draft: &mut Draft<'_>) -> Option<String> {
+    let store = draft.bottleneck(&[HotKey])?.name.clone();
+    let spot =
+        *draft.spots(&|_, step| step.options.is_if_free && wiring::calls(step, &store)).first()?;
+    let write = spot.step(draft.design()).clone();
+    let (data, endpoint) =
+        (write.verb.data()?.to_owned(), &mut draft.edit.design.endpoints[spot.endpoint]);
+    endpoint.read_before(spot.stage, &data).is_none().then_some(())?;
+    let mut read = Step::plain(Verb::Read { data, from: store, or_else: None });
+    read.options.timeout = write.options.timeout;
+    endpoint.stages.insert(spot.stage, vec![read]);
+    Some(format!("“{}”: only after a read has found the key free", write.verb))
 }
 
 /// Caches the reads of endpoints that write nothing of that data.

@@ -48,20 +48,21 @@ pub fn attribute(design: &Design, symptom: &mut Symptom) {
     }
 }
 
-/// The service whose steps lead to both halves of a partial write. It lacks the protection, whichever component fails.
-pub fn coordinator<'a>(design: &'a Design, violation: &Violation) -> Option<&'a str> {
+/// The component that gets the later half of a partial write. The gap is before it, whichever component fails.
+pub fn later_half<'a>(design: &'a Design, violation: &Violation) -> Option<&'a str> {
     if violation.kind != Weakness::Partial || violation.is_by_failover {
         return None;
     }
     let spots = wiring::spots_of_flow(design, &design.flows[violation.flow]);
     let writes = |spot: &Spot, data| wiring::leads_to_write(design, spot.step(design), data);
     let mut standing = spots.iter().filter(|spot| writes(spot, &violation.standing));
-    let fork = standing.find(|first| {
-        spots.iter().any(|second| {
-            second.endpoint == first.endpoint && second != *first && writes(second, &violation.data)
-        })
+    let later = standing.find_map(|first| {
+        let second = spots.iter().find(|second| {
+            second.endpoint == first.endpoint && *second != first && writes(second, &violation.data)
+        })?;
+        Some(if second.stage < first.stage { first } else { second })
     })?;
-    Some(wiring::service(design, *fork))
+    later.step(design).verb.parts().next()
 }
 
 #[derive(Clone, Copy)]

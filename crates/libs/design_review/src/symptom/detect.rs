@@ -96,7 +96,7 @@ pub fn of_data(
         kind: violation.kind,
         cause,
         subject: subject.clone(),
-        part: causes::coordinator(design, violation).unwrap_or(&violation.part).to_owned(),
+        part: causes::later_half(design, violation).unwrap_or(&violation.part).to_owned(),
         harmed: Harmed::Data(violation.clone()),
         holder: None,
         bottleneck: None,

@@ -43,7 +43,7 @@ fn a_message_after_a_write_is_partial() {
     let steps = "write order to db once timeout 1s, send worker.run via jobs timeout 1s";
     let job = "endpoints.worker.run = ['write charge to psp once timeout 1s']";
     assert_eq!(
-        fix_of(&small("rate = 5, writes = ['order', 'charge']", steps, job), "partial api"),
+        fix_of(&small("rate = 5, writes = ['order', 'charge']", steps, job), "partial jobs"),
         ["transactional outbox"]
     );
 }

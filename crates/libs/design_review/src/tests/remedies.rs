@@ -60,6 +60,8 @@ const CASES: [[&str; 4]; TABLE.len()] = {
         ["fewer retries", IMPATIENT, "work 40ms", ""],
         ["cache", "rate = 20", "read item from db takes 400ms", ""],
         ["sharded counter", "rate = 20, adds = 'item'", "add item to db takes 80ms", "data.item = { keys = 1 }\nparts.db = { kind = 'store' }"],
+        ["check before the lock", "rate = 20, writes = 'item'", "write item to db once if-free takes 80ms",
+            "data.item = { keys = 1, unique = true }\nparts.db = { kind = 'store' }"],
         ["horizontal scaling", "rate = 10", "work 300ms", ""],
         ["vertical scaling", "rate = 10", "read item from db primary takes 150ms", ""],
         ["sharding", "rate = 10", "write item to db takes 150ms", ""],

@@ -182,7 +182,9 @@ pub fn harm(symptom: &Symptom) -> String {
 
 pub fn why(design: &Design, symptom: &Symptom) -> String {
     let cause = match symptom.violation() {
-        Some(violation) => violation.why.clone() + shared_transaction(design, violation),
+        Some(violation) => {
+            violation.why.clone() + shared_transaction(design, violation, &symptom.part)
+        }
         None => mechanism(design, symptom) + &guess(design, symptom),
     };
     match symptom.violation() {
@@ -209,8 +211,9 @@ fn guess(design: &Design, symptom: &Symptom) -> String {
     }
 }
 
-fn shared_transaction(design: &Design, violation: &Violation) -> &'static str {
-    let home = design.home(&violation.data).filter(|home| home.kind == Kind::Store);
+fn shared_transaction(design: &Design, violation: &Violation, later: &str) -> &'static str {
+    let home =
+        design.home(&violation.data).filter(|home| home.kind == Kind::Store && home.name == later);
     match violation.kind == Weakness::Partial
         && home.is_some()
         && home == design.home(&violation.standing)
@@ -314,12 +317,20 @@ fn hidden_demand(design: &Design, symptom: &Symptom) -> String {
     }
 }
 
-/// The components that a service calls without a timeout.
+/// The components that a service calls without a timeout. A third party is a finding of its own.
 fn untimed(design: &Design, service: &str) -> String {
     let is_untimed = |name: &&String| {
         wiring::untimed(design, name).iter().any(|spot| wiring::service(design, *spot) == service)
     };
-    list(&Vec::from_iter(design.parts.iter().map(|part| &part.name).filter(is_untimed).cloned()))
+    list(&Vec::from_iter(
+        design
+            .parts
+            .iter()
+            .filter(|part| part.kind != Kind::Outside)
+            .map(|part| &part.name)
+            .filter(is_untimed)
+            .cloned(),
+    ))
 }
 
 /// What keeps an overload going, by the attempts that were repeated most in its window.

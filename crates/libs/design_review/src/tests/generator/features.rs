@@ -155,9 +155,8 @@ pub fn events(sketch: &mut Sketch) {
     let write = [format!("write {entry} to {ledger} {} timeout 1s", sketch.once(&ledger))];
     let jobs =
         [sketch.endpoint(&worker, rate, 500, &write), sketch.endpoint(&worker, rate, 0, &[])];
-    let (topic, front) =
-        (sketch.queue(&["kafka"], &format!(", subscribers = {jobs:?}")), sketch.front.clone());
-    let outbox = sketch.unless_removed("outbox", &[&front, &topic], "outbox", "timeout 500ms");
+    let topic = sketch.queue(&["kafka"], &format!(", subscribers = {jobs:?}"));
+    let outbox = sketch.unless_removed("outbox", &[&topic], "outbox", "timeout 500ms");
     let steps = [
         format!("write {sale} to {db} once timeout 500ms"),
         format!("publish to {topic} {outbox}"),
@@ -177,7 +176,7 @@ pub fn saga(sketch: &mut Sketch) {
     let (db, room) =
         (sketch.store(rate), sketch.data(&["room", "ticket"], "keys = 5000, unique = true"));
     let fee = sketch.data(&["fee", "deposit"], "keys = 'new'");
-    let undo = sketch.unless_removed("compensation", &[&worker, &psp], "compensate", "");
+    let undo = sketch.unless_removed("compensation", &[&db], "compensate", "");
     let writes = [
         format!("write {fee} to {psp} once {undo} timeout 2s"),
         format!("write {room} to {db} once if-free timeout 1s"),
