@@ -50,11 +50,11 @@ async function judgedDesign(page) {
 }
 
 async function reviewedDesign(page) {
-  const text = readFileSync(new URL("crates/chapters/whiteboard/src/whiteboard/picture/tests/food-delivery.toml", root));
+  const text = readFileSync(new URL("examples/shop.toml", root));
   await openLab(page, process.env.FAULTLINE_URL, linkTo(text), "whiteboard");
   await page.locator(".board-main > button.go").click();
   await page.locator(".review[data-done]").waitFor({ timeout: 300_000 });
-  await page.getByRole("button", { name: /Cascading failure|Single point of failure/ }).first().click();
+  await page.getByRole("button", { name: /Cascading failure/ }).first().click();
   await page.locator(".review-stage:not([data-behind]) .review-fixed").waitFor({ state: "attached" });
 }
 

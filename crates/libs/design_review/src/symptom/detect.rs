@@ -297,10 +297,12 @@ impl Case<'_> {
     ) -> Symptom {
         let (design, run) = (&self.baseline.design, self.run);
         let flows = if let Harmed::Flows(flows) = &harmed { &flows[..] } else { &[] };
+        // Threads stay taken after a hang, while a machine that is back ends its outage.
+        let until = if kind == Weakness::Cascade { run.length() } else { window.1 };
         let downtime = |flow: &usize| {
-            let counts = run.counts(*flow, WARM_UP, window.1);
+            let counts = run.counts(*flow, WARM_UP, until);
             counts.excess(self.usual(*flow)) / counts.ended().max(1.0)
-                * f64::from(window.1.saturating_sub(WARM_UP))
+                * f64::from(until.saturating_sub(WARM_UP))
         };
         let (seconds, slo) = self.slo(kind, flows.first().copied(), window);
         let mut symptom = Symptom {

@@ -48,24 +48,27 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
                     .within(plot.width, 1),
             )
     });
-    // The names stand at the right end: that of the upper line above it, and the other below its line.
-    let tail = |values: &[f64]| {
-        let covered = (values.len() as f64 * 90.0 / plot.width).ceil() as usize;
-        values
-            .iter()
-            .rev()
-            .take(covered)
-            .fold((most, 0.0_f64), |(low, high), value| (low.min(*value), high.max(*value)))
+    // The names stand where the lines are furthest apart: that of the upper line above it, and the other below its line.
+    let covered = (shown.len() as f64 * 90.0 / plot.width).ceil() as usize;
+    let range = |values: &[f64], end: usize| {
+        let under = values.iter().take(end).skip(end.saturating_sub(covered + 1));
+        under.fold((most, 0.0_f64), |(low, high), value| (low.min(*value), high.max(*value)))
     };
-    let is_fix_above = !fixed.is_empty() && tail(fixed).1 >= tail(designed).1;
+    let gap = |end: &usize| {
+        let (without, with) = (range(designed, *end), range(fixed, *end));
+        if fixed.is_empty() { 0 } else { (with.0 - without.1).max(without.0 - with.1) as i64 }
+    };
+    let end = (covered..=shown.len()).max_by_key(gap).unwrap_or(shown.len());
+    let is_fix_above = !fixed.is_empty() && range(fixed, end).1 >= range(designed, end).1;
     let line = |values: &[f64], class: &'static str, words: &str, colour, is_above| {
         let mut line = path(&[('M', &[plot.x, place(0.0, *values.first()?).y])]);
         for (second, value) in (1..).zip(values) {
             let at = place(f64::from(second), *value);
             command(&mut line, 'L', &[at.x, at.y]);
         }
-        let (value, down) = if is_above { (tail(values).1, -12.0) } else { (tail(values).0, 12.0) };
-        let words = label(place(track.end(), value).moved(0.0, down), words)
+        let (value, down) =
+            if is_above { (range(values, end).1, -12.0) } else { (range(values, end).0, 12.0) };
+        let words = label(place(end as f64, value).moved(0.0, down), words)
             .end()
             .bold()
             .halo()
