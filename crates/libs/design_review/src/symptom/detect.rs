@@ -167,7 +167,7 @@ impl Case<'_> {
 
     fn severity(&self, flow: usize, (from, to): (u32, u32)) -> f64 {
         let counts = self.run.counts(flow, from, to);
-        counts.excess(self.usual(flow)) / counts.ended().max(1.0)
+        counts.loss(self.usual(flow))
     }
 
     /// The flows that `count` and of which a share fails in a window.
@@ -301,8 +301,7 @@ impl Case<'_> {
         let until = if kind == Weakness::Cascade { run.length() } else { window.1 };
         let downtime = |flow: &usize| {
             let counts = run.counts(*flow, WARM_UP, until);
-            counts.excess(self.usual(*flow)) / counts.ended().max(1.0)
-                * f64::from(until.saturating_sub(WARM_UP))
+            counts.loss(self.usual(*flow)) * f64::from(until.saturating_sub(WARM_UP))
         };
         let (seconds, slo) = self.slo(kind, flows.first().copied(), window);
         let mut symptom = Symptom {

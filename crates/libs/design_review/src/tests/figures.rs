@@ -84,3 +84,10 @@ fn a_survived_fault_states_its_latency_lag_and_dead_letters() {
     let hung = figure("psp hangs");
     assert!(hung.starts_with("consumer lag") && hung.ends_with("dead letters"), "{hung}");
 }
+
+#[test]
+fn what_a_rate_limit_usually_refuses_does_not_halve_an_outage() {
+    let limited = subject("rate = 40", "limit 20/s, work 1ms", "parts.api = { kind = 'service' }");
+    let symptom = limited.first(&|_| true).unwrap();
+    assert_eq!(wording::harm(&symptom), "down for 12 s");
+}

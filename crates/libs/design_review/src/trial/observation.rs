@@ -104,6 +104,11 @@ impl Counts {
         (f64::from(self.failed) - usual.error_rate() * self.ended()).max(0.0)
     }
 
+    /// That excess as a share of the requests that usually succeed.
+    pub fn loss(self, usual: Counts) -> f64 {
+        self.excess(usual) / (self.ended() * (1.0 - usual.error_rate())).max(1.0)
+    }
+
     /// Whether that excess is at least a share of the requests that usually succeed, and too great to be chance.
     pub fn is_worse(self, usual: Counts, share: f64) -> bool {
         let expected = usual.error_rate() * self.ended();

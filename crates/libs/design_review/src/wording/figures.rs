@@ -93,8 +93,8 @@ fn measure(design: &Design, symptom: &Symptom, run: &Observation) -> (String, St
         }
         Weakness::Overload => (format!("{name}: availability"), availability(from)),
         Weakness::SinglePoint => {
-            let seconds =
-                run.counts(flow, WARM_UP, end).error_rate() * f64::from(symptom.experiment.lasts);
+            let seconds = run.counts(flow, WARM_UP, end).loss(run.counts(flow, 0, WARM_UP))
+                * f64::from(symptom.experiment.lasts);
             (
                 format!("{name}: downtime"),
                 kernel::decimal::plain((seconds * 10.0).round() / 10.0) + " s",

@@ -72,6 +72,7 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
     }));
     player.take_fix(&finding);
     player.show(Variant::Fixed);
+    assert!(player.reached() < player.position);
     while player.is_behind {
         player.advance(1.0, &|| false);
     }
