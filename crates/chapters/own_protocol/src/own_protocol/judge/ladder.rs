@@ -23,13 +23,6 @@ pub const PROOF_WORK: u64 = 70 * MILLION;
 const FURTHER_WORK: u64 = 50 * MILLION;
 const RUN_WORK: u64 = 50 * MILLION;
 const SHRINK_WORK: u64 = 60 * MILLION;
-/// The most random runs of a style, and the work after which no more begin.
-const SWARMS: [(Style, u32, u64); 3] = [
-    (Style::Calm, 8, 4 * MILLION),
-    (Style::Short, 260, 60 * MILLION),
-    (Style::Long, 32, 20 * MILLION),
-];
-const DUEL_WORK: u64 = 100_000;
 /// A proof needs so many random runs that were played to their end.
 const RUNS_MIN: u64 = 20;
 /// A budget of timers grows until it has passed this.
@@ -75,7 +68,8 @@ impl Judgement {
         if !self.search_all(ladder.required, QUICK_WORK).await? {
             self.verdict.searches.pop();
         }
-        self.play_random_runs().await?;
+        self.play_random_runs(0).await?;
+        self.weigh_random_runs();
         if !self.search_all(&ladder.required[self.verdict.searches.len()..], PROOF_WORK).await? {
             self.doubt(TOO_LARGE.to_owned());
         }
@@ -119,26 +113,26 @@ impl Judgement {
         }
     }
 
-    /// The styles take turns, so that each has used the same share of its work.
-    async fn play_random_runs(&mut self) -> Result<(), Breach> {
-        let exercise = self.runner.model.exercise;
-        let duels =
-            (Style::Duel, exercise.ladder.duels, DUEL_WORK * u64::from(exercise.ladder.duels));
-        let mut styles = Vec::from_iter(
-            SWARMS.into_iter().chain([duels]).map(|(style, runs, work)| (style, 0..runs, work, 0)),
-        );
-        loop {
-            let open =
-                styles.iter_mut().filter(|(_, seeds, work, used)| !seeds.is_empty() && used < work);
-            let Some((style, seeds, _, used)) =
-                open.min_by_key(|(.., work, used)| used * 1_000 / work)
-            else {
-                break;
-            };
+    /// Plays the random runs of a job. The styles take turns, so that each has used the same share of its work.
+    async fn play_random_runs(&mut self, job: u32) -> Result<(), Breach> {
+        let shares = random::shares(self.runner.model.exercise, job);
+        let mut shares = Vec::from_iter(shares.into_iter().map(|share| (share, 0)));
+        while let Some((share, used)) = shares
+            .iter_mut()
+            .filter(|(share, used)| !share.seeds.is_empty() && *used < share.work)
+            .min_by_key(|(share, used)| used * 1_000 / share.work)
+        {
             let before = self.runner.work();
-            self.play(*style, seeds.start).await?;
-            (seeds.start, *used) = (seeds.start + 1, *used + self.runner.work() - before);
+            self.play(share.style, share.seeds.start).await?;
+            share.seeds.start += 1;
+            *used += self.runner.work() - before;
         }
+        Ok(())
+    }
+
+    /// Notes where the random runs have shown too little.
+    fn weigh_random_runs(&mut self) {
+        let exercise = self.runner.model.exercise;
         let runs = &self.verdict.random;
         if runs.count - runs.cut < RUNS_MIN.max(runs.cut) {
             self.doubt(TOO_FEW_RUNS.to_owned());
@@ -149,7 +143,6 @@ impl Judgement {
                 exercise.success.name
             ));
         }
-        Ok(())
     }
 
     async fn play(&mut self, style: Style, seed: u32) -> Result<(), Breach> {

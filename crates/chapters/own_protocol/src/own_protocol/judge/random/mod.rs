@@ -1,7 +1,10 @@
 //! Seeded random runs, which reach sizes and orders that no search does.
 
 mod duel;
+mod shares;
 mod swarm;
+
+pub use shares::{DEEP_JOBS, shares};
 
 use super::cluster::{Dice, Move};
 use super::recovery::{Recovering, recover};
