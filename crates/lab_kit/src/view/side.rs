@@ -3,8 +3,7 @@
 
 pub use super::workspace::{Player, Relabel, Workspace};
 
-use kernel::{Machine, Recipe};
-use std::rc::Rc;
+use kernel::Machine;
 use yew::{Callback, Html};
 
 /// A lab's own column, and what else the page needs to know about its texts.
@@ -30,17 +29,6 @@ pub struct Surroundings<'a> {
     pub act: &'a Callback<String>,
     /// Hears what else the column asks of the page.
     pub request: &'a Callback<Request>,
-}
-
-/// The whole run around a frame. Outside a story, the picture of a lab with a column and no board has it in its context.
-#[derive(Clone, PartialEq)]
-pub struct Playback {
-    /// All that the run is a function of.
-    pub recipe: Rc<Recipe>,
-    /// The last step that has been played.
-    pub reach: u64,
-    /// Moves the playhead to a step.
-    pub seek: Callback<u64>,
 }
 
 /// What the column asks of the page.

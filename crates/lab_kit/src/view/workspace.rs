@@ -1,7 +1,7 @@
 //! The board and the charts that take the place of a lab's picture while its [column](super::side) is shown.
 
 use super::Scene;
-use kernel::{Machine, Run, Time};
+use kernel::{Machine, Recipe, Run, Time};
 use std::any::Any;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -54,4 +54,15 @@ pub struct Player<'a> {
     pub end: Time,
     /// Moves the playhead.
     pub seek: Callback<Time>,
+}
+
+/// The whole run around a frame. Outside a story, the picture of a lab with a column and no board has it in its context.
+#[derive(Clone, PartialEq)]
+pub struct Playback {
+    /// All that the run is a function of.
+    pub recipe: Rc<Recipe>,
+    /// The last step that has been played.
+    pub reach: u64,
+    /// Moves the playhead to a step.
+    pub seek: Callback<u64>,
 }
