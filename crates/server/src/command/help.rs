@@ -44,6 +44,7 @@ const EXAMPLES: &[&str] = &[
     "check 2pc --question half-done",
     "check hash-ring --param shards=4 --budget drops=1",
     "check own-protocol --exercise broadcast --script broadcast.js",
+    "check own-protocol --exercise replicated-log --script raft.js --deep",
     "sweep hash-ring --question moved",
     "sweep hash-ring --param shards=2,4,8 --drops 0.1 --seeds 20",
     "replay 'http://127.0.0.1:3000/#/lab/two-phase-commit'",

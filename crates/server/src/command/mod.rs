@@ -38,6 +38,7 @@ mod scope;
 mod script;
 mod serve;
 mod signals;
+mod status_line;
 mod sweep;
 mod temporary;
 mod text_file;

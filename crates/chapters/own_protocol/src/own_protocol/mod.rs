@@ -13,6 +13,10 @@ mod guide;
 mod host;
 mod json;
 #[doc(hidden)]
+#[cfg_attr(
+    all(target_arch = "wasm32", not(feature = "view")),
+    allow(dead_code, reason = "a deep search needs threads or a page")
+)]
 pub mod judge;
 mod knobs;
 mod laws;

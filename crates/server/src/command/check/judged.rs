@@ -3,19 +3,19 @@
 use std::fmt::Write;
 use std::time::Instant;
 
-use anyhow::Context;
 use kernel::{Kind, LawInfo, Recipe};
 use lab_kit::Entry;
 use lab_kit::check::findings::{self, Answer, Count, Counterexample, End, Findings};
 use lab_kit::check::scope::Scope;
 use labs_own_protocol::command::RUNS;
-use labs_own_protocol::verdict::{self, Origin, Shown, Standing, Verdict};
+use labs_own_protocol::verdict::{self, Depth, Origin, Shown, Standing, Verdict};
 use serde_json::{Value, json};
 
 use super::super::links::print_linked;
 use super::super::output::{bad_input, print_json, printable};
 use super::super::recipe::fragment;
 use super::super::script;
+use super::super::status_line::StatusLine;
 use super::means;
 use super::report::{self, Report, Searched};
 
@@ -23,10 +23,11 @@ use super::report::{self, Report, Searched};
 pub fn run(
     entry: &'static Entry,
     recipe: &Recipe,
+    depth: Depth,
     is_json: bool,
 ) -> anyhow::Result<findings::Verdict> {
     let began = Instant::now();
-    let (verdict, laws) = judge(entry, recipe)?;
+    let (verdict, laws) = judge(entry, recipe, depth, StatusLine::watch(!is_json, None))?;
     let findings = findings(&verdict, &laws, began);
     match is_json {
         true => print_json(&json(entry, recipe, &verdict, &laws, &findings)?)?,
@@ -35,11 +36,21 @@ pub fn run(
     Ok(findings.verdict())
 }
 
-/// The verdict on the script of a recipe, and the laws of its exercise.
-pub fn judge(entry: &'static Entry, recipe: &Recipe) -> anyhow::Result<(Verdict, Vec<LawInfo>)> {
+/// The verdict on the script of a recipe, and the laws of its exercise. `watch` gets each change of the progress, and
+/// may cancel the work.
+pub fn judge(
+    entry: &'static Entry,
+    recipe: &Recipe,
+    depth: Depth,
+    mut watch: impl FnMut(&str) -> bool,
+) -> anyhow::Result<(Verdict, Vec<LawInfo>)> {
     let machine = entry.machine(recipe, None).map_err(bad_input)?;
-    let verdict =
-        verdict::of_machine(&*machine, means::note_peak).context("the lab has no script")?;
+    let mut latest = String::new();
+    let mut watch = |words: &str| {
+        means::note_peak();
+        std::mem::replace(&mut latest, words.to_owned()) != words && watch(words)
+    };
+    let verdict = verdict::watched(&*machine, depth, &mut watch).map_err(anyhow::Error::msg)?;
     let (mut laws, foreign) = (machine.laws(), script::foreign_laws(entry, recipe));
     laws.retain(|law| !foreign.contains(&law.name));
     Ok((verdict, laws))
@@ -174,6 +185,9 @@ fn json(
     report["exercise"] = json!(script::exercise(entry, recipe)?);
     report["random_runs"] =
         json!((runs > 0).then(|| json!({ "runs": runs, "broken": broken, "advice": advice })));
+    if let Some(deep) = verdict.deep {
+        report["deep"] = json!({ "jobs": deep.jobs, "runs": deep.runs, "ended_early": deep.cut });
+    }
     report["searches"] = Value::from_iter(verdict.searches.iter().map(|it| {
         let mut budgets = super::super::scope::budgets_json(entry, &it.plan.budgets.purse());
         budgets["timers"] = json!(it.plan.budgets.timers);

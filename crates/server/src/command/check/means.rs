@@ -50,12 +50,17 @@ impl Means {
         self.limit.unwrap_or(Caps::default().states)
     }
 
+    /// The number of threads.
+    pub fn threads(&self) -> usize {
+        let cores = || std::thread::available_parallelism().map_or(1, NonZero::get);
+        self.threads.map_or_else(cores, usize::from)
+    }
+
     /// Searches to the end. For a person who reads along, it says early that the limit will not do.
     pub fn search(&self, job: Job, data: Option<Arc<DataFile>>, is_told: bool) -> Findings {
         static DEFAULT: LazyLock<u64> =
             LazyLock::new(|| available().map_or(MEMORY, |bytes| MEMORY.min(bytes / 2)));
-        let cores = || std::thread::available_parallelism().map_or(1, NonZero::get);
-        let threads = self.threads.map_or_else(cores, usize::from);
+        let threads = self.threads();
         let mut job = job
             .within(Memory { limit: self.memory.unwrap_or(*DEFAULT), used })
             .on_threads(threads, move || data.as_ref()?.parse().ok());

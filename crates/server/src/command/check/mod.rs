@@ -23,6 +23,7 @@ use lab_kit::check::scope::rests_on::RestsOn;
 use lab_kit::check::scope::{Scope, default_limits, ticks};
 use lab_kit::{Data, Entry};
 use labs::search::Job;
+use labs_own_protocol::verdict::Depth;
 
 use super::lab_name::{choose_lab, find_lab};
 use super::links::print_linked;
@@ -92,6 +93,14 @@ pub struct Check {
     /// The exercise of the lab own-protocol. By default, the one whose requests the script answers.
     #[arg(long, value_name = "KEY", value_parser = exercise::keys(), conflicts_with_all = ["from", "grid", "counts", "question"])]
     exercise: Option<String>,
+
+    /// If the script shows no bug, search deeper: about ten times the random runs, on all cores. That can
+    /// take minutes, and Ctrl-C stops it. The verdict is the same on every machine.
+    #[arg(long, conflicts_with_all = [
+        "question", "from", "budgets", "small", "beyond", "limit", "memory", "depth", "all",
+        "symmetry", "grid", "counts",
+    ])]
+    deep: bool,
 
     /// Start from the moment that a link shows. Give its URL, the part from the `#` on, or only the
     /// part after the `?`.
@@ -203,8 +212,16 @@ impl Check {
         if script::is_run_by(entry) && small.is_none() && !self.shapes_search() {
             let (recipe, sizes) = (script::put(self.recipe(entry)?, script), entry.listed_knobs);
             if sizes.iter().zip(&recipe.knobs).all(|(knob, value)| *value == knob.default) {
-                return judged::run(entry, &recipe, self.json).map(code);
+                let depth =
+                    if self.deep { Depth::Deep(self.means.threads()) } else { Depth::Usual };
+                return judged::run(entry, &recipe, depth, self.json).map(code);
             }
+        }
+        if self.deep {
+            return Err(bad_input(match script::is_run_by(entry) {
+                true => "--deep chooses its own sizes: set no parameter but the exercise",
+                false => "--deep is for scripts, in the lab own-protocol",
+            }));
         }
         let (order, scope) = self.order(entry, data.as_ref(), script)?;
         let begin = |order: &Order| match small {
@@ -263,7 +280,8 @@ impl Check {
         let names_a_run = self.preset.is_some() || self.from.is_some() || !self.knobs.is_empty();
         let is_bounded =
             self.means.limit.is_some() || self.depth.is_some() || !self.budgets.is_empty();
-        names_a_run || is_bounded || self.script.is_some() || self.all || self.symmetry || self.full
+        let is_on_script = self.script.is_some() || self.deep;
+        names_a_run || is_bounded || is_on_script || self.all || self.symmetry || self.full
     }
 
     /// Whether an option says where a search begins or ends, or what it tries.

@@ -3,13 +3,13 @@
 use kernel::Recipe;
 use lab_kit::document::TEXT_MAX;
 use labs_own_protocol::command::SOURCE_MAX;
-use labs_own_protocol::verdict::Standing;
+use labs_own_protocol::verdict::{Depth, Standing};
 use rmcp::model::{self, ToolAnnotations};
 use serde::Deserialize;
 use serde_json::{Value, from_value, json};
 
 use super::manual::{self, Topic};
-use crate::command::check::judged;
+use crate::command::check::{Means, judged};
 use crate::command::design::review::{self, links, text};
 use crate::command::design::{judge, link};
 use crate::command::exercise::{STARTERS, infer};
@@ -78,6 +78,7 @@ pub static TOOLS: [Tool; 4] = [
                     "enum": Vec::from_iter(STARTERS.iter().map(|(key, _)| key)),
                     "description": "By default, the one whose requests the script answers.",
                 },
+                "deep": { "type": "boolean", "description": "If no bug is found, search ten times as much. It can take minutes." },
             })
         },
         required: &["script"],
@@ -150,14 +151,15 @@ fn review(arguments: Value, watch: Watch<'_>) -> Texts {
     Ok(vec![text::report("", &report, FINDINGS_MAX) + &links])
 }
 
-fn check_script(arguments: Value, _: Watch<'_>) -> Texts {
+fn check_script(arguments: Value, watch: Watch<'_>) -> Texts {
     #[derive(Deserialize)]
     #[serde(deny_unknown_fields)]
     struct Arguments {
         script: String,
         exercise: Option<String>,
+        deep: Option<bool>,
     }
-    let Arguments { script, exercise } = from_value(arguments)?;
+    let Arguments { script, exercise, deep } = from_value(arguments)?;
     let script = given(&script, "script", SOURCE_MAX)?.register();
     let entry = find_lab("own-protocol")?;
     let key = match &exercise {
@@ -167,7 +169,9 @@ fn check_script(arguments: Value, _: Watch<'_>) -> Texts {
     let recipe =
         Recipe { knobs: entry.corrected_defaults(), data: Some(script), ..Recipe::default() };
     let recipe = turned(entry, recipe, &format!("exercise={key}"))?;
-    let (verdict, laws) = judged::judge(entry, &recipe)?;
+    let depth =
+        if deep == Some(true) { Depth::Deep(Means::default().threads()) } else { Depth::Usual };
+    let (verdict, laws) = judged::judge(entry, &recipe, depth, watch)?;
     let mut text = printable(&judged::text(entry, &recipe, &verdict, &laws)?);
     if !matches!(verdict.standing, Standing::Broken(_)) {
         text += &format!("\n{}\n", fragment(entry, &link_of(entry, recipe)?));

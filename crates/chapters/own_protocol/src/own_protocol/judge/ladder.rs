@@ -1,5 +1,6 @@
 //! The order of a judgement, and the work that each part may take.
 
+use super::meter::Meter;
 use super::random::{self, Style};
 use super::recovery::Recovering;
 use super::runner::{Runner, Stop, Trace};
@@ -63,7 +64,25 @@ impl Judgement {
         self.verdict
     }
 
+    /// Plays only the random runs of one job of a deep search.
+    pub async fn finish_job(mut self, job: u32) -> Verdict {
+        self.runner.meter.set_total(self.random_work(job));
+        if let Err(breach) = self.play_random_runs(job).await {
+            self.verdict.standing = Standing::Broken(breach);
+        }
+        self.verdict
+    }
+
+    pub fn meter(&self) -> Rc<Meter> {
+        self.runner.meter.clone()
+    }
+
+    fn random_work(&self, job: u32) -> u64 {
+        random::shares(self.runner.model.exercise, job).iter().map(|share| share.work).sum()
+    }
+
     async fn climb(&mut self) -> Result<(), Breach> {
+        self.runner.meter.set_total(QUICK_WORK + self.random_work(0) + PROOF_WORK + FURTHER_WORK);
         let ladder = &self.runner.model.exercise.ladder;
         if !self.search_all(ladder.required, QUICK_WORK).await? {
             self.verdict.searches.pop();
@@ -81,6 +100,7 @@ impl Judgement {
 
     /// Searches until the work is used. Says whether all searches are complete.
     pub async fn search_all(&mut self, plans: &[Plan], work: u64) -> Result<bool, Breach> {
+        self.runner.meter.begin_part(work);
         self.runner.allow(work);
         for plan in plans {
             if !self.search(*plan).await? {
@@ -115,6 +135,7 @@ impl Judgement {
 
     /// Plays the random runs of a job. The styles take turns, so that each has used the same share of its work.
     async fn play_random_runs(&mut self, job: u32) -> Result<(), Breach> {
+        self.runner.meter.begin_part(self.random_work(job));
         let shares = random::shares(self.runner.model.exercise, job);
         let mut shares = Vec::from_iter(shares.into_iter().map(|share| (share, 0)));
         while let Some((share, used)) = shares

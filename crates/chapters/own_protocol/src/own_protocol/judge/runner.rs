@@ -1,6 +1,7 @@
 //! Takes moves for all parts of a judgement: tests the laws after each, and counts the work.
 
 use super::cluster::{Cluster, Dice, Move};
+use super::meter::Meter;
 use crate::own_protocol::engine::ByFingerprint;
 use crate::own_protocol::knobs::OwnProtocol;
 use std::rc::Rc;
@@ -48,6 +49,7 @@ pub struct Laws {
 
 pub struct Runner {
     pub model: OwnProtocol,
+    pub meter: Rc<Meter>,
     moves: u64,
     limit: u64,
     paused_at: u64,
@@ -57,7 +59,14 @@ pub struct Runner {
 impl Runner {
     pub fn new(model: &OwnProtocol) -> Runner {
         let model = OwnProtocol { script: Rc::new(model.script.afresh()), ..model.clone() };
-        Runner { model, moves: 0, limit: 0, paused_at: 0, laws: ByFingerprint::default() }
+        Runner {
+            model,
+            meter: Rc::default(),
+            moves: 0,
+            limit: 0,
+            paused_at: 0,
+            laws: ByFingerprint::default(),
+        }
     }
 
     pub fn work(&self) -> u64 {
@@ -95,6 +104,7 @@ impl Runner {
             if self.work() < self.paused_at + SLICE_WORK {
                 return Poll::Ready(());
             }
+            self.meter.add(self.work() - self.paused_at);
             self.paused_at = self.work();
             Poll::Pending
         })

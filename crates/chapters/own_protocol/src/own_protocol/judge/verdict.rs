@@ -5,7 +5,7 @@ use super::runner::Trace;
 use super::search::Searched;
 use super::shown::Shown;
 use crate::own_protocol::engine::server_name;
-use crate::own_protocol::exercises::{Budgets, Plan, Planned};
+use crate::own_protocol::exercises::{Budgets, Key, Plan, Planned};
 use crate::own_protocol::knobs::OwnProtocol;
 use lab_kit::measure::numbers::{count, counted, list, things};
 
@@ -24,6 +24,9 @@ pub struct Verdict {
     pub searches: Vec<Searched>,
     /// The random runs.
     pub random: Played,
+    /// The deep search, if one has followed.
+    pub deep: Option<Deep>,
+    pub(super) exercise: Key,
     caveat: Option<&'static str>,
     pub(super) examples: Vec<(&'static str, Shown)>,
 }
@@ -60,6 +63,15 @@ pub enum Origin {
     Search,
     /// The last random run.
     RandomRun,
+}
+
+/// The work of a deep search, up to its violation.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Deep {
+    pub jobs: u64,
+    pub runs: u64,
+    /// The runs that ended early without a verdict.
+    pub cut: u64,
 }
 
 /// The random runs that were played.
@@ -116,6 +128,8 @@ impl Verdict {
             servers: model.servers,
             searches: Vec::new(),
             random: Played::default(),
+            deep: None,
+            exercise: model.knobs.exercise,
             caveat: model.exercise.ladder.caveat,
             examples: Vec::new(),
         }
@@ -138,6 +152,20 @@ impl Verdict {
 
     /// What was tried, in sentences. [`Verdict::bounds`] has the searches one by one.
     pub fn scope(&self) -> String {
+        let Some(Deep { runs, cut, .. }) = self.deep else { return self.usual_scope() };
+        if matches!(self.standing, Standing::Broken(_)) {
+            return format!(
+                "The deep search found this in its run {}. The usual check misses it.",
+                count(runs)
+            );
+        }
+        let ended = counted(runs - cut, "further random run");
+        let cut =
+            if cut == 0 { String::new() } else { format!(" {} more ended early.", count(cut)) };
+        format!("{} The deep search found no bug in {ended}.{cut}", self.usual_scope())
+    }
+
+    fn usual_scope(&self) -> String {
         match (&self.standing, self.searches.last()) {
             (Standing::Proved, _) => {
                 let (searched, played) = (self.searched(), self.random.words());

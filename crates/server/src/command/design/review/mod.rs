@@ -16,7 +16,6 @@ use crate::command::links::{print_linked, with_base};
 use crate::command::misplaced::{Input, with_hint};
 use crate::command::output::{note, print, print_json};
 use crate::command::text_file::TextFile;
-use progress::StatusLine;
 
 /// Find where a design breaks, and a fix that was run under the same fault.
 ///
@@ -56,7 +55,7 @@ impl Review {
     }
 
     fn print_review(&self, file: &TextFile) -> anyhow::Result<Report> {
-        let report = review(file, StatusLine::watch(!self.json))?;
+        let report = review(file, progress::on_terminal(!self.json))?;
         let title = design::Design::read(&file.text).map_err(|why| file.refuse(why))?.title;
         if self.json {
             print_json(&json::report(&title, &report))?;
@@ -73,7 +72,7 @@ impl Review {
 }
 
 fn print_fixed(file: &TextFile) -> anyhow::Result<Report> {
-    let fixed = fix(file, StatusLine::watch(true))?;
+    let fixed = fix(file, progress::on_terminal(true))?;
     print(&file.with_its_line_ends(&fixed.text))?;
     note(text::fixes(&fixed, usize::MAX).trim_end());
     Ok(fixed.report)

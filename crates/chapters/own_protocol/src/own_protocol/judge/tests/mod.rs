@@ -1,5 +1,6 @@
 //! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` proves each `solution.js`.
 
+mod deep;
 mod mutants;
 mod mutation;
 mod scripts;
