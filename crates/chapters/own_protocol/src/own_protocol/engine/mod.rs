@@ -15,6 +15,8 @@ mod failure;
 #[cfg_attr(all(target_arch = "wasm32", feature = "view"), path = "browser.rs")]
 #[cfg_attr(all(target_arch = "wasm32", not(feature = "view")), path = "absent.rs")]
 mod host;
+#[cfg(any(test, feature = "view"))]
+mod origins;
 mod outcome;
 pub(super) mod outline;
 #[cfg(test)]
@@ -26,6 +28,8 @@ mod tests;
 mod vm;
 
 pub use failure::Failure;
+#[cfg(any(test, feature = "view"))]
+pub use origins::Frame;
 pub use outcome::{Call, Effect, Input, Memory, Outcome, server_name};
 
 use kernel::Fingerprint;
@@ -64,6 +68,9 @@ pub struct Script {
     cache: RefCell<Cache>,
     cached_bytes_max: usize,
     spent: Cell<u64>,
+    /// The engine of traced calls, once there was one.
+    #[cfg(any(test, feature = "view"))]
+    traced: std::cell::OnceCell<Option<(Snapshot, i32)>>,
 }
 
 struct Loaded {
@@ -117,6 +124,8 @@ impl Script {
             cache: RefCell::default(),
             cached_bytes_max: CACHED_BYTES_MAX,
             spent: Cell::new(0),
+            #[cfg(any(test, feature = "view"))]
+            traced: std::cell::OnceCell::new(),
         }
     }
 
@@ -184,14 +193,18 @@ impl Script {
     }
 }
 
+/// The command that tells the prelude a script's top-level names.
+fn declaration(outline: &Outline<'_>) -> String {
+    // A bracket in a regular expression may hide names from the outline, but must not hide a handler.
+    let names: BTreeSet<_> = outline.names().into_iter().chain(Input::HANDLERS).collect();
+    serde_json::json!(["declare", names]).to_string()
+}
+
 fn load(source: &str, outline: &Outline<'_>) -> Result<Loaded, Failure> {
     if let Some(line) = outline.first_async() {
         return Err(Failure::of_async().or_at(Some(line)));
     }
-    // A bracket in a regular expression may hide names from the outline, but must not hide a handler.
-    let names: BTreeSet<_> = outline.names().into_iter().chain(Input::HANDLERS).collect();
-    let command = serde_json::json!(["declare", names]).to_string();
-    let (snapshot, functions) = vm::with(|vm| vm.load(source, &command))
+    let (snapshot, functions) = vm::with(|vm| vm.load(source, &declaration(outline)))
         .map_err(|halted| Failure::of_halt(&halted, source))?;
     let functions: Vec<String> = functions.lines().map(str::to_owned).collect();
     for unused in functions.iter().filter(|name| outline.uses(name) == 1) {

@@ -317,3 +317,28 @@ fn a_cached_outcome_is_that_of_a_new_call() {
         assert_eq!(script.run(outcome.call.clone()).0, **outcome);
     }
 }
+
+#[test]
+fn effects_and_writes_have_the_lines_that_made_them() {
+    let source = "function request(node, req) {
+        node.state.seen = new Set();
+        node.peers.forEach((to) => tell(node, to));
+        node.state.seen.add('n2');
+        node.disk = { log: [] };
+        node.disk.log.push(typeof Proxy);
+        node.reply(req);
+    }
+    function tell(node, to) {
+        node.state.seen.add(to);
+        node.send(to, node.state);
+    }";
+    let script = Script::load(source).unwrap();
+    let place = |frame: &Frame| format!("{}:{}", frame.function, frame.line);
+    let origins = script.origins(&request());
+    let origins = origins.iter().map(|stack| Vec::from_iter(stack.iter().map(place)).join(" "));
+    let told = "tell:11 :3 request:3";
+    assert_eq!(Vec::from_iter(origins), [told, told, "request:7"]);
+    let writes = script.writes(&request());
+    assert_eq!(Vec::from_iter(writes.iter().map(|stack| stack[0].line)), [2, 10, 5, 6]);
+    assert!(handler("node.reply(req); null.a;").origins(&request()).is_empty());
+}

@@ -87,6 +87,26 @@ impl Vm {
     /// Runs a script's top level in a fresh engine, then gives the prelude a command.
     pub fn load(&mut self, source: &str, command: &str) -> Result<(Snapshot, String), Halted> {
         self.restore(&Rc::clone(&self.fresh));
+        self.declare(source, command)
+    }
+
+    /// The snapshot of [`Vm::load`] with proxies and a tracer in it, and the tracer's function.
+    #[cfg(any(test, feature = "view"))]
+    pub fn load_traced(
+        &mut self,
+        tracer: &str,
+        source: &str,
+        command: &str,
+    ) -> Option<(Snapshot, i32)> {
+        self.restore(&Rc::clone(&self.fresh));
+        self.refill(FUEL);
+        let context = self.instance.call("qjs_get_context_ptr", &[])?;
+        self.instance.call("JS_AddIntrinsicProxy", &[context])?;
+        let tracer = self.eval(tracer, "tracer.js")?;
+        Some((self.declare(source, command).ok()?.0, tracer))
+    }
+
+    pub fn declare(&mut self, source: &str, command: &str) -> Result<(Snapshot, String), Halted> {
         // Compiling takes up to 100 fuel a byte.
         self.refill(FUEL + 100 * source.len() as i32);
         let evaluated = self.eval(source, FILE);
@@ -107,13 +127,19 @@ impl Vm {
         (result, (FUEL - left) as u32)
     }
 
-    fn command(&mut self, command: &str) -> Result<String, Halted> {
+    /// The prelude's answer to a command.
+    pub fn command(&mut self, command: &str) -> Result<String, Halted> {
+        let result = self.give(self.handles[0], command)?;
+        self.string(result).ok_or_else(|| self.trapped())
+    }
+
+    /// The handle of what a function returns for a text.
+    pub fn give(&mut self, function: i32, command: &str) -> Result<i32, Halted> {
         let result = self.put(command.as_bytes()).and_then(|text| {
             let input = self.instance.call("qjs_new_string", &[text, command.len() as i32])?;
-            self.call_prelude(&[input])
+            self.apply(function, &[input])
         });
-        let result = self.unless_halted(result)?;
-        self.string(result).ok_or_else(|| self.trapped())
+        self.unless_halted(result)
     }
 
     /// The handle that a call of the engine gave, unless that trapped or threw.
@@ -142,13 +168,13 @@ impl Vm {
             self.instance.call("qjs_set_memory_limit", &[3 * HEAP])?;
             self.instance.call("qjs_set_max_stack_size", &[4 * STACK])?;
             let error = self.instance.call(get_error, &[])?;
-            let report = self.call_prelude(&[error, self.handles[2]])?;
+            let report = self.apply(self.handles[0], &[error, self.handles[2]])?;
             self.string(report)
         };
         Halted { halt, report: report().unwrap_or_default() }
     }
 
-    fn refill(&mut self, fuel: i32) {
+    pub fn refill(&mut self, fuel: i32) {
         self.instance.set("fuel", fuel);
         self.instance.set("depth", DEPTH);
     }
@@ -161,7 +187,7 @@ impl Vm {
         Some(Snapshot(self.instance.read(STACK_TOP, self.instance.size() - STACK_TOP)))
     }
 
-    fn restore(&mut self, snapshot: &Snapshot) {
+    pub fn restore(&mut self, snapshot: &Snapshot) {
         let size = STACK_TOP + snapshot.0.len();
         // A memory cannot shrink, and its size decides where the heap grows to.
         if self.instance.size() > size {
@@ -179,10 +205,10 @@ impl Vm {
         self.instance.call("qjs_eval", &[text, source.len() as i32, file, STRICT])
     }
 
-    fn call_prelude(&mut self, arguments: &[i32]) -> Option<i32> {
+    fn apply(&mut self, function: i32, arguments: &[i32]) -> Option<i32> {
         let bytes: Vec<u8> = arguments.iter().flat_map(|it| it.to_le_bytes()).collect();
-        let (list, [prelude, undefined, _]) = (self.put(&bytes)?, self.handles);
-        self.instance.call("qjs_call", &[prelude, undefined, arguments.len() as i32, list])
+        let (list, [_, undefined, _]) = (self.put(&bytes)?, self.handles);
+        self.instance.call("qjs_call", &[function, undefined, arguments.len() as i32, list])
     }
 
     /// Copies bytes and a final zero into the engine's heap.
@@ -193,7 +219,7 @@ impl Vm {
         Some(at)
     }
 
-    fn string(&mut self, handle: i32) -> Option<String> {
+    pub fn string(&mut self, handle: i32) -> Option<String> {
         let length_at = self.put(&[0; 4])?;
         let at = self.instance.call("qjs_get_string_len", &[handle, length_at])?;
         let length = u32::from_le_bytes(self.instance.read(length_at as usize, 4).try_into().ok()?);
