@@ -3,7 +3,7 @@
 use super::ask::Ask;
 use super::engine::Script;
 use super::exercises::{Example, Exercise, Key, Observed};
-use super::state::{REQUESTS_MAX, State};
+use super::state::{REQUESTS_MAX, SHORT_RUN, State};
 use kernel::Range::Linear;
 use std::rc::Rc;
 
@@ -66,9 +66,10 @@ impl OwnProtocol {
         (self.exercise.goal.test)(&self.observed(state).wordless()).is_ok()
     }
 
-    /// The requests that a user can add.
+    /// The requests that a user or the judge can add.
     pub fn further_requests(&self, state: &State) -> Vec<Ask> {
-        let asks = (self.exercise.next)(&Observed::new(state, REQUESTS_MAX)).unwrap_or_default();
+        let wanted = if state.history.len() < SHORT_RUN { SHORT_RUN } else { REQUESTS_MAX };
+        let asks = (self.exercise.next)(&Observed::new(state, wanted)).unwrap_or_default();
         let is_running = state.has_started && !state.has_failed;
         asks.into_iter().filter(|ask| is_running && state.is_up(ask.server)).collect()
     }

@@ -58,7 +58,7 @@ fn success(model: &OwnProtocol, state: &State, key: Key) -> Holds {
 
 /// Judges a state by a rule, with the reason in words.
 pub fn test(model: &OwnProtocol, state: &State, rule: &Rule) -> Holds {
-    (rule.test)(&model.observed(state)).map_err(Into::into)
+    (rule.test)(&model.observed(state)).map_err(|violation| violation.why.into())
 }
 
 pub fn concerns(model: &OwnProtocol, law: &str) -> bool {

@@ -8,6 +8,7 @@ mod ask;
 mod card;
 pub mod command;
 mod engine;
+mod evidence;
 mod exercises;
 mod guide;
 mod host;

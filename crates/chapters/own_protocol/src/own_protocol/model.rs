@@ -4,7 +4,7 @@ use super::ask::Ask;
 use super::engine::server_name;
 use super::exercises::Budgets;
 use super::knobs::OwnProtocol;
-use super::state::{Action, Event, Fact, Message, State, Status};
+use super::state::{Action, Event, Fact, Message, SHORT_RUN, State, Status};
 use super::step::Step;
 use super::{laws, words};
 use kernel::{
@@ -93,6 +93,9 @@ impl Model for OwnProtocol {
     }
 
     fn by_hand(&self, state: &State, out: &mut Vec<Action>) {
+        if state.history.len() >= SHORT_RUN {
+            return;
+        }
         let asks = self.further_requests(state);
         let asked = (0..self.servers).filter(|server| asks.iter().any(|it| it.server == *server));
         out.extend(asked.map(Action::Request));

@@ -4,10 +4,13 @@ use super::ask::Ask;
 use super::engine::{Failure, Memory, Outcome};
 use super::json::Json;
 use kernel::{Aside, Span, Time};
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// The most requests of one run.
-pub const REQUESTS_MAX: usize = 32;
+pub const REQUESTS_MAX: usize = 400;
+/// The most requests of a short run. Only the judge sends more.
+pub const SHORT_RUN: usize = u32::BITS as usize;
 /// The fuel of a whole run. It bounds the work of opening a link.
 const RUN_FUEL: u64 = 250_000_000;
 
@@ -74,14 +77,16 @@ pub enum Status {
 }
 
 /// A request and its reply.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exchange {
     pub server: u8,
     /// The request, with its `msg_id`.
     pub request: Json,
     pub reply: Option<Json>,
-    /// One bit for each request that had its reply before this one was sent, in an exercise that asks.
+    /// One bit for each of the first [`SHORT_RUN`] requests that precedes this one. Fingerprints have the order so.
     pub after: u32,
+    /// The number of requests that were sent before its reply, in an exercise that keeps the order.
+    pub answered_after: Option<u16>,
     /// Whether its server crashed before the reply. Then no reply is owed, and it may have taken effect or not.
     pub is_abandoned: bool,
 }
@@ -91,6 +96,39 @@ impl Exchange {
     pub fn is_open(&self) -> bool {
         self.reply.is_none() && !self.is_abandoned
     }
+
+    /// Whether it had its reply before the request at this place of the history was sent.
+    pub fn precedes(&self, later: usize) -> bool {
+        self.answered_after.is_some_and(|sent| usize::from(sent) <= later)
+    }
+}
+
+impl Hash for Exchange {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.server, &self.request, &self.reply, self.after, self.is_abandoned).hash(hasher);
+        // The bits of later requests imply a smaller number.
+        if let Some(sent) = self.answered_after.filter(|sent| usize::from(*sent) > SHORT_RUN) {
+            sent.hash(hasher);
+        }
+    }
+}
+
+/// Something that a client has seen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moment {
+    /// The reply to the request at this place of the history.
+    Reply(usize),
+    /// The first time that a server gave its [`Server::reading`].
+    Reading(u8),
+    /// The same for [`Server::retracted`].
+    Retracted(u8),
+}
+
+/// The number of steps that the model has taken, and of handlers that have run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Tally {
+    pub steps: u32,
+    pub handlers: u32,
 }
 
 /// What a run notes for its picture and its figures. A search notes nothing.
@@ -106,9 +144,27 @@ pub struct Journal {
     pub settled_at: Option<Time>,
     pub is_over: bool,
     pub fuel: u64,
+    pub tally: Tally,
+    moments: Vec<(Moment, Tally)>,
 }
 
 impl Journal {
+    /// Notes that a moment is now.
+    pub fn note(&mut self, moment: Moment) {
+        self.moments.retain(|(noted, _)| *noted != moment);
+        self.moments.push((moment, self.tally));
+    }
+
+    /// Notes that a server's reading is contradicted.
+    pub fn retract(&mut self, server: u8) {
+        let read_at = self.tally_at(Moment::Reading(server));
+        self.moments.extend(read_at.map(|tally| (Moment::Retracted(server), tally)));
+    }
+
+    pub fn tally_at(&self, moment: Moment) -> Option<Tally> {
+        self.moments.iter().find(|(noted, _)| *noted == moment).map(|(_, tally)| *tally)
+    }
+
     pub fn is_exhausted(&self) -> bool {
         self.fuel > RUN_FUEL
     }

@@ -8,7 +8,9 @@ use super::engine::{Call, Effect, FUEL, Failure, Input, Outcome, server_name};
 use super::host::Host;
 use super::json::{self, Json};
 use super::knobs::OwnProtocol;
-use super::state::{Action, Event, Exchange, Fact, Message, REQUESTS_MAX, State, Status};
+use super::state::{
+    Action, Event, Exchange, Fact, Message, Moment, REQUESTS_MAX, SHORT_RUN, State, Status,
+};
 use kernel::{Aside, Delay, Draw, Model, Span, Time};
 use serde_json::json;
 use std::collections::VecDeque;
@@ -52,6 +54,7 @@ pub struct Step<'a, H> {
 impl<H: Host> Step<'_, H> {
     /// Does the work of a step. A failure ends the run.
     pub fn take(mut self, work: impl FnOnce(&mut Self) -> Result<(), Failure>) {
+        self.cx.record(|_| self.state.journal.0.tally.steps += 1);
         if let Err(failure) = work(&mut self) {
             let failure = Rc::new(failure);
             self.cx.tell(Fact::Failed(Rc::clone(&failure)));
@@ -161,16 +164,23 @@ impl<H: Host> Step<'_, H> {
         let chosen = self.cx.choose(CLIENT, asks.len() as u32);
         let (server, mut body) = (asks[chosen as usize].server, asks[chosen as usize].body());
         let is_taken = |msg_id: &usize| {
-            let holds = |it: &Exchange| it.is_open() || !exercise.reuses_msg_ids;
-            history.iter().any(|it| holds(it) && it.request["msg_id"] == *msg_id)
+            history.iter().any(|sent| sent.is_open() && sent.request["msg_id"] == *msg_id)
         };
+        let used = if exercise.reuses_msg_ids { 0 } else { history.len() };
         // Real clients share no counter, so the ids must not tell the order of requests: 2, 1, 4, 3.
-        body["msg_id"] = (0..).map(|nth| (nth ^ 1) + 1).find(|msg_id| !is_taken(msg_id)).into();
-        let answered = history.iter().enumerate().filter(|(_, it)| it.reply.is_some());
+        body["msg_id"] = (used..).map(|nth| (nth ^ 1) + 1).find(|msg_id| !is_taken(msg_id)).into();
+        let answered =
+            history.iter().take(SHORT_RUN).enumerate().filter(|(_, it)| it.reply.is_some());
         let after = if exercise.keeps_order { answered.map(|(nth, _)| 1 << nth).sum() } else { 0 };
         let request = Json::of(body);
-        let exchange =
-            Exchange { server, request: request.clone(), reply: None, after, is_abandoned: false };
+        let exchange = Exchange {
+            server,
+            request: request.clone(),
+            reply: None,
+            after,
+            answered_after: None,
+            is_abandoned: false,
+        };
         Rc::make_mut(&mut self.state.history).push(exchange);
         self.stir();
         self.cx.record(|now| self.state.journal.0.asked_at.push(now));
@@ -196,6 +206,7 @@ impl<H: Host> Step<'_, H> {
         let (mut calls, mut fuel) = (0, 0);
         while let Some(input) = next {
             let outcome = self.call(server, input);
+            self.cx.record(|_| self.state.journal.0.tally.handlers += 1);
             self.cx.tell(Fact::Ran(Rc::clone(&outcome)));
             (0..outcome.logged.len())
                 .for_each(|nth| self.cx.tell(Fact::Logged(outcome.clone(), nth)));
@@ -308,9 +319,12 @@ impl<H: Host> Step<'_, H> {
         }
         let request = history[nth].request.clone();
         self.check_reply(&request, reply)?;
-        Rc::make_mut(&mut self.state.history)[nth].reply = Some(reply.clone());
+        let sent = self.model.exercise.keeps_order.then_some(history.len() as u16);
+        let exchange = &mut Rc::make_mut(&mut self.state.history)[nth];
+        (exchange.reply, exchange.answered_after) = (Some(reply.clone()), sent);
         let mut waited = Span::ZERO;
         self.cx.record(|now| {
+            self.state.journal.0.note(Moment::Reply(nth));
             waited = now.since(self.state.journal.0.asked_at.get(nth).map_or(now, |it| *it))
         });
         self.cx.tell(Fact::Answered { server, request, reply: reply.clone(), waited });
@@ -353,11 +367,19 @@ impl<H: Host> Step<'_, H> {
             self.cx.tell(Fact::Ran(Rc::clone(&outcome)));
             failure.or_at(self.model.script.lines(&outcome.call.input).map(|it| *it.start()))
         })?;
-        let server = &mut self.state.servers[usize::from(server)];
-        let earlier = server.reading.replace(reading.clone());
-        if server.retracted.is_none() {
-            server.retracted = earlier.filter(|earlier| !may_follow(earlier, &reading));
+        let (read, journal) =
+            (&mut self.state.servers[usize::from(server)], &mut self.state.journal.0);
+        let earlier = read.reading.replace(reading.clone());
+        if earlier == read.reading {
+            return Ok(());
         }
+        if read.retracted.is_none()
+            && earlier.as_ref().is_some_and(|earlier| !may_follow(earlier, &reading))
+        {
+            read.retracted = earlier;
+            self.cx.record(|_| journal.retract(server));
+        }
+        self.cx.record(|_| journal.note(Moment::Reading(server)));
         Ok(())
     }
 }

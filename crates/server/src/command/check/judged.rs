@@ -83,6 +83,9 @@ pub fn text(
             {
                 writeln!(text, "  {step}")?;
             }
+            if let Some(evidence) = &breach.run.evidence {
+                writeln!(text, "  {evidence}")?;
+            }
             writeln!(text, "  {}\n  {}", breach.why, fragment(entry, &breach.run.link))?;
         }
     }

@@ -1,8 +1,9 @@
 //! Atomic commit: all servers commit one order, or all abort it.
 
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
+use crate::own_protocol::state::Moment;
 use serde_json::Value;
 
 const COORDINATOR: u8 = 0;
@@ -111,35 +112,49 @@ fn outcome(reply: &Value) -> Option<&str> {
 }
 
 /// A server that has shown this outcome, in a reading or in a reply.
-fn witness(seen: &Observed<'_>, shown: &str) -> Option<(u8, &'static str)> {
+fn witness(seen: &Observed<'_>, shown: &str) -> Option<(u8, Moment)> {
     let is_shown = |reply: &Value| outcome(reply) == Some(shown);
-    let read = seen.readings().find(|(_, it)| is_shown(it)).map(|(server, _)| (server, "reads"));
-    let mut asked = seen.history().iter().filter(|it| it.request["type"] != "refuse");
-    read.or_else(|| {
-        Some((asked.find(|it| it.reply.as_deref().is_some_and(is_shown))?.server, "replied"))
+    let read = seen.readings().find(|(_, reading)| is_shown(reading));
+    read.map(|(server, _)| (server, Moment::Reading(server))).or_else(|| {
+        let nth = seen.history().iter().position(|sent| {
+            sent.request["type"] != "refuse" && sent.reply.as_deref().is_some_and(is_shown)
+        })?;
+        Some((seen.history()[nth].server, Moment::Reply(nth)))
     })
 }
 
-fn is_atomic(seen: &Observed<'_>) -> Result<(), String> {
+fn is_atomic(seen: &Observed<'_>) -> Result<(), Violation> {
     if let Some((server, earlier, later)) = seen.retraction() {
         return seen.fail(|| {
-            let (server, earlier, later) =
+            let (name, earlier, later) =
                 (server_name(server), &earlier["outcome"], &later["outcome"]);
-            format!("{server} reads {later}, but it read {earlier} before")
+            let why = format!("{name} reads {later}, but it read {earlier} before");
+            Violation::new("An outcome changes", why)
+                .at(Moment::Retracted(server), format!("{name} reads {earlier}"))
+                .at(Moment::Reading(server), format!("{name} reads {later}"))
         });
     }
-    let says = |(server, verb), shown| format!("{} {verb} \"{shown}\"", server_name(server));
+    let says = |(server, moment), shown| {
+        let verb = if matches!(moment, Moment::Reply(_)) { "replied" } else { "reads" };
+        format!("{} {verb} \"{shown}\"", server_name(server))
+    };
     let refusal = seen.of_type("refuse").next();
     match (witness(seen, "commit"), witness(seen, "abort"), refusal) {
-        (Some(one), Some(other), _) => {
-            seen.fail(|| format!("{}, but {}", says(one, "commit"), says(other, "abort")))
-        }
+        (Some(one), Some(other), _) => seen.fail(|| {
+            let (commits, aborts) = (says(one, "commit"), says(other, "abort"));
+            Violation::new("The outcomes differ", format!("{commits}, but {aborts}"))
+                .at(one.1, commits)
+                .at(other.1, aborts)
+        }),
         (Some(one), ..) if !is_ordered(seen) => {
             seen.fail(|| format!("{} before the client has ordered", says(one, "commit")))
         }
         (Some(one), _, Some(refusal)) if refusal.reply.is_some() => seen.fail(|| {
             let refuser = server_name(refusal.server);
-            format!("{}, though {refuser} promised to refuse", says(one, "commit"))
+            let why = format!("{}, though {refuser} promised to refuse", says(one, "commit"));
+            Violation::new("A refused order commits", why)
+                .at(Moment::Reply(0), format!("{refuser} promised to refuse"))
+                .at(one.1, says(one, "commit"))
         }),
         (_, Some(one), None) if seen.is_undisturbed() => seen.fail(|| {
             let says = says(one, "abort");
@@ -149,7 +164,7 @@ fn is_atomic(seen: &Observed<'_>) -> Result<(), String> {
     }
 }
 
-fn all_have_decided(seen: &Observed<'_>) -> Result<(), String> {
+fn all_have_decided(seen: &Observed<'_>) -> Result<(), Violation> {
     seen.all_answered()?;
     match seen.readings().find(|(_, reading)| outcome(reading).is_none()) {
         Some((server, _)) if is_ordered(seen) => {

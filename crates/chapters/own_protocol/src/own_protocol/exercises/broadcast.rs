@@ -1,7 +1,8 @@
 //! Broadcast: every server learns every value that a client was told is saved.
 
+use super::places::Places;
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::json::{elements, show};
 use serde_json::Value;
@@ -81,11 +82,10 @@ fn values(reading: &Value) -> &[Value] {
     elements(&reading["messages"]).unwrap_or_default()
 }
 
-fn invents_nothing(seen: &Observed<'_>) -> Result<(), String> {
+fn invents_nothing(seen: &Observed<'_>) -> Result<(), Violation> {
+    let sent = Places::new(seen.history().iter().map(|sent| &sent.request["message"]));
     for (server, reading) in seen.readings() {
-        let is_sent =
-            |value: &&Value| seen.history().iter().any(|it| it.request["message"] == **value);
-        if let Some(value) = values(reading).iter().find(|value| !is_sent(value)) {
+        if let Some(value) = values(reading).iter().find(|value| sent.of(value).is_none()) {
             return seen.fail(|| {
                 format!("{} reads {}, which no client has sent", server_name(server), show(value))
             });
@@ -94,18 +94,19 @@ fn invents_nothing(seen: &Observed<'_>) -> Result<(), String> {
     Ok(())
 }
 
-fn has_spread(seen: &Observed<'_>) -> Result<(), String> {
+fn has_spread(seen: &Observed<'_>) -> Result<(), Violation> {
     seen.all_answered()?;
+    let known = Vec::from_iter(
+        seen.readings().map(|(server, reading)| (server, Places::new(values(reading)))),
+    );
     for value in
         seen.history().iter().filter(|it| it.reply.is_some()).map(|it| &it.request["message"])
     {
-        if let Some((server, _)) =
-            seen.readings().find(|(_, reading)| !values(reading).contains(value))
-        {
+        if let Some((server, _)) = known.iter().find(|(_, known)| known.of(value).is_none()) {
             return seen.fail(|| {
                 format!(
                     "{} lacks {value}, though the client was told that it is saved",
-                    server_name(server)
+                    server_name(*server)
                 )
             });
         }

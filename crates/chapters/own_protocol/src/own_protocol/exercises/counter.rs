@@ -1,9 +1,9 @@
 //! Counter: every server takes adds without asking another, and all reach the same sum.
 
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
-use crate::own_protocol::state::Exchange;
+use crate::own_protocol::state::{Exchange, Moment};
 use serde_json::Value;
 
 pub const EXERCISE: Exercise = Exercise {
@@ -90,7 +90,7 @@ fn sum<'a>(adds: impl IntoIterator<Item = &'a Exchange>) -> f64 {
     adds.into_iter().fold(0.0, |sum, it| sum + it.request["delta"].as_f64().unwrap_or_default())
 }
 
-fn counts_once(seen: &Observed<'_>) -> Result<(), String> {
+fn counts_once(seen: &Observed<'_>) -> Result<(), Violation> {
     if let Some(open) = seen.history().iter().find(|it| it.is_open()) {
         return seen
             .fail(|| format!("{} does not reply to an add at once", server_name(open.server)));
@@ -106,13 +106,21 @@ fn counts_once(seen: &Observed<'_>) -> Result<(), String> {
             return seen.fail(|| format!("{}, though the client has added {own} there", reads()));
         }
         if let Some(earlier) = seen.retracted(server).map(value) {
-            return seen.fail(|| format!("{}, but it read {earlier} before", reads()));
+            return seen.fail(|| {
+                let why = format!("{}, but it read {earlier} before", reads());
+                Violation::new("The counter falls", why)
+                    .at(
+                        Moment::Retracted(server),
+                        format!("{} reads {earlier}", server_name(server)),
+                    )
+                    .at(Moment::Reading(server), reads())
+            });
         }
     }
     Ok(())
 }
 
-fn has_converged(seen: &Observed<'_>) -> Result<(), String> {
+fn has_converged(seen: &Observed<'_>) -> Result<(), Violation> {
     seen.all_answered()?;
     let all = sum(seen.history());
     match seen.readings().find(|(_, reading)| value(reading) != all) {

@@ -8,14 +8,17 @@ mod observed;
 mod one_leader;
 mod ordered_log;
 mod pay_once;
+mod places;
 #[doc(hidden)]
 pub mod plan;
 mod register;
 mod replicated_log;
 mod unique_ids;
+mod violation;
 
 pub use observed::{Observed, value_for};
 pub use plan::{Budgets, Ladder, Plan, Planned};
+pub use violation::Violation;
 
 use super::ask::Ask;
 use serde_json::Value;
@@ -125,7 +128,7 @@ pub struct Exercise {
     pub success: Situation,
     /// Where the observer reads each server after each change: whether a reading may follow an earlier one.
     pub readings: Option<fn(&Value, &Value) -> bool>,
-    /// Whether its rules need [`Exchange::after`](super::state::Exchange::after).
+    /// Whether its rules need [`Exchange::precedes`](super::state::Exchange::precedes).
     pub keeps_order: bool,
     /// Whether its rules need [`Observed::is_undisturbed`].
     pub watches_disturbance: bool,
@@ -152,8 +155,8 @@ pub struct Kind {
 #[derive(Debug)]
 pub struct Rule {
     pub name: &'static str,
-    /// The error says what is wrong, in terms of requests and replies, without a full stop.
-    pub test: fn(&Observed<'_>) -> Result<(), String>,
+
+    pub test: fn(&Observed<'_>) -> Result<(), Violation>,
 }
 
 /// A law of an exercise that some state must meet.

@@ -1,13 +1,17 @@
 //! All that an exercise may know of a run: what clients have seen, or could see. It hides the servers' memory.
 
+use super::violation::Violation;
 use crate::own_protocol::engine::server_name;
-use crate::own_protocol::state::{Exchange, State, Status};
+use crate::own_protocol::state::{Exchange, SHORT_RUN, State, Status};
 use crate::own_protocol::words::gist;
 use serde_json::Value;
 
-/// The numbers from 1 to 37, shuffled.
+/// The size of the blocks in which values are shuffled.
+const BLOCK: usize = 37;
+
+/// The numbers from 1 on, shuffled.
 pub fn value_for(nth: usize) -> u16 {
-    ((6 + 33 * nth) % 37 + 1) as u16
+    (nth / BLOCK * BLOCK + (6 + 33 * nth) % BLOCK + 1) as u16
 }
 
 /// A state as clients see it.
@@ -30,8 +34,8 @@ impl<'a> Observed<'a> {
     }
 
     /// The error of a rule. A goal is missed in most states of a search, so the words are made only for a reader.
-    pub fn fail(&self, why: impl FnOnce() -> String) -> Result<(), String> {
-        Err(if self.has_words { why() } else { String::new() })
+    pub fn fail<V: Into<Violation>>(&self, why: impl FnOnce() -> V) -> Result<(), Violation> {
+        Err(if self.has_words { why().into() } else { Violation::default() })
     }
 
     pub fn history(&self) -> &'a [Exchange] {
@@ -47,7 +51,9 @@ impl<'a> Observed<'a> {
     /// for its position or its version.
     pub fn next_value(&self) -> u16 {
         let is_new = |value: &u16| self.history().iter().all(|it| it.request["value"] != *value);
-        (self.history().len()..).map(value_for).find(is_new).unwrap_or_default()
+        let sent = self.history().len();
+        let values = if sent < SHORT_RUN { BLOCK } else { usize::MAX };
+        (sent..).map(|nth| value_for(nth % values)).find(is_new).unwrap_or_default()
     }
 
     /// Whether a server owes no reply.
@@ -100,7 +106,7 @@ impl<'a> Observed<'a> {
     }
 
     /// The rule that no server is restarting, and no request waits for its reply.
-    pub fn all_answered(&self) -> Result<(), String> {
+    pub fn all_answered(&self) -> Result<(), Violation> {
         if let Some(open) = self.history().iter().find(|it| it.is_open()) {
             return self.fail(|| {
                 format!(

@@ -1,9 +1,9 @@
 //! One leader: no two servers win the election of one term.
 
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
-use crate::own_protocol::state::Exchange;
+use crate::own_protocol::state::{Exchange, Moment};
 
 pub const EXERCISE: Exercise = Exercise {
     key: "one-leader",
@@ -90,23 +90,25 @@ fn is_won(campaign: &Exchange) -> bool {
     campaign.reply.as_ref().is_some_and(|reply| reply["elected"] == true)
 }
 
-fn has_one_leader(seen: &Observed<'_>) -> Result<(), String> {
-    for won in seen.history().iter().filter(|it| is_won(it)) {
-        let mut rivals = candidates(seen, term(won)).filter(|it| it.server != won.server);
-        if let Some(rival) = rivals.find(|it| is_won(it)) {
-            return seen.fail(|| {
-                let (one, other) = (server_name(won.server), server_name(rival.server));
-                format!(
-                    "{one} and {other} both replied that they are elected in term {}",
-                    term(won)
-                )
-            });
-        }
-    }
-    Ok(())
+fn has_one_leader(seen: &Observed<'_>) -> Result<(), Violation> {
+    let winners = seen.history().iter().enumerate().filter(|(_, campaign)| is_won(campaign));
+    // Terms never fall, and a server campaigns once in each.
+    let mut pairs = winners.clone().zip(winners.skip(1));
+    let Some(((first, won), (second, rival))) =
+        pairs.find(|((_, won), (_, rival))| term(won) == term(rival))
+    else {
+        return Ok(());
+    };
+    seen.fail(|| {
+        let (one, other, term) = (server_name(won.server), server_name(rival.server), term(won));
+        let why = format!("{one} and {other} both replied that they are elected in term {term}");
+        Violation::new("A term has two leaders", why)
+            .at(Moment::Reply(first), format!("{one} won term {term}"))
+            .at(Moment::Reply(second), format!("{other} won term {term}"))
+    })
 }
 
-fn lone_candidate_wins(seen: &Observed<'_>) -> Result<(), String> {
+fn lone_candidate_wins(seen: &Observed<'_>) -> Result<(), Violation> {
     let Some(last) = seen.history().last() else { return Ok(()) };
     if is_won(last) || last.is_abandoned || candidates(seen, term(last)).count() > 1 {
         return Ok(());

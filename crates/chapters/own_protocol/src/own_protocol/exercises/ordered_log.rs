@@ -1,9 +1,11 @@
 //! Ordered log: all servers have the same entries in the same order.
 
+use super::places::Places;
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::json::show;
+use crate::own_protocol::state::Moment;
 use serde_json::Value;
 
 pub const EXERCISE: Exercise = Exercise {
@@ -81,23 +83,57 @@ pub(super) fn log(reading: &Value) -> &[Value] {
 }
 
 pub(super) fn reads(server: u8, reading: &Value) -> String {
-    format!("{} reads {}", server_name(server), show(&reading["log"]))
+    format!("{} reads {}", server_name(server), excerpt(reading))
 }
 
-fn logs_agree(seen: &Observed<'_>) -> Result<(), String> {
+/// A log in words. A long one has only its two ends.
+fn excerpt(reading: &Value) -> String {
+    const END: usize = 8;
+    let mut values = Vec::from_iter(log(reading).iter().map(show));
+    if values.len() > 3 * END {
+        values.drain(END + 1..values.len() - END);
+        values[END] = "…".to_owned();
+    }
+    format!("[{}]", values.join(", "))
+}
+
+/// The violation by two logs that differ at some index.
+pub(super) fn disagreement(
+    why: String,
+    one: (Moment, &[Value]),
+    other: (Moment, &[Value]),
+) -> Violation {
+    let index = one.1.iter().zip(other.1).take_while(|(one, other)| one == other).count();
+    [one, other].into_iter().fold(
+        Violation::new("Two reads disagree", why),
+        |violation, (moment, log)| {
+            let value = log.get(index).map_or("nothing".to_owned(), show);
+            violation.read(moment, &format!("has {value} at index {index}"))
+        },
+    )
+}
+
+fn logs_agree(seen: &Observed<'_>) -> Result<(), Violation> {
     if let Some((server, earlier, later)) = seen.retraction() {
         return seen.fail(|| {
-            format!("{}, but it read {} before", reads(server, later), show(&earlier["log"]))
+            let why = format!("{}, but it read {} before", reads(server, later), excerpt(earlier));
+            Violation::new("A log is rewritten", why)
+                .at(Moment::Retracted(server), reads(server, earlier))
+                .at(Moment::Reading(server), reads(server, later))
         });
     }
     let Some(longest) = seen.readings().min_by_key(|(_, it)| usize::MAX - log(it).len()) else {
         return Ok(());
     };
     if let Some(other) = seen.readings().find(|(_, it)| !log(longest.1).starts_with(log(it))) {
-        return seen
-            .fail(|| format!("{}, but {}", reads(longest.0, longest.1), reads(other.0, other.1)));
+        return seen.fail(|| {
+            let why = format!("{}, but {}", reads(longest.0, longest.1), reads(other.0, other.1));
+            let [one, other] =
+                [longest, other].map(|(server, reading)| (Moment::Reading(server), log(reading)));
+            disagreement(why, one, other)
+        });
     }
-    follows_requests(seen, longest.0, longest.1)
+    follows_requests(seen, longest.0, longest.1, Moment::Reading(longest.0))
 }
 
 /// Judges the longest log, of which all others are a beginning.
@@ -105,39 +141,58 @@ pub(super) fn follows_requests(
     seen: &Observed<'_>,
     server: u8,
     reading: &Value,
-) -> Result<(), String> {
+    moment: Moment,
+) -> Result<(), Violation> {
     let history = seen.history();
-    let others = history.iter().enumerate().filter(|(_, it)| it.request["type"] != "append");
-    let mut logged: u32 = others.map(|(nth, _)| 1 << nth).sum();
+    let sent = Places::new(history.iter().map(|sent| &sent.request["value"]));
+    let mut is_left = Vec::from_iter(history.iter().map(|sent| sent.request["type"] == "append"));
+    let mut oldest_left = 0;
+    let violation = |headline, why: String| {
+        Violation::new(headline, format!("{}, {why}", reads(server, reading)))
+    };
     for value in log(reading) {
-        let Some(nth) = history.iter().position(|it| it.request.get("value") == Some(value)) else {
+        let Some(nth) = sent.of(value) else {
             return seen.fail(|| {
-                format!("{}, but no client has sent {}", reads(server, reading), show(value))
+                let value = show(value);
+                violation("A value is invented", format!("but no client has sent {value}"))
+                    .read(moment, &format!("has {value}, which no client has sent"))
             });
         };
-        if logged & 1 << nth != 0 {
-            return seen.fail(|| format!("{}, with {value} twice", reads(server, reading)));
-        }
-        let skipped = history[nth].after & !logged;
-        if skipped != 0 {
-            let first = &history[skipped.trailing_zeros() as usize].request["value"];
+        if !is_left[nth] {
             return seen.fail(|| {
-                let reads = reads(server, reading);
-                format!("{reads}, but {first} was confirmed before the client sent {value}")
+                violation("A value is appended twice", format!("with {value} twice"))
+                    .read(moment, &format!("has {value} twice"))
             });
         }
-        logged |= 1 << nth;
+        oldest_left += is_left[oldest_left..].iter().take_while(|is_left| !**is_left).count();
+        if let Some(skipped) =
+            (oldest_left..nth).find(|earlier| is_left[*earlier] && history[*earlier].precedes(nth))
+        {
+            return seen.fail(|| {
+                let first = &history[skipped].request["value"];
+                let why = format!("but {first} was acknowledged before the client sent {value}");
+                violation("The log has the wrong order", why)
+                    .at(Moment::Reply(skipped), format!("{first} was acknowledged"))
+                    .read(
+                        moment,
+                        &format!("has the later value {value}, without {first} before it"),
+                    )
+            });
+        }
+        is_left[nth] = false;
     }
     Ok(())
 }
 
-fn logs_are_whole(seen: &Observed<'_>) -> Result<(), String> {
+fn logs_are_whole(seen: &Observed<'_>) -> Result<(), Violation> {
     seen.all_answered()?;
+    let logs = Vec::from_iter(seen.readings().map(|read| (read, Places::new(log(read.1)))));
     for confirmed in seen.history().iter().filter(|it| it.reply.is_some()) {
         let value = &confirmed.request["value"];
-        if let Some((server, reading)) = seen.readings().find(|(_, it)| !log(it).contains(value)) {
+        if let Some(&((server, reading), _)) = logs.iter().find(|(_, log)| log.of(value).is_none())
+        {
             return seen.fail(|| {
-                format!("{}, without the confirmed value {value}", reads(server, reading))
+                format!("{}, without the acknowledged value {value}", reads(server, reading))
             });
         }
     }

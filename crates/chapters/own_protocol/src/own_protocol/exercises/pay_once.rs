@@ -1,8 +1,8 @@
 //! Pay once: the bank charges each payment exactly once, though the shop resends it.
 
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
-use crate::own_protocol::state::Exchange;
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
+use crate::own_protocol::state::{Exchange, Moment};
 use serde_json::Value;
 
 const SHOP: u8 = 0;
@@ -83,7 +83,7 @@ fn charged(reading: &Value) -> f64 {
     reading["charged"].as_f64().unwrap_or_default()
 }
 
-fn charges_once(seen: &Observed<'_>) -> Result<(), String> {
+fn charges_once(seen: &Observed<'_>) -> Result<(), Violation> {
     let Some(now) = seen.reading(BANK).map(charged) else { return Ok(()) };
     let add = |sum, it: &Exchange| sum + it.request["amount"].as_f64().unwrap_or_default();
     let requested = seen.history().iter().fold(0.0, add);
@@ -93,7 +93,12 @@ fn charges_once(seen: &Observed<'_>) -> Result<(), String> {
     } else if now < confirmed {
         seen.fail(|| format!("the shop has confirmed {confirmed}, but the bank has charged {now}"))
     } else if let Some(earlier) = seen.retracted(BANK).map(charged) {
-        seen.fail(|| format!("the bank had charged {earlier}, and now reads {now}"))
+        seen.fail(|| {
+            let why = format!("the bank had charged {earlier}, and now reads {now}");
+            Violation::new("A charge is taken back", why)
+                .at(Moment::Retracted(BANK), format!("The bank reads {earlier}"))
+                .at(Moment::Reading(BANK), format!("The bank reads {now}"))
+        })
     } else {
         Ok(())
     }

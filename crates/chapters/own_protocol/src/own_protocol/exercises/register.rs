@@ -2,9 +2,9 @@
 
 use super::linearizability::{History, is_linearizable};
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
-use crate::own_protocol::state::Exchange;
+use crate::own_protocol::state::{Exchange, Moment};
 
 pub const EXERCISE: Exercise = Exercise {
     key: "register",
@@ -102,6 +102,7 @@ fn next(seen: &Observed<'_>) -> Option<Vec<Ask>> {
 }
 
 /// A write, or a read that has its reply.
+#[derive(Clone, Copy)]
 struct Operation<'a> {
     /// Its place in the client's history.
     nth: usize,
@@ -135,8 +136,26 @@ impl<'a> Operations<'a> {
         (value, with_value().filter(|it| !it.is_write && !comes_twice).count())
     }
 
+    /// A write that overlaps no other operation hides all before it. So a long history is judged in short parts.
     fn are_linearizable(&self) -> bool {
-        is_linearizable(self, self.holding(0))
+        let has_order = |part: &[Operation<'a>]| {
+            let part = Operations(part.to_vec());
+            is_linearizable(&part, part.holding(0))
+        };
+        let (mut first, mut all_answered_after) = (0, 0);
+        for (place, pair) in self.0.windows(2).enumerate() {
+            let Operation { nth, exchange, is_write, .. } = pair[0];
+            if is_write && place > 0 && all_answered_after <= nth && exchange.precedes(pair[1].nth)
+            {
+                if !has_order(&self.0[first..place]) {
+                    return false;
+                }
+                first = place;
+            }
+            all_answered_after =
+                all_answered_after.max(exchange.answered_after.map_or(usize::MAX, usize::from));
+        }
+        has_order(&self.0[first..])
     }
 }
 
@@ -154,7 +173,7 @@ impl History for Operations<'_> {
     }
 
     fn precedes(&self, earlier: usize, later: usize) -> bool {
-        self.0[later].exchange.after & 1 << self.0[earlier].nth != 0
+        self.0[earlier].exchange.precedes(self.0[later].nth)
     }
 
     fn apply(&self, &(held, reads): &(i64, usize), operation: usize) -> Option<(i64, usize)> {
@@ -165,7 +184,7 @@ impl History for Operations<'_> {
     }
 }
 
-fn acts_as_one(seen: &Observed<'_>) -> Result<(), String> {
+fn acts_as_one(seen: &Observed<'_>) -> Result<(), Violation> {
     let history = seen.history();
     if Operations::of(history, history.len()).are_linearizable() {
         return Ok(());
@@ -173,23 +192,37 @@ fn acts_as_one(seen: &Observed<'_>) -> Result<(), String> {
     seen.fail(|| first_wrong_read(history).unwrap_or_default())
 }
 
+const NO_ORDER: &str = "No order of the requests explains that";
+
 /// Describes the first read that no order explains. Writes alone always have an order.
-fn first_wrong_read(history: &[Exchange]) -> Option<String> {
-    let nth =
-        (0..history.len()).find(|nth| !Operations::of(history, nth + 1).are_linearizable())?;
+fn first_wrong_read(history: &[Exchange]) -> Option<Violation> {
+    let nth = Vec::from_iter(1..=history.len())
+        .partition_point(|reads| Operations::of(history, *reads).are_linearizable());
     let Operations(all) = Operations::of(history, nth + 1);
     let read = all.iter().find(|it| it.nth == nth)?;
     let replied = format!("{} replied {} to a read", server_name(read.exchange.server), read.value);
     if read.value != 0 && !all.iter().any(|it| it.is_write && it.value == read.value) {
-        return Some(format!("{replied}, but no client has written that value"));
+        let why = format!("{replied}, but no client has written that value");
+        let shows = format!("returns {}, which no client has written", read.value);
+        return Some(Violation::new("A value is invented", why).read(Moment::Reply(nth), &shows));
     }
-    let is_before = |it: &&Operation<'_>| read.exchange.after & 1 << it.nth != 0;
-    let other = all.iter().filter(is_before).rfind(|it| it.value != read.value);
-    let context = other.map_or(String::new(), |it| {
-        let deed = if it.is_write { "confirmed the write of" } else { "replied" };
-        format!(" that began after {} had {deed} {}", server_name(it.exchange.server), it.value)
-    });
-    Some(format!("{replied}{context}. No order of the requests explains that"))
+    let Some(other) =
+        all.iter().rfind(|other| other.exchange.precedes(nth) && other.value != read.value)
+    else {
+        return Some(format!("{replied}. {NO_ORDER}").into());
+    };
+    let (server, value, moment) =
+        (server_name(other.exchange.server), other.value, Moment::Reply(other.nth));
+    let why = |deed| format!("{replied} that began after {server} had {deed} {value}. {NO_ORDER}");
+    let violation = match other.is_write {
+        true => {
+            Violation::new("A read misses an acknowledged write", why("acknowledged the write of"))
+                .at(moment, format!("{value} was acknowledged"))
+        }
+        false => Violation::new("A read returns an older value", why("replied"))
+            .read(moment, &format!("returns {value}")),
+    };
+    Some(violation.read(Moment::Reply(nth), &format!("began later, and returns {}", read.value)))
 }
 
 #[cfg(test)]
@@ -210,7 +243,9 @@ mod tests {
                 (0..history.len()).partition(|nth| history[*nth].is_open());
             if !open.is_empty() && draw(0, 2) == 0 {
                 let reply = json!({ "value": values[draw(1, values.len())] });
-                history[open[draw(2, open.len())]].reply = Some(Json::of(reply));
+                let (nth, sent) = (open[draw(2, open.len())], history.len() as u16);
+                (history[nth].reply, history[nth].answered_after) =
+                    (Some(Json::of(reply)), Some(sent));
             } else if history.len() < 7 {
                 let is_zero = history.len() as u64 == seed % 7;
                 let value = if is_zero { 0 } else { value_for(history.len()) };
@@ -221,6 +256,7 @@ mod tests {
                     request: Json::of(json!({ "type": kind, "value": value })),
                     reply: None,
                     after: answered.iter().map(|nth| 1 << nth).sum(),
+                    answered_after: None,
                     is_abandoned: false,
                 });
             }

@@ -1,8 +1,11 @@
 //! Replicated log: several servers act as one log, whichever of them fails. That takes consensus.
 
-use super::ordered_log::{follows_requests, log, reads};
+use super::ordered_log::{disagreement, follows_requests, log, reads};
+use super::places::Places;
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
+use crate::own_protocol::state::Moment;
+use serde_json::Value;
 
 pub const EXERCISE: Exercise = Exercise {
     key: "replicated-log",
@@ -87,25 +90,85 @@ fn next(seen: &Observed<'_>) -> Option<Vec<Ask>> {
     (!seen.has_sent_all(2)).then(|| idle.flat_map(asks).filter(is_due).collect())
 }
 
+/// A read that has its reply.
+#[derive(Clone, Copy)]
+struct Read<'a> {
+    /// Its place in the client's history.
+    nth: usize,
+    server: u8,
+    reply: &'a Value,
+    log: &'a [Value],
+}
+
 /// A read shows the order of the appends, so no search for an order is needed.
-fn acts_as_one(seen: &Observed<'_>) -> Result<(), String> {
-    for (read, shown) in seen.of_type("read").filter_map(|it| Some((it, it.reply.as_ref()?))) {
-        let fail = |why: String| seen.fail(|| format!("{}, {why}", reads(read.server, shown)));
-        for (nth, other) in seen.history().iter().enumerate() {
-            let Some(reply) = &other.reply else { continue };
-            let is_earlier = read.after & 1 << nth != 0;
-            match other.request.get("value") {
-                Some(value) if is_earlier && !log(shown).contains(value) => {
-                    return fail(format!("though {value} was confirmed before that read"));
-                }
-                Some(_) => {}
-                None if log(shown).starts_with(log(reply)) => {}
-                None if is_earlier => return fail(format!("after {}", reads(other.server, reply))),
-                None if log(reply).starts_with(log(shown)) => {}
-                None => return fail(format!("but {}", reads(other.server, reply))),
-            }
-        }
-        follows_requests(seen, read.server, shown)?;
+fn acts_as_one(seen: &Observed<'_>) -> Result<(), Violation> {
+    let history = seen.history();
+    let all = Vec::from_iter(history.iter().enumerate().filter_map(|(nth, sent)| {
+        let reply = sent.reply.as_deref().filter(|_| sent.request["type"] == "read")?;
+        Some(Read { nth, server: sent.server, reply, log: log(reply) })
+    }));
+    let Some(&longest) = all.iter().rev().max_by_key(|read| read.log.len()) else { return Ok(()) };
+    let needed = needed_lengths(seen, longest.log);
+    match all
+        .iter()
+        .find(|read| read.log.len() < needed[read.nth] || !longest.log.starts_with(read.log))
+    {
+        Some(&read) => seen.fail(|| {
+            let mut suspects = [read, longest].into_iter();
+            suspects
+                .find_map(|read| lost_value(seen, read))
+                .unwrap_or_else(|| contradiction(seen, &all, read, longest))
+        }),
+        None => follows_requests(seen, longest.server, longest.reply, Moment::Reply(longest.nth)),
     }
-    Ok(())
+}
+
+/// For each request, how much of the longest log was acknowledged or read before it was sent.
+fn needed_lengths(seen: &Observed<'_>, longest: &[Value]) -> Vec<usize> {
+    let (places, mut needed) = (Places::new(longest), vec![0; seen.history().len() + 1]);
+    for sent in seen.history() {
+        let (Some(reply), Some(next)) = (&sent.reply, sent.answered_after.map(usize::from)) else {
+            continue;
+        };
+        needed[next] = needed[next].max(match sent.request.get("value") {
+            Some(value) => places.of(value).unwrap_or(longest.len()) + 1,
+            None => log(reply).len(),
+        });
+    }
+    for nth in 1..needed.len() {
+        needed[nth] = needed[nth].max(needed[nth - 1]);
+    }
+    needed
+}
+
+fn lost_value(seen: &Observed<'_>, read: Read<'_>) -> Option<Violation> {
+    seen.history().iter().enumerate().find_map(|(nth, sent)| {
+        let value = sent
+            .request
+            .get("value")
+            .filter(|value| sent.precedes(read.nth) && !read.log.contains(value))?;
+        let why = format!(
+            "{}, though {value} was acknowledged before that read",
+            reads(read.server, read.reply)
+        );
+        let lost = Violation::new("An acknowledged value is lost", why)
+            .at(Moment::Reply(nth), format!("{value} was acknowledged"));
+        Some(lost.read(Moment::Reply(read.nth), "lacks it"))
+    })
+}
+
+/// The violation by a read that contradicts an earlier read, or else the longest.
+fn contradiction(
+    seen: &Observed<'_>,
+    all: &[Read<'_>],
+    read: Read<'_>,
+    longest: Read<'_>,
+) -> Violation {
+    let earlier = all.iter().find(|other| {
+        seen.history()[other.nth].precedes(read.nth) && !read.log.starts_with(other.log)
+    });
+    let (link, other) = earlier.map_or(("but", longest), |earlier| ("after", *earlier));
+    let why =
+        format!("{}, {link} {}", reads(read.server, read.reply), reads(other.server, other.reply));
+    disagreement(why, (Moment::Reply(other.nth), other.log), (Moment::Reply(read.nth), read.log))
 }

@@ -1,9 +1,12 @@
 //! Unique ids: no two replies have the same id, also after a crash.
 
+use super::places::Places;
 use super::plan::{plan, request};
-use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation};
+use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::json::show;
+use crate::own_protocol::state::Moment;
+use serde_json::Value;
 
 pub const EXERCISE: Exercise = Exercise {
     key: "unique-ids",
@@ -71,21 +74,24 @@ fn next(seen: &Observed<'_>) -> Option<Vec<Ask>> {
     (!seen.has_sent_all(3)).then(|| seen.servers().map(ask).collect())
 }
 
-fn is_unique(seen: &Observed<'_>) -> Result<(), String> {
+fn is_unique(seen: &Observed<'_>) -> Result<(), Violation> {
+    let history = seen.history();
     let ids =
-        || seen.history().iter().filter_map(|it| Some((it.server, &it.reply.as_ref()?["id"])));
-    for (nth, (server, id)) in ids().enumerate() {
-        if let Some((earlier, _)) = ids().take(nth).find(|(_, other)| *other == id) {
-            return seen.fail(|| match earlier == server {
-                true => format!("{} gave the id {} twice", server_name(server), show(id)),
-                false => format!(
-                    "{} and {} both gave the id {}",
-                    server_name(earlier),
-                    server_name(server),
-                    show(id)
-                ),
-            });
-        }
+        history.iter().map(|sent| sent.reply.as_ref().map_or(&Value::Null, |reply| &reply["id"]));
+    let places = Places::new(ids.clone());
+    for (nth, id) in ids.enumerate() {
+        let Some(first) = places.of(id).filter(|first| *first < nth) else { continue };
+        return seen.fail(|| {
+            let ([one, other], id) =
+                ([first, nth].map(|nth| server_name(history[nth].server)), show(id));
+            let why = match one == other {
+                true => format!("{one} gave the id {id} twice"),
+                false => format!("{one} and {other} both gave the id {id}"),
+            };
+            Violation::new("An id is given twice", why)
+                .at(Moment::Reply(first), format!("{one} gave {id}"))
+                .at(Moment::Reply(nth), format!("{other} gave {id}"))
+        });
     }
     Ok(())
 }

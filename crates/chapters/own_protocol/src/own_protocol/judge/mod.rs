@@ -20,6 +20,7 @@ mod threads;
 mod verdict;
 mod working;
 
+pub use super::evidence::{Clue, Evidence};
 pub use super::exercises::plan;
 pub use ladder::Progress;
 pub use shown::Shown;

@@ -2,6 +2,7 @@
 
 use super::cluster::Move;
 use super::runner::Trace;
+use crate::own_protocol::evidence::Evidence;
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
 use crate::own_protocol::runs;
 use crate::own_protocol::state::{Action, Event};
@@ -21,6 +22,8 @@ pub struct Shown {
     pub steps: u64,
     /// Whether no timer is ever overdue.
     pub is_on_time: bool,
+    /// The steps that contradict each other, if the run violates the invariant.
+    pub evidence: Option<Evidence>,
 }
 
 pub fn show(model: &OwnProtocol, trace: &Trace) -> Shown {
@@ -42,7 +45,8 @@ pub fn show(model: &OwnProtocol, trace: &Trace) -> Shown {
     run.advance(Time::END, 1);
     let beginning = link::write(Knobs::KNOBS, &run);
     run.advance(Time::END, steps - 1);
-    Shown { link: link::write(Knobs::KNOBS, &run), beginning, steps, is_on_time }
+    let evidence = Evidence::of(&runs::frame(&run));
+    Shown { link: link::write(Knobs::KNOBS, &run), beginning, steps, is_on_time, evidence }
 }
 
 /// `None` where the run has ended before, because it has used its fuel.

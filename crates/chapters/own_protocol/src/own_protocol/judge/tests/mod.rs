@@ -1,6 +1,7 @@
 //! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` proves each `solution.js`.
 
 mod deep;
+mod evidence;
 mod mutants;
 mod mutation;
 mod scripts;
@@ -63,6 +64,7 @@ fn breach(key: Key, source: &str) -> Breach {
         Some(rule) => laws::test(&model, state, rule).err().map(|why| words::sentence(&why)),
         None => state.failure.0.as_ref().map(ToString::to_string),
     };
+    assert_eq!(super::Evidence::of(&runs::frame(&run)), breach.run.evidence);
     assert!(shown.is_some_and(|it| breach.why.starts_with(&it)), "{breach:?}");
     breach
 }
