@@ -11,8 +11,9 @@ use kernel::link::{self, document::Document};
 use lab_kit::view::Scene;
 use lab_kit::view::lazy::coming;
 use lab_kit::view::side::{Request, Surroundings};
-use lab_kit::view::workspace::{SharedState, Workspace};
+use lab_kit::view::workspace::{Playback, SharedState, Workspace};
 use lab_kit::web::real::Hire;
+use std::rc::Rc;
 use widgets::tag;
 use yew::prelude::*;
 
@@ -59,15 +60,33 @@ impl LabPage {
         Some(tag!(div, class: "own-side").child(self.with_shared_state(drawn)).into())
     }
 
-    /// The board, while it takes the place of the lab's picture.
+    /// The board, while it takes the place of the lab's picture, or the picture with its whole run.
     pub(super) fn board(
         &self,
         ctx: &Context<Self>,
         session: &Session,
         scene: &Scene,
     ) -> Option<Html> {
+        if (ctx.props().lab.workspace)().is_none() {
+            return self.picture_with_playback(session, scene);
+        }
         let draw = self.workspace(ctx, session)?.board;
         Some(self.with_shared_state(draw(session.run().machine(), scene)))
+    }
+
+    fn picture_with_playback(&self, session: &Session, scene: &Scene) -> Option<Html> {
+        let (lab, run) = (session.entry(), session.run());
+        (lab.side)().filter(|_| !self.guide.is_in_story())?;
+        let mut kept = self.show.playback.borrow_mut();
+        kept.take_if(|kept| *kept.recipe != *run.recipe());
+        let kept = kept.get_or_insert_with(|| Playback {
+            recipe: Rc::new(run.recipe().clone()),
+            reach: 0,
+            seek: self.on.reform(Msg::SeekStep),
+        });
+        let context = Playback { reach: run.reach().step, ..kept.clone() };
+        let picture = (lab.picture)(run.machine(), scene, self.guide.topic());
+        Some(html! { <ContextProvider<Playback> {context}>{picture}</ContextProvider<Playback>> })
     }
 
     /// Column, board or charts, with the state that the three share.

@@ -9,6 +9,7 @@ use crate::tabs::many;
 use crate::ui::tab_row::Tab;
 use kernel::{Ghost, LawInfo, Mark};
 use lab_kit::view::space_time::{Look, Story};
+use lab_kit::view::workspace::Playback;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use yew::Html;
@@ -24,6 +25,8 @@ pub(super) struct Show {
     pub own_side: OnceCell<Html>,
     /// The same as it was drawn last, of whichever reading.
     pub last_side: RefCell<Html>,
+    /// What the picture got last, so that a frame copies no recipe.
+    pub playback: RefCell<Option<Playback>>,
     pub reading_ms: f64,
     pub buttons: Rc<Buttons>,
     /// Whether the buttons were arranged since the user did something.
@@ -59,6 +62,7 @@ impl Show {
             guided: Rc::default(),
             own_side: OnceCell::new(),
             last_side: RefCell::default(),
+            playback: RefCell::default(),
             reading_ms: f64::MIN,
             buttons: Rc::default(),
             is_arranged: false,

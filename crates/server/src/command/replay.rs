@@ -10,6 +10,7 @@ use clap::Args;
 use kernel::link::{self, Limits, Notice, Opened};
 use kernel::{Line, Playhead, Run, Trace};
 use lab_kit::Entry;
+use labs_own_protocol::command;
 use serde_json::{Value, json};
 
 use super::lab_name::{choose_lab, find_lab};
@@ -127,6 +128,15 @@ impl Replayed {
     fn text(&self) -> anyhow::Result<String> {
         let Replayed { entry, run, trace, playhead, notices } = self;
         let mut text = trace.text(entry.card.slug);
+        if command::is_prescribed(run.recipe())
+            && let Some(steps) = command::steps(run, 0)
+        {
+            write!(
+                text,
+                "\nthe steps, with their changes of state:\n{}",
+                steps.paragraphs.concat()
+            )?;
+        }
         writeln!(text, "\nthe link shows step {} at {}", playhead.step, playhead.at)?;
         writeln!(text, "properties:")?;
         for (law, verdict) in run.laws().iter().zip(run.verdicts()) {

@@ -45,6 +45,12 @@ impl Json {
         Json(Rc::new(Parsed { digest: Fingerprint::of(&text), text, value }))
     }
 
+    /// An equal value that shares nothing. Reading it leaves no parsed form behind in this one.
+    #[cfg(feature = "view")]
+    pub fn unshared(&self) -> Json {
+        Json::new(self.0.text.clone(), OnceCell::new())
+    }
+
     pub fn text(&self) -> &str {
         &self.0.text
     }

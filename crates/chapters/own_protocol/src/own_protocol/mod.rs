@@ -7,6 +7,7 @@ mod advice;
 mod ask;
 mod card;
 pub mod command;
+mod diff;
 mod engine;
 mod evidence;
 mod exercises;
@@ -28,6 +29,7 @@ mod runs;
 mod scenarios;
 mod state;
 mod step;
+mod transcript;
 mod trials;
 #[cfg(feature = "view")]
 mod view;

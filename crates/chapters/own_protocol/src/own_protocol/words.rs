@@ -10,6 +10,8 @@ use serde_json::Value;
 const IN_A_LINE: usize = 80;
 const ON_AN_ARROW: usize = 24;
 
+pub const EXHAUSTED: &str = "the run ends here, because the script has computed too much";
+
 /// A request or a message in a few words: its type, then its other fields. A single value needs no key after a type.
 pub fn gist(body: &Value) -> String {
     let kind = body["type"].as_str();
@@ -130,9 +132,7 @@ pub fn fact(fact: &Fact) -> Said {
         Fact::Failed(failure) => {
             Said::mark(Tone::Lost, format!("the script fails: {}", failure.message))
         }
-        Fact::Exhausted => {
-            Said::mark(Tone::Wait, "the run ends here, because the script has computed too much")
-        }
+        Fact::Exhausted => Said::mark(Tone::Wait, EXHAUSTED),
     }
 }
 

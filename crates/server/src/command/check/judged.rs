@@ -77,12 +77,8 @@ pub fn text(
         Standing::Tested(why) => writeln!(text, "{why}")?,
         Standing::Broken(breach) => {
             writeln!(text, "\nthe counterexample to “{}”:", breach.law)?;
-            for step in report::Shown::new(entry, &counterexample(&breach.run), None)?
-                .iter()
-                .flat_map(|it| &it.steps)
-            {
-                writeln!(text, "  {step}")?;
-            }
+            let way = counterexample(&breach.run);
+            text.extend(report::Shown::new(entry, &way, None)?.map(|shown| shown.text()));
             if let Some(evidence) = &breach.run.evidence {
                 writeln!(text, "  {evidence}")?;
             }

@@ -12,6 +12,7 @@ use lab_kit::check::scope::{Scope, budgets};
 use lab_kit::check::{Small, words};
 use lab_kit::{Data, Entry};
 use labs::search;
+use labs_own_protocol::command::{self, Steps};
 use serde_json::{Value, json};
 
 use super::super::recipe::fragment;
@@ -62,6 +63,8 @@ pub struct Shown<'a> {
     way: &'a Counterexample,
     /// Each step with its instant, and what it told.
     pub steps: Vec<String>,
+    /// The same steps with their changes of state, where a script ran.
+    of_script: Option<Steps>,
     /// The address that shows it, from its `#` on.
     pub link: String,
 }
@@ -147,9 +150,7 @@ impl<'a> Report<'a> {
                 continue;
             }
             writeln!(text, "\nthe shortest counterexample to “{name}” ({timing}):")?;
-            for step in &shown.steps {
-                writeln!(text, "  {step}")?;
-            }
+            text += &shown.text();
             writeln!(text, "  {why}\n  {}", shown.link)?;
         }
         if let Some(breach) = self.searched.scripted.as_ref().and_then(Scripted::breach) {
@@ -284,7 +285,11 @@ impl<'a> Report<'a> {
         };
         let way = law.shown.as_ref().map(|shown| {
             let timing = words::timing(shown.way);
-            json!({ "steps": shown.steps, "timing": timing, "link": shown.link })
+            let mut way = json!({ "steps": shown.steps, "timing": timing, "link": shown.link });
+            if let Some(steps) = &shown.of_script {
+                way["changes"] = json!(steps.changes);
+            }
+            way
         });
         let broken_in_run = law.broken_in_run.as_ref().map(|broken| {
             json!({ "differences": broken.differences, "link": fragment(self.entry, &broken.link) })
@@ -324,6 +329,15 @@ impl<'a> Shown<'a> {
                 if told.is_empty() { String::new() } else { format!(" → {}", told.join("; ")) };
             steps.push(format!("{} {what}{told}", cue.at));
         }
-        Ok(Some(Shown { way, steps, link: fragment(entry, text) }))
+        let of_script = command::steps(&run, way.first);
+        Ok(Some(Shown { way, steps, of_script, link: fragment(entry, text) }))
+    }
+
+    /// The steps as a person reads them.
+    pub fn text(&self) -> String {
+        match &self.of_script {
+            Some(steps) => steps.abridged(),
+            None => self.steps.iter().flat_map(|step| ["  ", step, "\n"]).collect(),
+        }
     }
 }

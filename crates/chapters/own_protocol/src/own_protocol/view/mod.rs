@@ -1,6 +1,7 @@
-//! The lab's picture and its own column.
+//! The lab's two pictures and its own column.
 //!
-//! `reading` gathers what the picture shows of a frame, `layout` says where it stands, and `stage` draws it.
+//! `reading` gathers what the network shows of a frame, `layout` says where it stands, and `stage` draws it.
+//! `sequence` draws the whole run, and `switch` chooses between the two.
 
 mod code;
 mod foot;
@@ -8,9 +9,11 @@ mod headline;
 mod layout;
 mod panel;
 mod reading;
+mod sequence;
 mod side;
 mod stage;
 mod step;
+mod switch;
 #[cfg(test)]
 mod tests;
 mod traffic;
@@ -24,6 +27,7 @@ use kernel::Frame;
 use lab_kit::Chunk;
 use lab_kit::guide::TextJudge;
 use lab_kit::view::side::Side;
+use lab_kit::view::space_time::SpaceTime;
 use lab_kit::view::{Scene, View};
 use reading::{Foot, Reading};
 use step::Step;
@@ -37,7 +41,8 @@ const ORIGIN: Place = Place { x: 0.0, y: 0.0 };
 const SAMPLE: Rect = Rect::new(-13.0, -7.0, 26.0, 14.0);
 
 impl View for OwnProtocol {
-    const STYLE: &'static str = include_str!("style.css");
+    const STYLE: &'static str =
+        concat!(include_str!("style.css"), include_str!("sequence/style.css"));
     const SIGNS: &'static [Sign] = &[
         Sign::usual(
             CLASS,
@@ -67,9 +72,10 @@ impl View for OwnProtocol {
         ("lost", Colour::Lost),
     ];
     const POSTER: usize = 2;
+    const SPACE_TIME: Option<SpaceTime> = None;
 
     fn stage(frame: &Frame<'_, Self>, scene: &Scene) -> Html {
-        Self::topic(frame, scene, "")
+        switch::draw(frame, scene.width, Self::topic(frame, scene, ""))
     }
 
     fn topic(frame: &Frame<'_, Self>, scene: &Scene, topic: &str) -> Html {

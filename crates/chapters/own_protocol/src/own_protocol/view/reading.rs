@@ -5,7 +5,8 @@ use super::headline::Headline;
 use super::panel::Field;
 use super::step::{self, Step};
 use super::traffic::{self, Transit};
-use super::values::{self, Named};
+use super::values;
+use crate::own_protocol::diff::{self, Named};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::json::{self, show};
 use crate::own_protocol::laws;
@@ -153,7 +154,7 @@ fn fields(frame: &Frame<'_, OwnProtocol>, number: u8, is_blamed: bool) -> Vec<Fi
         Status::Dead => return vec![note("", "stays down", Colour::Lost)],
     };
     let changes = step::changes_on(frame, number);
-    fields.extend(values::named(&server.memory).into_iter().map(
+    fields.extend(diff::named(&server.memory).into_iter().map(
         |Named { name, is_on_disk, value }| Field {
             key: format!("{name}:"),
             parts: values::parts(value),

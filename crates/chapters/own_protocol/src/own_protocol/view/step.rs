@@ -1,7 +1,7 @@
 //! The step at the playhead as a debugger shows it: one sentence, then what went in and what came out.
 
 use super::traffic::{self, Fate, described};
-use super::values::{Change, changes};
+use crate::own_protocol::diff::{Change, changes};
 use crate::own_protocol::engine::{Effect, Input, Outcome, server_name};
 use crate::own_protocol::json::show;
 use crate::own_protocol::state::{Event, Fact, Message};

@@ -1,7 +1,7 @@
 //! A script's values in few letters, and what a handler has changed in them.
 
-use crate::own_protocol::engine::Memory;
-use crate::own_protocol::json::{self, elements, shorten, show};
+use crate::own_protocol::diff::{Change, items, plain};
+use crate::own_protocol::json::{elements, shorten, show};
 use serde_json::Value;
 
 /// No panel has room for more parts of a value, or for more letters of one.
@@ -10,82 +10,11 @@ const LETTERS_MAX: usize = 60;
 /// The most letters of a value or a name in a sentence.
 const IN_A_SENTENCE: usize = 16;
 
-/// A value without the quotes that a reader does not need.
-fn plain(value: &Value) -> String {
-    let is_word = |text: &str| {
-        text.starts_with(char::is_alphabetic)
-            && text.chars().all(|it| it.is_alphanumeric() || "-_".contains(it))
-            && !["true", "false", "null", "empty"].contains(&text)
-    };
-    match value {
-        Value::String(text) if is_word(text) => text.clone(),
-        Value::Array(_) => format!("[{}]", items(value).join(", ")),
-        Value::Object(_) => format!("{{{}}}", items(value).join(", ")),
-        _ => value.to_string(),
-    }
-}
-
-/// The elements, entries or fields of a value. Any other value is its only item.
-fn items(value: &Value) -> Vec<String> {
-    if let Some(all) = elements(value) {
-        return all.iter().take(PARTS_MAX).map(plain).collect();
-    }
-    if let Some(entries) = value["$map"].as_array() {
-        let entry = |it: &Value| format!("{}: {}", plain(&it[0]), plain(&it[1]));
-        return entries.iter().take(PARTS_MAX).map(entry).collect();
-    }
-    // An object with one of these keys and no list in it comes only from a script that has replaced built-ins.
-    if !value.is_object() || value.get("$set").or(value.get("$map")).is_some() {
-        return vec![if value.is_object() { value.to_string() } else { plain(value) }];
-    }
-    let field = |(key, value)| format!("{key}: {}", plain(value));
-    json::fields(value).into_iter().take(PARTS_MAX).map(field).collect()
-}
-
 /// The parts of a value, between which a line may break.
 pub fn parts(value: &Value) -> Vec<String> {
-    let parts: Vec<_> = items(value).iter().map(|it| shorten(it, LETTERS_MAX)).collect();
+    let parts: Vec<_> =
+        items(value).iter().take(PARTS_MAX).map(|it| shorten(it, LETTERS_MAX)).collect();
     if parts.is_empty() { vec!["empty".to_owned()] } else { parts }
-}
-
-/// A field of a server under its short name: `seen` in the state, `disk.seen` on the disk.
-pub struct Named<'a> {
-    pub name: String,
-    pub is_on_disk: bool,
-    pub value: &'a Value,
-}
-
-/// The fields of the state, then those of the disk.
-pub fn named(memory: &Memory) -> Vec<Named<'_>> {
-    let name = |(path, value): (String, _)| {
-        let name = path.strip_prefix("node.state.").or(path.strip_prefix("node.")).unwrap_or(&path);
-        Named { name: name.to_owned(), is_on_disk: path.starts_with("node.disk"), value }
-    };
-    memory.fields().map(name).collect()
-}
-
-/// A field that differs between two memories. It is absent where it has no value.
-pub struct Change<'a> {
-    pub name: String,
-    pub before: Option<&'a Value>,
-    pub after: Option<&'a Value>,
-}
-
-pub fn changes<'a>(before: &'a Memory, after: &'a Memory) -> Vec<Change<'a>> {
-    if before == after {
-        return Vec::new();
-    }
-    let (mut earlier, mut changes) = (named(before), Vec::new());
-    for Named { name, value, .. } in named(after) {
-        let before =
-            earlier.iter().position(|it| it.name == name).map(|at| earlier.remove(at).value);
-        if before != Some(value) {
-            changes.push(Change { name, before, after: Some(value) });
-        }
-    }
-    let removed = |it: Named<'a>| Change { name: it.name, before: Some(it.value), after: None };
-    changes.extend(earlier.into_iter().map(removed));
-    changes
 }
 
 impl Change<'_> {
