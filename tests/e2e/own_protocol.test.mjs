@@ -278,7 +278,7 @@ test("a counterexample scrolls to its handler, and the reference opens beside th
 test("a script that is only tested says so, and earns no tick", async () => {
   const { page, complaints, close } = await newTab(STILL);
   await openLab(page, site, `exercise=atomic-commit&${script(shipped("atomic-commit/unproved"))}`, LAB);
-  await check(page, /^Tested, but not proved\./);
+  await check(page, /^No bug found\./);
   assert.equal(await page.getByRole("button", { name: /, solved$/ }).count(), 0);
   assert.deepEqual(complaints, []);
   await close();

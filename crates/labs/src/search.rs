@@ -8,6 +8,7 @@ pub use lab_kit::check::findings::{
 };
 pub use lab_kit::check::words;
 
+use crate::roles::{self, Role};
 use kernel::check::{self, Cut, Finding, Memory, Timing};
 use kernel::link::{self, Carrier, Limits};
 use kernel::{
@@ -15,6 +16,10 @@ use kernel::{
     Time,
 };
 use lab_kit::{Data, Entry};
+use labs_own_protocol::verdict::is_uncontested;
+
+/// The reason why a script's search is no proof, though it has seen every state.
+const TOO_EASY: &str = "no run of this search carries out enough requests to test each property";
 
 /// A search under way.
 pub struct Job {
@@ -175,8 +180,9 @@ impl Job {
 
     fn end(&self, report: &Report) -> End {
         match &report.outcome {
+            Outcome::Complete if self.is_too_easy(report) => End::Cut(TOO_EASY.to_owned()),
             Outcome::Complete => End::Complete,
-            Outcome::Breached if report.frontier == 0 => End::Complete,
+            Outcome::Breached if report.frontier == 0 && !self.is_too_easy(report) => End::Complete,
             Outcome::Breached => End::Breached,
             Outcome::Cut(_) if self.checker.is_out_of_memory() => End::Cut(
                 ["the memory limit of ", &words::memory(self.memory), " was reached"].concat(),
@@ -186,6 +192,19 @@ impl Job {
             Outcome::NotCheckable(why) => End::NotCheckable((*why).to_owned()),
             Outcome::Running => End::Cut("it was ended early".to_owned()),
         }
+    }
+
+    /// Whether a script's search has missed a situation that tests its properties. Then it proves none of them.
+    fn is_too_easy(&self, report: &Report) -> bool {
+        if !roles::has(self.entry.card.slug, Role::CodeJudge) {
+            return false;
+        }
+        let (laws, unrelated) = (self.laws(), self.unrelated());
+        let mut found = laws.iter().zip(&report.laws);
+        is_uncontested(&self.recipe.knobs)
+            || found.any(|(law, finding)| {
+                finding.answer == check::Answer::NotSeen && !unrelated.contains(&law.name)
+            })
     }
 
     fn answer(&mut self, law: usize, finding: &Finding) -> Answer {
@@ -234,6 +253,9 @@ impl Job {
 /// each with the lab's warning in the state that shows it.
 pub fn headline(entry: &Entry, laws: &[LawInfo], findings: &Findings) -> String {
     let mut text = words::headline(findings);
+    if findings.verdict() == Verdict::Unfinished && roles::has(entry.card.slug, Role::CodeJudge) {
+        text = ["No bug found. ", &text].concat();
+    }
     for (law, answer) in laws.iter().zip(&findings.laws) {
         if let (Some(price), Answer::Seen(example), 0) =
             (entry.price(law.name), answer, findings.broken())

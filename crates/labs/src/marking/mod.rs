@@ -27,7 +27,7 @@ pub struct Mark {
     pub goals: Vec<String>,
     pub findings: Vec<Finding>,
     pub outcome: Outcome,
-    /// Which of the three verdicts a script has.
+    /// The verdict on a script, as JSON has it.
     pub standing: Option<&'static str>,
     /// The number of seeds that were tried, and a sentence on what was tried.
     pub seeds: u64,
@@ -36,16 +36,25 @@ pub struct Mark {
     pub missed: Option<String>,
 }
 
-/// The verdict on a script that is neither wrong nor proved.
+/// The standing of a script without a known bug that does not solve its task. Programs match it.
 const ONLY_TESTED: &str = "tested, not proved";
 
 impl Mark {
+    /// The verdict on a script, as a person reads it.
+    pub fn standing_label(&self) -> Option<&'static str> {
+        self.standing.map(|standing| {
+            if standing == ONLY_TESTED { "no bug found, not solved" } else { standing }
+        })
+    }
+
     fn new(lab: &'static str, task: &Assignment, goals: Vec<String>, ruling: Ruling) -> Mark {
         let is_script = roles::has(lab, Role::CodeJudge) && !ruling.words.is_empty();
-        let standing = is_script.then(|| match &ruling {
-            ruling if ruling.outcome.is_solved() => "proved within bounds",
-            ruling if ruling.findings.iter().all(|it| it.value == TESTED) => ONLY_TESTED,
-            _ => "wrong",
+        let is_tested = ruling.findings.iter().all(|finding| finding.value == TESTED);
+        let standing = is_script.then(|| match (ruling.outcome.is_solved(), is_tested) {
+            (true, false) => "proved within bounds",
+            (true, true) => TESTED,
+            (false, true) => ONLY_TESTED,
+            (false, false) => "wrong",
         });
         Mark {
             lab,

@@ -1,7 +1,7 @@
 //! The words of a table of marks.
 
 use super::submissions::Submission;
-use super::{Mark, ONLY_TESTED, Unjudged};
+use super::{Mark, ONLY_TESTED, TESTED, Unjudged};
 use tables::write::{Reader, cell};
 
 /// The titles of the [`cells`].
@@ -10,7 +10,14 @@ pub const COLUMNS: [&str; 4] = ["who", "verdict", "moves", "reason"];
 /// One row.
 pub fn cells(submission: &Submission, mark: &Result<Mark, Unjudged>) -> [String; 4] {
     let moves = mark.as_ref().map(|it| it.outcome.moves.join("; ")).unwrap_or_default();
-    [submission.who.clone(), standing(mark).to_owned(), moves, reason(mark).unwrap_or_default()]
+    let passed = mark.as_ref().ok().filter(|mark| mark.standing == Some(TESTED));
+    let tried = passed.and_then(|mark| mark.findings.first()).map(|finding| finding.note.clone());
+    [
+        submission.who.clone(),
+        standing(mark).to_owned(),
+        moves,
+        reason(mark).or(tried).unwrap_or_default(),
+    ]
 }
 
 /// All rows, for a spreadsheet.
@@ -32,11 +39,17 @@ pub fn summary<'a>(marks: impl Iterator<Item = &'a Result<Mark, Unjudged>> + Clo
     let count = |wanted| marks.clone().filter(|mark| verdict(mark) == wanted).count();
     let (solved, unsolved) = (count("solved"), count("not solved"));
     let unjudged = marks.clone().count() - solved - unsolved;
-    let tested = match marks.filter(|mark| standing(mark) == ONLY_TESTED).count() {
+    let among = |standing| match marks
+        .clone()
+        .flatten()
+        .filter(|mark| mark.standing == Some(standing))
+        .count()
+    {
         0 => String::new(),
-        count => format!(" ({count} {ONLY_TESTED})"),
+        count => format!(" ({count} with {TESTED})"),
     };
-    format!("{solved} solved, {unsolved} not solved{tested}, {unjudged} not judged")
+    let (passed, tested) = (among(TESTED), among(ONLY_TESTED));
+    format!("{solved} solved{passed}, {unsolved} not solved{tested}, {unjudged} not judged")
 }
 
 pub fn verdict(mark: &Result<Mark, Unjudged>) -> &'static str {
@@ -49,9 +62,9 @@ pub fn verdict(mark: &Result<Mark, Unjudged>) -> &'static str {
     }
 }
 
-/// The verdict in the table. A script has one of three.
+/// The verdict in the table. A script has its own.
 fn standing(mark: &Result<Mark, Unjudged>) -> &'static str {
-    mark.as_ref().ok().and_then(|mark| mark.standing).unwrap_or(verdict(mark))
+    mark.as_ref().ok().and_then(Mark::standing_label).unwrap_or(verdict(mark))
 }
 
 /// The reason for any verdict but “solved”.

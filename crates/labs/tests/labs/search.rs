@@ -20,6 +20,7 @@ tests! {
     "hash-ring": what_cannot_be_searched_is_said;
     "hash-ring": the_person_s_own_data_are_left_out_from_the_start;
     "hash-ring": a_bound_on_states_is_said_and_is_no_proof;
+    "own-protocol": a_script_is_proved_only_by_a_search_that_could_have_failed;
 }
 
 fn opening_link(entry: &'static Entry, steps: u64) -> String {
@@ -209,4 +210,18 @@ fn every_lab_has_the_same_findings_on_one_thread_and_on_three(entry: &'static En
     let [one, three] =
         [1, 3].map(|threads| on_threads(proposed(entry, &entry.defaults(), 5_000), threads));
     assert_eq!(one, three, "{}", entry.card.slug);
+}
+
+fn a_script_is_proved_only_by_a_search_that_could_have_failed(entry: &'static Entry) {
+    for (scene, verdict) in [
+        ("requests=1", Verdict::Unfinished),
+        ("requests=2", Verdict::Holds),
+        ("exercise=one-leader&requests=1", Verdict::Unfinished),
+    ] {
+        let order = Order::new(entry.card.slug, format!("{scene}&seed=1"));
+        let found = findings(&Order { limits: Purse::default(), ..order });
+        assert_eq!((found.verdict(), found.count.frontier), (verdict, 0), "{scene}");
+        let headline = labs::search::headline(entry, &[], &found);
+        assert_eq!(headline.starts_with("No bug found."), verdict == Verdict::Unfinished);
+    }
 }

@@ -153,7 +153,7 @@ fn an_unfinished_search_is_no_proof_and_random_runs_follow_it() {
     let done = check("unique-ids", ON_DISK, &["--limit", "3"]);
     assert_eq!(done.code, Some(2), "{}", done.out);
     assert!(
-        done.out.starts_with("This is no proof") && !done.out.contains("proved"),
+        done.out.starts_with("No bug found. This is no proof") && !done.out.contains("proved"),
         "{}",
         done.out
     );
@@ -162,14 +162,14 @@ fn an_unfinished_search_is_no_proof_and_random_runs_follow_it() {
 }
 
 #[test]
-fn a_script_that_fits_only_the_search_fails_in_a_random_run() {
+fn a_script_that_fits_only_the_search_fails_in_the_long_run() {
     let eight_ids = ON_DISK.replace("id + node.disk.count", "id + (node.disk.count % 8)");
     let done = check("unique-ids", &eight_ids, &["--json"]);
     let report = done.json();
     assert_eq!((done.code, &report["end"]), (Some(1), &json!("complete")), "{report}");
     assert_eq!([&report["verdict"], &law(&report, UNIQUE)["verdict"]], ["broken"; 2]);
     let text = check("unique-ids", &eight_ids, &[]).out;
-    assert!(text.starts_with("The script is wrong. Random run"), "{text}");
+    assert!(text.starts_with("The script is wrong. A long run"), "{text}");
     assert!(last_link(&text).ends_with(report["random_runs"]["broken"]["link"].as_str().unwrap()));
     let replayed = faultline(&["replay", last_link(&text), "--json"], b"");
     assert_eq!(law(&replayed.json(), UNIQUE)["verdict"], "broken");
@@ -262,8 +262,8 @@ fn returned_links_are_marked_by_the_exercise_that_was_set() {
     for row in [
         "1  proved within bounds",
         "2  wrong",
-        "3  tested, not proved",
-        "2 not solved (1 tested, not proved)",
+        "3  no bug found, not solved",
+        "2 not solved (1 with no bug found)",
     ] {
         assert!(table.contains(row), "{table}");
     }

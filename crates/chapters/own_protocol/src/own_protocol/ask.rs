@@ -38,6 +38,11 @@ impl Ask {
         self.is_value && earlier[self.field] == self.number
     }
 
+    /// The short form of sending it, such as `2w17`. Some hundred of these fit an address.
+    pub fn shorthand(&self) -> String {
+        format!("{}{}{}", self.server + 1, &self.kind[..1], self.number)
+    }
+
     pub fn body(&self) -> Value {
         let mut body = json!({ "type": self.kind });
         if !self.field.is_empty() {

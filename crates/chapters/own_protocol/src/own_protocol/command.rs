@@ -47,11 +47,11 @@ pub fn random_runs(machine: &dyn Machine, limits: &Purse, is_complete: bool) -> 
     }
     let verdict = judge::of_machine(machine, || ())?;
     let (breach, advice) = match verdict.standing {
-        Standing::Proved if is_complete => (None, None),
-        Standing::Proved => (
+        Standing::Proved | Standing::Passed if is_complete => (None, None),
+        Standing::Proved | Standing::Passed => (
             None,
             Some(
-                "Without options, the command tries smaller searches, which do finish.".to_owned(),
+                "Without options, the command runs the exercise’s own checks, which this script passes.".to_owned(),
             ),
         ),
         Standing::Tested(advice) => (None, Some(advice)),

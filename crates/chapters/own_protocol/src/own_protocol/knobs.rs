@@ -2,7 +2,7 @@
 
 use super::ask::Ask;
 use super::engine::Script;
-use super::exercises::{Example, Exercise, Key, Observed};
+use super::exercises::{Example, Exercise, Key, Observed, RIVALS_FROM};
 use super::state::{REQUESTS_MAX, SHORT_RUN, State};
 use kernel::Range::Linear;
 use std::rc::Rc;
@@ -33,6 +33,12 @@ impl Knobs {
     pub fn values(self) -> Vec<i64> {
         vec![self.requests.into(), self.servers.into(), self.exercise as i64, self.example as i64]
     }
+}
+
+/// Whether these values of the knobs let a script succeed with too few requests to violate the invariant.
+#[inline]
+pub fn is_uncontested(knobs: &[i64]) -> bool {
+    matches!(*knobs, [1..RIVALS_FROM, _, exercise, _] if exercise == Key::OneLeader as i64)
 }
 
 /// Servers that run a script, and a client.

@@ -189,6 +189,10 @@ impl Model for OwnProtocol {
     }
 
     fn read_action(&self, state: &State, text: &str) -> Option<Action> {
+        if let Some(number) = text.get(2..).and_then(|number| number.parse().ok()) {
+            let ask = self.requests_with(state, number).find(|ask| ask.shorthand() == text)?;
+            return Some(Action::Send { ask, is_last: false });
+        }
         let mut menu = Vec::new();
         self.actions(state, &mut menu);
         self.by_hand(state, &mut menu);

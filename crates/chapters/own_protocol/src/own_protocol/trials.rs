@@ -1,6 +1,6 @@
 //! What the lab claims of itself: each law can be broken, and each exercise can succeed.
 //!
-//! The solutions are proved through the challenges, so only the story's scripts have their states counted here.
+//! The solutions are judged through the challenges, so only the story's scripts have their states counted here.
 
 use super::exercises::Key::{
     self, AtomicCommit, Broadcast, Counter, OneLeader, OrderedLog, PayOnce, Register,

@@ -7,6 +7,7 @@ use kernel::{Kind, LawInfo, Recipe};
 use lab_kit::Entry;
 use lab_kit::check::findings::{self, Answer, Count, Counterexample, End, Findings};
 use lab_kit::check::scope::Scope;
+use lab_kit::released_names::label;
 use labs_own_protocol::command::RUNS;
 use labs_own_protocol::verdict::{self, Depth, Origin, Shown, Standing, Verdict};
 use serde_json::{Value, json};
@@ -33,7 +34,7 @@ pub fn run(
         true => print_json(&json(entry, recipe, &verdict, &laws, &findings)?)?,
         false => print_linked(&printable(&text(entry, recipe, &verdict, &laws)?))?,
     }
-    Ok(findings.verdict())
+    Ok(if verdict.standing.solves() { findings::Verdict::Holds } else { findings.verdict() })
 }
 
 /// The verdict on the script of a recipe, and the laws of its exercise. `watch` gets each change of the progress, and
@@ -69,14 +70,22 @@ pub fn text(
         script::exercise(entry, recipe)?
     );
     match &verdict.standing {
-        Standing::Proved => {
+        Standing::Proved | Standing::Passed | Standing::Tested(_) => {
+            let (sign, word) = if verdict.standing == Standing::Proved {
+                ("✓", "proved")
+            } else {
+                ("○", verdict::TESTED)
+            };
             for law in laws.iter().filter(|law| law.kind != Kind::Sometimes) {
-                writeln!(text, "  ✓ {}: proved", law.name)?;
+                writeln!(text, "  {sign} {}: {word}", label(law.name))?;
+            }
+            if let Some(why) = verdict.reservation() {
+                let solves = if verdict.standing.solves() { "solves" } else { "does not solve" };
+                writeln!(text, "{why}\nThe script {solves} the exercise.")?;
             }
         }
-        Standing::Tested(why) => writeln!(text, "{why}")?,
         Standing::Broken(breach) => {
-            writeln!(text, "\nthe counterexample to “{}”:", breach.law)?;
+            writeln!(text, "\nthe counterexample to “{}”:", label(breach.law))?;
             let way = counterexample(&breach.run);
             text.extend(report::Shown::new(entry, &way, None)?.map(|shown| shown.text()));
             if let Some(evidence) = &breach.run.evidence {
@@ -120,7 +129,7 @@ fn findings(verdict: &Verdict, laws: &[LawInfo], began: Instant) -> Findings {
         (_, Kind::Sometimes) => {
             verdict.example(law.name).map(counterexample).map_or(Answer::NotSeen, Answer::Seen)
         }
-        (Standing::Proved, _) | (_, Kind::Always) => Answer::Holds,
+        (Standing::Proved | Standing::Passed, _) | (_, Kind::Always) => Answer::Holds,
         _ => Answer::Open,
     };
     Findings {
@@ -130,7 +139,9 @@ fn findings(verdict: &Verdict, laws: &[LawInfo], began: Instant) -> Findings {
         laws: laws.iter().map(answer).collect(),
         end: match &verdict.standing {
             Standing::Proved => End::Complete,
-            Standing::Tested(why) => End::Cut(why.clone()),
+            Standing::Passed | Standing::Tested(_) => {
+                End::Cut(verdict.reservation().unwrap_or_default().to_owned())
+            }
             Standing::Broken(_) => End::Breached,
         },
         grain_us: None,
@@ -146,8 +157,7 @@ fn json(
     laws: &[LawInfo],
     findings: &Findings,
 ) -> anyhow::Result<Value> {
-    let counted =
-        verdict.searches.iter().filter(|it| it.is_complete || verdict.standing != Standing::Proved);
+    let counted = verdict.searches.iter().filter(|it| it.is_complete || !verdict.standing.solves());
     let limits = counted
         .clone()
         .map(|it| it.plan.budgets)
@@ -169,21 +179,33 @@ fn json(
     };
     let mut report = Report::new(entry, searched, laws, findings, None)?.json(None);
     let (broken, advice) = match &verdict.standing {
-        Standing::Broken(it) if it.origin == Origin::RandomRun => {
+        Standing::Broken(it) if it.origin != Origin::Search => {
             (json!({ "law": it.law, "why": it.why, "link": fragment(entry, &it.run.link) }), None)
         }
         Standing::Tested(why) => (Value::Null, Some(why)),
         _ => (Value::Null, None),
     };
     // This key speaks of the searches alone.
-    if verdict.searches.iter().all(|it| it.is_complete) {
+    if verdict.standing.solves() || verdict.searches.iter().all(|it| it.is_complete) {
         (report["end"], report["end_why"]) = (json!("complete"), Value::Null);
     }
     let runs = verdict.random.count;
+    if verdict.standing.solves() {
+        report["verdict"] = json!("holds");
+    }
+    report["standing"] = json!(match verdict.standing {
+        Standing::Proved => "proved within bounds",
+        Standing::Passed | Standing::Tested(_) => verdict::TESTED,
+        Standing::Broken(_) => "wrong",
+    });
+    report["long_run"] =
+        json!({ "requests": verdict.long_run.requests, "limit": verdict.long_run.limit });
     report["said"] = json!(verdict.lines()[0]);
     report["exercise"] = json!(script::exercise(entry, recipe)?);
-    report["random_runs"] =
-        json!((runs > 0).then(|| json!({ "runs": runs, "broken": broken, "advice": advice })));
+    report["random_runs"] = json!(
+        (runs > 0 || !broken.is_null())
+            .then(|| json!({ "runs": runs, "broken": broken, "advice": advice }))
+    );
     if let Some(deep) = verdict.deep {
         report["deep"] = json!({ "jobs": deep.jobs, "runs": deep.runs, "ended_early": deep.cut });
     }

@@ -90,7 +90,9 @@ impl Scripted {
             return "A property can be violated. This search did not find that, but the exercise’s own searches or random runs did.".to_owned();
         }
         if let Some(advice) = advice.as_ref().filter(|_| self.is_complete) {
-            return format!("This is no proof, though the search found no violation.\n{advice}");
+            return format!(
+                "No bug found, but the exercise’s own checks show too little.\n{advice}"
+            );
         }
         let more = advice.as_deref().unwrap_or(FREE);
         format!(
@@ -108,6 +110,10 @@ impl Scripted {
         if let Some(breach) = self.breach().filter(|breach| breach.law == law) {
             let text = format!("violated beyond this search: {}", breach.why);
             return Some(("broken", Words { tone: Tone::Lost, sign: "✕", text }));
+        }
+        if self.is_complete && self.is_in_doubt() && *answer == Answer::Holds {
+            let text = "no bug found".to_owned();
+            return Some(("holds", Words { tone: Tone::Plain, sign: "○", text }));
         }
         // A run ends at the script's error, before it can break another law.
         (self.has_failed && matches!(answer, Answer::Holds | Answer::NotSeen)).then(|| {

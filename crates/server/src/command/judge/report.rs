@@ -26,7 +26,7 @@ pub fn mark_text(mark: &Mark) -> String {
         printable(&reworded(&mark.ask))
     );
     let mut line = |what: &str, words: &str| text += &format!("  {what:<8} {}\n", printable(words));
-    mark.standing.iter().for_each(|words| line("verdict", words));
+    mark.standing_label().iter().for_each(|words| line("verdict", words));
     outcome.moves.iter().for_each(|words| line("move", words));
     for (goal, Finding { is_met, value, note, .. }) in mark.goals.iter().zip(&mark.findings) {
         line(

@@ -69,7 +69,7 @@ pub static TOOLS: [Tool; 4] = [
     Tool {
         name: "check_script",
         description: "Model-check a distributed protocol in JavaScript against an exercise. Returns a \
-            proof within bounds or a counterexample, and a link. `format` has the API, under the topic `script`.",
+            proof within bounds, “no bug found” or a counterexample, and a link. `format` has the API, under the topic `script`.",
         properties: || {
             json!({
                 "script": { "type": "string", "description": "The JavaScript itself, not a path." },

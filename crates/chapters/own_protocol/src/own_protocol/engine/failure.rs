@@ -7,6 +7,10 @@ use std::fmt;
 const NODE: [&str; 10] =
     ["id", "nodes", "peers", "state", "disk", "send", "reply", "setTimer", "cancelTimer", "assert"];
 
+const TOO_DEEP: &str = "The calls are nested too deep";
+const TOO_LONG: &str = "The code ran too long, and was stopped";
+const TOO_LARGE: &str = "The call needs more than 2 MiB of memory";
+
 /// Why a script cannot go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
@@ -29,6 +33,11 @@ impl Failure {
         Failure { is_limit: true, ..Failure::new(message, remedy) }
     }
 
+    /// Whether a call has run out of fuel, stack or memory. A right script may do so after very many requests.
+    pub fn is_exhaustion(&self) -> bool {
+        [TOO_DEEP, TOO_LONG, TOO_LARGE].contains(&self.message.as_str())
+    }
+
     /// The same with this line, unless it has one.
     pub fn or_at(self, line: Option<u32>) -> Failure {
         Failure { line: self.line.or(line), ..self }
@@ -42,10 +51,7 @@ impl Failure {
     }
 
     pub(super) fn too_deep() -> Failure {
-        Failure::new(
-            "The calls are nested too deep",
-            "Look for a function that calls itself without end.",
-        )
+        Failure::new(TOO_DEEP, "Look for a function that calls itself without end.")
     }
 
     pub(super) fn of_halt(halted: &Halted, source: &str) -> Failure {
@@ -57,7 +63,7 @@ impl Failure {
         });
         let failure = match halted.halt {
             Halt::OutOfFuel => Failure::new(
-                "The code ran too long, and was stopped",
+                TOO_LONG,
                 "Look for a loop that never ends. A handler cannot wait: it must return, and is called again for the next message.",
             ),
             Halt::TooDeep => Failure::too_deep(),
@@ -89,7 +95,7 @@ fn of_exception(message: &str, source: &str, line: Option<u32>) -> Failure {
             || message == "The script threw null" =>
         {
             let remedy = "Look for a string, an array or an object that grows in a loop.";
-            return Failure::new("The call needs more than 2 MiB of memory", remedy);
+            return Failure::new(TOO_LARGE, remedy);
         }
         _ if has("call stack") || has("stack overflow") => return Failure::too_deep(),
         _ if has("SyntaxError") && Outline::of(source).uses("await") > 0 => {

@@ -17,6 +17,7 @@ mod unique_ids;
 mod violation;
 
 pub use observed::{Observed, value_for};
+pub use one_leader::RIVALS_FROM;
 pub use plan::{Budgets, Ladder, Plan, Planned};
 pub use violation::Violation;
 

@@ -64,6 +64,9 @@ const LADDER: Ladder = Ladder {
     caveat: None,
 };
 
+/// The fewest requests with a rival, where a parameter sets their number.
+pub const RIVALS_FROM: i64 = 3;
+
 /// A rival in the latest term, or the first candidate of the next. A run ends with a new term, which must be won.
 fn next(seen: &Observed<'_>) -> Option<Vec<Ask>> {
     if seen.has_sent_all(2) {

@@ -3,13 +3,14 @@
 /// All that a script must pass, in the order in which it is tried.
 #[derive(Debug)]
 pub struct Ladder {
-    /// The searches that a proof needs, the cheapest first. They are small enough for a script that sends much.
+    /// The searches that a proof needs. They are small enough for a script that sends much. The first must show the
+    /// exercise's success: a script that never gets so far cannot violate the invariant.
     pub required: &'static [Plan],
     /// The number of random runs in which two majorities take turns. The other random runs are alike everywhere.
     pub duels: u32,
     /// Larger searches. Each can refute a script, and a proof names those that were finished.
     pub further: &'static [Plan],
-    /// What a proof leaves to the random runs, where that is the heart of the exercise.
+    /// The reason why no script is proved, where no small search can violate the invariant.
     pub caveat: Option<&'static str>,
 }
 

@@ -76,7 +76,7 @@ const LADDER: Ladder = Ladder {
         plan!([APPEND.of(7).to(1)], crashes: 1, timers: 1),
     ],
     caveat: Some(
-        "A change of leader has too many orders for model checking, so only the random runs try it.",
+        "This is no proof: a change of leader has too many orders of events to try them all.",
     ),
 };
 

@@ -1,5 +1,7 @@
 //! The order of a judgement, and the work that each part may take.
 
+use super::livelock;
+use super::long_run::{self, LongRun};
 use super::meter::Meter;
 use super::random::{self, Style};
 use super::recovery::Recovering;
@@ -11,6 +13,7 @@ use super::verdict::{Breach, Origin, Standing, Verdict};
 use crate::own_protocol::exercises::Plan;
 use crate::own_protocol::knobs::OwnProtocol;
 use crate::own_protocol::laws::{self, DONE, RUNS};
+use crate::own_protocol::state::SHORT_RUN;
 use crate::own_protocol::{advice, words};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -24,6 +27,12 @@ pub const PROOF_WORK: u64 = 70 * MILLION;
 const FURTHER_WORK: u64 = 50 * MILLION;
 const RUN_WORK: u64 = 50 * MILLION;
 const SHRINK_WORK: u64 = 60 * MILLION;
+/// The requests and the work of the long run before the random runs, and its work after them.
+const EARLY_REQUESTS: usize = 18;
+const EARLY_WORK: u64 = 3 * MILLION;
+pub const LONG_WORK: u64 = 27 * MILLION;
+/// The work of watching a loop that misses the goal.
+const LIVELOCK_WORK: u64 = 10 * MILLION;
 /// A proof needs so many random runs that were played to their end.
 const RUNS_MIN: u64 = 20;
 /// A budget of timers grows until it has passed this.
@@ -31,6 +40,7 @@ const TIMERS_MAX: u8 = 60;
 
 const TOO_LARGE: &str =
     "The script has more states than the model checker can try. That is no mistake.";
+const NOT_EXERCISED: &str = "The script never carried out the requests of one search, so that search could not have failed.";
 const TOO_FEW_RUNS: &str =
     "Too few random runs came to their end, because the script passes a limit or computes much.";
 const STILL_BUSY: &str = "The script was still busy when this run was cut off. If it only needs more time, use slower timers.";
@@ -41,6 +51,7 @@ pub enum Progress {
     /// This search from 1, of so many.
     Search(usize, usize),
     Run(u64),
+    LongRun,
     Shrinking,
 }
 
@@ -82,17 +93,24 @@ impl Judgement {
     }
 
     async fn climb(&mut self) -> Result<(), Breach> {
-        self.runner.meter.set_total(QUICK_WORK + self.random_work(0) + PROOF_WORK + FURTHER_WORK);
+        self.runner.meter.set_total(
+            QUICK_WORK + EARLY_WORK + self.random_work(0) + LONG_WORK + PROOF_WORK + FURTHER_WORK,
+        );
         let ladder = &self.runner.model.exercise.ladder;
         if !self.search_all(ladder.required, QUICK_WORK).await? {
             self.verdict.searches.pop();
         }
+        let mut long_run = LongRun::new(&self.runner);
+        self.play_long_run(&mut long_run, EARLY_REQUESTS, EARLY_WORK).await?;
         self.play_random_runs(0).await?;
+        self.play_long_run(&mut long_run, long_run::REQUESTS, LONG_WORK).await?;
         self.weigh_random_runs();
-        if !self.search_all(&ladder.required[self.verdict.searches.len()..], PROOF_WORK).await? {
-            self.doubt(TOO_LARGE.to_owned());
+        let left = &ladder.required[self.verdict.searches.len()..];
+        if !self.search_all(left, PROOF_WORK).await? && self.verdict.standing == Standing::Proved {
+            let has_ended = self.verdict.searches.iter().all(|search| search.is_complete);
+            self.doubt(if has_ended { NOT_EXERCISED } else { TOO_LARGE }.to_owned());
         }
-        if self.verdict.standing == Standing::Proved {
+        if self.verdict.standing.solves() {
             self.search_all(ladder.further, FURTHER_WORK).await?;
         }
         Ok(())
@@ -116,8 +134,9 @@ impl Judgement {
         let ladder = &self.runner.model.exercise.ladder;
         let all = ladder.required.len() + ladder.further.len();
         self.progress.set(Progress::Search(self.verdict.searches.len() + 1, all));
+        let needs_success = ladder.caveat.is_none() && plan == ladder.required[0];
         let (search, stopped) = loop {
-            let mut search = Search::new(plan);
+            let mut search = Search::new(plan, needs_success);
             let stopped = search.run(&mut self.runner, &mut self.known).await;
             let lacks_timers = search.carried_out.is_none() && search.has_held_timers;
             if stopped.is_some() || !lacks_timers || plan.budgets.timers >= TIMERS_MAX {
@@ -129,8 +148,27 @@ impl Judgement {
         search.carried_out.iter().for_each(|trace| self.note_example(DONE, trace));
         match stopped {
             Some((stop, trace)) => self.judge(stop, trace, Origin::Search).await.map(|()| false),
-            None => Ok(search.carried_out.is_some() || !search.has_held_timers),
+            None => Ok(search.carried_out.is_some()),
         }
+    }
+
+    /// Plays a part of the long run.
+    pub async fn play_long_run(
+        &mut self,
+        run: &mut LongRun,
+        requests: usize,
+        work: u64,
+    ) -> Result<(), Breach> {
+        self.progress.set(Progress::LongRun);
+        self.runner.meter.begin_part(work);
+        self.runner.allow(work);
+        let end = run.play(&mut self.runner, requests).await;
+        self.verdict.long_run = run.served.clone();
+        let Err(stop) = end else { return Ok(()) };
+        self.progress.set(Progress::Shrinking);
+        self.runner.allow(LONG_WORK);
+        let trace = run.shortened(&mut self.runner, stop).await;
+        self.judge(stop, trace, Origin::LongRun).await
     }
 
     /// Plays the random runs of a job. The styles take turns, so that each has used the same share of its work.
@@ -185,35 +223,47 @@ impl Judgement {
     }
 
     /// What it means that a search or a run has stopped.
-    async fn judge(&mut self, stop: Stop, trace: Trace, origin: Origin) -> Result<(), Breach> {
+    async fn judge(&mut self, stop: Stop, mut trace: Trace, origin: Origin) -> Result<(), Breach> {
         let exercise = self.runner.model.exercise;
         let law = match stop {
             Stop::Failed => RUNS,
             Stop::Unsafe => exercise.safety.name,
             Stop::Stuck => exercise.goal.name,
             Stop::Undecided => {
-                self.doubt(why(&self.runner.model, stop, &trace));
+                self.doubt(why(&self.runner.model, stop, &trace, &[]));
                 return Ok(());
             }
             Stop::OutOfWork => return Ok(()),
         };
         self.progress.set(Progress::Shrinking);
         // A search finds short runs by itself.
-        self.runner.allow(if origin == Origin::Search { SHRINK_WORK / 20 } else { SHRINK_WORK });
+        self.runner.allow(match origin {
+            Origin::Search => SHRINK_WORK / 20,
+            Origin::LongRun => SHRINK_WORK / 4,
+            Origin::RandomRun => SHRINK_WORK,
+        });
         let steps_found = trace.moves.len() as u64;
-        let (trace, model) = (shrink(&mut self.runner, stop, trace).await, &self.runner.model);
+        if trace.cluster.state.history.len() <= SHORT_RUN {
+            trace = shrink(&mut self.runner, stop, trace).await;
+        }
+        self.runner.allow(LIVELOCK_WORK);
+        let instead = match stop {
+            Stop::Stuck => livelock::describe(&mut self.runner, &mut trace).await,
+            _ => Vec::new(),
+        };
+        let model = &self.runner.model;
         Err(Breach {
             law,
-            why: why(model, stop, &trace),
+            why: why(model, stop, &trace, &instead),
             run: show(model, &trace),
             origin,
             steps_found,
         })
     }
 
-    /// Notes why there is no proof. The first reason counts.
+    /// Notes why the script does not solve the exercise. The first reason counts.
     fn doubt(&mut self, why: String) {
-        if self.verdict.standing == Standing::Proved {
+        if self.verdict.standing.solves() {
             self.verdict.standing = Standing::Tested(why);
         }
     }
@@ -225,8 +275,8 @@ impl Judgement {
     }
 }
 
-/// What is wrong at the end of a trace, in sentences.
-fn why(model: &OwnProtocol, stop: Stop, trace: &Trace) -> String {
+/// What is wrong at the end of a trace, in sentences. `instead` says what the servers keep doing.
+fn why(model: &OwnProtocol, stop: Stop, trace: &Trace, instead: &[String]) -> String {
     let state = &trace.cluster.state;
     if let Some(failure) = &state.failure.0 {
         return failure.to_string();
@@ -236,6 +286,7 @@ fn why(model: &OwnProtocol, stop: Stop, trace: &Trace) -> String {
     let prospect = match stop {
         Stop::Undecided => STILL_BUSY,
         Stop::Stuck if trace.cluster.agenda.booked.is_empty() => "No message or timer is left.",
+        Stop::Stuck if !instead.is_empty() => &instead.join(" "),
         Stop::Stuck => "That stays so when the run goes on without a fault.",
         _ => return wrong,
     };

@@ -6,6 +6,8 @@
 mod cluster;
 pub(super) mod deep;
 mod ladder;
+mod livelock;
+mod long_run;
 mod meter;
 mod random;
 mod recovery;
@@ -22,6 +24,7 @@ mod working;
 
 pub use super::evidence::{Clue, Evidence};
 pub use super::exercises::plan;
+pub use super::knobs::is_uncontested;
 pub use ladder::Progress;
 pub use shown::Shown;
 #[cfg(not(target_arch = "wasm32"))]
@@ -34,8 +37,8 @@ use super::runs::model_of;
 use kernel::Machine;
 use lab_kit::guide::{Decision, Deliberation, Finding, Missed};
 
-/// The value of each goal of a task whose script is only tested.
-pub const TESTED: &str = "not proved";
+/// The value of each goal of a task whose script has no known bug, and no proof.
+pub const TESTED: &str = "no bug found";
 
 /// The verdict on a machine's script, by its exercise. Another lab's machine gets none.
 pub fn of_machine(machine: &dyn Machine, in_each_pause: fn()) -> Option<Verdict> {
@@ -55,10 +58,16 @@ pub fn deliberate(start: &dyn Machine, solution: &dyn Machine) -> Result<Deliber
 fn decision(verdict: Verdict) -> Decision {
     let exercise = verdict.exercise.exercise();
     let laws = [RUNS, exercise.safety.name, exercise.goal.name];
+    let note = match &verdict.standing {
+        Standing::Tested(why) => format!("{why} {}", verdict.tried()),
+        _ => verdict.tried(),
+    };
     let goal = |law: &'static str| {
         let (is_met, value, note) = match &verdict.standing {
             Standing::Proved => (true, "proved", ""),
-            Standing::Tested(why) => (false, TESTED, if law == RUNS { &**why } else { "" }),
+            Standing::Passed | Standing::Tested(_) => {
+                (verdict.standing.solves(), TESTED, if law == RUNS { &*note } else { "" })
+            }
             Standing::Broken(breach) if breach.law == law => (false, "broken", &*breach.why),
             Standing::Broken(_) => (false, "not decided", ""),
         };

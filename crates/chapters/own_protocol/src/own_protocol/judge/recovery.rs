@@ -71,6 +71,11 @@ pub async fn recover(
     Ok(())
 }
 
+/// The next move while the schedule is not random. It began at this step.
+pub fn next_in_order(agenda: &mut Agenda, began: u32) -> Move {
+    next(agenda, began, false, false)
+}
+
 /// The next move of an agenda that is not empty. Messages that never end must not starve the timers.
 fn next(agenda: &mut Agenda, began: u32, is_random: bool, is_flooded: bool) -> Move {
     let Agenda { booked, now, step, dice } = agenda;

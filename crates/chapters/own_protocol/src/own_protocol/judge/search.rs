@@ -22,12 +22,16 @@ pub struct Searched {
     /// The states in which no event is booked.
     pub at_rest: u64,
     pub is_complete: bool,
+    /// Whether the script has carried out the requests in some run. Otherwise the search shows nothing.
+    pub is_exercised: bool,
 }
 
 pub struct Search {
     pub searched: Searched,
     /// The shortest run that carries out all requests of the plan, within its budgets.
     pub carried_out: Option<Trace>,
+    /// Whether that run must also show the success of the exercise.
+    needs_success: bool,
     /// Whether the budget has kept a timer from ringing.
     pub has_held_timers: bool,
     /// The budgets that were left in each state. Further ones of the same state stand under the next keys.
@@ -39,11 +43,12 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(plan: Plan) -> Search {
+    pub fn new(plan: Plan, needs_success: bool) -> Search {
         let count = Count { distinct: 1, generated: 1, depth: 1, ..Count::default() };
         Search {
-            searched: Searched { plan, count, at_rest: 0, is_complete: false },
+            searched: Searched { plan, count, at_rest: 0, is_complete: false, is_exercised: false },
             carried_out: None,
+            needs_success,
             has_held_timers: false,
             seen: ByFingerprint::default(),
             parents: Vec::new(),
@@ -94,7 +99,9 @@ impl Search {
         match runner.check(cluster).await {
             Err(stop) => Some((stop, self.with_past(here()))),
             Ok(laws) if laws.is_at_goal => {
-                if self.carried_out.is_none() && is_carried_out(plan, &cluster.state) {
+                let counts = laws.is_success || !self.needs_success;
+                if self.carried_out.is_none() && counts && is_carried_out(plan, &cluster.state) {
+                    self.searched.is_exercised = true;
                     self.carried_out = Some(self.with_past(here()));
                 }
                 None

@@ -5,7 +5,7 @@ use super::runner::Trace;
 use crate::own_protocol::evidence::Evidence;
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
 use crate::own_protocol::runs;
-use crate::own_protocol::state::{Action, Event};
+use crate::own_protocol::state::{Action, Event, SHORT_RUN};
 use kernel::{Cue, Deed, Machine, Model, Nature, Recipe, Span, Time, World, link};
 
 /// The time before a request or a fault.
@@ -51,7 +51,8 @@ pub fn show(model: &OwnProtocol, trace: &Trace) -> Shown {
 
 /// `None` where the run has ended before, because it has used its fuel.
 fn cue(world: &World<OwnProtocol>, taken: &Move, is_last: bool) -> Option<Cue> {
-    let offers = World::<OwnProtocol>::frame(world, world.now())?.agenda.offers();
+    let frame = World::<OwnProtocol>::frame(world, world.now())?;
+    let (offers, is_long) = (frame.agenda.offers(), frame.state.history.len() >= SHORT_RUN);
     let place = |event: &Event| offers.iter().position(|it| it.event == *event).map(|at| at as u32);
     let act = |action| world.resolve(&world.model().write_action(&action)).ok();
     let deed = match taken {
@@ -60,6 +61,7 @@ fn cue(world: &World<OwnProtocol>, taken: &Move, is_last: bool) -> Option<Cue> {
         Move::Copy(event) => Deed::Copy(place(event)?),
         Move::Crash(server) => act(Action::Crash(*server))?,
         Move::Kill(server) => act(Action::Kill(*server))?,
+        Move::Send(ask) if is_long && !is_last => world.resolve(&ask.shorthand()).ok()?,
         Move::Send(ask) => act(Action::Send { ask: *ask, is_last })?,
     };
     let at = match deed {

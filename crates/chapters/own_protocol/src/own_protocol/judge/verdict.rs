@@ -1,6 +1,7 @@
 //! A verdict, and its scope in words. Each number in them comes from a plan or a run that was tried.
 
 use super::cluster::Move;
+use super::long_run::Served;
 use super::runner::Trace;
 use super::search::Searched;
 use super::shown::Shown;
@@ -24,6 +25,8 @@ pub struct Verdict {
     pub searches: Vec<Searched>,
     /// The random runs.
     pub random: Played,
+    /// The long run without faults.
+    pub long_run: Served,
     /// The deep search, if one has followed.
     pub deep: Option<Deep>,
     pub(super) exercise: Key,
@@ -31,15 +34,24 @@ pub struct Verdict {
     pub(super) examples: Vec<(&'static str, Shown)>,
 }
 
-/// The three verdicts.
+/// The verdicts.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Standing {
-    /// The searches that a proof needs are complete, and nothing broke a law.
+    /// The searches that a proof needs are complete and could have failed, and nothing broke a law.
     Proved,
-    /// Nothing broke a law, but there is no proof. The text says why.
+    /// No bug was found in an exercise that has no proof. That solves it.
+    Passed,
+    /// No bug was found, but too little was shown to solve the exercise. The text says why.
     Tested(String),
     /// The script is wrong.
     Broken(Breach),
+}
+
+impl Standing {
+    /// Whether the script solves its exercise.
+    pub fn solves(&self) -> bool {
+        matches!(self, Standing::Proved | Standing::Passed)
+    }
 }
 
 /// A broken law, and a run that shows it.
@@ -63,6 +75,8 @@ pub enum Origin {
     Search,
     /// The last random run.
     RandomRun,
+    /// The long run without faults.
+    LongRun,
 }
 
 /// The work of a deep search, up to its violation.
@@ -124,10 +138,11 @@ impl Played {
 impl Verdict {
     pub(super) fn new(model: &OwnProtocol) -> Verdict {
         Verdict {
-            standing: Standing::Proved,
+            standing: model.exercise.ladder.caveat.map_or(Standing::Proved, |_| Standing::Passed),
             servers: model.servers,
             searches: Vec::new(),
             random: Played::default(),
+            long_run: Served::default(),
             deep: None,
             exercise: model.knobs.exercise,
             caveat: model.exercise.ladder.caveat,
@@ -142,12 +157,31 @@ impl Verdict {
 
     /// The verdict in a few words.
     pub fn title(&self) -> &'static str {
-        match (&self.standing, self.caveat) {
-            (Standing::Proved, None) => "Proved within these bounds.",
-            (Standing::Proved, Some(_)) => "Tested, and proved only within small bounds.",
-            (Standing::Tested(_), _) => "Tested, but not proved.",
-            (Standing::Broken(_), _) => "The script is wrong.",
+        match self.standing {
+            Standing::Proved => "Proved within these bounds.",
+            Standing::Passed | Standing::Tested(_) => "No bug found.",
+            Standing::Broken(_) => "The script is wrong.",
         }
+    }
+
+    /// The reason why a script without a known bug has no proof.
+    pub fn reservation(&self) -> Option<&str> {
+        match &self.standing {
+            Standing::Passed => self.caveat,
+            Standing::Tested(why) => Some(why),
+            _ => None,
+        }
+    }
+
+    /// What was tried, in one sentence for a table.
+    pub(super) fn tried(&self) -> String {
+        let runs =
+            self.random.count - self.random.cut + self.deep.map_or(0, |deep| deep.runs - deep.cut);
+        format!(
+            "Tried: {}, and a long run of {}.",
+            counted(runs, "random run"),
+            counted(self.long_run.requests, "request")
+        )
     }
 
     /// What was tried, in sentences. [`Verdict::bounds`] has the searches one by one.
@@ -167,12 +201,12 @@ impl Verdict {
 
     fn usual_scope(&self) -> String {
         match (&self.standing, self.searches.last()) {
-            (Standing::Proved, _) => {
-                let (searched, played) = (self.searched(), self.random.words());
-                Vec::from_iter([&*searched].into_iter().chain(self.caveat).chain([&*played, FREE]))
-                    .join(" ")
-            }
-            (Standing::Tested(_), _) => self.random.words(),
+            (Standing::Proved, _) => format!("{} {} {FREE}", self.searched(), self.played()),
+            (Standing::Passed | Standing::Tested(_), _) => format!("{} {FREE}", self.played()),
+            (Standing::Broken(Breach { origin: Origin::LongRun, .. }), _) => format!(
+                "A long run without faults found this after {}.",
+                counted(self.long_run.requests, "request")
+            ),
             (Standing::Broken(Breach { origin: Origin::Search, .. }), Some(last)) => {
                 format!("Model checking found this. It tried {}.", bounds(&last.plan))
             }
@@ -188,8 +222,13 @@ impl Verdict {
         }
     }
 
+    fn played(&self) -> String {
+        format!("{} {}", self.random.words(), self.long_run.words())
+    }
+
     fn searched(&self) -> String {
-        let complete = || self.searches.iter().filter(|it| it.is_complete);
+        let complete =
+            || self.searches.iter().filter(|search| search.is_complete && search.is_exercised);
         let searches = things(complete().count() as u64, "small search", "small searches");
         let states = counted(complete().map(|it| it.count.distinct).sum::<u64>(), "state");
         let requests = counted(
@@ -207,6 +246,9 @@ impl Verdict {
         let line = |it: &Searched| {
             let states = counted(it.count.distinct, "state");
             match it.is_complete {
+                true if !it.is_exercised => {
+                    format!("Never carried out in {states}: {}.", bounds(&it.plan))
+                }
                 true => format!("{}: all {states}.", bounds(&it.plan)),
                 false => format!("Not finished after {states}: {}.", bounds(&it.plan)),
             }

@@ -1,12 +1,15 @@
-//! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` proves each `solution.js`.
+//! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` judges each `solution.js`.
 
 mod deep;
 mod evidence;
+mod livelock;
+mod long_run;
 mod mutants;
 mod mutation;
+mod proofs;
 mod scripts;
 
-use super::ladder::PROOF_WORK;
+use super::ladder::{Judgement, PROOF_WORK, Progress};
 use super::random::{Style, play};
 use super::runner::{Runner, Stop};
 use super::{Breach, Judge, Origin, Standing, Verdict};
@@ -16,6 +19,7 @@ use crate::own_protocol::laws::{self, RUNS};
 use crate::own_protocol::scenarios::ANSWERS;
 use crate::own_protocol::{runs, words};
 use kernel::{Model, Time, link};
+use std::cell::Cell;
 use std::fs;
 use std::task::{Context, Poll, Waker};
 
@@ -45,13 +49,23 @@ fn runner(key: Key, source: &str) -> Runner {
     runner
 }
 
+fn judgement(key: Key, source: &str) -> Judgement {
+    let model = OwnProtocol::new(Knobs::of(key), Some(source)).unwrap();
+    Judgement::new(&model, Cell::new(Progress::Shrinking).into())
+}
+
 fn judge(key: Key, source: &str) -> Verdict {
     Judge::new(key, source).unwrap().finish(|| ())
 }
 
-/// The counterexample of a script. Its link must show in the lab what the judge has said.
+/// The counterexample of a script.
 fn breach(key: Key, source: &str) -> Breach {
     let Standing::Broken(breach) = judge(key, source).standing else { panic!("{source}") };
+    replayed(source, breach)
+}
+
+/// The same counterexample. Its link must show in the lab what the judge has said.
+fn replayed(source: &str, breach: Breach) -> Breach {
     let recipe = link::read(Knobs::KNOBS, OwnProtocol::VERSION, &breach.run.link).unwrap().recipe;
     let model = OwnProtocol::new(Knobs::read(&recipe.knobs), Some(source)).unwrap();
     let mut run = runs::start(&model, recipe);
@@ -79,9 +93,9 @@ fn a_syntax_error_and_a_missing_reply_are_counterexamples() {
 }
 
 #[test]
-fn random_runs_have_many_requests_and_five_servers_and_are_shrunk() {
+fn runs_have_many_requests_and_five_servers_and_are_shrunk() {
     let many = breach(Key::UniqueIds, &ANSWERS.replace("?? 0) + 1", "?? 0) % 10 + 1"));
-    assert_eq!((many.origin, many.run.steps), (Origin::RandomRun, 12));
+    assert_eq!((many.origin, many.run.steps), (Origin::LongRun, 12));
     let five = breach(Key::UniqueIds, &ANSWERS.replace("node.id", "node.id[1] % 4"));
     assert!(five.run.steps == 3 && five.run.link.contains("servers=5"), "{five:?}");
 }

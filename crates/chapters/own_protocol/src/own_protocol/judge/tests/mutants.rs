@@ -45,17 +45,17 @@ fn is_refuted(key: Key, source: &str) -> bool {
 
 fn judge_half(half: usize) {
     let wants_all = std::env::var("MUTANTS").is_ok_and(|it| it == "all");
-    let (mut refuted, mut proved, mut misjudged) = (0, 0, Vec::new());
+    let (mut refuted, mut passed, mut misjudged) = (0, 0, Vec::new());
     for (key, Mutant { name, source }) in all().skip(half).step_by(2) {
         let is_sampled = Fingerprint::of(&name).is_multiple_of(ONE_IN);
         match right().any(|it| it == name) {
             is_right if !wants_all && (is_right || !is_sampled) => {}
-            true if judge(key, &source).standing == Standing::Proved => proved += 1,
+            true if judge(key, &source).standing.solves() => passed += 1,
             false if is_refuted(key, &source) => refuted += 1,
             _ => misjudged.push(name),
         }
     }
-    println!("{refuted} mutants are refuted, and {proved} right ones are proved.");
+    println!("{refuted} mutants are refuted, and {passed} right ones pass.");
     assert!(refuted > 10 && misjudged.is_empty(), "{misjudged:#?}");
 }
 

@@ -1,13 +1,12 @@
 //! The scripts of each exercise get their verdicts. Large ones meet only the part of the judge that they test.
 
-use super::{breach, files, finish, runner};
+use super::{breach, files, finish, judgement, runner};
 use crate::own_protocol::exercises::Key::{self, *};
-use crate::own_protocol::judge::ladder::{Judgement, PROOF_WORK, Progress};
+use crate::own_protocol::judge::ladder::PROOF_WORK;
 use crate::own_protocol::judge::random::{Style, play};
 use crate::own_protocol::judge::runner::Stop;
 use crate::own_protocol::judge::shrink::shrink;
 use crate::own_protocol::laws::RUNS;
-use std::cell::Cell;
 
 #[test]
 fn each_opening_breaks_the_law_of_its_hints_in_few_steps() {
@@ -44,8 +43,7 @@ fn each_right_script_passes_the_searches_of_a_proof_and_some_random_runs() {
             }
             // Consensus has too many states for the plans of the register.
             if !["right-raft", "right-paxos"].contains(&name.as_str()) {
-                let mut judgement =
-                    Judgement::new(&runner.model, Cell::new(Progress::Shrinking).into());
+                let mut judgement = judgement(key, source);
                 let searched = judgement.search_all(key.exercise().ladder.required, PROOF_WORK);
                 assert_eq!(finish(searched), Ok(true), "{name}");
             }

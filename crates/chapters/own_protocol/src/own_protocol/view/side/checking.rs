@@ -56,6 +56,7 @@ impl Checking {
             None => "Checking".to_owned(),
             Some(Progress::Search(nth, all)) => format!("Search {nth} of {all}"),
             Some(Progress::Run(nth)) => format!("Random run {}", count(nth)),
+            Some(Progress::LongRun) => "Long run".to_owned(),
             Some(Progress::Shrinking) => "Shrinking a counterexample".to_owned(),
         }
     }
@@ -74,12 +75,18 @@ pub fn verdict(exercise: &Exercise, verdict: &Verdict) -> [Tag; 3] {
             "tone-ok",
             "✓ Yes.",
             [" ", verdict.title()].concat(),
-            format!("It keeps “{}” and “{}”.", exercise.safety.name, exercise.goal.name),
+            format!("It keeps “{}” and “{}”.", label(exercise.safety.name), exercise.goal.name),
+        ),
+        Standing::Passed => (
+            "tone-ok",
+            "✓ No bug found.",
+            " That solves the exercise.".to_owned(),
+            verdict.reservation().unwrap_or_default().to_owned(),
         ),
         Standing::Tested(advice) => (
             "tone-wait",
             verdict.title(),
-            " The script may still be wrong.".to_owned(),
+            " That does not solve the exercise yet.".to_owned(),
             advice.clone(),
         ),
         Standing::Broken(breach) => {

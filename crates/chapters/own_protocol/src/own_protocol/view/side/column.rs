@@ -276,7 +276,7 @@ impl Column {
     }
 
     fn announce(&mut self, props: &ColumnProps, verdict: Verdict) {
-        if verdict.standing == Standing::Proved {
+        if verdict.standing.solves() {
             props.request.emit(Request::Solved(props.exercise.exercise().key));
         }
         (self.checking, self.verdict) = (None, Some(verdict));
@@ -324,7 +324,7 @@ impl Column {
                 (answer.text(" ").child(plain(ctx, "Step through them", Msg::Show)), None)
             }
             Standing::Tested(_) => (answer, None),
-            Standing::Proved => {
+            Standing::Proved | Standing::Passed => {
                 let next =
                     Key::ALL.get(props.exercise as usize + 1).filter(|_| !props.is_teachers());
                 let next = next.map(|&next| {
@@ -342,8 +342,8 @@ impl Column {
     /// *Check*, which shows the progress while the judge works, and the button that stops it.
     fn buttons(&self, ctx: &Context<Self>) -> Tag {
         let checking = self.checking.as_ref();
-        let is_proved = self.verdict.as_ref().is_some_and(|it| it.standing == Standing::Proved);
-        let leads = checking.is_none() && !is_proved;
+        let is_solved = self.verdict.as_ref().is_some_and(|verdict| verdict.standing.solves());
+        let leads = checking.is_none() && !is_solved;
         let check =
             tag!(button, class: leads.then_some("go"), "aria-disabled": checking.map(|_| "true"))
                 .clicked(ctx.link().callback(|_| Msg::Check))
