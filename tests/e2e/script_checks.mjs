@@ -1,5 +1,6 @@
 // `cargo xtask bench page`, last part: the seconds from a press on Check to the verdict, for the opening script and
 // the right scripts of each exercise of the lab "Your own protocol", for the mistakes of Raft, and for scripts that never end.
+// It also prints the calls of the script a second. An argument keeps only the names that contain it.
 import { readdirSync, readFileSync } from "node:fs";
 
 import { launch, open } from "./support/chromium.mjs";
@@ -9,22 +10,46 @@ const SCRIPTS = new URL("../../crates/chapters/own_protocol/scripts/", import.me
 const RUNAWAYS = ["for (;;);", "const f = () => f() + 1; f();", "let a = 'a'; for (;;) a += a;", "/(a+)+b/.test('a'.repeat(60));"];
 const browser = await launch();
 
+// Runs before the page. It counts the prelude's calls, and the quick ones, which have two arguments.
+function countCalls() {
+  let prelude;
+  globalThis.scriptCalls = 0;
+  WebAssembly.Instance = new Proxy(WebAssembly.Instance, {
+    construct(Instance, given) {
+      const instance = new Instance(...given);
+      const call = instance.exports.qjs_call;
+      const counted = (callee, self, count, list) => {
+        prelude ??= callee;
+        globalThis.scriptCalls += Number(callee === prelude || count === 2);
+        return call(callee, self, count, list);
+      };
+      return call ? { exports: { ...instance.exports, qjs_call: counted } } : instance;
+    },
+  });
+}
+
 // Runs in the page.
 function check() {
+  globalThis.scriptCalls = 0;
   const begun = performance.now();
   document.querySelector(".script-check button").click();
   return new Promise((resolve) => {
     const standing = document.querySelector(".script-standing");
     new MutationObserver(() => {
       if (standing.querySelector(".script-answer")) {
-        resolve(`${((performance.now() - begun) / 1000).toFixed(2)} s, ${standing.textContent}`);
+        const seconds = (performance.now() - begun) / 1000;
+        resolve(`${seconds.toFixed(2)} s, ${Math.round(globalThis.scriptCalls / seconds)} calls a second, ${standing.textContent}`);
       }
     }).observe(standing, { childList: true });
   });
 }
 
 async function measure(name, exercise, source) {
+  if (!name.includes(process.argv[2] ?? "")) {
+    return;
+  }
   const { page, close } = await open(browser, { reducedMotion: "reduce" });
+  await page.addInitScript(countCalls);
   await openLab(page, process.env.FAULTLINE_URL, `exercise=${exercise}&seed=1`, "own-protocol");
   await page.locator("script-editor textarea").fill(source);
   console.log(`${name}: ${await page.evaluate(check)}`);

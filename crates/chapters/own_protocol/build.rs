@@ -3,6 +3,8 @@
 //! Only counters in the wasm itself reach inside built-in functions, and they count alike in every host. Each call,
 //! each round of a loop and each 64 bytes that are copied cost one fuel. Each frame costs 8 depth and one for each
 //! local. The engine traps when a counter falls below zero.
+//!
+//! A host function only passes the address of its arguments to the import `host_call`, and returns `undefined`.
 
 #![allow(clippy::disallowed_methods, reason = "a build is no model")]
 
@@ -20,6 +22,9 @@ use wasmparser::{FuncType, FunctionBody, Operator, Parser, Payload};
 
 /// The memory ends at 8 MiB.
 const PAGES_MAX: u64 = 128;
+
+/// The `JSValue` of `undefined`.
+const UNDEFINED: i64 = 3 << 32;
 
 type Reencoded<T = ()> = Result<T, reencode::Error<Infallible>>;
 
@@ -41,10 +46,15 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 fn with_counters(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     let (mut types, mut functions, mut globals) = (Vec::new(), Vec::new(), 0);
+    let mut host_call = None;
     for payload in Parser::new(0).parse_all(wasm) {
         match payload? {
             Payload::TypeSection(section) => {
                 types = section.into_iter_err_on_gc_types().collect::<Result<_, _>>()?;
+            }
+            Payload::ImportSection(section) => {
+                host_call =
+                    section.into_imports().flatten().position(|import| import.name == "host_call");
             }
             Payload::FunctionSection(section) => {
                 for index in section {
@@ -55,9 +65,10 @@ fn with_counters(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
             _ => {}
         }
     }
+    let host_call = host_call.ok_or("the engine does not import host_call")? as u32;
     let functions = functions.into_iter();
     let mut counters =
-        Counters { functions, fuel: globals, depth: globals + 1, spare: globals + 2 };
+        Counters { functions, host_call, fuel: globals, depth: globals + 1, spare: globals + 2 };
     let mut module = Module::new();
     counters.parse_core_module(&mut module, Parser::new(0), wasm)?;
     Ok(module.finish())
@@ -67,6 +78,8 @@ fn with_counters(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
 struct Counters {
     /// The types of the functions that are still to come.
     functions: std::vec::IntoIter<FuncType>,
+    /// The index of that import.
+    host_call: u32,
     fuel: u32,
     depth: u32,
     /// Holds the length of a copy while it is paid for.
@@ -83,6 +96,14 @@ impl Counters {
     fn trap_below_zero(&self, code: &mut Function) {
         code.instructions().global_get(self.fuel).global_get(self.depth).i32_or();
         code.instructions().i32_const(0).i32_lt_s().if_(BlockType::Empty).unreachable().end();
+    }
+
+    /// The body of all host functions, whose fourth parameter is `argv`.
+    fn host_function(&self) -> Function {
+        let mut code = Function::new([]);
+        code.instructions().local_get(3).i32_const(0).i32_const(0).i32_const(0).i32_const(0);
+        code.instructions().call(self.host_call).drop().i64_const(UNDEFINED).end();
+        code
     }
 
     fn pay_for_copy(&self, code: &mut Function) {
@@ -125,6 +146,12 @@ impl Reencode for Counters {
 
     fn parse_function_body(&mut self, all: &mut CodeSection, body: FunctionBody<'_>) -> Reencoded {
         let signature = self.functions.next().expect("each body has a type");
+        let host_call = Operator::Call { function_index: self.host_call };
+        if body.get_operators_reader()?.into_iter().flatten().any(|operator| operator == host_call)
+        {
+            all.function(&self.host_function());
+            return Ok(());
+        }
         let mut frame = 8 + signature.params().len() as i32;
         for locals in body.get_locals_reader()? {
             frame += locals?.0 as i32;

@@ -26,9 +26,12 @@ struct Parsed {
 impl Json {
     /// The value of a canonical text.
     pub fn parse(text: &str) -> Option<Json> {
-        serde_json::from_str::<Value>(text)
-            .ok()
-            .map(|_| Json::new(text.to_owned(), OnceCell::new()))
+        serde_json::from_str::<Value>(text).ok().map(|_| Json::of_canonical(text))
+    }
+
+    /// The value of a text that is known to be canonical.
+    pub fn of_canonical(text: &str) -> Json {
+        Json::new(text.to_owned(), OnceCell::new())
     }
 
     pub fn of(value: Value) -> Json {

@@ -203,7 +203,7 @@ impl<H: Host> Step<'_, H> {
         let before = self.state.servers[usize::from(server)].memory.clone();
         let is_start = input == Input::Start;
         let (mut to_itself, mut next) = (VecDeque::new(), Some(input));
-        let (mut calls, mut fuel) = (0, 0);
+        let mut chain = Vec::new();
         while let Some(input) = next {
             let outcome = self.call(server, input);
             self.cx.record(|_| self.state.journal.0.tally.handlers += 1);
@@ -219,8 +219,9 @@ impl<H: Host> Step<'_, H> {
                 let repeats = outcome.effects[..nth].iter().filter(|it| *it == effect).count();
                 self.apply(server, effect, repeats, &mut to_itself).map_err(at_handler)?;
             }
-            (calls, fuel, next) = (calls + 1, fuel + outcome.fuel, to_itself.pop_front());
-            if next.is_some() && (calls >= CALLS_MAX || fuel > STEP_FUEL) {
+            next = to_itself.pop_front();
+            chain.extend(next.is_some().then(|| Rc::clone(&outcome)));
+            if next.is_some() && self.is_too_long(&chain) {
                 return Err(at_handler(Failure::of_limit(
                     format!("{} sends messages to itself without end", server_name(server)),
                     "Send to node.peers, or use a timer to repeat something.",
@@ -233,6 +234,13 @@ impl<H: Host> Step<'_, H> {
         Ok(())
     }
 
+    /// Whether no further call may follow these in one step.
+    fn is_too_long(&self, chain: &[Rc<Outcome>]) -> bool {
+        let at_most: u32 = chain.iter().map(|outcome| outcome.fuel).sum();
+        let exact = || chain.iter().map(|outcome| self.model.script.fuel(outcome)).sum::<u32>();
+        chain.len() >= CALLS_MAX || (at_most > STEP_FUEL && exact() > STEP_FUEL)
+    }
+
     fn call(&mut self, server: u8, input: Input) -> Rc<Outcome> {
         let memory = self.state.servers[usize::from(server)].memory.clone();
         let outcome = self.model.script.call(Call {
@@ -241,7 +249,8 @@ impl<H: Host> Step<'_, H> {
             memory,
             input,
         });
-        self.cx.record(|_| self.state.journal.0.fuel += u64::from(outcome.fuel));
+        self.cx
+            .record(|_| self.state.journal.0.fuel += u64::from(self.model.script.fuel(&outcome)));
         outcome
     }
 

@@ -14,6 +14,10 @@ impl Instance {
         match *self {}
     }
 
+    pub fn listen(&mut self, _: super::bytes::Listener) {
+        match *self {}
+    }
+
     pub fn get(&self, _: &str) -> i32 {
         match *self {}
     }

@@ -9,14 +9,14 @@ use crate::own_protocol::json::Json;
 const DEPTH_MAX: usize = 66;
 
 /// The canonical text of a value, and its place in a sorted list.
-struct Part {
-    text: String,
-    rank: Rank,
+pub struct Part {
+    pub text: String,
+    pub rank: Rank,
 }
 
 /// Numbers by value, then strings by letters, then the rest by text. JavaScript compares in UTF-16.
 #[derive(PartialEq, PartialOrd)]
-enum Rank {
+pub enum Rank {
     Number(f64),
     String(Vec<u16>),
     Other,
@@ -110,7 +110,7 @@ impl Reader<'_> {
     }
 }
 
-fn sorted(mut parts: Vec<Part>) -> String {
+pub fn sorted(mut parts: Vec<Part>) -> String {
     parts.sort_by(|one, other| {
         let by_rank = one.rank.partial_cmp(&other.rank).expect("the numbers are finite");
         by_rank.then_with(|| one.text.encode_utf16().cmp(other.text.encode_utf16()))

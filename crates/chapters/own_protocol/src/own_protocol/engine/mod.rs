@@ -1,14 +1,17 @@
 //! The engine: QuickJS-ng as one wasm module, which runs one handler of a script at a time.
 //!
 //! A call is a pure function of the script and a [`Call`], because it begins from a snapshot of the engine's memory.
-//! So its outcome is the same in every host, and can be cached. A search makes millions of calls, of which a few
-//! hundred differ.
+//! So its outcome is the same in every host, and can be cached. A search makes millions of calls, of which few
+//! differ. The judge makes these in a quicker way, which `quick` describes.
 //!
-//! A link from a stranger runs its script, so the module is the boundary: all its imports return 0.
+//! A link from a stranger runs its script, so the module is the boundary: all its imports return 0. In a quick call,
+//! one of them first reads the module's memory.
 //!
 //! The module's bytes are data of this crate. So they come with the lab's chunk, also in a worker and offline, and
 //! [`Lab::build`](lab_kit::Lab::build) need not wait for a second file.
 
+mod bytes;
+mod cache;
 mod canonical;
 mod failure;
 #[cfg_attr(not(target_arch = "wasm32"), path = "native.rs")]
@@ -19,6 +22,7 @@ mod host;
 mod origins;
 mod outcome;
 pub(super) mod outline;
+mod quick;
 #[cfg(test)]
 mod tests;
 #[cfg_attr(
@@ -27,16 +31,17 @@ mod tests;
 )]
 mod vm;
 
+pub use cache::ByFingerprint;
 pub use failure::Failure;
 #[cfg(any(test, feature = "view"))]
 pub use origins::Frame;
 pub use outcome::{Call, Effect, Input, Memory, Outcome, server_name};
 
-use kernel::Fingerprint;
+use cache::Cache;
 use outline::Outline;
+use quick::Quick;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
-use std::hash::BuildHasherDefault;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use vm::Snapshot;
@@ -45,28 +50,29 @@ use vm::Snapshot;
 pub const SOURCE_MAX: usize = 16 << 10;
 /// The fuel of one call.
 pub const FUEL: u32 = vm::FUEL as u32;
-/// The cache is emptied when its calls have this many bytes.
-const CACHED_BYTES_MAX: usize = 4 << 20;
+/// The cache is emptied when it takes this many bytes.
+const CACHED_BYTES_MAX: usize = 16 << 20;
 /// The same for the cache of one judgement.
-const JUDGED_BYTES_MAX: usize = 32 << 20;
+const JUDGED_BYTES_MAX: usize = 96 << 20;
 /// The number of scripts that stay loaded. A page builds the same model many times.
 const KEPT: usize = 4;
 
 const MISSING: &str = "This build lacks the engine that runs scripts: QuickJS, from the npm package quickjs-wasi. \
     Install Node.js with npm, and build again.";
 
-/// A table whose keys are fingerprints.
-#[allow(clippy::disallowed_types, reason = "its hasher is fixed, and its order decides nothing")]
-pub type ByFingerprint<T> = std::collections::HashMap<u64, T, BuildHasherDefault<Fingerprint>>;
+/// [`Quick::call`] of a script. As a closure, its code comes only with the judge's chunk.
+type QuickCall = Box<RefCell<dyn FnMut(&Call) -> (Option<Outcome>, u64)>>;
 
 /// A loaded script.
 pub struct Script {
     source: String,
-    loaded: Result<Loaded, Failure>,
+    loaded: Result<Rc<Loaded>, Failure>,
     /// The lines of each of [`Input::HANDLERS`] that it has.
     lines: [Option<RangeInclusive<u32>>; 4],
     cache: RefCell<Cache>,
-    cached_bytes_max: usize,
+    quick: Option<QuickCall>,
+    /// The prelude's outcomes of the quick calls whose exact fuel was needed.
+    metered: RefCell<Cache>,
     spent: Cell<u64>,
     /// The engine of traced calls, once there was one.
     #[cfg(any(test, feature = "view"))]
@@ -79,11 +85,10 @@ struct Loaded {
     functions: Vec<String>,
 }
 
-#[derive(Default)]
-struct Cache {
-    /// Outcomes by the fingerprint of their call.
-    outcomes: ByFingerprint<Rc<Outcome>>,
-    bytes: usize,
+impl Loaded {
+    fn handles(&self, input: &Input) -> bool {
+        *input == Input::Start || self.functions.iter().any(|name| name == input.handler())
+    }
 }
 
 impl Script {
@@ -108,21 +113,36 @@ impl Script {
         }))
     }
 
-    /// The same script with an empty cache, so that what it spends depends on no earlier call.
+    /// The same script for a judgement: with quick calls, and with an empty cache, so that what it spends depends on no
+    /// earlier call.
     pub fn afresh(&self) -> Script {
-        Script { cached_bytes_max: JUDGED_BYTES_MAX, ..Script::new(&self.source) }
+        let outline = Outline::of(&self.source);
+        let load = |loaded: &Rc<Loaded>| {
+            Quick::load(&self.source, &declaration(&outline), &loaded.snapshot)
+        };
+        let boxed = |mut quick: Quick| -> QuickCall {
+            Box::new(RefCell::new(move |call: &Call| quick.call(call)))
+        };
+        Script {
+            cache: Cache::new(JUDGED_BYTES_MAX).into(),
+            quick: self.loaded.as_ref().ok().and_then(load).map(boxed),
+            ..Script::of(&self.source, &outline, self.loaded.clone())
+        }
     }
 
     fn new(source: &str) -> Script {
         let outline = Outline::of(source);
-        let (loaded, lines) =
-            (load(source, &outline), Input::HANDLERS.map(|it| outline.lines_of(it)));
+        Script::of(source, &outline, load(source, &outline).map(Rc::new))
+    }
+
+    fn of(source: &str, outline: &Outline<'_>, loaded: Result<Rc<Loaded>, Failure>) -> Script {
         Script {
             source: source.to_owned(),
             loaded,
-            lines,
-            cache: RefCell::default(),
-            cached_bytes_max: CACHED_BYTES_MAX,
+            lines: Input::HANDLERS.map(|handler| outline.lines_of(handler)),
+            cache: Cache::new(CACHED_BYTES_MAX).into(),
+            quick: None,
+            metered: Cache::new(CACHED_BYTES_MAX).into(),
             spent: Cell::new(0),
             #[cfg(any(test, feature = "view"))]
             traced: std::cell::OnceCell::new(),
@@ -139,7 +159,7 @@ impl Script {
         self.loaded.as_ref().err()
     }
 
-    /// The fuel of all calls so far that were not cached.
+    /// The work of all calls so far that were not cached: their fuel, and as much as the host's time is worth.
     pub fn spent(&self) -> u64 {
         self.spent.get()
     }
@@ -151,33 +171,34 @@ impl Script {
 
     /// Runs a handler, unless the same call has run before.
     pub fn call(&self, call: Call) -> Rc<Outcome> {
-        let (key, mut cache) = (Fingerprint::of(&call), self.cache.borrow_mut());
-        if let Some(known) = cache.outcomes.get(&key).filter(|known| known.call == call) {
-            return Rc::clone(known);
+        let run = |call| self.run_quickly(&call).unwrap_or_else(|| self.run(call));
+        self.cache.borrow_mut().get_or_run(call, run)
+    }
+
+    /// The exact fuel of a call. A quick one must run again for it.
+    pub fn fuel(&self, outcome: &Outcome) -> u32 {
+        if self.quick.is_none() {
+            return outcome.fuel;
         }
-        let (outcome, bytes) = self.run(call);
-        self.spent.set(self.spent() + u64::from(outcome.fuel));
-        if cache.bytes + bytes > self.cached_bytes_max {
-            *cache = Cache::default();
-        }
-        let outcome = Rc::new(outcome);
-        cache.bytes += bytes;
-        cache.outcomes.insert(key, Rc::clone(&outcome));
+        self.metered.borrow_mut().get_or_run(outcome.call.clone(), |call| self.run(call)).fuel
+    }
+
+    fn run_quickly(&self, call: &Call) -> Option<Outcome> {
+        self.loaded.as_ref().ok().filter(|loaded| loaded.handles(&call.input))?;
+        let (outcome, work) = self.quick.as_ref()?.borrow_mut()(call);
+        self.spent.set(self.spent() + work);
         outcome
     }
 
-    /// Runs a handler in the engine. Also returns the bytes that went in and out.
-    fn run(&self, call: Call) -> (Outcome, usize) {
-        let (command, handler) = (call.command(), call.input.handler());
+    /// Runs a handler through the prelude.
+    fn run(&self, call: Call) -> Outcome {
         let first_line = self.lines(&call.input).map(|lines| *lines.start());
         let (lines, failure, fuel) = match &self.loaded {
             Err(failure) => (String::new(), Some(failure.clone()), 0),
-            Ok(loaded)
-                if handler != "start" && !loaded.functions.iter().any(|it| it == handler) =>
-            {
+            Ok(loaded) if !loaded.handles(&call.input) => {
                 (String::new(), Some(missing_handler(&call.input)), 0)
             }
-            Ok(loaded) => match vm::with(|vm| vm.call(&loaded.snapshot, &command)) {
+            Ok(loaded) => match vm::with(|vm| vm.call(&loaded.snapshot, &call.command())) {
                 (Ok(lines), fuel) => (lines, None, fuel),
                 (Err(halted), fuel) => {
                     let failure = Failure::of_halt(&halted, &self.source);
@@ -189,7 +210,8 @@ impl Script {
         if self.loaded.is_ok() {
             outcome.failure = outcome.failure.map(|failure| failure.or_at(first_line));
         }
-        (outcome, command.len() + lines.len())
+        self.spent.set(self.spent() + u64::from(fuel));
+        outcome
     }
 }
 

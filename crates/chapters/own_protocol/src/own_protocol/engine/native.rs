@@ -1,13 +1,17 @@
 //! The host of the engine on this machine: the interpreter wasmi.
 
+use super::bytes::Listener;
 use std::sync::OnceLock;
 use wasmi::{Config, Engine, Linker, Memory, Module, Store, Val};
 
 pub const IS_AVAILABLE: bool = true;
 
+/// The listener of an instance, with the memory that it reads.
+type Heard = Option<(Listener, Memory)>;
+
 /// One instance of the engine's module.
 pub struct Instance {
-    store: Store<()>,
+    store: Store<Heard>,
     instance: wasmi::Instance,
     memory: Memory,
 }
@@ -23,13 +27,20 @@ impl Instance {
             Module::new(&Engine::new(&config), wasm).expect("the build made a valid module")
         });
         let (mut store, mut linker) =
-            (Store::new(module.engine(), ()), Linker::new(module.engine()));
+            (Store::new(module.engine(), None), Linker::new(module.engine()));
         for import in module.imports() {
             let signature = import.ty().func().expect("the engine imports only functions").clone();
-            let zero = |_: wasmi::Caller<'_, ()>, _: &[Val], results: &mut [Val]| {
-                results.fill(Val::I32(0));
-                Ok(())
-            };
+            let is_heard = import.name() == "host_call";
+            let zero =
+                move |caller: wasmi::Caller<'_, Heard>, given: &[Val], results: &mut [Val]| {
+                    if let (true, Some((listener, memory)), [Val::I32(address), ..]) =
+                        (is_heard, caller.data(), given)
+                    {
+                        listener(&mut memory.data(&caller), *address as u32);
+                    }
+                    results.fill(Val::I32(0));
+                    Ok(())
+                };
             linker.func_new(import.module(), import.name(), signature, zero).expect("a new name");
         }
         let instance =
@@ -46,6 +57,10 @@ impl Instance {
         let results = function.ty(&self.store).results().len();
         function.call(&mut self.store, &arguments, &mut result[..results]).ok()?;
         result[0].i32()
+    }
+
+    pub fn listen(&mut self, listener: Listener) {
+        *self.store.data_mut() = Some((listener, self.memory));
     }
 
     pub fn get(&self, global: &str) -> i32 {

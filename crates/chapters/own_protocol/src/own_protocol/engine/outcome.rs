@@ -7,9 +7,9 @@ use kernel::Span;
 use serde_json::Value;
 
 /// The most bytes of a server's state and disk together.
-const MEMORY_MAX: usize = 4 << 10;
+pub const MEMORY_MAX: usize = 4 << 10;
 /// The most bytes of a message or a reply.
-const MESSAGE_MAX: usize = 1 << 10;
+pub const MESSAGE_MAX: usize = 1 << 10;
 /// The most effects and logged lines of one call, as in the prelude.
 const LINES_MAX: usize = 2 * 32 + 20;
 
@@ -59,17 +59,29 @@ pub struct Call {
 }
 
 impl Call {
+    /// State, disk and the handler's arguments after the node, with commas between them.
+    pub(super) fn values(&self) -> String {
+        let (state, disk) = (self.memory.state.text(), self.memory.disk.text());
+        match &self.input {
+            Input::Start => format!("{state},{disk}"),
+            Input::Request(value) | Input::Timer(value) => {
+                format!("{state},{disk},{}", value.text())
+            }
+            Input::Message { from, body } => {
+                format!("{state},{disk},\"{}\",{}", server_name(*from), body.text())
+            }
+        }
+    }
+
+    /// Whether the memory afterwards is wanted. The observer's request has the id 0, and goes to a copy of the server.
+    pub(super) fn keeps_memory(&self) -> bool {
+        !matches!(&self.input, Input::Request(request) if request["msg_id"] == 0)
+    }
+
     /// The command for the prelude: handler, server, number of servers, the paths to marked objects among the values,
     /// the values, and whether the memory afterwards is wanted.
     pub(super) fn command(&self) -> String {
-        let (state, disk) = (self.memory.state.text(), self.memory.disk.text());
-        let values = match &self.input {
-            Input::Start => format!("[{state},{disk}]"),
-            Input::Request(it) | Input::Timer(it) => format!("[{state},{disk},{}]", it.text()),
-            Input::Message { from, body } => {
-                format!("[{state},{disk},\"{}\",{}]", server_name(*from), body.text())
-            }
-        };
+        let values = format!("[{}]", self.values());
         let mut marked = Vec::new();
         if values.contains("\"$") {
             find_marked(
@@ -78,8 +90,7 @@ impl Call {
                 &mut marked,
             );
         }
-        // Only the observer's request has this id, and it goes to a copy of the server.
-        let keeps_memory = !matches!(&self.input, Input::Request(it) if it["msg_id"] == 0);
+        let keeps_memory = self.keeps_memory();
         let (Call { server, servers, .. }, marked) = (self, Value::from(marked));
         format!(
             "[\"{}\",{server},{servers},{marked},{values},{keeps_memory}]",
@@ -122,6 +133,7 @@ pub struct Outcome {
     /// The lines of `console.log`.
     pub logged: Vec<String>,
     pub failure: Option<Failure>,
+    /// The fuel that it takes at most. [`Script::fuel`](super::Script::fuel) is exact.
     pub fuel: u32,
 }
 
@@ -149,12 +161,8 @@ fn read(call: &Call, lines: &str) -> Result<(Memory, Vec<Effect>), Failure> {
         )
     };
     let mut lines = lines.split('\n');
-    let mut value = |before: &Json| {
-        // One shared value is quicker to compare than two equal ones.
-        let after = lines.next().and_then(canonical::read).ok_or_else(damaged);
-        after.map(|after| if after == *before { before.clone() } else { after })
-    };
-    let memory = Memory { state: value(&call.memory.state)?, disk: value(&call.memory.disk)? };
+    let mut value = || lines.next().and_then(canonical::read).ok_or_else(damaged);
+    let memory = Memory { state: value()?, disk: value()? };
     if memory.state.text().len() + memory.disk.text().len() > MEMORY_MAX {
         return Err(too_large(&memory));
     }

@@ -224,7 +224,7 @@ fn a_runaway_is_stopped_and_the_next_call_is_right() {
         ("throw { get a() { for (;;); } };", "could not go on"),
     ];
     let right = handler("node.state = [req.type, 6 * 7];");
-    let expected = right.run(request()).0;
+    let expected = right.run(request());
     assert_eq!(expected.memory.state.text(), "[\"generate\",42]");
     let mut wrong = Vec::new();
     for (body, wanted) in runaways {
@@ -232,7 +232,7 @@ fn a_runaway_is_stopped_and_the_next_call_is_right() {
         for failure in [failure_of(&handler(body)), failure_of(&at_top)] {
             wrong.extend((!failure.contains(wanted)).then_some((body, failure)));
         }
-        assert_eq!(right.run(request()).0, expected, "after {body}");
+        assert_eq!(right.run(request()), expected, "after {body}");
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(failure_of(&handler("for (;;) node.peers.at(0);")).starts_with("Line 2:"));
@@ -254,7 +254,7 @@ fn a_script_has_only_the_globals_of_the_language() {
 fn nothing_but_state_and_disk_outlives_a_call() {
     let script = handler("Math.calls = (Math.calls ?? 0) + 1; node.state = Math.calls;");
     for _ in 0..2 {
-        assert_eq!(script.run(request()).0.memory.state.text(), "1");
+        assert_eq!(script.run(request()).memory.state.text(), "1");
     }
 }
 
@@ -314,7 +314,7 @@ fn a_cached_outcome_is_that_of_a_new_call() {
     let cached = script.cache.borrow().outcomes.clone();
     assert!(cached.len() > 50);
     for outcome in cached.values() {
-        assert_eq!(script.run(outcome.call.clone()).0, **outcome);
+        assert_eq!(script.run(outcome.call.clone()), **outcome);
     }
 }
 

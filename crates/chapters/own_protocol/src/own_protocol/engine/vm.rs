@@ -1,11 +1,13 @@
 //! QuickJS with the prelude in it: snapshots of its memory, and calls within limits.
 
+use super::bytes::Bytes;
 use super::host::{self, Instance};
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// QuickJS-ng with counters, as `build.rs` makes it. It is empty where the build lacked the package.
 static WASM: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/quickjs.wasm"));
+/// Any change of its text changes the fuel of runs a little, and so the step at which a run has used its fuel.
 const PRELUDE: &str = include_str!("prelude.js");
 
 /// The name of the script in stack traces.
@@ -27,7 +29,24 @@ const STRICT: i32 = 1 << 3;
 const RESULT_MAX: usize = 256 << 10;
 
 /// The memory of an engine at rest.
+#[derive(Clone)]
 pub struct Snapshot(Vec<u8>);
+
+impl Snapshot {
+    pub fn size(&self) -> usize {
+        self.0.len()
+    }
+
+    pub fn bytes_mut(&mut self, address: usize, length: usize) -> Option<&mut [u8]> {
+        self.0.get_mut(address.checked_sub(STACK_TOP)?..)?.get_mut(..length)
+    }
+}
+
+impl Bytes for Snapshot {
+    fn at(&mut self, address: usize, length: usize) -> Option<&[u8]> {
+        Some(self.bytes_mut(address, length)?)
+    }
+}
 
 /// Why code did not run to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,9 +64,9 @@ pub struct Halted {
     pub report: String,
 }
 
-/// The one engine of a thread. All scripts share it, because each call begins by restoring a snapshot.
+/// An engine. All scripts of a thread can share one, because each call begins by restoring a snapshot.
 pub struct Vm {
-    instance: Instance,
+    pub instance: Instance,
     /// The prelude's function, and the values `undefined` and `true`.
     handles: [i32; 3],
     /// The engine before any script.
@@ -84,9 +103,20 @@ impl Vm {
         Some(vm)
     }
 
+    /// Another engine, which runs from the same snapshots.
+    pub fn twin(&self) -> Vm {
+        Vm { instance: Instance::new(WASM), handles: self.handles, fresh: Rc::clone(&self.fresh) }
+    }
+
+    /// Goes back to the engine before any script.
+    pub fn begin(&mut self, fuel: i32) {
+        self.restore(&Rc::clone(&self.fresh));
+        self.refill(fuel);
+    }
+
     /// Runs a script's top level in a fresh engine, then gives the prelude a command.
     pub fn load(&mut self, source: &str, command: &str) -> Result<(Snapshot, String), Halted> {
-        self.restore(&Rc::clone(&self.fresh));
+        self.begin(FUEL);
         self.declare(source, command)
     }
 
@@ -98,14 +128,14 @@ impl Vm {
         source: &str,
         command: &str,
     ) -> Option<(Snapshot, i32)> {
-        self.restore(&Rc::clone(&self.fresh));
-        self.refill(FUEL);
+        self.begin(FUEL);
         let context = self.instance.call("qjs_get_context_ptr", &[])?;
         self.instance.call("JS_AddIntrinsicProxy", &[context])?;
         let tracer = self.eval(tracer, "tracer.js")?;
         Some((self.declare(source, command).ok()?.0, tracer))
     }
 
+    /// Does the work of [`Vm::load`] in the engine as it is.
     pub fn declare(&mut self, source: &str, command: &str) -> Result<(Snapshot, String), Halted> {
         // Compiling takes up to 100 fuel a byte.
         self.refill(FUEL + 100 * source.len() as i32);
@@ -162,7 +192,7 @@ impl Vm {
         self.explain(halt, "qjs_new_error")
     }
 
-    fn explain(&mut self, halt: Halt, get_error: &str) -> Halted {
+    fn explain(&mut self, halt: Halt, get_error: &'static str) -> Halted {
         self.refill(FUEL / 2);
         let mut report = || {
             self.instance.call("qjs_set_memory_limit", &[3 * HEAP])?;
@@ -179,7 +209,7 @@ impl Vm {
         self.instance.set("depth", DEPTH);
     }
 
-    fn snapshot(&mut self) -> Option<Snapshot> {
+    pub fn snapshot(&mut self) -> Option<Snapshot> {
         // With some free heap, a usual call does not grow the memory.
         self.refill(FUEL);
         let room = self.instance.call("wasm_malloc", &[PAGE as i32])?;
@@ -200,19 +230,19 @@ impl Vm {
         self.instance.set("__stack_pointer", STACK_TOP as i32);
     }
 
-    fn eval(&mut self, source: &str, file: &str) -> Option<i32> {
+    pub fn eval(&mut self, source: &str, file: &str) -> Option<i32> {
         let (text, file) = (self.put(source.as_bytes())?, self.put(file.as_bytes())?);
         self.instance.call("qjs_eval", &[text, source.len() as i32, file, STRICT])
     }
 
-    fn apply(&mut self, function: i32, arguments: &[i32]) -> Option<i32> {
+    pub fn apply(&mut self, function: i32, arguments: &[i32]) -> Option<i32> {
         let bytes: Vec<u8> = arguments.iter().flat_map(|it| it.to_le_bytes()).collect();
         let (list, [_, undefined, _]) = (self.put(&bytes)?, self.handles);
         self.instance.call("qjs_call", &[function, undefined, arguments.len() as i32, list])
     }
 
     /// Copies bytes and a final zero into the engine's heap.
-    fn put(&mut self, bytes: &[u8]) -> Option<i32> {
+    pub fn put(&mut self, bytes: &[u8]) -> Option<i32> {
         let at = self.instance.call("wasm_malloc", &[bytes.len() as i32 + 1])?;
         let address = self.within_memory(at, bytes.len() + 1)?;
         self.instance.write(address, &[bytes, &[0]].concat());
