@@ -1,8 +1,9 @@
 // The element `script-editor` of the lab own-protocol: prism-code-editor, driven by attributes. Only that lab's column
 // loads it. The bundler copies the modules that it imports (bundler/src/editor.rs).
 //
-// `text` is the script. `ran` has the lines of the handlers that ran, as in "1-3 5-12", and `failed` that of a failure.
-// `at` is the instant of that step. `label` is the field's name, and `keys` the id of its description.
+// `text` is the script. `ran` has the lines that explain the `step`, as in "12 5", `callers` those that led there, and
+// `failed` that of a failure. With `follows` the editor scrolls to them from the start. Setting `reveal` scrolls to a line.
+// `label` is the field's name, and `keys` the id of its description.
 // Each edit sends the event `input`.
 import { createEditor, languageMap } from "../node_modules/prism-code-editor/dist/index.js";
 import { defaultKeymap, editHistory, editorCommands, ignoreTab, setIgnoreTab } from "../node_modules/prism-code-editor/dist/extensions/commands/index.js";
@@ -30,7 +31,7 @@ for (const type of ["click", "keydown"]) {
 }
 
 class ScriptEditor extends HTMLElement {
-  static observedAttributes = ["text", "ran", "failed", "at"];
+  static observedAttributes = ["text", "ran", "callers", "failed", "step", "follows", "reveal"];
 
   /** @type {ReturnType<typeof createEditor> | undefined} */
   #editor;
@@ -71,6 +72,7 @@ class ScriptEditor extends HTMLElement {
       editor.textarea.setAttribute("aria-describedby", this.getAttribute("keys") ?? "");
       this.#mark();
     });
+    new ResizeObserver(() => this.#follow()).observe(this);
   }
 
   /** @param {string} name @param {string | null} _before @param {string | null} value */
@@ -82,38 +84,56 @@ class ScriptEditor extends HTMLElement {
       this.#isSetting = false;
     }
     this.#mark();
-    if (name !== "text" && !this.#isTyping) {
-      this.#reveal();
+    if (name === "reveal") {
+      this.#reveal(Number(value));
+    } else if (name !== "text") {
+      // By then the page has set the other attributes.
+      queueMicrotask(() => this.#follow());
     }
   }
 
   /** @param {boolean} isTyping */
   #setTyping(isTyping) {
     this.#isTyping = isTyping;
+    this.toggleAttribute("typing", isTyping);
     this.#mark();
   }
 
-  #mark() {
-    const ranges = this.#isTyping ? [] : (this.getAttribute("ran") ?? "").split(" ").map((it) => it.split("-").map(Number));
-    const lines = this.querySelectorAll(".pce-line");
+  /** @param {string} attribute */
+  #lines(attribute) {
+    const count = this.querySelectorAll(".pce-line").length;
     // A script that ends too early fails after its last line.
-    const failed = Math.min(Number(this.getAttribute("failed")), lines.length);
-    lines.forEach((line, index) => {
-      line.classList.toggle("ran", ranges.some(([first, last]) => first <= index + 1 && index + 1 <= last));
-      line.classList.toggle("failed", index + 1 === failed);
+    return (this.getAttribute(attribute)?.match(/\d+/g) ?? []).map((line) => Math.min(Number(line), count));
+  }
+
+  #mark() {
+    const [ran, callers, failed] = ["ran", "callers", "failed"].map((attribute) => this.#lines(attribute));
+    this.querySelectorAll(".pce-line").forEach((line, index) => {
+      line.classList.toggle("ran", !this.#isTyping && ran.includes(index + 1));
+      line.classList.toggle("caller", !this.#isTyping && callers.includes(index + 1));
+      line.classList.toggle("failed", failed.includes(index + 1));
     });
   }
 
-  // Scrolls the editor, and not the page, as little as shows the marked lines. A reader's own scrolling comes first.
-  #reveal() {
-    const failed = this.querySelectorAll(".failed");
-    const lines = failed.length > 0 ? failed : this.querySelectorAll(".ran");
+  // A reader's own scrolling and typing come first.
+  #follow() {
+    const follows = (isFollowing || this.hasAttribute("follows")) && !this.matches(":hover");
+    const [line] = [...this.#lines("failed"), ...(follows ? this.#lines("ran") : [])];
+    if (line && !this.#isTyping) {
+      this.#reveal(line);
+    }
+  }
+
+  // Scrolls the editor, and not the page. The conditions that led to a line stand above it, so they get most room.
+  /** @param {number} number */
+  #reveal(number) {
     const view = this.#editor?.container;
-    if (view && lines.length > 0 && (failed.length > 0 || (isFollowing && !this.matches(":hover")))) {
-      const { top, bottom } = view.getBoundingClientRect();
-      const above = lines[0].getBoundingClientRect().top - top - 8;
-      const below = lines[lines.length - 1].getBoundingClientRect().bottom - bottom + 8;
-      view.scrollTop += Math.min(above, Math.max(below, 0));
+    const line = this.querySelectorAll(".pce-line")[number - 1]?.getBoundingClientRect();
+    if (view && line) {
+      const { top, bottom, height } = view.getBoundingClientRect();
+      if (line.top < top + height / 4 || line.bottom > bottom - 8) {
+        view.scrollTop += line.top - top - Math.max(height - line.height, 0) * 0.6;
+      }
     }
   }
 }

@@ -51,8 +51,8 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   await check(page, /^✕ No\. The property “.+” is violated in \d+ steps[^]+Model checking found this/);
   const last = Number((await page.locator(".script-answer").innerText()).match(/(\d+) steps/)[1]);
   await isAt(page, last);
-  await marked(page, "ran", "function request");
-  for (const part of [".script-task", "script-editor", ".script-standing", ".script-check", ".transport"]) {
+  await marked(page, "ran", "node.reply");
+  for (const part of [".script-violation", "script-editor", ".script-standing", ".script-check", ".transport"]) {
     await assertInSight(page, part);
   }
 
@@ -65,8 +65,9 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   assert.equal(await playhead.getAttribute("aria-valuetext"), `step 2 of ${last}`);
   await playhead.fill("1");
   await isAt(page, 1);
-  await marked(page, "ran", "function start");
-  assert.equal(await page.locator(".pce-line.ran", { hasText: "function request" }).count(), 0);
+  await marked(page, "ran", "count = 0");
+  await page.getByText("Step 1 ran: start").waitFor();
+  assert.equal(await page.locator(".pce-line.ran", { hasText: "node.reply" }).count(), 0);
   await press(page, "Play");
   await isAt(page, last);
   await page.getByRole("button", { name: /^Play( again)?$/ }).waitFor();
@@ -160,6 +161,7 @@ function request(node, req) {
   await other.page.goto(page.url());
   await shows(other.page, runaway);
   await marked(other.page, "failed");
+  await other.page.getByRole("heading", { name: "The script fails" }).waitFor();
   await other.page.locator("#details", { hasText: `logs “${markup}”` }).waitFor();
   assert.equal(await other.page.locator("#printed").count(), 0);
   assert.doesNotMatch(await other.page.locator(".stage").innerText(), /fingerprint|version/);
@@ -178,7 +180,7 @@ test("an edit cancels a check, and each press gives the verdict of the command",
   const raft = shipped("replicated-log/solution");
   await openLab(page, site, `exercise=replicated-log&${script(raft)}`, LAB);
   await press(page, "Check");
-  await page.getByRole("button", { name: /^Random run \d/ }).waitFor();
+  await page.getByRole("button", { name: /^Checking: [1-9]/ }).waitFor();
   await field(page).fill(`${raft}\n`);
   await press(page, "Check");
   await press(page, "Cancel");
@@ -195,6 +197,65 @@ test("an edit cancels a check, and each press gives the verdict of the command",
   await page.getByText("The bounds of each search").click();
   assert.equal(await page.locator(".script-scope li:visible").count(), searches.length);
   assert.deepEqual(await violations(page), []);
+  assert.deepEqual(complaints, []);
+  await close();
+});
+
+test("a deep search can be cancelled, finds one bug with workers and without, and links to its steps", async () => {
+  const { page, complaints, close } = await newTab(STILL);
+  const source = shipped("deep-bug");
+  const refuted = /^✕ No.+The deep search found this/;
+  await openLab(page, site, `exercise=unique-ids&${script(source)}`, LAB);
+  await check(page, /^✓ Yes/);
+  const spy = await page.evaluateHandle(() => {
+    const spy = { alive: 0, reports: 0, mode: "stalled" };
+    globalThis.Worker = class extends Worker {
+      constructor(url, options) {
+        super(url, options);
+        spy.alive++;
+        this.addEventListener("message", ({ data }) => (spy.reports += Number(/"law"/.test(data))));
+      }
+      postMessage(message) {
+        if (spy.mode === "working") {
+          super.postMessage(message);
+        } else if (spy.mode === "broken") {
+          setTimeout(() => this.dispatchEvent(new Event("error")));
+        }
+      }
+      terminate() {
+        spy.alive--;
+        super.terminate();
+      }
+    };
+    return spy;
+  });
+  await press(page, "Search deeper");
+  await page.getByRole("progressbar", { name: "Searching deeper" }).waitFor();
+  await press(page, "Cancel");
+  await stands(page, /^✓ Yes/);
+
+  await spy.evaluate((spy) => (spy.mode = "working"));
+  await press(page, "Search deeper");
+  await stands(page, refuted);
+  const { alive, reports } = await spy.jsonValue();
+  assert.ok(alive === 0 && reports > 0, "a worker has found the bug, and all have ended");
+  assert.equal(await page.getByRole("button", { name: /^Next exercise|solved$/ }).count(), 0);
+  const verdict = await page.locator(".script-standing").innerText();
+  for (const nth of [0, 1]) {
+    const link = page.locator(".script-violation button").nth(nth);
+    const number = (await link.innerText()).replace("step ", "");
+    await link.click();
+    await isAt(page, number);
+    await page.getByText(`Step ${number} ran: request`).waitFor();
+    assert.match((await page.locator(".pce-line.ran").allInnerTexts()).join(), /^\s*node\.reply.+;\s*$/);
+  }
+
+  await spy.evaluate((spy) => (spy.mode = "broken"));
+  await field(page).fill(`${source}\n`);
+  await check(page, /^✓ Yes/);
+  await press(page, "Search deeper");
+  await stands(page, refuted);
+  assert.equal(await page.locator(".script-standing").innerText(), verdict);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -260,11 +321,14 @@ test("only this lab's column asks for the editor, and without it a plain field w
   await close();
 });
 
-test("a counterexample scrolls to its handler, and the reference opens beside the code", async () => {
+test("a counterexample scrolls to its line, and the reference opens beside the code", async () => {
   const { page, close } = await newTab({ ...STILL, viewport: { width: 1280, height: 800 } });
   await openLab(page, site, "task=pay-once", LAB);
   await page.locator("script-editor textarea").waitFor();
   await check(page, /^✕ No/);
+  await page.waitForFunction(() => document.querySelector(".prism-code-editor").scrollTop > 0);
+  await page.locator(".prism-code-editor").evaluate((view) => view.scrollTo(0, 0));
+  await page.locator(".script-ran p button").last().click();
   await page.waitForFunction(() => document.querySelector(".prism-code-editor").scrollTop > 0);
   const before = await page.locator("script-editor").boundingBox();
   await press(page, "What a node can do");

@@ -1,6 +1,6 @@
-// Unique ids with a rare bug: n5 loses its count if it crashes after exactly seven ids.
+// Unique ids with a rare bug: a server loses its count if it crashes after exactly nine ids.
 function start(node) {
-  if (node.id === "n5" && node.disk.count === 7) node.disk.count = 0;
+  if (node.disk.count === 9) node.disk.count = 0;
 }
 
 function request(node, req) {

@@ -328,3 +328,14 @@ fn a_named_exercise_overrules_what_the_script_answers() {
     );
     refused(&["sweep", "cdn", "--exercise=counter"], b"", "has no exercises");
 }
+
+#[test]
+fn a_deep_search_refutes_a_script_with_a_rare_bug() {
+    let script = include_str!("../../../chapters/own_protocol/scripts/deep-bug.js");
+    let done = check("unique-ids", script, &["--deep", "--threads", "2", "--json"]);
+    let report = done.json();
+    assert_eq!((done.code, &report["random_runs"]["broken"]["law"]), (Some(1), &json!(UNIQUE)));
+    assert!(report["deep"]["runs"].as_u64() > Some(0), "{report}");
+    assert_eq!(check("unique-ids", script, &["--deep", "--param", "servers=5"]).code, Some(64));
+    assert_eq!(faultline(&["check", "hash-ring", "--deep"], b"").code, Some(64));
+}

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 /// A word or a sign outside comments and strings.
 pub struct Token<'a> {
     pub text: &'a str,
-    line: u32,
+    pub line: u32,
     /// The number of brackets around it. A bracket itself stands outside its pair.
     pub depth: u32,
 }

@@ -53,6 +53,14 @@ impl Jobs {
         Some(job)
     }
 
+    /// Takes back the jobs that are under way, so that they are handed out again.
+    #[cfg(feature = "view")]
+    pub fn take_back(&mut self) {
+        for report in &mut self.reports {
+            report.take_if(|report| matches!(report, Report::Working { .. }));
+        }
+    }
+
     /// Whether a job must go on: it is not done, and no lower job has found a violation.
     pub fn needs(&self, job: u32) -> bool {
         matches!(self.reports.get(job as usize - 1), Some(Some(Report::Working { .. })))

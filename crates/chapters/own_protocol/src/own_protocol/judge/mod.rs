@@ -20,6 +20,8 @@ mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
 mod verdict;
+#[cfg(any(test, feature = "view"))]
+mod wire;
 mod working;
 
 pub use super::evidence::{Clue, Evidence};

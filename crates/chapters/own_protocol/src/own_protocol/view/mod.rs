@@ -29,6 +29,7 @@ use lab_kit::guide::TextJudge;
 use lab_kit::view::side::Side;
 use lab_kit::view::space_time::SpaceTime;
 use lab_kit::view::{Scene, View};
+use lab_kit::web::real::Work;
 use reading::{Foot, Reading};
 use step::Step;
 use widgets::circle::Place;
@@ -85,6 +86,10 @@ impl View for OwnProtocol {
 
     fn side() -> Option<&'static Chunk<Side>> {
         Some(&side::SIDE)
+    }
+
+    fn side_work() -> Option<&'static Chunk<Work>> {
+        Some(&side::worker::WORK)
     }
 
     fn judge() -> Option<&'static Chunk<TextJudge>> {

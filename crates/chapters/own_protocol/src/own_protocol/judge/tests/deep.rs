@@ -5,7 +5,7 @@ use crate::own_protocol::exercises::Key::UniqueIds;
 use crate::own_protocol::judge::deep::{Jobs, Report};
 use crate::own_protocol::judge::random::DEEP_JOBS;
 use crate::own_protocol::judge::verdict::Deep;
-use crate::own_protocol::judge::{Breach, Judge, Standing, Verdict, search_deeper};
+use crate::own_protocol::judge::{Breach, Judge, Origin, Standing, Verdict, search_deeper};
 
 const RARE_BUG: &str = include_str!("../../../../scripts/deep-bug.js");
 
@@ -63,4 +63,12 @@ fn the_progress_of_a_large_script_rises_and_its_search_can_be_cancelled() {
         assert!(job.advance().is_continue());
     }
     assert!(search_deeper(&passed(), &slow, 2, &mut |_| true).is_err());
+}
+
+#[test]
+fn a_report_survives_its_way_from_a_worker() {
+    let found = Breach { origin: Origin::RandomRun, ..breach(UniqueIds, "function request() {}") };
+    for report in [Report::Working { percent: 7 }, done(None), done(Some(found))] {
+        assert_eq!(Report::read(UniqueIds.exercise(), &report.write()), Some(report));
+    }
 }

@@ -1,71 +1,97 @@
-//! *Check*: the judge at work in slices of time, and its verdict in words.
+//! *Check* and *Search deeper* at work, and their verdict in words.
 
+use super::deeper::{Deeper, News};
+use super::slices::Slices;
 use crate::own_protocol::exercises::{Exercise, Key};
 use crate::own_protocol::judge::{Judge, Progress, Standing, Verdict};
 use crate::own_protocol::laws::RUNS;
-use gloo::events::EventListener;
-use lab_kit::measure::numbers::{count, counted};
+use lab_kit::measure::numbers::counted;
 use lab_kit::released_names::label;
-use lab_kit::web::browser::{now_ms, words};
 use std::ops::ControlFlow;
-use wasm_bindgen::JsValue;
-use web_sys::{MessageChannel, MessagePort};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// How long the judge works before the page may draw and hear the user, in milliseconds.
-const SLICE_MS: f64 = 50.0;
+const DEEPER: &str = "About ten times the random runs, on all cores. It can take minutes.";
 
 /// A judgement that is under way. Dropping it cancels it.
-pub struct Checking {
-    judge: Judge,
-    progress: Option<Progress>,
-    /// A message comes at once. A timer would wait 4 ms, and a second in a hidden tab.
-    wake: MessagePort,
-    _woken: EventListener,
+pub enum Checking {
+    Usual { judge: Judge, slices: Slices, is_shrinking: bool },
+    Deep(Box<Deeper>),
 }
 
 impl Checking {
-    /// `on_due` hears when it is time to [`work`](Checking::work).
-    pub fn begin(exercise: Key, source: &str, on_due: Callback<()>) -> Result<Checking, String> {
+    /// The usual judgement. `on_news` hears when it is time to [`advance`](Checking::advance).
+    pub fn begin(
+        exercise: Key,
+        source: &str,
+        on_news: &Callback<News>,
+    ) -> Result<Checking, String> {
         let judge = Judge::new(exercise, source)?;
-        let channel = MessageChannel::new().map_err(|why| words(&why))?;
-        let woken = EventListener::new(&channel.port1(), "message", move |_| on_due.emit(()));
-        channel.port1().start();
-        _ = channel.port2().post_message(&JsValue::NULL);
-        Ok(Checking { judge, progress: None, wake: channel.port2(), _woken: woken })
+        let slices = Slices::begin(on_news.reform(|()| News::Slice))?;
+        Ok(Checking::Usual { judge, slices, is_shrinking: false })
     }
 
-    /// Judges for one slice of time.
-    pub fn work(&mut self) -> Option<Verdict> {
-        let end = now_ms() + SLICE_MS;
-        while now_ms() < end {
-            match self.judge.advance() {
-                ControlFlow::Break(verdict) => return Some(verdict),
-                ControlFlow::Continue(progress) => self.progress = Some(progress),
-            }
+    /// Goes on. The last call gives the verdict.
+    pub fn advance(&mut self, news: News) -> Result<Option<Verdict>, String> {
+        match self {
+            Checking::Deep(deeper) => deeper.advance(news),
+            Checking::Usual { judge, slices, is_shrinking } => Ok(slices.fill(|| {
+                let advanced = judge.advance();
+                *is_shrinking = matches!(advanced, ControlFlow::Continue(Progress::Shrinking));
+                advanced.break_value()
+            })),
         }
-        _ = self.wake.post_message(&JsValue::NULL);
-        None
     }
 
-    /// How far it is.
-    pub fn progress(&self) -> String {
-        match self.progress {
-            None => "Checking".to_owned(),
-            Some(Progress::Search(nth, all)) => format!("Search {nth} of {all}"),
-            Some(Progress::Run(nth)) => format!("Random run {}", count(nth)),
-            Some(Progress::LongRun) => "Long run".to_owned(),
-            Some(Progress::Shrinking) => "Shrinking a counterexample".to_owned(),
+    /// The work in words, and the percent of it that is done.
+    pub fn progress(&self) -> (&'static str, u32) {
+        match self {
+            Checking::Usual { is_shrinking: true, .. } => ("Shrinking a counterexample", 99),
+            Checking::Usual { judge, .. } => ("Checking", judge.percent()),
+            Checking::Deep(deeper) => ("Searching deeper", deeper.percent()),
         }
     }
 }
 
-impl Drop for Checking {
-    fn drop(&mut self) {
-        self.wake.close();
-    }
+/// The presses that the row of buttons reports.
+#[derive(Clone, Copy)]
+pub enum Press {
+    Check,
+    Deeper,
+    Cancel,
+}
+
+/// *Check*, which shows the progress of any judgement, and beside it *Cancel* or *Search deeper*.
+pub fn buttons(
+    checking: Option<&Checking>,
+    verdict: Option<&Verdict>,
+    on: &Callback<Press>,
+) -> Tag {
+    let progress = checking.map(Checking::progress);
+    let leads = checking.is_none() && !verdict.is_some_and(|verdict| verdict.standing.solves());
+    let check =
+        tag!(button, class: leads.then_some("go"), "aria-disabled": checking.map(|_| "true"))
+            .clicked(on.reform(|_| Press::Check))
+            .text(
+                progress
+                    .map_or("Check".to_owned(), |(work, percent)| format!("{work}: {percent} %")),
+            );
+    let bar = progress
+        .map(|(work, percent)| tag!(progress, "aria-label": work, max: "100", value: percent));
+    let can_deepen = verdict.is_some_and(|verdict| {
+        verdict.deep.is_none() && !matches!(verdict.standing, Standing::Broken(_))
+    });
+    let second = match checking {
+        Some(_) => Some(("Cancel", None, Press::Cancel)),
+        None => can_deepen.then_some(("Search deeper", Some(DEEPER), Press::Deeper)),
+    };
+    let second = second.map(|(name, help, press)| {
+        tag!(button, title: help).key("second").clicked(on.reform(move |_| press)).text(name)
+    });
+    // With keys, a button keeps the focus while the bar comes and goes.
+    let parts = [Some(check.key("check")), bar.map(|bar| bar.key("bar")), second];
+    tag!(div, class: "script-check").children(parts.into_iter().flatten())
 }
 
 /// A verdict in words: the answer, its reason, and what was tried.

@@ -1,10 +1,13 @@
 //! The column's own state: the text in the editor, the judgement that is under way, and the latest verdict.
 
-use super::checking::{self, Checking};
+use super::checking::{self, Checking, Press};
+use super::deeper::{Deeper, News};
 use super::drafts;
-use super::editor::{Editor, Marks};
+use super::editor::Editor;
 use super::folds::Folds;
 use super::heading::heading;
+use super::marks::Marks;
+use super::violation::ShownRun;
 use crate::own_protocol::engine::{SOURCE_MAX, Script};
 use crate::own_protocol::exercises::Key;
 use crate::own_protocol::judge::{Breach, Standing, Verdict};
@@ -12,6 +15,7 @@ use gloo::timers::callback::Timeout;
 use lab_kit::document;
 use lab_kit::view::side::Request;
 use lab_kit::web::download;
+use lab_kit::web::real::Hire;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use widgets::tag;
@@ -31,6 +35,7 @@ pub struct ColumnProps {
     /// The script of the run in the picture.
     pub source: Rc<str>,
     pub marks: Marks,
+
     pub fits_address: bool,
     /// The page's ways on from a solved task.
     pub onwards: Html,
@@ -67,6 +72,7 @@ pub struct Column {
     replaced: Option<Rc<str>>,
     checking: Option<Checking>,
     verdict: Option<Verdict>,
+    run: ShownRun,
     on_text: Callback<String>,
     on_replace: Callback<&'static str>,
 }
@@ -85,10 +91,10 @@ pub enum Msg {
     Undo,
     OpenDraft,
     OverwriteDraft,
-    Check,
-    /// The judge may work for a slice of time.
-    Work,
-    Cancel,
+    Pressed(Press),
+    Judging(News),
+    /// The run in the picture may be another one.
+    Replayed,
     /// Brings the counterexample's beginning into the picture, and leads to the player.
     Show,
     Choose(Key),
@@ -110,7 +116,7 @@ impl Component for Column {
             && props.task.as_deref().is_some_and(|it| it != props.exercise.exercise().opening)
         {
             // A teacher opens the link of a solution to see its verdict.
-            ctx.link().send_message(Msg::Check);
+            ctx.link().send_message(Msg::Pressed(Press::Check));
         }
         column
     }
@@ -121,6 +127,7 @@ impl Component for Column {
             drafts::save_unsent(&self.slot, None);
             *self = Column::of_page(ctx);
         }
+        self.run.refresh(ctx.link(), source);
         true
     }
 
@@ -148,13 +155,17 @@ impl Component for Column {
                 self.other_draft = None;
                 self.save_draft(props);
             }
-            Msg::Check => self.check(ctx),
-            Msg::Work => {
-                if let Some(verdict) = self.checking.as_mut().and_then(Checking::work) {
-                    self.announce(props, verdict);
+            Msg::Pressed(Press::Check) => self.check(ctx),
+            Msg::Pressed(Press::Deeper) => self.search_deeper(ctx),
+            Msg::Judging(news) => {
+                match self.checking.as_mut().map(|checking| checking.advance(news)) {
+                    Some(Ok(Some(verdict))) => self.announce(props, verdict),
+                    Some(Err(why)) => self.give_up(why),
+                    _ => {}
                 }
             }
-            Msg::Cancel => self.checking = None,
+            Msg::Pressed(Press::Cancel) => self.checking = None,
+            Msg::Replayed => return self.run.refresh(ctx.link(), &props.source),
             Msg::Show => {
                 self.show_counterexample(props, |breach| &breach.run.beginning);
                 go_to_player();
@@ -172,26 +183,33 @@ impl Component for Column {
         let on_choose = (!props.is_teachers()).then(|| link.callback(Msg::Choose));
         // The run's lines are those of the page's text.
         let marks = match &self.problem {
-            Some((_, line)) => Marks { failed: *line, ..Marks::default() },
+            Some((_, line)) => Marks::of_failure(*line),
             None if self.text == props.source => props.marks.clone(),
             None => Marks::default(),
         };
+        let run = Some(&self.run).filter(|_| self.text == props.source);
+        let follows = run.is_some_and(ShownRun::has_cues);
+        let violation = run.and_then(|run| run.violation(props.marks.step, go_to_player));
+        let is_refuted = matches!(
+            self.verdict,
+            Some(Verdict { standing: Standing::Broken(_), deep: Some(_), .. })
+        );
         let again = match self.replaced {
             Some(_) => plain(ctx, "Undo", Msg::Undo),
             None => plain(ctx, "Start again", Msg::Replace(props.start().into())),
         };
         let on_key = link.batch_callback(|key: KeyboardEvent| {
             let is_check = key.key() == "Enter" && (key.ctrl_key() || key.meta_key());
-            is_check.then(|| key.prevent_default()).map(|()| Msg::Check)
+            is_check.then(|| key.prevent_default()).map(|()| Msg::Pressed(Press::Check))
         });
         let on_leave = link.callback(|_: FocusEvent| Msg::Left);
         html! {
             <section class="script-side" aria-label="Exercise" onkeydown={on_key} onfocusout={on_leave}>
-                { heading(props.exercise, on_choose.as_ref()) }
+                { heading(props.exercise, on_choose.as_ref(), violation, is_refuted) }
                 { self.notes(ctx) }
-                <Editor text={&self.text} {marks} on_text={&self.on_text}>{ Html::from(again) }</Editor>
+                <Editor text={&self.text} {marks} {follows} on_text={&self.on_text}>{ Html::from(again) }</Editor>
                 { self.standing(ctx) }
-                { self.buttons(ctx) }
+                { checking::buttons(self.checking.as_ref(), self.verdict.as_ref(), &link.callback(Msg::Pressed)) }
                 <Folds exercise={props.exercise} is_checking={self.checking.is_some()}
                     on_replace={&self.on_replace} request={&props.request} />
             </section>
@@ -218,6 +236,7 @@ impl Column {
             replaced: None,
             checking: None,
             verdict: None,
+            run: ShownRun::of(ctx.link(), || Msg::Replayed, &props.source),
             on_text: ctx.link().callback(Msg::Typed),
             on_replace: ctx.link().callback(|text: &str| Msg::Replace(text.into())),
         }
@@ -265,14 +284,35 @@ impl Column {
 
     fn check(&mut self, ctx: &Context<Self>) {
         self.send(ctx);
-        if self.checking.is_none() {
+        // The usual check would pass a script that the deep search has refuted.
+        if self.verdict.as_ref().is_some_and(|verdict| verdict.deep.is_some()) {
+            self.show_counterexample(ctx.props(), |breach| &breach.run.link);
+        } else if self.checking.is_none() {
             self.verdict = None;
-            let on_due = ctx.link().callback(|()| Msg::Work);
-            match Checking::begin(ctx.props().exercise, &self.text, on_due) {
+            match Checking::begin(
+                ctx.props().exercise,
+                &self.text,
+                &ctx.link().callback(Msg::Judging),
+            ) {
                 Ok(checking) => self.checking = Some(checking),
-                Err(why) => self.problem = Some((why, None)),
+                Err(why) => self.give_up(why),
             }
         }
+    }
+
+    /// The usual verdict stays until the search has ended.
+    fn search_deeper(&mut self, ctx: &Context<Self>) {
+        let Some(usual) = self.verdict.clone() else { return };
+        let (hire, _) = ctx.link().context::<Hire>(Callback::noop()).expect("a column has workers");
+        let on_news = ctx.link().callback(Msg::Judging);
+        match Deeper::begin(ctx.props().exercise, self.text.clone(), usual, hire, on_news) {
+            Ok(deeper) => self.checking = Some(Checking::Deep(Box::new(deeper))),
+            Err(why) => self.give_up(why),
+        }
+    }
+
+    fn give_up(&mut self, why: String) {
+        (self.checking, self.verdict, self.problem) = (None, None, Some((why, None)));
     }
 
     fn announce(&mut self, props: &ColumnProps, verdict: Verdict) {
@@ -337,20 +377,6 @@ impl Column {
             }
         };
         standing.children([answer, reason, scope]).maybe(onwards)
-    }
-
-    /// *Check*, which shows the progress while the judge works, and the button that stops it.
-    fn buttons(&self, ctx: &Context<Self>) -> Tag {
-        let checking = self.checking.as_ref();
-        let is_solved = self.verdict.as_ref().is_some_and(|verdict| verdict.standing.solves());
-        let leads = checking.is_none() && !is_solved;
-        let check =
-            tag!(button, class: leads.then_some("go"), "aria-disabled": checking.map(|_| "true"))
-                .clicked(ctx.link().callback(|_| Msg::Check))
-                .text(checking.map_or_else(|| "Check".to_owned(), Checking::progress));
-        let cancel = checking
-            .map(|_| tag!(button).clicked(ctx.link().callback(|_| Msg::Cancel)).text("Cancel"));
-        tag!(div, class: "script-check").child(check).maybe(cancel)
     }
 }
 

@@ -1,10 +1,11 @@
 //! The field for the script: the element `script-editor` of `static/editor.mjs`, or else a plain one.
 
+use super::marks::Marks;
 use gloo::events::EventListener;
-use std::ops::RangeInclusive;
 use std::rc::Rc;
 use web_sys::{Element, HtmlTextAreaElement};
 use widgets::tag;
+use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// Where the bundler puts the element's module.
@@ -12,20 +13,15 @@ const MODULE: &str = "editor/editor.mjs";
 const NAME: &str = "The script, in JavaScript";
 /// The id of the line that names the editor's keys.
 const KEYS: &str = "script-keys";
-
-/// The lines that stand out, counted from 1.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Marks {
-    pub ran: Vec<RangeInclusive<u32>>,
-    pub failed: Option<u32>,
-    /// The instant of their step. The editor shows them again when it changes.
-    pub at: Option<u64>,
-}
+/// The most marked lines that get a button.
+const BUTTONS_MAX: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub struct EditorProps {
     pub text: Rc<str>,
     pub marks: Marks,
+    /// Whether the editor scrolls to the marks before the user has pressed anything.
+    pub follows: bool,
     pub on_text: Callback<String>,
     /// What stands at the end of the line below the field.
     pub children: Html,
@@ -53,17 +49,19 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let EditorProps { text, marks, on_text, children } = ctx.props();
+        let EditorProps { text, marks, follows, on_text, children } = ctx.props();
         let text = AttrValue::from(text.clone());
         // Both elements have a `value`.
         let oninput = on_text
             .reform(|it: InputEvent| it.target_unchecked_into::<HtmlTextAreaElement>().value());
         let (field, keys) = if self.loading.is_some() {
-            let ran = marks.ran.iter().map(|it| format!("{}-{}", it.start(), it.end()));
-            let ran = ran.collect::<Vec<_>>().join(" ");
+            let [ran, callers] = [&marks.ran, &marks.callers]
+                .map(|lines| Vec::from_iter(lines.iter().map(u32::to_string)).join(" "));
             let failed = marks.failed.map(|line| line.to_string());
-            let at = marks.at.map(|at| at.to_string());
-            let field = html! { <script-editor label={NAME} keys={KEYS} {text} {ran} {failed} {at} {oninput} /> };
+            let (step, follows) = (marks.step.to_string(), follows.then_some(""));
+            let field = html! {
+                <script-editor label={NAME} keys={KEYS} {text} {ran} {callers} {failed} {step} {follows} {oninput} />
+            };
             (field, "Ctrl+Enter checks. Ctrl+M frees the Tab key.")
         } else {
             let field = tag!(textarea, "aria-label": NAME, "aria-describedby": KEYS,
@@ -75,7 +73,11 @@ impl Component for Editor {
         let below = tag!(div, class: "script-below")
             .child(tag!(p, id: KEYS).text(keys))
             .child(children.clone());
-        tag!(div, class: "script-field").child(field).child(below).into()
+        tag!(div, class: "script-field")
+            .child(caption(marks, self.loading.is_some()))
+            .child(field)
+            .child(below)
+            .into()
     }
 
     fn destroy(&mut self, _ctx: &Context<Self>) {
@@ -83,6 +85,33 @@ impl Component for Editor {
             script.remove();
         }
     }
+}
+
+/// The functions that the step ran, and the marked lines. A press on one scrolls to it.
+fn caption(marks: &Marks, can_scroll: bool) -> Tag {
+    let button = |line: u32| {
+        let reveal = move |_| {
+            if let Ok(Some(editor)) = gloo::utils::document().query_selector("script-editor") {
+                _ = editor.set_attribute("reveal", &line.to_string());
+            }
+        };
+        tag!(button, class: "plain", title: format!("Show line {line}"), disabled: !can_scroll)
+            .on_click(reveal)
+    };
+    let path =
+        marks.caption().into_iter().fold(tag!(p, title: marks.title()), |path, (words, line)| {
+            match line {
+                Some(line) => path.child(button(line).text(words)),
+                None => path.text(words),
+            }
+        });
+    let lines = (!marks.ran.is_empty()).then(|| {
+        tag!(span)
+            .text(if marks.ran.len() == 1 { "line" } else { "lines" })
+            .children(marks.ran.iter().take(BUTTONS_MAX).map(|&line| button(line).text(line)))
+            .text(if marks.ran.len() > BUTTONS_MAX { "…" } else { "" })
+    });
+    tag!(div, class: "script-ran").child(path).maybe(lines)
 }
 
 /// Asks for the module. A browser loads and runs it only once.

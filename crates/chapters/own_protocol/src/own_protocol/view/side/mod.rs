@@ -4,20 +4,25 @@
 
 mod checking;
 mod column;
+mod deeper;
 mod drafts;
 mod editor;
 mod folds;
 mod heading;
+mod marks;
+mod slices;
+mod violation;
+pub mod worker;
+mod wrappers;
 
 use crate::own_protocol::knobs::OwnProtocol;
 use crate::own_protocol::runs::model_of;
-use crate::own_protocol::state::Fact;
 use column::Column;
-use editor::Marks;
-use kernel::{Frame, Machine, World};
+use kernel::{Machine, World};
 use lab_kit::measure::numbers::counted;
 use lab_kit::view::side::{Side, Surroundings};
 use lab_kit::{Chunk, chunk};
+use marks::Marks;
 use std::rc::Rc;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -39,25 +44,11 @@ fn draw(machine: &dyn Machine, page: &Surroundings<'_>) -> Html {
     // Another exercise or task gets a new column, with its own draft, hints and verdict.
     let key = format!("{} {}", drafts::slot(exercise, task.as_deref()), task.is_some());
     let column = html! {
-        <Column {key} {exercise} {task} source={source(frame.model)} marks={marks(&frame)}
+        <Column {key} {exercise} {task} source={source(frame.model)} marks={Marks::of(&frame)}
             fits_address={page.fits_address} onwards={page.onwards.clone()}
             act={page.act} request={page.request} />
     };
     Html::from_iter([column])
-}
-
-/// The lines of the handlers that the latest step ran, and that of its failure.
-fn marks(frame: &Frame<'_, OwnProtocol>) -> Marks {
-    let latest = frame.recent.iter().filter(|told| told.step == frame.step);
-    let ran = latest.filter_map(|told| match &told.fact {
-        Fact::Ran(outcome) => frame.model.script.lines(&outcome.call.input),
-        _ => None,
-    });
-    Marks {
-        at: frame.recent.back().map(|told| told.at.as_micros()),
-        ran: ran.collect(),
-        failed: frame.state.failure.0.as_ref().and_then(|it| it.line),
-    }
 }
 
 fn differences(own: &dyn Machine, other: &dyn Machine) -> String {
