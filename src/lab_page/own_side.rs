@@ -55,6 +55,7 @@ impl LabPage {
             None => coming(chunk, true, &self.on_here),
         };
         self.show.last_side.borrow_mut().clone_from(&drawn);
+        let drawn = self.with_playback(session, drawn);
         let hire = Hire { slug: lab.card.slug, start: worker::hire };
         let drawn = html! { <ContextProvider<Hire> context={hire}>{drawn}</ContextProvider<Hire>> };
         Some(tag!(div, class: "own-side").child(self.with_shared_state(drawn)).into())
@@ -75,8 +76,14 @@ impl LabPage {
     }
 
     fn picture_with_playback(&self, session: &Session, scene: &Scene) -> Option<Html> {
-        let (lab, run) = (session.entry(), session.run());
+        let lab = session.entry();
         (lab.side)().filter(|_| !self.guide.is_in_story())?;
+        let picture = (lab.picture)(session.run().machine(), scene, self.guide.topic());
+        Some(self.with_playback(session, picture))
+    }
+
+    fn with_playback(&self, session: &Session, drawn: Html) -> Html {
+        let run = session.run();
         let mut kept = self.show.playback.borrow_mut();
         kept.take_if(|kept| *kept.recipe != *run.recipe());
         let kept = kept.get_or_insert_with(|| Playback {
@@ -85,8 +92,7 @@ impl LabPage {
             seek: self.on.reform(Msg::SeekStep),
         });
         let context = Playback { reach: run.reach().step, ..kept.clone() };
-        let picture = (lab.picture)(run.machine(), scene, self.guide.topic());
-        Some(html! { <ContextProvider<Playback> {context}>{picture}</ContextProvider<Playback>> })
+        html! { <ContextProvider<Playback> {context}>{drawn}</ContextProvider<Playback>> }
     }
 
     /// Column, board or charts, with the state that the three share.
