@@ -1,6 +1,6 @@
 //! Quick calls against the prelude. These tests also fail when a new QuickJS lays out its values otherwise.
 
-use crate::own_protocol::engine::{Call, Input, Memory, Outcome, Script};
+use crate::own_protocol::engine::{Call, FUEL, Input, Memory, Outcome, Script};
 use crate::own_protocol::exercises::Key;
 use crate::own_protocol::json::Json;
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
@@ -178,6 +178,24 @@ fn each_call_of_a_raft_is_quick_and_takes_a_third_of_the_work_at_most() {
     }
     let quick = script.spent() - fuel;
     assert!(3 * quick < fuel, "{quick} of {fuel}");
+}
+
+#[test]
+fn a_step_and_a_run_count_the_exact_fuel_of_quick_calls() {
+    let source = "function start(node) { if (node.id === 'n1') message(node, '', 20); }
+        function message(node, _, left) { node.state = Array(60).fill(0); if (left) node.send('n1', left - 1); }";
+    let usual = OwnProtocol::new(Knobs::of(Key::UniqueIds), Some(source)).unwrap();
+    let quick = OwnProtocol { script: Rc::new(usual.script.afresh()), ..usual.clone() };
+    let [exact, counted] = [&usual, &quick].map(|model| {
+        let mut run = runs::start(model, Recipe::default());
+        run.advance(Time::END, 1);
+        assert!(!runs::frame(&run).state.has_failed);
+        runs::frame(&run).state.journal.0.fuel
+    });
+    assert_eq!(counted, exact);
+    let at_most: u32 =
+        quick.script.cache.borrow().outcomes.values().map(|outcome| outcome.fuel).sum();
+    assert!(at_most > FUEL + FUEL / 5, "the bounds alone would end the step");
 }
 
 #[test]
