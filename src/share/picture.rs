@@ -87,7 +87,7 @@ fn draw(
                 write(document, element, &child, out, frame)?;
             }
             None => {}
-            Some(child) if is_unseen(child)? => {}
+            Some(child) if is_unseen(child)? || is_scrolled_away(child)? => {}
             Some(child) if child.tag_name() == "svg" => copy(child, out, frame)?,
             Some(child) if child.matches(LEFT_OUT)? => {}
             Some(child) => draw(document, child, out, frame)?,
@@ -101,6 +101,15 @@ fn is_unseen(element: &Element) -> Result<bool, JsValue> {
     let style = style(element)?;
     let hiding = [("display", "none"), ("visibility", "hidden"), ("clip-path", "inset(50%)")];
     Ok(hiding.iter().any(|(name, value)| style.get_property_value(name).as_deref() == Ok(value)))
+}
+
+/// Whether a row stands outside the scrolling pane that it belongs to.
+fn is_scrolled_away(element: &Element) -> Result<bool, JsValue> {
+    let is_row = element.matches("tr, [role=option]")?;
+    Ok(element.closest("[data-pane]")?.filter(|_| is_row).is_some_and(|pane| {
+        let (row, pane) = (element.get_bounding_client_rect(), pane.get_bounding_client_rect());
+        row.top() < pane.top() - 1.0 || row.bottom() > pane.bottom() + 1.0
+    }))
 }
 
 /// Copies a drawing to where it stands.

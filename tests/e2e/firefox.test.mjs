@@ -52,7 +52,7 @@ const SCRIPT = `function request(node, req) {
 // Once the page has written its own fingerprint into the address: that, the fuel that it shows, and its headline.
 function ending() {
   const term = [...document.querySelectorAll(".figures dt")].find((it) => it.textContent.startsWith("Fuel"));
-  const headline = document.querySelector(".op-headline title")?.textContent;
+  const headline = [...document.querySelectorAll(".op-ending span")].map((part) => part.textContent).join("");
   const fingerprint = new URLSearchParams(location.hash).get("fp");
   const fuel = Number(term?.nextSibling.textContent.replace(/\D/g, ""));
   return fingerprint && headline && fuel && { fingerprint, fuel, headline };

@@ -74,6 +74,14 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   assert.equal(await step(page), last, "the player pauses at the counterexample's end");
   assert.match(page.url(), /task=unique-ids/);
   assert.equal(await page.evaluate(() => history.length), entries);
+  await page.getByRole("option", { name: "Step 3: n1 crashes" }).click();
+  await isAt(page, 3);
+  assert.equal(await page.locator(".op-differs del").innerText(), "1");
+  assert.equal(await page.locator(".op-step").count(), last, "the later steps stay in the diagram");
+  await page.keyboard.press("End");
+  await page.getByRole("option", { name: /a property is violated$/, selected: true }).waitFor();
+  assert.equal(await page.locator(".op-differs").innerText(), "0 → 1");
+  await assertInSight(page, ".op-servers table");
   await press(page, "Hint");
   assert.deepEqual(await violations(page), []);
 
@@ -163,6 +171,7 @@ function request(node, req) {
   await marked(other.page, "failed");
   await other.page.getByRole("heading", { name: "The script fails" }).waitFor();
   await other.page.locator("#details", { hasText: `logs “${markup}”` }).waitFor();
+  await other.page.locator(".op-servers td", { hasText: markup }).first().waitFor();
   assert.equal(await other.page.locator("#printed").count(), 0);
   assert.doesNotMatch(await other.page.locator(".stage").innerText(), /fingerprint|version/);
 
@@ -297,6 +306,7 @@ test("on a phone the story's end leads to the editor, which comes before the pic
   await press(page, "Step through them");
   await isAt(page, 1);
   await assertInSight(page, ".transport");
+  await assertInSight(page, "#op-step-1");
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   assert.deepEqual(await violations(page), []);
   assert.deepEqual(complaints, []);
@@ -336,6 +346,19 @@ test("a counterexample scrolls to its line, and the reference opens beside the c
   assert.deepEqual(await page.locator("script-editor").boundingBox(), before);
   await check(page, /^✕ No/);
   await page.locator(".script-api").waitFor({ state: "detached" });
+
+  // A user action keeps the network, and the diagram then has its step.
+  await press(page, "Network");
+  await press(page, "n1. What can be done");
+  await page.locator(".pick").getByText("Crash n1").click();
+  await page.locator(".op-picture", { hasText: "crashed, state lost" }).waitFor();
+  await press(page, "Sequence");
+  await page.getByRole("option", { name: /n1 crashes/ }).waitFor();
+  const folded = await page.locator(".op-arrow").count();
+  const fold = page.getByRole("button", { name: /^\d+ messages? / });
+  await fold.click();
+  await page.locator(".op-arrow", { hasText: "does not reach" }).first().waitFor();
+  assert.equal(await page.locator(".op-arrow").count(), folded + parseInt(await fold.innerText()));
   await close();
 });
 

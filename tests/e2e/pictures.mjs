@@ -63,6 +63,7 @@ async function refutedScript(page) {
   await page.locator(".pce-line").first().waitFor();
   await page.locator(".script-check > button").click();
   await page.locator(".script-answer").waitFor();
+  await page.locator(".op-servers").waitFor();
   await settled(page);
 }
 

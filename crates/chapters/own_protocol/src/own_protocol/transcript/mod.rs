@@ -36,6 +36,7 @@ pub enum Line {
     Request {
         server: u8,
         request: Json,
+        is_answered: bool,
     },
     Reply {
         server: u8,
@@ -147,7 +148,26 @@ impl Transcript {
         }
         self.read_agenda(&mut step, flight);
         self.steps.push(step);
+        self.note_replies();
         true
+    }
+
+    /// Marks the requests that the latest step has answered.
+    fn note_replies(&mut self) {
+        let replies = self.steps[self.last()].lines.iter().filter_map(|line| match line {
+            Line::Reply { request, .. } => Some(request.clone()),
+            _ => None,
+        });
+        for answered in Vec::from_iter(replies) {
+            for line in self.steps.iter_mut().rev().flat_map(|step| &mut step.lines) {
+                if let Line::Request { request, is_answered, .. } = line
+                    && *request == answered
+                {
+                    *is_answered = true;
+                    break;
+                }
+            }
+        }
     }
 
     /// The latest step as its facts tell it, and the fate of the message that arrived in it.
@@ -183,7 +203,9 @@ impl Transcript {
                 Fact::Logged(outcome, nth) => {
                     Line::Local(outcome.call.server, Local::Logged(outcome.logged[nth].clone()))
                 }
-                Fact::Asked { server, request } => Line::Request { server, request },
+                Fact::Asked { server, request } => {
+                    Line::Request { server, request, is_answered: false }
+                }
                 Fact::Answered { server, request, reply, .. } => {
                     Line::Reply { server, request, reply }
                 }

@@ -85,3 +85,15 @@ fn a_long_counterexample_is_abridged_in_its_middle() {
     assert!(text.contains("   20  ") && text.contains("180 steps are left out"), "{text}");
     assert!(!text.contains("  200  ") && text.contains("  201  "), "{text}");
 }
+
+#[test]
+fn a_failure_stands_at_its_server_and_leaves_the_request_without_a_reply() {
+    let mut run = run_of(&SCRIPT.replace("console.log", "throw Error"));
+    run.step();
+    act(&mut run, "request n2");
+    let text = command::steps(&run, 1).unwrap().abridged();
+    assert!(
+        text.starts_with("  2  the client sends “broadcast 7” to n2 (no reply)\n     n2 fails: "),
+        "{text}"
+    );
+}

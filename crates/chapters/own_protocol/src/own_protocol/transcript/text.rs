@@ -48,8 +48,13 @@ impl Line {
     /// The line as a clause, for the step with this number.
     pub fn words(&self, step: usize) -> String {
         match self {
-            Line::Request { server, request } => {
-                format!("the client sends “{}” to {}", words::gist(request), server_name(*server))
+            Line::Request { server, request, is_answered } => {
+                let end = if *is_answered { "" } else { " (no reply)" };
+                format!(
+                    "the client sends “{}” to {}{end}",
+                    words::gist(request),
+                    server_name(*server)
+                )
             }
             Line::Reply { server, request, reply } => {
                 let (request, reply) = (words::gist(request), words::reply(reply));

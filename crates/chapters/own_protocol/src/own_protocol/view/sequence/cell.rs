@@ -6,13 +6,15 @@ use serde_json::Value;
 use widgets::tag;
 use widgets::tag::Tag;
 
-/// The number of the classes `c-0` and so on.
-const COLOURS: usize = 8;
+/// The colours of entries. Neighbours differ most.
+const COLOURS: [&str; 6] = ["c-0", "c-4", "c-1", "c-3", "c-2", "c-6"];
 
 /// The value of a whole field. The elements of an array or a `Set` are boxes.
 pub fn field(diff: &Diff<'_>, fields: &Fields) -> Tag {
     let boxes = |parts: &[(Key, Diff<'_>)]| {
-        tag!(span, class: "op-list").children(parts.iter().map(|(_, part)| entry(part, fields)))
+        tag!(span, class: "op-list").children(
+            parts.iter().map(|(_, part)| entry(part, None, &|value| fields.number_of(value))),
+        )
     };
     let whole = |value: &Value| match (Shape::of(value), unchanged(value)) {
         (Shape::Scalar, _) => text(value, false),
@@ -26,14 +28,18 @@ pub fn field(diff: &Diff<'_>, fields: &Fields) -> Tag {
     })
 }
 
-/// A part of a collection, as a box. Equal parts have one colour.
-pub fn entry(diff: &Diff<'_>, fields: &Fields) -> Tag {
-    let boxed = |colour: Option<usize>, inner: Tag| {
-        let colour = colour.map_or("soft".to_owned(), |nth| (nth % COLOURS).to_string());
-        tag!(span, class: format!("op-entry c-{colour}")).child(inner)
+/// A part of a collection, as a box in the colour of its number. One that has changed within has that of `after`.
+pub fn entry(
+    diff: &Diff<'_>,
+    after: Option<&Value>,
+    number: &dyn Fn(&Value) -> Option<usize>,
+) -> Tag {
+    let boxed = |value: Option<&Value>, inner: Tag| {
+        let colour = value.and_then(number).map_or("c-soft", |nth| COLOURS[nth % COLOURS.len()]);
+        tag!(span, class: format!("op-entry {colour}")).child(inner)
     };
-    marked(diff, &|value| boxed(fields.colour_of(value), text(value, false)), &|shape, parts| {
-        boxed(None, list(shape, parts, false))
+    marked(diff, &|value| boxed(Some(value), text(value, false)), &|shape, parts| {
+        boxed(after, list(shape, parts, false))
     })
 }
 

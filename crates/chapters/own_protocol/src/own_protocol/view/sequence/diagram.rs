@@ -2,6 +2,7 @@
 
 use super::lanes::{CLIENT, Lanes, percent};
 use crate::own_protocol::engine::server_name;
+use crate::own_protocol::json::Json;
 use crate::own_protocol::state::{Message, Status};
 use crate::own_protocol::transcript::text::{label, waited};
 use crate::own_protocol::transcript::{Fate, Line, Local, Step};
@@ -25,6 +26,8 @@ pub struct Diagram<'a> {
     pub lanes: Lanes,
     pub current: usize,
     pub violation: Option<usize>,
+    /// Whether the violated property judges replies, and not readings or errors.
+    pub blames_replies: bool,
     pub shows_missing: bool,
     pub seek: &'a Callback<u64>,
 }
@@ -97,25 +100,29 @@ impl Diagram<'_> {
         let lifelines = tag!(svg, class: "op-lifelines").child(lifeline(CLIENT, false)).children(
             servers.map(|(nth, server)| lifeline(self.lanes.x(nth), server.status != Status::Up)),
         );
+        let drawing = tag!(div, "aria-hidden": "true")
+            .child(lifelines)
+            .child(tag!(span, class: "op-number").text(number))
+            .children(lines);
         tag!(div, class: "op-step", id: id(number), role: "option", "data-violation": is_violation,
-            "aria-selected": (number == self.current).to_string(),
-            "aria-label": format!("Step {number}: {}", spoken.join("; ")))
+            "aria-selected": (number == self.current).to_string())
         .key(number)
         .clicked(self.seek.reform(move |_| number as u64))
-        .child(lifelines)
-        .child(tag!(span, class: "op-number").text(number))
-        .children(lines)
+        .child(tag!(span, class: "unseen").text(format!("Step {number}: {}", spoken.join("; "))))
+        .child(drawing)
     }
 
     fn line(&self, line: &Line, number: usize) -> Tag {
         match line {
-            Line::Request { server, request } => {
+            Line::Request { server, request, is_answered } => {
+                let remarks = Vec::from_iter((!is_answered).then(|| "no reply".to_owned()));
                 let label = (words::gist(request), String::new());
                 let to = self.lanes.x(*server);
-                Arrow { from: CLIENT, to, colour: Colour::Ink, label, ..Arrow::default() }.draw()
+                Arrow { from: CLIENT, to, colour: Colour::Ink, label, remarks, ..Arrow::default() }
+                    .draw()
             }
             Line::Reply { server, request, reply } => {
-                let is_violation = self.violation == Some(number);
+                let is_violation = self.is_violating(reply, number);
                 let (sign, colour) =
                     if is_violation { ("✕ ", Colour::Lost) } else { ("", Colour::Ink) };
                 let is_at_once = matches!(&self.steps[number].lines[0], Line::Request { request: asked, .. } if asked == request);
@@ -142,6 +149,15 @@ impl Diagram<'_> {
             Line::Local(server, local) => self.note(*server, local),
             Line::Global(clause) => tag!(div, class: "op-global").child(tag!(span).text(*clause)),
         }
+    }
+
+    /// Whether a reply is to blame for a violation. An empty one is not, beside one with a value.
+    fn is_violating(&self, reply: &Json, number: usize) -> bool {
+        let has_value =
+            |line: &Line| matches!(line, Line::Reply { reply, .. } if *reply != Json::empty());
+        self.blames_replies
+            && self.violation == Some(number)
+            && (*reply != Json::empty() || !self.steps[number].lines.iter().any(has_value))
     }
 
     fn arrow(&self, Message { from, to, body }: &Message) -> Arrow {
@@ -183,10 +199,14 @@ impl Arrow {
             length(from.midpoint(to)),
             length((to - from).abs())
         );
+        // A line breaks after a comma, so a key stays with its value.
+        let phrase = |phrase: &str| {
+            tag!(span).text(" ").child(tag!(span, class: "op-phrase").text(phrase.to_owned()))
+        };
         let remark = |remark| tag!(span).text(" ").child(tag!(small).text(remark));
         let words = tag!(span)
             .child(tag!(b).text(kind))
-            .text([" ", &fields].concat())
+            .children(fields.split_inclusive(", ").map(phrase))
             .children(remarks.into_iter().map(remark));
         let shaft = tag!(line, x1: percent(from), x2: percent(to), y1: "5", y2: "5", "stroke-dasharray": stop.map(|_| "4 4"));
         tag!(div, class: format!("op-arrow {}", colour.class()), "data-violation": is_violation)

@@ -8,8 +8,10 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The rows of a collection that are shown unless the user asks for all.
-pub const ENTRIES_SHOWN: usize = 7;
+/// The rows of a long collection that are shown unless the user asks for all.
+const ENTRIES_SHOWN: usize = 8;
+/// The most parts of a collection that is always shown whole.
+pub const WHOLE_MAX: usize = 12;
 
 #[derive(Default)]
 pub struct Fields {
@@ -89,8 +91,8 @@ impl Fields {
         fields
     }
 
-    /// The number of an entry's colour.
-    pub fn colour_of(&self, entry: &Value) -> Option<usize> {
+    /// The number of an entry, in the order of appearance.
+    pub fn number_of(&self, entry: &Value) -> Option<usize> {
         self.entries.get(&diff::plain(entry)).copied()
     }
 }
@@ -103,14 +105,17 @@ fn rank(key: &Key) -> (Option<u64>, &Key) {
 impl Field {
     /// Whether each of its parts has a row. A few scalars share one, and so do the members of a `Set`.
     pub fn has_rows(&self) -> bool {
-        (self.is_nested || self.keys.len() > 2 * ENTRIES_SHOWN) && !self.keys.contains(&Key::Member)
+        (self.is_nested || self.keys.len() > WHOLE_MAX) && !self.keys.contains(&Key::Member)
     }
 }
 
 /// The entries that are shown of so many, around the one that matters most.
 pub fn window(count: usize, focus: usize) -> Range<usize> {
-    let start = focus.saturating_sub(ENTRIES_SHOWN / 2).min(count.saturating_sub(ENTRIES_SHOWN));
-    start..count.min(start + ENTRIES_SHOWN)
+    if count <= WHOLE_MAX {
+        return 0..count;
+    }
+    let start = focus.saturating_sub(ENTRIES_SHOWN / 2).min(count - ENTRIES_SHOWN);
+    start..start + ENTRIES_SHOWN
 }
 
 #[cfg(test)]
@@ -133,14 +138,14 @@ mod tests {
             [("disk.term", false), ("role", false), ("disk.slots", true), ("votes", false)]
         );
         assert_eq!(Vec::from_iter(rows[2].keys.iter().map(Key::suffix)), ["[9]", "[10]"]);
-        assert_ne!(fields.colour_of(&json!({ "v": 1 })), fields.colour_of(&json!({ "v": 2 })));
+        assert_ne!(fields.number_of(&json!({ "v": 1 })), fields.number_of(&json!({ "v": 2 })));
     }
 
     #[test]
     fn a_window_keeps_its_size_at_both_ends() {
         assert_eq!(
             [window(3, 2), window(50, 0), window(50, 20), window(50, 49)],
-            [0..3, 0..7, 17..24, 43..50]
+            [0..3, 0..8, 16..24, 42..50]
         );
     }
 }

@@ -32,7 +32,9 @@ use yew::prelude::*;
 /// The steps that are replayed before the page gets its turn again.
 const SLICE: usize = 100;
 /// The steps that are drawn on each side of the playhead, and that a button adds.
-const STRETCH: usize = 80;
+const STRETCH: usize = 60;
+/// The most lines and fields of a run that is drawn larger.
+const SHORT: usize = 11;
 
 /// A model as a property.
 #[derive(Clone)]
@@ -77,6 +79,7 @@ struct Sequence {
     /// The steps that are drawn, as far as the run has them.
     drawn: Range<usize>,
     shows_missing: bool,
+    shows_table: bool,
     shows_all_entries: bool,
     /// The step that the next render scrolls to.
     wanted: Option<usize>,
@@ -89,6 +92,7 @@ enum Msg {
     Earlier,
     Later,
     ToggleMissing,
+    ToggleTable,
     ToggleEntries,
     SaveMermaid,
 }
@@ -106,6 +110,7 @@ impl Component for Sequence {
             replaying: None,
             drawn: 0..0,
             shows_missing: false,
+            shows_table: true,
             shows_all_entries: false,
             wanted: None,
             root: NodeRef::default(),
@@ -120,7 +125,7 @@ impl Component for Sequence {
         if is_same_run && new.last() >= self.transcript.last() {
             self.follow(ctx);
         } else {
-            *self = Sequence { shows_missing: self.shows_missing, ..Component::create(ctx) };
+            *self = Component::create(ctx);
         }
         true
     }
@@ -137,6 +142,10 @@ impl Component for Sequence {
                 self.shows_missing ^= true;
                 self.wanted = Some(ctx.props().step);
             }
+            Msg::ToggleTable => {
+                self.shows_table ^= true;
+                self.wanted = Some(ctx.props().step);
+            }
             Msg::ToggleEntries => self.shows_all_entries ^= true,
             Msg::SaveMermaid => {
                 let run = &self.transcript.run;
@@ -149,7 +158,10 @@ impl Component for Sequence {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (props, last) = (ctx.props(), self.transcript.last());
-        let root = tag!(div, class: "op-run").node_ref(self.root.clone());
+        let lines = self.transcript.steps.iter().map(|step| step.lines.len()).sum::<usize>();
+        let is_short =
+            self.is_counterexample(props) && lines + self.fields.in_order().len() <= SHORT;
+        let root = tag!(div, class: "op-run", "data-short": is_short).node_ref(self.root.clone());
         let Some(ending) = &self.ending else {
             let progress = format!("Replaying step {last} of {}…", props.last());
             return root.child(tag!(p, class: "op-ending").text(progress)).into();
@@ -161,6 +173,8 @@ impl Component for Sequence {
             lanes,
             current,
             violation: self.violation,
+            blames_replies: props.model.0.exercise.readings.is_none()
+                && !runs::frame(&self.transcript.run).state.has_failed,
             shows_missing: self.shows_missing,
             seek: &props.playback.seek,
         };
@@ -169,7 +183,7 @@ impl Component for Sequence {
             let name = format!("Show {}", counted(count.min(STRETCH) as u64, noun));
             tag!(p, class: "op-more", hidden: count == 0).child(plain(ctx, name, msg))
         };
-        let scroller = tag!(div, class: "op-steps")
+        let scroller = tag!(div, class: "op-steps", "data-pane": true)
             .child(more(drawn.start - 1, "earlier step", Msg::Earlier))
             .child(diagram.draw(drawn.clone()))
             .child(more(last + 1 - drawn.end, "later step", Msg::Later));
@@ -186,14 +200,14 @@ impl Component for Sequence {
             .child(diagram.names())
             .child(scroller)
             .child(self.foot(ctx))
-            .child(table.draw())
+            .maybe(self.shows_table.then(|| table.draw()))
             .into()
     }
 
     fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
         if let Some((root, step)) = self.root.cast().zip(self.wanted.take()) {
             scroll::reveal(&root, ".op-steps", &format!("#{}", diagram::id(step.max(1))), 48.0);
-            scroll::reveal(&root, ".op-servers", ".op-differs", 26.0);
+            scroll::reveal(&root, ".op-servers", "tr:not(:has(em)) > .op-differs", 26.0);
         }
     }
 }
@@ -222,16 +236,24 @@ impl Sequence {
         self.wanted = Some(step);
     }
 
-    /// The fold of the messages that have no step of their own, and the export.
+    /// Whether every step is prescribed, so that the run does not grow while it plays.
+    fn is_counterexample(&self, props: &Props) -> bool {
+        props.playback.recipe.cues.len() == self.transcript.last()
+    }
+
+    /// The folds of the table and of the messages that have no step of their own, and the export.
     fn foot(&self, ctx: &Context<Self>) -> Tag {
         let sent = self.transcript.steps.iter().flat_map(|step| &step.sent);
         let missing = sent.filter(|sent| sent.is_missing()).count();
-        let is_whole = ctx.props().playback.recipe.cues.len() == self.transcript.last();
-        let fate = if is_whole { "never arrived" } else { "lost or in flight" };
+        let fate =
+            if self.is_counterexample(ctx.props()) { "never arrived" } else { "lost or in flight" };
         let fold = tag!(button, class: "plain", hidden: missing == 0, "aria-expanded": self.shows_missing.to_string())
             .clicked(ctx.link().callback(|_| Msg::ToggleMissing))
             .text(format!("{} {fate}", counted(missing as u64, "message")));
-        tag!(div, class: "op-foot").child(fold).child(plain(
+        let table = tag!(button, class: "plain", "aria-expanded": self.shows_table.to_string())
+            .clicked(ctx.link().callback(|_| Msg::ToggleTable))
+            .text("Fields");
+        tag!(div, class: "op-foot").child(table).child(fold).child(plain(
             ctx,
             "Save as Mermaid".to_owned(),
             Msg::SaveMermaid,

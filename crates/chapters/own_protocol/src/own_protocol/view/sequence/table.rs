@@ -1,15 +1,16 @@
 //! The servers after a step: a column below each lifeline, and a row for each field or entry.
 
 use super::cell;
-use super::fields::{ENTRIES_SHOWN, Field, Fields, window};
+use super::fields::{Field, Fields, WHOLE_MAX, window};
 use super::lanes::{GUTTER, Lanes, percent};
-use crate::own_protocol::diff::{self, Diff, Key, Named};
+use crate::own_protocol::diff::{self, Diff, Key, Named, Shape};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::json;
 use crate::own_protocol::state::{Server, Status};
 use crate::own_protocol::transcript::Step;
 use crate::own_protocol::view::stage::colour;
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, MouseEvent};
@@ -51,11 +52,7 @@ impl<'a> Table<'a> {
             }
             match field.has_rows() {
                 true => rows.extend(self.entries(field, &pairs)),
-                false => rows.push(self.whole(
-                    tag!(span).text(field.name.clone()),
-                    field.letters,
-                    &pairs,
-                )),
+                false => rows.push(self.whole(name(field), field.letters, &slots(field), &pairs)),
             }
         }
         rows.extend(self.readings().into_iter().chain(self.timers()));
@@ -66,7 +63,7 @@ impl<'a> Table<'a> {
         let table = tag!(table)
             .child(tag!(thead).child(self.head()))
             .child(tag!(tbody).children(rows.into_iter().map(|(row, _)| row)));
-        tag!(div, class: "op-servers", role: "group", tabindex: "0", "aria-label": "The servers’ fields",
+        tag!(div, class: "op-servers", "data-pane": true, role: "group", tabindex: "0", "aria-label": "The servers’ fields",
             style: format!("--lines:{lines}"))
         .child(table)
     }
@@ -102,7 +99,7 @@ impl<'a> Table<'a> {
             Some(if let [(_, only)] = json::fields(reading)[..] { only } else { reading })
         });
         let letters = self.fields.reading_letters;
-        (letters > 0).then(|| self.whole(tag!(em).text("a read gives"), letters, &pairs))
+        (letters > 0).then(|| self.whole(tag!(em).text("a read gives"), letters, "", &pairs))
     }
 
     fn timers(&self) -> Option<Row> {
@@ -113,12 +110,15 @@ impl<'a> Table<'a> {
         });
         let pairs = Vec::from_iter(sets.iter().map(|pair| pair.each_ref().map(Option::as_ref)));
         let letters = self.fields.timer_letters;
-        (letters > 0).then(|| self.whole(tag!(em).text("timers"), letters, &pairs))
+        (letters > 0).then(|| self.whole(tag!(em).text("timers"), letters, "", &pairs))
     }
 
-    fn whole(&self, name: Tag, letters: usize, pairs: &[Pair<'_>]) -> Row {
-        let cells = pairs.iter().map(|[old, new]| self.cell(Diff::of(*old, *new), cell::field));
-        self.row(name, letters, false, cells.collect())
+    fn whole(&self, name: Tag, letters: usize, style: &str, pairs: &[Pair<'_>]) -> Row {
+        self.row(name, letters, style, false, pairs.iter().map(|pair| self.value(*pair)).collect())
+    }
+
+    fn value(&self, [old, new]: Pair<'_>) -> Tag {
+        marked(Diff::of(old, new), |diff| cell::field(diff, self.fields))
     }
 
     /// A row for each key. A long collection shows those around its change, or where the servers differ, or its end.
@@ -135,15 +135,25 @@ impl<'a> Table<'a> {
             if self.shows_all_entries { 0..all.len() } else { window(all.len(), focus(&all)) };
         let mut rows = Vec::from_iter(shown.clone().map(|nth| {
             let (key, is_first) = (&field.keys[nth], nth == shown.start);
+            // The oldest entry of a row has the first colour, so another colour shows a conflict.
+            let numbers = BTreeSet::from_iter(
+                all[nth].iter().flatten().flatten().map(|entry| self.fields.number_of(entry)),
+            );
+            let rank = |entry: &Value| Some(numbers.range(..self.fields.number_of(entry)).count());
+            let is_entry = matches!(key, Key::Index(_))
+                || all[nth].iter().flatten().flatten().any(|part| Shape::of(part) == Shape::Object);
             let cell = |server: usize| {
                 let [old, new] = all[nth][server];
                 // A value without parts, such as `null` or `[]`, stands in the first row.
                 match pairs[server] {
                     [before, after] if is_first && old.is_none() && parts[server][1].is_empty() => {
                         let before = if parts[server][0].is_empty() { before } else { None };
-                        self.cell(Diff::of(before, after), cell::field)
+                        self.value([before, after])
                     }
-                    _ => self.cell(Diff::at(key, old, new), cell::entry),
+                    _ if is_entry => {
+                        marked(Diff::at(key, old, new), |diff| cell::entry(diff, new, &rank))
+                    }
+                    _ => self.value([old, new]),
                 }
             };
             let name = tag!(span, class: "op-path")
@@ -152,11 +162,12 @@ impl<'a> Table<'a> {
             self.row(
                 name,
                 field.part_letters * 3 / 4,
+                "",
                 !is_first,
                 (0..pairs.len()).map(cell).collect(),
             )
         }));
-        if all.len() > ENTRIES_SHOWN {
+        if all.len() > WHOLE_MAX {
             let fold =
                 tag!(button, class: "plain", "aria-expanded": self.shows_all_entries.to_string())
                     .clicked(self.on_toggle.clone())
@@ -169,18 +180,43 @@ impl<'a> Table<'a> {
         rows
     }
 
-    fn cell(&self, diff: Option<Diff<'_>>, draw: fn(&Diff<'_>, &Fields) -> Tag) -> Tag {
-        tag!(td, class: diff.as_ref().is_some_and(Diff::is_change).then_some("op-differs"))
-            .maybe(diff.map(|diff| draw(&diff, self.fields)))
-    }
-
-    fn row(&self, name: Tag, letters: usize, is_further: bool, cells: Vec<Tag>) -> Row {
+    fn row(
+        &self,
+        name: Tag,
+        letters: usize,
+        style: &str,
+        is_further: bool,
+        cells: Vec<Tag>,
+    ) -> Row {
         let room = f64::from(self.width) * self.lanes.width() / 100.0;
         let lines = ((letters as f64 * LETTER / room).ceil() as usize).clamp(1, RESERVED_MAX);
-        let row =
-            tag!(tr, class: is_further.then_some("op-further"), style: format!("--lines:{lines}"));
+        let row = tag!(tr, class: is_further.then_some("op-further"), style: format!("--lines:{lines};{style}"));
         (row.child(tag!(th, scope: "row").child(name)).children(cells), lines)
     }
+}
+
+/// The name of a field, which may break after a dot.
+fn name(field: &Field) -> Tag {
+    tag!(span).children(
+        field
+            .name
+            .split_inclusive('.')
+            .map(|part| tag!(span, class: "op-phrase").text(part.to_owned())),
+    )
+}
+
+/// The style that gives each index of an array one place, in every column and step.
+fn slots(field: &Field) -> String {
+    match field.keys.last() {
+        Some(Key::Index(last)) => format!("--slots:{};--letters:{}", last + 1, field.part_letters),
+        _ => String::new(),
+    }
+}
+
+/// A cell, which is marked where its value has changed.
+fn marked(diff: Option<Diff<'_>>, draw: impl Fn(&Diff<'_>) -> Tag) -> Tag {
+    let is_changed = diff.as_ref().is_some_and(Diff::is_change);
+    tag!(td, class: is_changed.then_some("op-differs")).maybe(diff.as_ref().map(draw))
 }
 
 /// The first row that has changed, or else the first in which two servers conflict, or else the last with a value.
