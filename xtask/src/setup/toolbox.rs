@@ -51,9 +51,9 @@ impl Toolbox {
         command
     }
 
-    /// A command with a low priority.
+    /// A command with a low priority. It is above that of the long searches, which no stage waits for.
     pub fn command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
-        let mut command = project::behind_others(program);
+        let mut command = project::with_niceness(program, 10);
         command.current_dir(&self.root).env("PATH", &self.path);
         command
     }

@@ -153,7 +153,7 @@ fn run_stages<'scope, 'env>(
             wants_release = false;
         }
         let work = move || run_stage(stage, &Context { project, tools: &tools, shared }, lack);
-        if stages::BESIDE_THE_COMPILER.contains(&name) {
+        if stages::BESIDE_THE_COMPILER.contains(&name) || name == stages::ON_IDLE_CORES {
             beside.push(scope.spawn(work));
         } else {
             done.push(work());
@@ -167,6 +167,7 @@ fn run_stages<'scope, 'env>(
             }
         }
     }
+    done.extend(beside.into_iter().map(|stage| stage.join().expect("no stage panics")));
     if let Some(builds) = builds {
         let counts = budget::judge(project, &builds.usage())?;
         done.push(Done { name: "builds", seconds: 0.0, verdict: counts.to_string(), counts });

@@ -19,6 +19,10 @@ use crate::run;
 /// skip at run time. It writes a line into that file.
 const SKIPS: &str = "FAULTLINE_SKIPPED_TESTS";
 
+/// Settings of glibc's allocator for tests that compute: huge pages, and freed memory is kept for the next state.
+const ALLOCATOR: &str =
+    "glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=1000:glibc.malloc.top_pad=67108864";
+
 /// A compiled test target.
 #[derive(Debug, Clone)]
 pub struct Program {
@@ -78,6 +82,7 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
     } else {
         // Tests with time-outs run beside these.
         command = project::behind_others(&program.path);
+        command.env("GLIBC_TUNABLES", ALLOCATOR);
     }
     // The runner of the labs' tests takes one filter only, but any number of these.
     let others = program.tests()?.into_iter().filter(|name| !tests.contains(name));
