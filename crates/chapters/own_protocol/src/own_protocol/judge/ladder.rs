@@ -29,10 +29,10 @@ const RUN_WORK: u64 = 50 * MILLION;
 const SHRINK_WORK: u64 = 60 * MILLION;
 /// The requests and the work of the long run before the random runs, and its work after them.
 const EARLY_REQUESTS: usize = 18;
-const EARLY_WORK: u64 = 3 * MILLION;
-pub const LONG_WORK: u64 = 27 * MILLION;
+const EARLY_WORK: u64 = MILLION;
+pub const LONG_WORK: u64 = 10 * MILLION;
 /// The work of watching a loop that misses the goal.
-const LIVELOCK_WORK: u64 = 10 * MILLION;
+const LIVELOCK_WORK: u64 = 3 * MILLION;
 /// A proof needs so many random runs that were played to their end.
 const RUNS_MIN: u64 = 20;
 /// A budget of timers grows until it has passed this.
@@ -252,13 +252,11 @@ impl Judgement {
             _ => Vec::new(),
         };
         let model = &self.runner.model;
-        Err(Breach {
-            law,
-            why: why(model, stop, &trace, &instead),
-            run: show(model, &trace),
-            origin,
-            steps_found,
-        })
+        let (mut why, run) = (why(model, stop, &trace, &instead), show(model, &trace));
+        if run.steps < trace.moves.len() as u64 {
+            why += " The link ends before that, because its run has spent its fuel.";
+        }
+        Err(Breach { law, why, run, origin, steps_found })
     }
 
     /// Notes why the script does not solve the exercise. The first reason counts.
