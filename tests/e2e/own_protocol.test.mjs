@@ -65,7 +65,7 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   assert.equal(await playhead.getAttribute("aria-valuetext"), `step 2 of ${last}`);
   await playhead.fill("1");
   await isAt(page, 1);
-  await marked(page, "ran", "count = 0");
+  await marked(page, "ran", "count: 0");
   await page.getByText("Step 1 ran: start").waitFor();
   assert.equal(await page.locator(".pce-line.ran", { hasText: "node.reply" }).count(), 0);
   await press(page, "Play");

@@ -196,7 +196,7 @@ impl Verdict {
         let ended = counted(runs - cut, "further random run");
         let cut =
             if cut == 0 { String::new() } else { format!(" {} more ended early.", count(cut)) };
-        format!("{} The deep search found no bug in {ended}.{cut}", self.usual_scope())
+        format!("The deep search found no bug in {ended}.{cut} {}", self.usual_scope())
     }
 
     fn usual_scope(&self) -> String {

@@ -52,7 +52,7 @@ fn without_a_bug_the_verdict_stays_and_names_the_further_runs() {
     }
     let verdict = jobs.verdict(&usual).unwrap();
     let tried = format!("in {} further random runs. {DEEP_JOBS} more ended early.", 4 * DEEP_JOBS);
-    assert!(verdict.standing == usual.standing && verdict.scope().ends_with(&tried), "{verdict:?}");
+    assert!(verdict.standing == usual.standing && verdict.scope().contains(&tried), "{verdict:?}");
 }
 
 #[test]

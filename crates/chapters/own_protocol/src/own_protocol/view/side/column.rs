@@ -190,10 +190,6 @@ impl Component for Column {
         let run = Some(&self.run).filter(|_| self.text == props.source);
         let follows = run.is_some_and(ShownRun::has_cues);
         let violation = run.and_then(|run| run.violation(props.marks.step, go_to_player));
-        let is_refuted = matches!(
-            self.verdict,
-            Some(Verdict { standing: Standing::Broken(_), deep: Some(_), .. })
-        );
         let again = match self.replaced {
             Some(_) => plain(ctx, "Undo", Msg::Undo),
             None => plain(ctx, "Start again", Msg::Replace(props.start().into())),
@@ -205,7 +201,7 @@ impl Component for Column {
         let on_leave = link.callback(|_: FocusEvent| Msg::Left);
         html! {
             <section class="script-side" aria-label="Exercise" onkeydown={on_key} onfocusout={on_leave}>
-                { heading(props.exercise, on_choose.as_ref(), violation, is_refuted) }
+                { heading(props.exercise, on_choose.as_ref(), violation, self.is_deeply_refuted()) }
                 { self.notes(ctx) }
                 <Editor text={&self.text} {marks} {follows} on_text={&self.on_text}>{ Html::from(again) }</Editor>
                 { self.standing(ctx) }
@@ -285,7 +281,7 @@ impl Column {
     fn check(&mut self, ctx: &Context<Self>) {
         self.send(ctx);
         // The usual check would pass a script that the deep search has refuted.
-        if self.verdict.as_ref().is_some_and(|verdict| verdict.deep.is_some()) {
+        if self.is_deeply_refuted() {
             self.show_counterexample(ctx.props(), |breach| &breach.run.link);
         } else if self.checking.is_none() {
             self.verdict = None;
@@ -309,6 +305,10 @@ impl Column {
             Ok(deeper) => self.checking = Some(Checking::Deep(Box::new(deeper))),
             Err(why) => self.give_up(why),
         }
+    }
+
+    fn is_deeply_refuted(&self) -> bool {
+        matches!(self.verdict, Some(Verdict { standing: Standing::Broken(_), deep: Some(_), .. }))
     }
 
     fn give_up(&mut self, why: String) {
