@@ -5,6 +5,8 @@
 //! local. The engine traps when a counter falls below zero.
 //!
 //! A host function only passes the address of its arguments to the import `host_call`, and returns `undefined`.
+//! Before that it traps unless the memory fits the list at the global `watch`. Each entry there is an address and the
+//! 8 bytes that belong at it, and the address 0 ends the list.
 
 #![allow(clippy::disallowed_methods, reason = "a build is no model")]
 
@@ -16,7 +18,7 @@ use std::{env, fs};
 use wasm_encoder::reencode::{self, Reencode, utils};
 use wasm_encoder::{
     BlockType, CodeSection, ConstExpr, ExportKind, ExportSection, Function, GlobalSection,
-    GlobalType, MemoryType, Module, ValType,
+    GlobalType, MemArg, MemoryType, Module, ValType,
 };
 use wasmparser::{FuncType, FunctionBody, Operator, Parser, Payload};
 
@@ -25,6 +27,8 @@ const PAGES_MAX: u64 = 128;
 
 /// The `JSValue` of `undefined`.
 const UNDEFINED: i64 = 3 << 32;
+/// The fuel of a host function.
+const HOST_FUEL: i32 = 100;
 
 type Reencoded<T = ()> = Result<T, reencode::Error<Infallible>>;
 
@@ -67,8 +71,14 @@ fn with_counters(wasm: &[u8]) -> Result<Vec<u8>, Box<dyn Error>> {
     }
     let host_call = host_call.ok_or("the engine does not import host_call")? as u32;
     let functions = functions.into_iter();
-    let mut counters =
-        Counters { functions, host_call, fuel: globals, depth: globals + 1, spare: globals + 2 };
+    let mut counters = Counters {
+        functions,
+        host_call,
+        fuel: globals,
+        depth: globals + 1,
+        spare: globals + 2,
+        watch: globals + 3,
+    };
     let mut module = Module::new();
     counters.parse_core_module(&mut module, Parser::new(0), wasm)?;
     Ok(module.finish())
@@ -84,6 +94,7 @@ struct Counters {
     depth: u32,
     /// Holds the length of a copy while it is paid for.
     spare: u32,
+    watch: u32,
 }
 
 impl Counters {
@@ -98,9 +109,20 @@ impl Counters {
         code.instructions().i32_const(0).i32_lt_s().if_(BlockType::Empty).unreachable().end();
     }
 
-    /// The body of all host functions, whose fourth parameter is `argv`.
+    /// The body of all host functions, whose fourth parameter is `argv`. The first and the third serve as variables.
     fn host_function(&self) -> Function {
         let mut code = Function::new([]);
+        let (entry, address, at) = (0, 2, |offset| MemArg { offset, align: 0, memory_index: 0 });
+        Self::add(&mut code, self.fuel, -HOST_FUEL);
+        code.instructions().global_get(self.watch).local_set(entry).loop_(BlockType::Empty);
+        code.instructions()
+            .local_get(entry)
+            .i32_load(at(0))
+            .local_tee(address)
+            .if_(BlockType::Empty);
+        code.instructions().local_get(address).i64_load(at(0)).local_get(entry).i64_load(at(4));
+        code.instructions().local_get(entry).i32_const(12).i32_add().local_set(entry);
+        code.instructions().i64_eq().br_if(1).unreachable().end().end();
         code.instructions().local_get(3).i32_const(0).i32_const(0).i32_const(0).i32_const(0);
         code.instructions().call(self.host_call).drop().i64_const(UNDEFINED).end();
         code
@@ -128,7 +150,7 @@ impl Reencode for Counters {
     ) -> Reencoded {
         utils::parse_global_section(self, globals, section)?;
         let counter = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        for _ in self.fuel..=self.spare {
+        for _ in self.fuel..=self.watch {
             globals.global(counter, &ConstExpr::i32_const(0));
         }
         Ok(())
@@ -141,6 +163,7 @@ impl Reencode for Counters {
     ) -> Reencoded {
         exports.export("fuel", ExportKind::Global, self.fuel);
         exports.export("depth", ExportKind::Global, self.depth);
+        exports.export("watch", ExportKind::Global, self.watch);
         utils::parse_export_section(self, exports, section)
     }
 

@@ -7,6 +7,9 @@ use crate::own_protocol::engine::bytes::Bytes;
 /// The most properties, elements or letters that are read of one value.
 const LENGTH_MAX: u32 = 4 << 10;
 
+/// The atom of the key 0. Those of greater integers follow.
+const FIRST_INDEX: u32 = 1 << 31;
+
 const STRING: i32 = -7;
 const OBJECT: i32 = -1;
 const INTEGER: i32 = 0;
@@ -78,7 +81,6 @@ impl Value {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Class {
     Plain,
-    /// An array whose elements stand in a row.
     Array,
     Set,
     Map,
@@ -169,7 +171,7 @@ impl Heap<'_> {
         let is_in_a_row = bytes[8] & 0x10 != 0;
         let class = match word(bytes, 8) >> 16 {
             1 => Some(Class::Plain),
-            2 if is_in_a_row => Some(Class::Array),
+            2 => Some(Class::Array),
             36 => Some(Class::Map),
             37 => Some(Class::Set),
             _ => None,
@@ -219,11 +221,20 @@ impl Heap<'_> {
 
     /// The elements of an array that has no hole, and no property but its length.
     pub fn array(&mut self, value: Value) -> Option<Vec<Value>> {
-        let array = self.object(value)?;
-        let is_whole = array.class == Some(Class::Array)
-            && array.properties == 1
-            && self.value(array.values_at)? == Value::integer(array.elements as i32);
-        self.elements(is_whole.then_some(&array)?)
+        let array = self.object(value).filter(|array| array.class == Some(Class::Array))?;
+        let mut elements = self.elements(&array)?;
+        // After `splice` or `shift`, the elements are properties.
+        if array.properties > 1 && elements.is_empty() {
+            let properties = self.properties(&array)?;
+            elements.resize(properties.len().checked_sub(1)?, Value::NULL);
+            for property in &properties[1..] {
+                *elements.get_mut(property.atom.checked_sub(FIRST_INDEX)? as usize)? =
+                    property.value?;
+            }
+        } else if array.properties != 1 {
+            return None;
+        }
+        (self.value(array.values_at)? == Value::integer(elements.len() as i32)).then_some(elements)
     }
 
     /// The entries of a `Set` or a `Map`. Any other object has none.
@@ -249,12 +260,13 @@ impl Heap<'_> {
         None
     }
 
-    /// The regions of which one changes when an object does.
+    /// The regions of which one changes when an object does. Each has 8 bytes at least.
     pub fn regions(&mut self, object: &Object) -> Option<Vec<Region>> {
         let mut regions = vec![
             (object.address + 12, 24),
             (object.shape + 24, 8),
-            (object.shape + 36, object.keys_at - object.shape - 36 + 8 * object.properties),
+            (object.shape + 36, 8),
+            (object.keys_at, 8 * object.properties),
             (object.values_at, 8 * object.properties),
             (object.elements_at, 8 * object.elements),
         ];
@@ -288,7 +300,7 @@ impl Heap<'_> {
 
     /// The key of a property, unless it is a symbol. The `JSRuntime` has the table of all keys.
     pub fn key(&mut self, runtime: u32, atom: u32) -> Option<String> {
-        if let Some(index) = atom.checked_sub(1 << 31) {
+        if let Some(index) = atom.checked_sub(FIRST_INDEX) {
             return Some(index.to_string());
         }
         let table = self.word(runtime, 568)?;

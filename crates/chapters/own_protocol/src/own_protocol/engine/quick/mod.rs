@@ -92,6 +92,8 @@ pub struct Quick {
     driver: Rc<Driver>,
     unstocked: Snapshot,
     stock: Stock,
+    /// The address of the [`Watch`].
+    watch: i32,
     listener: Listener,
     report: Rc<Cell<Option<Report>>>,
     /// The prelude's fuel for a call that does nothing.
@@ -113,21 +115,32 @@ impl Quick {
             vm::with(|vm| (vm.call(usual, r#"["",0,5,[],[{},{}],true]"#), vm.twin()));
         idle.ok()?;
         vm.restore(&driver.snapshot);
-        let (mut declared, _) = vm.declare(source, declaration).ok()?;
-        driver.built_ins.holds(&mut Heap(&mut declared)).then_some(())?;
+        vm.declare(source, declaration).ok()?;
         let variables = vm.give(driver.declare, declaration).ok()?;
-        let (mut snapshot, mut built_ins) = (vm.snapshot()?, driver.built_ins.clone());
-        built_ins.add(&mut snapshot, driver.global)?;
+        let (mut snapshot, mut watch) = (vm.snapshot()?, driver.built_ins.clone());
+        watch.add(&mut snapshot, driver.global)?;
         let variables = snapshot.array(variables)?;
-        let constants = Watch::of_all(&mut snapshot, &variables)?;
-        let fixed = Fixed { realm: driver.realm, built_ins, variables, constants };
+        watch.add_all(&mut snapshot, &variables)?;
+        vm.restore(&snapshot);
+        let (watch, snapshot) = (vm.put(&watch.list())?, vm.snapshot()?);
+        let fixed = Fixed { realm: driver.realm, variables };
         let report = Rc::new(Cell::new(None::<Report>));
         let heard = Rc::clone(&report);
         let listener: Listener = Rc::new(move |memory, address| {
             heard.set(heard.take().and_then(|report| report.hear(&fixed, memory, address)));
         });
         let stock = Stock::new(snapshot.clone());
-        Some(Quick { vm, driver, unstocked: snapshot, stock, listener, report, idle_fuel, work: 0 })
+        Some(Quick {
+            vm,
+            driver,
+            unstocked: snapshot,
+            stock,
+            watch,
+            listener,
+            report,
+            idle_fuel,
+            work: 0,
+        })
     }
 
     /// The outcome of a call, unless it gives up, and the work that either took.
@@ -142,6 +155,7 @@ impl Quick {
         let (instance, driver) = (&mut self.vm.instance, &self.driver);
         instance.set("fuel", QUICK_FUEL);
         instance.set("depth", QUICK_DEPTH);
+        instance.set("watch", self.watch);
         instance.listen(Rc::clone(&self.listener));
         let returned = instance.call("qjs_call", &[driver.call, driver.call, 2, driver.list]);
         let used = QUICK_FUEL.abs_diff(instance.get("fuel"));

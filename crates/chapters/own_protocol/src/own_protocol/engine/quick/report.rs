@@ -2,7 +2,6 @@
 
 use super::heap::{Heap, Kind, Value};
 use super::toll::Toll;
-use super::watch::Watch;
 use super::writer::{Realm, Writer};
 use crate::own_protocol::engine::bytes::Bytes;
 use crate::own_protocol::engine::outcome::{Call, Effect, MEMORY_MAX, MESSAGE_MAX, Memory};
@@ -22,13 +21,11 @@ const EFFECTS_MAX: usize = 32;
 const NAME_MAX: usize = 64;
 const MILLIS_MAX: f64 = 3_600_000.0;
 
-/// What no quick call may change.
+/// What is the same in all quick calls of a script.
 pub struct Fixed {
     pub realm: Realm,
-    pub built_ins: Watch,
-    /// The values of the script's top-level variables, and what they hold.
+    /// The values of the script's top-level variables.
     pub variables: Vec<Value>,
-    pub constants: Watch,
 }
 
 /// The report of a call in which nothing was unusual so far.
@@ -60,7 +57,6 @@ impl Report {
         let mut writer = Writer { heap: Heap(memory), realm: fixed.realm, toll: self.toll };
         let [kind, told @ ..]: [Value; 5] =
             writer.heap.values(address, ARGUMENTS)?.try_into().ok()?;
-        fixed.built_ins.holds(&mut writer.heap).then_some(())?;
         if kind.kind() == END {
             self.end(fixed, &mut writer, told)?;
         } else {
@@ -104,7 +100,7 @@ impl Report {
 
     fn end(&mut self, fixed: &Fixed, writer: &mut Writer<'_>, told: [Value; 4]) -> Option<()> {
         let ([state, disk, variables, logged], heap) = (told, &mut writer.heap);
-        (heap.array(variables)? == fixed.variables && fixed.constants.holds(heap)).then_some(())?;
+        (heap.array(variables)? == fixed.variables).then_some(())?;
         for line in heap.array(logged).filter(|lines| lines.len() <= EFFECTS_MAX)? {
             let line = heap.string(line)?;
             writer.toll.letters(line.len());

@@ -57,6 +57,8 @@ fn usual_code_is_quick() {
         "node.state = { a: 1, b: 2, c: undefined, toJSON: 1 }; delete node.state.a",
         "node.state = new Set([1, 2]); const open = node.state.keys(); open.next(); node.state.delete(1); node.send('n1', node.state)",
         "node.state = [Object.create(null), Object.freeze({ a: 1 }), -0, 2 ** 53, 0.000001]",
+        "node.state = [1, 2, 3, 4]; node.state.splice(1, 1); node.state.shift(); node.state.unshift(5, 6)",
+        "node.state = []; node.state[1] = FROZEN; node.state[0] = [1]; node.state[0].splice(0)",
         "node.nodes.pop(); node.send('n3', 1); node.id += 'x'; node.state = node.nodes",
     ] {
         assert!(is_quick(&script, code), "{code}");
