@@ -88,6 +88,12 @@ fn a_counterexample_carries_its_script_to_the_other_commands() {
     assert!(done.out.contains("n1 gave the id \"n11\" twice"), "{}", done.out);
     let link = last_link(&done.out);
     assert!(link.contains(&format!("script={}", pack(&in_memory()))), "{link}");
+    for text in [&done.out, &faultline(&["replay", link], b"").out] {
+        assert!(
+            text.contains("  3  n1 crashes\n       n1 ") && text.contains(": removed 1\n"),
+            "{text}"
+        );
+    }
 
     let replayed = faultline(&["replay", link, "--json"], b"");
     assert_eq!(replayed.code, Some(0), "{}", replayed.out);

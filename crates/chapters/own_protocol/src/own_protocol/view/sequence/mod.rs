@@ -10,7 +10,7 @@ mod scroll;
 mod table;
 
 use super::headline::Headline;
-use crate::own_protocol::transcript::Transcript;
+use crate::own_protocol::transcript::{Transcript, is_prescribed};
 use crate::own_protocol::{OwnProtocol, runs};
 use diagram::Diagram;
 use fields::Fields;
@@ -238,7 +238,8 @@ impl Sequence {
 
     /// Whether every step is prescribed, so that the run does not grow while it plays.
     fn is_counterexample(&self, props: &Props) -> bool {
-        props.playback.recipe.cues.len() == self.transcript.last()
+        is_prescribed(&props.playback.recipe)
+            && props.playback.recipe.cues.len() == self.transcript.last()
     }
 
     /// The folds of the table and of the messages that have no step of their own, and the export.
@@ -264,7 +265,7 @@ impl Sequence {
 fn headline(Headline { tone, title, reason }: &Headline, last: usize) -> Tag {
     let sign = if *tone == Tone::Lost { "✕ " } else { "" };
     let title = tag!(b, class: Colour::from(*tone).class())
-        .text(format!("{sign}Step {last}: "))
+        .text(format!("{sign}After step {last}: "))
         .child(tag!(span).text(format!("{title}. ")));
     tag!(p, class: "op-ending", tabindex: "0").child(title).child(tag!(span).text(reason.clone()))
 }
