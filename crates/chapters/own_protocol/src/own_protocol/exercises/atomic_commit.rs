@@ -77,6 +77,7 @@ const LADDER: Ladder = Ladder {
         plan!([ORDER], crashes: 2, timers: 1),
     ],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([ORDER], drops: 1, crashes: 1, timers: 4),
         plan!([REFUSE, ORDER.after_reply()], drops: 2, crashes: 2, timers: 2),

@@ -62,6 +62,7 @@ const BROADCAST: Planned = request("broadcast");
 const LADDER: Ladder = Ladder {
     required: &[plan!([BROADCAST.of(7)], drops: 2, timers: 1), plan!([BROADCAST.of(0)])],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([BROADCAST.of(7).to(2), BROADCAST.of(0)]),
         plan!([BROADCAST.of(7)], drops: 4, timers: 3),

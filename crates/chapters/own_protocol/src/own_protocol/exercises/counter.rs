@@ -62,6 +62,7 @@ const ADD: Planned = request("add");
 const LADDER: Ladder = Ladder {
     required: &[plan!([ADD.of(2)], copies: 1), plan!([ADD.of(2)], drops: 2, timers: 1)],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([ADD.of(2).to(1), ADD.of(2)]),
         plan!([ADD.of(2)], drops: 4, timers: 3),

@@ -56,6 +56,7 @@ const LADDER: Ladder = Ladder {
         plan!([CAMPAIGN.of(1).to(1), CAMPAIGN.of(2).to(1), CAMPAIGN.of(2).to(3)]),
     ],
     duels: 300,
+    fuzzing: None,
     further: &[
         plan!([CAMPAIGN.of(1).to(3), CAMPAIGN.of(1).to(1)], crashes: 2, timers: 1),
         plan!([CAMPAIGN.of(1).to(1), CAMPAIGN.of(1).to(2), CAMPAIGN.of(2)]),

@@ -66,6 +66,7 @@ const LADDER: Ladder = Ladder {
         plan!([APPEND.of(7), APPEND.of(3)], drops: 1, timers: 2),
     ],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([APPEND.of(7), APPEND.of(0), APPEND.of(12)]),
         plan!([APPEND.of(7), APPEND.of(3)], drops: 2, timers: 4),

@@ -66,6 +66,7 @@ const LADDER: Ladder = Ladder {
         plan!([PAY.of(20), PAY.of(5), PAY.of(20)]),
     ],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([PAY.of(5), PAY.of(20), PAY.of(5)], drops: 1, timers: 3),
         plan!([PAY.of(5); 4], timers: 1),

@@ -8,10 +8,23 @@ pub struct Ladder {
     pub required: &'static [Plan],
     /// The number of random runs in which two majorities take turns. The other random runs are alike everywhere.
     pub duels: u32,
+    /// The coverage-guided fuzzing, where servers must agree on written values.
+    pub fuzzing: Option<Fuzzing>,
     /// Larger searches. Each can refute a script, and a proof names those that were finished.
     pub further: &'static [Plan],
     /// The reason why no script is proved, where no small search can violate the invariant.
     pub caveat: Option<&'static str>,
+}
+
+/// What a fuzzer knows of an exercise. Its requests are `read`, and a write with a `value`.
+#[derive(Clone, Copy, Debug)]
+pub struct Fuzzing {
+    /// The `type` of a write.
+    pub write: &'static str,
+    /// Whether a write replaces the value before it.
+    pub overwrites: bool,
+    /// Its work in a judgement, and in each job of a deep search.
+    pub work: u64,
 }
 
 /// The bounds of one search.

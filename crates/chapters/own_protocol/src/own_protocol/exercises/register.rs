@@ -1,7 +1,7 @@
 //! Register: several servers act as one variable, which is to say that their history is linearizable.
 
 use super::linearizability::{History, is_linearizable};
-use super::plan::{plan, request};
+use super::plan::{Fuzzing, plan, request};
 use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::engine::server_name;
 use crate::own_protocol::state::{Exchange, Moment};
@@ -66,6 +66,7 @@ const LADDER: Ladder = Ladder {
         plan!([WRITE.of(7).to(1), READ.to(2)], timers: 1),
     ],
     duels: 700,
+    fuzzing: Some(Fuzzing { write: "write", overwrites: true, work: 60_000_000 }),
     further: &[
         plan!([WRITE.of(7).to(3), WRITE.of(0).to(1).after_reply(), READ.to(3).after_reply()]),
         plan!([WRITE.of(7).to(1), READ.to(2), READ.to(3).after_reply()]),

@@ -2,7 +2,7 @@
 
 use super::ordered_log::{disagreement, follows_requests, log, reads};
 use super::places::Places;
-use super::plan::{plan, request};
+use super::plan::{Fuzzing, plan, request};
 use super::{Ask, Exercise, Kind, Ladder, Observed, Planned, Rule, Situation, Violation};
 use crate::own_protocol::state::Moment;
 use serde_json::Value;
@@ -70,6 +70,7 @@ const READ: Planned = request("read");
 const LADDER: Ladder = Ladder {
     required: &[plan!([APPEND.of(7).to(1)], timers: 1)],
     duels: 1_500,
+    fuzzing: Some(Fuzzing { write: "append", overwrites: false, work: 200_000_000 }),
     further: &[
         plan!([READ.to(2)], dead: 1, timers: 1),
         plan!([APPEND.of(0).to(3)], drops: 1, timers: 1),

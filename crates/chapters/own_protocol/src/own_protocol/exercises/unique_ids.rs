@@ -61,6 +61,7 @@ const LADDER: Ladder = Ladder {
         plan!([GENERATE.to(2); 3], crashes: 2),
     ],
     duels: 0,
+    fuzzing: None,
     further: &[
         plan!([GENERATE; 3], crashes: 2),
         plan!([GENERATE; 3], drops: 1, crashes: 1, timers: 2),

@@ -3,13 +3,13 @@
 use crate::own_protocol::ask::Ask;
 use crate::own_protocol::host::Host;
 use crate::own_protocol::knobs::OwnProtocol;
-use crate::own_protocol::state::{Action, Event, State, Status};
+use crate::own_protocol::state::{Action, Event, Fact, State, Status};
 use crate::own_protocol::step::Step;
 use kernel::{Delay, Draw, Fingerprint, Span, Time, rng};
 use std::hash::{Hash, Hasher};
 
 /// A step, named by its content. So it keeps its meaning when other steps are left out.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Move {
     Fire(Event),
     Drop(Event),
@@ -41,6 +41,8 @@ pub struct Booked {
     pub due: Time,
     /// The step that booked it.
     pub born: u32,
+    /// The latest step that sent it. A resend merges with the copy that is under way.
+    pub sent: u32,
     fingerprint: u64,
 }
 
@@ -132,7 +134,13 @@ impl Host for Agenda {
 
     fn after(&mut self, wait: Span, event: Event) {
         let fingerprint = Fingerprint::of(&event);
-        self.booked.push(Booked { event, due: self.now + wait, born: self.step, fingerprint });
+        self.booked.push(Booked {
+            event,
+            due: self.now + wait,
+            born: self.step,
+            sent: self.step,
+            fingerprint,
+        });
     }
 
     fn cancel_where(&mut self, which: impl Fn(&Event) -> bool) -> usize {
@@ -143,6 +151,15 @@ impl Host for Agenda {
 
     fn booked(&mut self, which: impl Fn(&Event) -> bool) -> usize {
         self.booked.iter().filter(|it| which(&it.event)).count()
+    }
+
+    fn tell(&mut self, fact: Fact) {
+        if let Fact::Merged(message) = fact {
+            let resent = Event::Deliver(message);
+            if let Some(copy) = self.booked.iter_mut().find(|booked| booked.event == resent) {
+                copy.sent = self.step;
+            }
+        }
     }
 }
 

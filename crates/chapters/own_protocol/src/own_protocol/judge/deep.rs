@@ -21,7 +21,11 @@ impl Report {
         let ControlFlow::Break(verdict) = job.advance() else {
             return Report::Working { percent: job.percent() };
         };
-        let tried = Deep { jobs: 1, runs: verdict.random.count, cut: verdict.random.cut };
+        let tried = Deep {
+            jobs: 1,
+            runs: verdict.random.count + verdict.random.forks,
+            cut: verdict.random.cut,
+        };
         let breach = match verdict.standing {
             Standing::Broken(breach) => Some(Box::new(breach)),
             _ => None,

@@ -1,9 +1,10 @@
 //! The order of a judgement, and the work that each part may take.
 
+use super::fuzzing::Fuzzer;
 use super::livelock;
 use super::long_run::{self, LongRun};
 use super::meter::Meter;
-use super::random::{self, Style};
+use super::random::{self, Source, Style};
 use super::recovery::Recovering;
 use super::runner::{Runner, Stop, Trace};
 use super::search::Search;
@@ -171,7 +172,7 @@ impl Judgement {
         self.judge(stop, trace, Origin::LongRun).await
     }
 
-    /// Plays the random runs of a job. The styles take turns, so that each has used the same share of its work.
+    /// Plays the random runs of a job. Their sources take turns, so that each has used the same share of its work.
     async fn play_random_runs(&mut self, job: u32) -> Result<(), Breach> {
         self.runner.meter.begin_part(self.random_work(job));
         let shares = random::shares(self.runner.model.exercise, job);
@@ -182,7 +183,10 @@ impl Judgement {
             .min_by_key(|(share, used)| used * 1_000 / share.work)
         {
             let before = self.runner.work();
-            self.play(share.style, share.seeds.start).await?;
+            match &mut share.source {
+                Source::Random(style) => self.play(*style, share.seeds.start).await?,
+                Source::Fuzzer(fuzzer) => self.fuzz(fuzzer, share.seeds.start).await?,
+            }
             share.seeds.start += 1;
             *used += self.runner.work() - before;
         }
@@ -222,6 +226,17 @@ impl Judgement {
         Ok(())
     }
 
+    pub async fn fuzz(&mut self, fuzzer: &mut Fuzzer, seed: u32) -> Result<(), Breach> {
+        self.runner.allow(RUN_WORK);
+        self.verdict.random.forks += 1;
+        match fuzzer.play(&mut self.runner, seed).await {
+            (Err(stop), trace) if !trace.is_past_limit() => {
+                self.judge(stop, trace, Origin::Fuzzing).await
+            }
+            _ => Ok(()),
+        }
+    }
+
     /// What it means that a search or a run has stopped.
     async fn judge(&mut self, stop: Stop, mut trace: Trace, origin: Origin) -> Result<(), Breach> {
         let exercise = self.runner.model.exercise;
@@ -240,7 +255,7 @@ impl Judgement {
         self.runner.allow(match origin {
             Origin::Search => SHRINK_WORK / 20,
             Origin::LongRun => SHRINK_WORK / 4,
-            Origin::RandomRun => SHRINK_WORK,
+            Origin::RandomRun | Origin::Fuzzing => SHRINK_WORK,
         });
         let steps_found = trace.moves.len() as u64;
         if trace.cluster.state.history.len() <= SHORT_RUN {

@@ -5,6 +5,7 @@
 
 mod cluster;
 pub(super) mod deep;
+mod fuzzing;
 mod ladder;
 mod livelock;
 mod long_run;
@@ -34,6 +35,7 @@ pub use threads::{Depth, search_deeper, watched};
 pub use verdict::{Breach, FREE, Origin, Standing, Verdict};
 pub(super) use working::Judge;
 
+use super::exercises::Key;
 use super::laws::RUNS;
 use super::runs::model_of;
 use kernel::Machine;
@@ -48,6 +50,18 @@ pub fn of_machine(machine: &dyn Machine, in_each_pause: fn()) -> Option<Verdict>
     Judge::new(model.knobs.exercise, model.script.source())
         .ok()
         .map(|judge| judge.finish(in_each_pause))
+}
+
+/// The verdict on a script, by the key of an exercise.
+///
+/// # Errors
+/// When there is no such exercise, or the script cannot be loaded.
+pub fn of_script(exercise: &str, source: &str) -> Result<Verdict, String> {
+    let key = Key::ALL
+        .iter()
+        .find(|key| key.exercise().key == exercise)
+        .ok_or("there is no such exercise")?;
+    Ok(Judge::new(*key, source)?.finish(|| ()))
 }
 
 /// Begins to judge the script of a solution by the exercise of a task's start.

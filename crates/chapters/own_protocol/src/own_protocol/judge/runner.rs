@@ -50,7 +50,8 @@ pub struct Laws {
 pub struct Runner {
     pub model: OwnProtocol,
     pub meter: Rc<Meter>,
-    moves: u64,
+    /// The work beside the calls.
+    charged: u64,
     limit: u64,
     paused_at: u64,
     laws: ByFingerprint<Laws>,
@@ -62,7 +63,7 @@ impl Runner {
         Runner {
             model,
             meter: Rc::default(),
-            moves: 0,
+            charged: 0,
             limit: 0,
             paused_at: 0,
             laws: ByFingerprint::default(),
@@ -70,7 +71,11 @@ impl Runner {
     }
 
     pub fn work(&self) -> u64 {
-        self.model.script.spent() + MOVE_WORK * self.moves
+        self.model.script.spent() + self.charged
+    }
+
+    pub fn charge(&mut self, work: u64) {
+        self.charged += work;
     }
 
     /// Allows so much work from here on.
@@ -84,7 +89,7 @@ impl Runner {
 
     /// Takes a move without a test of the laws.
     pub fn apply(&mut self, cluster: &mut Cluster, taken: &Move) {
-        self.moves += 1;
+        self.charge(MOVE_WORK);
         cluster.apply(&self.model, taken);
     }
 

@@ -75,6 +75,8 @@ pub enum Origin {
     Search,
     /// The last random run.
     RandomRun,
+    /// The last run of a fuzzer.
+    Fuzzing,
     /// The long run without faults.
     LongRun,
 }
@@ -92,6 +94,8 @@ pub struct Deep {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Played {
     pub count: u64,
+    /// The short runs of the fuzzers, which are counted apart.
+    pub forks: u64,
     /// Those that ended early without a verdict, and the first limit that one passed.
     pub cut: u64,
     limit: Option<String>,
@@ -175,8 +179,9 @@ impl Verdict {
 
     /// What was tried, in one sentence for a table.
     pub(super) fn tried(&self) -> String {
-        let runs =
-            self.random.count - self.random.cut + self.deep.map_or(0, |deep| deep.runs - deep.cut);
+        let runs = self.random.count - self.random.cut
+            + self.random.forks
+            + self.deep.map_or(0, |deep| deep.runs - deep.cut);
         format!(
             "Tried: {}, and a long run of {}.",
             counted(runs, "random run"),
@@ -210,20 +215,26 @@ impl Verdict {
             (Standing::Broken(Breach { origin: Origin::Search, .. }), Some(last)) => {
                 format!("Model checking found this. It tried {}.", bounds(&last.plan))
             }
-            (Standing::Broken(Breach { steps_found, run, .. }), _) => {
+            (Standing::Broken(Breach { steps_found, run, origin, .. }), _) => {
                 let shrunk = (*steps_found > run.steps)
                     .then(|| format!(" It was shrunk from {} steps.", count(*steps_found)));
-                format!(
-                    "Random run {} found this.{}",
-                    count(self.random.count),
-                    shrunk.unwrap_or_default()
-                )
+                let finder = match origin {
+                    Origin::Fuzzing => format!("Run {} of the fuzzer", count(self.random.forks)),
+                    _ => format!("Random run {}", count(self.random.count)),
+                };
+                format!("{finder} found this.{}", shrunk.unwrap_or_default())
             }
         }
     }
 
     fn played(&self) -> String {
-        format!("{} {}", self.random.words(), self.long_run.words())
+        let fuzzed = match self.random.forks {
+            0 => String::new(),
+            forks => {
+                format!(" A fuzzer forked {} at new kinds of step.", counted(forks, "short run"))
+            }
+        };
+        format!("{}{fuzzed} {}", self.random.words(), self.long_run.words())
     }
 
     fn searched(&self) -> String {

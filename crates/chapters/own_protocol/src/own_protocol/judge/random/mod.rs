@@ -4,7 +4,9 @@ mod duel;
 mod shares;
 mod swarm;
 
-pub use shares::{DEEP_JOBS, shares};
+#[cfg(test)]
+pub use shares::THREE;
+pub use shares::{DEEP_JOBS, Source, shares};
 
 use super::cluster::{Dice, Move};
 use super::recovery::{Recovering, recover};
