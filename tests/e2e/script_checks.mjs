@@ -1,6 +1,6 @@
 // `cargo xtask bench page`, last part: the seconds from a press on Check to the verdict, for the opening script and
-// the right scripts of each exercise of the lab "Your own protocol", for the mistakes of Raft, and for scripts that never end.
-// It also prints the calls of the script a second. An argument keeps only the names that contain it.
+// the right scripts of each exercise of the lab "Your own protocol", for the mistakes in consensus, and for scripts that never end.
+// It also prints the calls of the script a second. An argument keeps only the names that match it.
 import { readdirSync, readFileSync } from "node:fs";
 
 import { launch, open } from "./support/chromium.mjs";
@@ -45,7 +45,7 @@ function check() {
 }
 
 async function measure(name, exercise, source) {
-  if (!name.includes(process.argv[2] ?? "")) {
+  if (!new RegExp(process.argv[2] ?? "").test(name)) {
     return;
   }
   const { page, close } = await open(browser, { reducedMotion: "reduce" });
@@ -62,9 +62,12 @@ for (const path of readdirSync(SCRIPTS, { recursive: true }).sort()) {
     await measure(path, exercise, readFileSync(new URL(path, SCRIPTS), "utf8"));
   }
 }
-const mistakes = JSON.parse(readFileSync(new URL("raft-mistakes.json", SCRIPTS), "utf8"));
-for (const [name, { exercise, file, right, wrong }] of Object.entries(mistakes)) {
-  await measure(name, exercise, readFileSync(new URL(`${exercise}/${file}.js`, SCRIPTS), "utf8").replaceAll(right, wrong));
+const mistakes = JSON.parse(readFileSync(new URL("consensus-mistakes.json", SCRIPTS), "utf8"));
+for (const [file, ofFile] of Object.entries(mistakes)) {
+  const right = readFileSync(new URL(file, SCRIPTS), "utf8");
+  for (const [name, replacements] of Object.entries(ofFile)) {
+    await measure(name, file.split("/")[0], replacements.reduce((source, [old, made]) => source.replaceAll(old, made), right));
+  }
 }
 for (const body of RUNAWAYS) {
   await measure(body, "unique-ids", `function request() { ${body} }`);

@@ -49,10 +49,7 @@ const STILL_BUSY: &str = "The script was still busy when this run was cut off. I
 /// What a judgement is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// This search from 1, of so many.
-    Search(usize, usize),
-    Run(u64),
-    LongRun,
+    Searching,
     Shrinking,
 }
 
@@ -133,8 +130,6 @@ impl Judgement {
     /// so it is repeated with more timers.
     async fn search(&mut self, mut plan: Plan) -> Result<bool, Breach> {
         let ladder = &self.runner.model.exercise.ladder;
-        let all = ladder.required.len() + ladder.further.len();
-        self.progress.set(Progress::Search(self.verdict.searches.len() + 1, all));
         let needs_success = ladder.caveat.is_none() && plan == ladder.required[0];
         let (search, stopped) = loop {
             let mut search = Search::new(plan, needs_success);
@@ -160,7 +155,6 @@ impl Judgement {
         requests: usize,
         work: u64,
     ) -> Result<(), Breach> {
-        self.progress.set(Progress::LongRun);
         self.runner.meter.begin_part(work);
         self.runner.allow(work);
         let end = run.play(&mut self.runner, requests).await;
@@ -209,7 +203,6 @@ impl Judgement {
     }
 
     async fn play(&mut self, style: Style, seed: u32) -> Result<(), Breach> {
-        self.progress.set(Progress::Run(self.verdict.random.count + 1));
         self.runner.allow(RUN_WORK);
         let (end, trace) = random::play(&mut self.runner, style, seed).await;
         // The limits are made for three servers and a few requests.

@@ -39,7 +39,7 @@ impl Judge {
         work: &dyn Fn(Judgement) -> Pending,
     ) -> Result<Judge, String> {
         let model = OwnProtocol::new(Knobs::of(exercise), Some(source))?;
-        let progress = Rc::new(Cell::new(Progress::Run(0)));
+        let progress = Rc::new(Cell::new(Progress::Searching));
         let judgement = Judgement::new(&model, progress.clone());
         Ok(Judge { meter: judgement.meter(), judgement: work(judgement), progress })
     }

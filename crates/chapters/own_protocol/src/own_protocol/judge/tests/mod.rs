@@ -1,5 +1,7 @@
 //! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` judges each `solution.js`.
 
+mod catalogue;
+mod consensus;
 mod deep;
 mod evidence;
 mod livelock;

@@ -4,8 +4,6 @@ use super::{breach, files, finish, judgement, runner};
 use crate::own_protocol::exercises::Key::{self, *};
 use crate::own_protocol::judge::ladder::PROOF_WORK;
 use crate::own_protocol::judge::random::{Style, play};
-use crate::own_protocol::judge::runner::Stop;
-use crate::own_protocol::judge::shrink::shrink;
 use crate::own_protocol::laws::RUNS;
 
 #[test]
@@ -42,34 +40,11 @@ fn each_right_script_passes_the_searches_of_a_proof_and_some_random_runs() {
                 assert_eq!(finish(play(&mut runner, Style::Short, seed)).0, Ok(()), "{name}");
             }
             // Consensus has too many states for the plans of the register.
-            if !["right-raft", "right-paxos"].contains(&name.as_str()) {
+            if key != Register || !["right-raft", "right-paxos"].contains(&name.as_str()) {
                 let mut judgement = judgement(key, source);
                 let searched = judgement.search_all(key.exercise().ladder.required, PROOF_WORK);
                 assert_eq!(finish(searched), Ok(true), "{name}");
             }
         }
-    }
-}
-
-#[test]
-fn early_duels_catch_the_mistakes_of_raft() {
-    let mistakes: serde_json::Value =
-        serde_json::from_str(include_str!("../../../../scripts/raft-mistakes.json")).unwrap();
-    for (name, mistake) in mistakes.as_object().unwrap() {
-        let [exercise, file, right, wrong] =
-            ["exercise", "file", "right", "wrong"].map(|it| mistake[it].as_str().unwrap());
-        let key = *Key::ALL.iter().find(|it| it.exercise().key == exercise).unwrap();
-        let source = files(key).into_iter().find(|it| it.0 == file).unwrap().1;
-        let mut runner = runner(key, &source.replace(right, wrong));
-        let (end, mut trace) = (0..30)
-            .map(|seed| finish(play(&mut runner, Style::Duel, seed)))
-            .find(|it| it.0.is_err())
-            .expect(name);
-        assert_eq!(end, Err(Stop::Unsafe), "{name}");
-        if trace.moves.len() > 60 {
-            runner.allow(15_000_000);
-            trace = finish(shrink(&mut runner, Stop::Unsafe, trace));
-        }
-        assert!(trace.moves.len() <= 60, "{name}: {} steps", trace.moves.len());
     }
 }
