@@ -91,10 +91,13 @@ impl Judgement {
     }
 
     async fn climb(&mut self) -> Result<(), Breach> {
-        self.runner.meter.set_total(
-            QUICK_WORK + EARLY_WORK + self.random_work(0) + LONG_WORK + PROOF_WORK + FURTHER_WORK,
-        );
         let ladder = &self.runner.model.exercise.ladder;
+        // Searches that can prove nothing only look for early mistakes.
+        let (proof_work, further_work) =
+            ladder.caveat.map_or((PROOF_WORK, FURTHER_WORK), |_| (QUICK_WORK, QUICK_WORK));
+        self.runner.meter.set_total(
+            QUICK_WORK + EARLY_WORK + self.random_work(0) + LONG_WORK + proof_work + further_work,
+        );
         if !self.search_all(ladder.required, QUICK_WORK).await? {
             self.verdict.searches.pop();
         }
@@ -104,12 +107,12 @@ impl Judgement {
         self.play_long_run(&mut long_run, long_run::REQUESTS, LONG_WORK).await?;
         self.weigh_random_runs();
         let left = &ladder.required[self.verdict.searches.len()..];
-        if !self.search_all(left, PROOF_WORK).await? && self.verdict.standing == Standing::Proved {
+        if !self.search_all(left, proof_work).await? && self.verdict.standing == Standing::Proved {
             let has_ended = self.verdict.searches.iter().all(|search| search.is_complete);
             self.doubt(if has_ended { NOT_EXERCISED } else { TOO_LARGE }.to_owned());
         }
         if self.verdict.standing.solves() {
-            self.search_all(ladder.further, FURTHER_WORK).await?;
+            self.search_all(ladder.further, further_work).await?;
         }
         Ok(())
     }

@@ -9,7 +9,7 @@ use crate::own_protocol::judge::random::{Style, THREE, play};
 use crate::own_protocol::judge::runner::Stop;
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
 use crate::own_protocol::{laws, runs};
-use kernel::{Machine, Model, Time, link};
+use kernel::{Model, Time, link};
 
 fn mistake(name: &str) -> (Key, Mistake) {
     let mistake = mistakes().into_iter().find(|mistake| mistake.name == name).expect(name);
