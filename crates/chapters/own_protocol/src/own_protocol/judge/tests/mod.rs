@@ -1,5 +1,6 @@
 //! The rules of the judge, one case each. `a_search_solves_every_challenge` of the crate `labs` judges each `solution.js`.
 
+#[path = "../../../../benches/mistakes/catalogue.rs"]
 mod catalogue;
 mod consensus;
 mod deep;

@@ -5,7 +5,6 @@
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a benchmark is no model")]
 
-#[path = "../src/own_protocol/judge/tests/catalogue.rs"]
 mod catalogue;
 
 use labs_own_protocol::verdict::{self, Standing};
