@@ -1,8 +1,9 @@
 // The element `script-editor` of the lab own-protocol: prism-code-editor, driven by attributes. Only that lab's column
 // loads it. The bundler copies the modules that it imports (bundler/src/editor.rs).
 //
-// `text` is the script. `ran` has the lines that explain the `step`, as in "12 5", `callers` those that led there, and
-// `failed` that of a failure. With `follows` the editor scrolls to them from the start. Setting `reveal` scrolls to a line.
+// `text` is the script. `ran` has the lines that explain the `step`, as in "12 5", `callers` those that led there,
+// `wrote` those that changed fields, and `failed` that of a failure.
+// With `follows` the editor scrolls to them from the start. Setting `reveal` scrolls to a line.
 // `label` is the field's name, and `keys` the id of its description.
 // Each edit sends the event `input`.
 import { createEditor, languageMap } from "../node_modules/prism-code-editor/dist/index.js";
@@ -31,7 +32,7 @@ for (const type of ["click", "keydown"]) {
 }
 
 class ScriptEditor extends HTMLElement {
-  static observedAttributes = ["text", "ran", "callers", "failed", "step", "follows", "reveal"];
+  static observedAttributes = ["text", "ran", "callers", "wrote", "failed", "step", "follows", "reveal"];
 
   /** @type {ReturnType<typeof createEditor> | undefined} */
   #editor;
@@ -72,7 +73,15 @@ class ScriptEditor extends HTMLElement {
       editor.textarea.setAttribute("aria-describedby", this.getAttribute("keys") ?? "");
       this.#mark();
     });
-    new ResizeObserver(() => this.#follow()).observe(this);
+    // The first edit brings the task back above the editor. The line under the caret keeps its place on the screen.
+    let top = this.offsetTop;
+    new ResizeObserver(() => {
+      if (this.#isTyping) {
+        editor.container.scrollTop += this.offsetTop - top;
+      }
+      top = this.offsetTop;
+      this.#follow();
+    }).observe(this);
   }
 
   /** @param {string} name @param {string | null} _before @param {string | null} value */
@@ -107,10 +116,11 @@ class ScriptEditor extends HTMLElement {
   }
 
   #mark() {
-    const [ran, callers, failed] = ["ran", "callers", "failed"].map((attribute) => this.#lines(attribute));
+    const [ran, callers, wrote, failed] = ["ran", "callers", "wrote", "failed"].map((attribute) => this.#lines(attribute));
     this.querySelectorAll(".pce-line").forEach((line, index) => {
       line.classList.toggle("ran", !this.#isTyping && ran.includes(index + 1));
       line.classList.toggle("caller", !this.#isTyping && callers.includes(index + 1));
+      line.classList.toggle("wrote", !this.#isTyping && wrote.includes(index + 1));
       line.classList.toggle("failed", failed.includes(index + 1));
     });
   }

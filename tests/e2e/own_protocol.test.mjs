@@ -85,6 +85,13 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   await press(page, "Hint");
   assert.deepEqual(await violations(page), []);
 
+  await marked(page, "wrote", "count");
+
+  await field(page).fill("function request() {}");
+  await check(page, /^✕ No/);
+  await page.getByRole("heading", { name: "✕ A request has no reply" }).waitFor();
+  await page.locator(".script-violation", { hasText: "n1 got “generate” in step 2." }).waitFor();
+
   await field(page).fill(SOLUTION);
   await page.locator(".script-answer").waitFor({ state: "detached" });
   await page.keyboard.press("Control+Enter");

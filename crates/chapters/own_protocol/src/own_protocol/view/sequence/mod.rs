@@ -207,6 +207,8 @@ impl Component for Sequence {
     fn rendered(&mut self, _ctx: &Context<Self>, _is_first: bool) {
         if let Some((root, step)) = self.root.cast().zip(self.wanted.take()) {
             scroll::reveal(&root, ".op-steps", &format!("#{}", diagram::id(step.max(1))), 48.0);
+            // The first rows, such as a term, return wherever the changes leave room for them.
+            scroll::reveal(&root, ".op-servers:has(.op-differs)", "table", 0.0);
             scroll::reveal(&root, ".op-servers", "tr:not(:has(em)) > .op-differs", 26.0);
         }
     }

@@ -11,6 +11,7 @@ use super::violation::ShownRun;
 use crate::own_protocol::engine::{SOURCE_MAX, Script};
 use crate::own_protocol::exercises::Key;
 use crate::own_protocol::judge::{Breach, Standing, Verdict};
+use crate::own_protocol::laws::RUNS;
 use gloo::timers::callback::Timeout;
 use lab_kit::document;
 use lab_kit::view::side::Request;
@@ -189,7 +190,13 @@ impl Component for Column {
         };
         let run = Some(&self.run).filter(|_| self.text == props.source);
         let follows = run.is_some_and(ShownRun::has_cues);
-        let violation = run.and_then(|run| run.violation(props.marks.step, go_to_player));
+        let refuted_in = self.breach().map(|breach| breach.run.steps);
+        let violation =
+            run.and_then(|run| run.violation(props.marks.step, refuted_in, go_to_player));
+        let is_explained = violation.is_some()
+            && self
+                .breach()
+                .is_some_and(|breach| breach.law == RUNS || breach.run.evidence.is_some());
         let again = match self.replaced {
             Some(_) => plain(ctx, "Undo", Msg::Undo),
             None => plain(ctx, "Start again", Msg::Replace(props.start().into())),
@@ -204,7 +211,7 @@ impl Component for Column {
                 { heading(props.exercise, on_choose.as_ref(), violation, self.is_deeply_refuted()) }
                 { self.notes(ctx) }
                 <Editor text={&self.text} {marks} {follows} on_text={&self.on_text}>{ Html::from(again) }</Editor>
-                { self.standing(ctx) }
+                { self.standing(ctx, is_explained) }
                 { checking::buttons(self.checking.as_ref(), self.verdict.as_ref(), &link.callback(Msg::Pressed)) }
                 <Folds exercise={props.exercise} is_checking={self.checking.is_some()}
                     on_replace={&self.on_replace} request={&props.request} />
@@ -307,6 +314,13 @@ impl Column {
         }
     }
 
+    fn breach(&self) -> Option<&Breach> {
+        match &self.verdict.as_ref()?.standing {
+            Standing::Broken(breach) => Some(breach),
+            _ => None,
+        }
+    }
+
     fn is_deeply_refuted(&self) -> bool {
         matches!(self.verdict, Some(Verdict { standing: Standing::Broken(_), deep: Some(_), .. }))
     }
@@ -324,7 +338,7 @@ impl Column {
     }
 
     fn show_counterexample(&self, props: &ColumnProps, link: fn(&Breach) -> &String) {
-        if let Some(Verdict { standing: Standing::Broken(breach), .. }) = &self.verdict {
+        if let Some(breach) = self.breach() {
             props.request.emit(Request::Show(link(breach).clone()));
         }
     }
@@ -350,7 +364,8 @@ impl Column {
     }
 
     /// The verdict and the ways on from it, or else what is wrong with the text.
-    fn standing(&self, ctx: &Context<Self>) -> Tag {
+    /// A reason that the heading has explained is only announced.
+    fn standing(&self, ctx: &Context<Self>, is_explained: bool) -> Tag {
         let props = ctx.props();
         let standing = tag!(div, class: "script-standing", role: "status");
         let Some(verdict) = &self.verdict else {
@@ -359,6 +374,7 @@ impl Column {
             return standing.maybe(problem);
         };
         let [answer, reason, scope] = checking::verdict(props.exercise.exercise(), verdict);
+        let reason = tag!(div, class: is_explained.then_some("unseen")).child(reason);
         let (answer, onwards) = match verdict.standing {
             Standing::Broken(_) => {
                 (answer.text(" ").child(plain(ctx, "Step through them", Msg::Show)), None)

@@ -55,12 +55,13 @@ impl Component for Editor {
         let oninput = on_text
             .reform(|it: InputEvent| it.target_unchecked_into::<HtmlTextAreaElement>().value());
         let (field, keys) = if self.loading.is_some() {
-            let [ran, callers] = [&marks.ran, &marks.callers]
+            let wrote = Vec::from_iter(marks.writes.iter().map(|write| write.line));
+            let [ran, callers, wrote] = [&marks.ran, &marks.callers, &wrote]
                 .map(|lines| Vec::from_iter(lines.iter().map(u32::to_string)).join(" "));
             let failed = marks.failed.map(|line| line.to_string());
             let (step, follows) = (marks.step.to_string(), follows.then_some(""));
             let field = html! {
-                <script-editor label={NAME} keys={KEYS} {text} {ran} {callers} {failed} {step} {follows} {oninput} />
+                <script-editor label={NAME} keys={KEYS} {text} {ran} {callers} {wrote} {failed} {step} {follows} {oninput} />
             };
             (field, "Ctrl+Enter checks. Ctrl+M frees the Tab key.")
         } else {
@@ -87,7 +88,7 @@ impl Component for Editor {
     }
 }
 
-/// The functions that the step ran, and the marked lines. A press on one scrolls to it.
+/// The functions that the step ran, the marked lines, and those that changed fields. A press on one scrolls to it.
 fn caption(marks: &Marks, can_scroll: bool) -> Tag {
     let button = |line: u32| {
         let reveal = move |_| {
@@ -111,7 +112,15 @@ fn caption(marks: &Marks, can_scroll: bool) -> Tag {
             .children(marks.ran.iter().take(BUTTONS_MAX).map(|&line| button(line).text(line)))
             .text(if marks.ran.len() > BUTTONS_MAX { "…" } else { "" })
     });
-    tag!(div, class: "script-ran").child(path).maybe(lines)
+    let functions = marks.writes.chunk_by(|a, b| a.function == b.function).map(|writes| {
+        tag!(span)
+            .text([&writes[0].function, ":"].concat())
+            .children(writes.iter().map(|write| button(write.line).text(write.line)))
+    });
+    let writes = tag!(div, class: "script-wrote")
+        .text(if marks.writes.is_empty() { "" } else { "Fields changed in" })
+        .children(functions);
+    tag!(div, class: "script-ran").child(path).maybe(lines).child(writes)
 }
 
 /// Asks for the module. A browser loads and runs it only once.

@@ -16,6 +16,8 @@ pub struct Marks {
     pub ran: Vec<u32>,
     /// The lines that led there, outside the handler.
     pub callers: Vec<u32>,
+    /// The places that changed state or disk, in the order in which they ran.
+    pub writes: Vec<engine::Frame>,
     pub failed: Option<u32>,
 }
 
@@ -45,7 +47,14 @@ impl Marks {
 
     fn add(&mut self, script: &Script, outcome: &Outcome) {
         let (outline, input) = (Outline::of(script.source()), &outcome.call.input);
-        let (stacks, mut path) = (stacks(script, outcome), Vec::new());
+        let has_written = outcome.memory != outcome.call.memory;
+        let writes = if has_written { script.writes(&outcome.call) } else { Vec::new() };
+        for stack in writes.iter().filter(|stack| !stack.is_empty()) {
+            let stack = unwrapped(&outline, stack);
+            let named = stack.iter().find(|frame| !frame.function.is_empty()).unwrap_or(&stack[0]);
+            add_new(&mut self.writes, engine::Frame { line: stack[0].line, ..named.clone() });
+        }
+        let (stacks, mut path) = (stacks(script, outcome, writes), Vec::new());
         for stack in stacks.iter().map(|stack| unwrapped(&outline, stack)) {
             add_new(&mut self.ran, stack[0].line);
             for caller in stack[1..].iter().filter(|frame| frame.function != input.handler()) {
@@ -109,7 +118,11 @@ impl Marks {
 }
 
 /// The known stacks of a call's messages and replies, or else of its writes and timers.
-fn stacks(script: &Script, outcome: &Outcome) -> Vec<Vec<engine::Frame>> {
+fn stacks(
+    script: &Script,
+    outcome: &Outcome,
+    writes: Vec<Vec<engine::Frame>>,
+) -> Vec<Vec<engine::Frame>> {
     let (mut sent, mut timers) = (Vec::new(), Vec::new());
     for (effect, stack) in outcome.effects.iter().zip(script.origins(&outcome.call)) {
         match effect {
@@ -117,8 +130,7 @@ fn stacks(script: &Script, outcome: &Outcome) -> Vec<Vec<engine::Frame>> {
             Effect::SetTimer { .. } | Effect::CancelTimer { .. } => timers.push(stack),
         }
     }
-    let mut stacks =
-        if sent.is_empty() { [script.writes(&outcome.call), timers].concat() } else { sent };
+    let mut stacks = if sent.is_empty() { [writes, timers].concat() } else { sent };
     stacks.retain(|stack| !stack.is_empty());
     stacks
 }
@@ -167,6 +179,7 @@ mod tests {
         );
         assert_eq!(marks.title(), "Step 1 ran: start → onStart");
         assert_eq!((marks.ran, marks.callers), (vec![10, 11, 13], vec![]));
+        assert_eq!(marks.writes, [engine::Frame { function: "onStart".to_owned(), line: 14 }]);
     }
 
     #[test]

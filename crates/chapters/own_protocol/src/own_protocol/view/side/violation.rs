@@ -1,9 +1,13 @@
 //! The violation that the run in the picture leads to: a headline, and sentences with links to their steps.
 
+use crate::own_protocol::engine::server_name;
 use crate::own_protocol::evidence::{Clue, Evidence};
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
-use crate::own_protocol::runs;
-use kernel::{Recipe, Time};
+use crate::own_protocol::state::Exchange;
+use crate::own_protocol::transcript::is_prescribed;
+use crate::own_protocol::view::headline::Headline;
+use crate::own_protocol::{laws, runs, words};
+use kernel::{Frame, Recipe, Time, Tone};
 use lab_kit::view::workspace::Playback;
 use std::rc::Rc;
 use widgets::tag;
@@ -18,8 +22,15 @@ const STEPS_MAX: u64 = 2_000;
 pub struct ShownRun {
     /// The run and the script that the evidence is of.
     played: Option<(Playback, Rc<str>)>,
-    evidence: Option<Evidence>,
+    finding: Option<Finding>,
     _subscription: Option<ContextHandle<Playback>>,
+}
+
+/// What is wrong at the end of a run.
+struct Finding {
+    evidence: Evidence,
+    /// Whether a message or a timer may still reach the goal. Only the judge knows that none will.
+    is_pending: bool,
 }
 
 impl ShownRun {
@@ -31,7 +42,7 @@ impl ShownRun {
     ) -> ShownRun {
         let subscription =
             column.context(column.callback(move |_| changed())).map(|(_, handle)| handle);
-        let mut run = ShownRun { played: None, evidence: None, _subscription: subscription };
+        let mut run = ShownRun { played: None, finding: None, _subscription: subscription };
         run.refresh(column, source);
         run
     }
@@ -46,7 +57,7 @@ impl ShownRun {
             .as_ref()
             .is_none_or(|(old, script)| old.recipe != playback.recipe || script != source);
         if is_new {
-            self.evidence = of_recipe(&playback.recipe, source);
+            self.finding = of_recipe(&playback.recipe, source);
             self.played = Some((playback, source.clone()));
         }
         is_new
@@ -56,25 +67,64 @@ impl ShownRun {
         self.played.as_ref().is_some_and(|(playback, _)| !playback.recipe.cues.is_empty())
     }
 
-    /// The violation, if the run has one. `shown` is the step in the picture.
-    pub fn violation(&self, shown: u64, on_seek: fn()) -> Option<Tag> {
+    /// The violation, if the run has one. `shown` is the step in the picture. `refuted_in` is the length of the judge's
+    /// counterexample.
+    pub fn violation(&self, shown: u64, refuted_in: Option<u64>, on_seek: fn()) -> Option<Tag> {
         let (playback, _) = self.played.as_ref()?;
         let seek = playback.seek.reform(move |step| {
             on_seek();
             step
         });
-        Some(draw(self.evidence.as_ref()?, shown, &seek))
+        let Finding { evidence, is_pending } = self.finding.as_ref()?;
+        let is_certain = !is_pending || refuted_in == Some(playback.recipe.cues.len() as u64);
+        Some(draw(evidence, is_certain, shown, &seek))
     }
 }
 
-/// The evidence after the last cue of a recipe, wherever the playhead is. A counterexample is such a recipe.
-fn of_recipe(recipe: &Recipe, source: &str) -> Option<Evidence> {
+/// The finding after the last cue of a recipe, wherever the playhead is. A counterexample is such a recipe.
+fn of_recipe(recipe: &Recipe, source: &str) -> Option<Finding> {
     let steps = Some(recipe.cues.last()?.step).filter(|steps| *steps <= STEPS_MAX)?;
     let model = OwnProtocol::new(Knobs::read(&recipe.knobs), Some(source)).ok()?;
     let mut run = runs::start(&model, recipe.clone());
-    run.advance(Time::END, steps);
+    let mut asked_in = Vec::new();
+    for step in 1..=steps {
+        run.advance(Time::END, 1);
+        asked_in.resize(runs::frame(&run).state.history.len(), step);
+    }
     let frame = runs::frame(&run);
-    let Some(failure) = &frame.state.failure.0 else { return Evidence::of(&frame) };
+    if let Some(evidence) = of_failure(&frame).or_else(|| Evidence::of(&frame)) {
+        return Some(Finding { evidence, is_pending: false });
+    }
+    let is_whole = is_prescribed(recipe) && recipe.cues.len() as u64 == steps;
+    let evidence = of_goal(&frame, &asked_in).filter(|_| is_whole)?;
+    Some(Finding { evidence, is_pending: Headline::of(&frame).tone != Tone::Lost })
+}
+
+/// The evidence of a missed goal: the request that has no reply, or else the run's end.
+/// `asked_in` has the step of each request.
+fn of_goal(frame: &Frame<'_, OwnProtocol>, asked_in: &[u64]) -> Option<Evidence> {
+    let Frame { model, state, .. } = *frame;
+    laws::test(model, state, &model.exercise.safety).ok()?;
+    let why = laws::test(model, state, &model.exercise.goal).err()?;
+    let end = |after| Clue { before: "After ".to_owned(), step: Some(frame.step), after };
+    let Some(nth) = state.history.iter().position(Exchange::is_open) else {
+        return Some(Evidence {
+            headline: "The goal is not reached",
+            clues: vec![end(format!(", {why}."))],
+        });
+    };
+    let Exchange { server, request, .. } = &state.history[nth];
+    let sent = Clue {
+        before: format!("{} got “{}” in ", server_name(*server), words::gist(request)),
+        step: Some(asked_in[nth]),
+        after: ".".to_owned(),
+    };
+    let clues = vec![sent, end(", the client still waits.".to_owned())];
+    Some(Evidence { headline: "A request has no reply", clues })
+}
+
+fn of_failure(frame: &Frame<'_, OwnProtocol>) -> Option<Evidence> {
+    let failure = frame.state.failure.0.as_ref()?;
     let clue = Clue {
         before: "It stops in ".to_owned(),
         step: Some(frame.step),
@@ -83,7 +133,7 @@ fn of_recipe(recipe: &Recipe, source: &str) -> Option<Evidence> {
     Some(Evidence { headline: "The script fails", clues: vec![clue] })
 }
 
-fn draw(evidence: &Evidence, shown: u64, seek: &Callback<u64>) -> Tag {
+fn draw(evidence: &Evidence, is_certain: bool, shown: u64, seek: &Callback<u64>) -> Tag {
     let sentence = |clue: &Clue| {
         let place = match clue.step {
             Some(step) => {
@@ -94,7 +144,8 @@ fn draw(evidence: &Evidence, shown: u64, seek: &Callback<u64>) -> Tag {
         };
         tag!(p).text(clue.before.clone()).child(place.text(clue.place())).text(clue.after.clone())
     };
-    tag!(div, class: "script-violation")
-        .child(tag!(h2).text(["✕ ", evidence.headline].concat()))
+    let sign = if is_certain { "✕ " } else { "" };
+    tag!(div, class: "script-violation", "data-pending": !is_certain)
+        .child(tag!(h2).text([sign, evidence.headline].concat()))
         .children(evidence.clues.iter().map(sentence))
 }
