@@ -212,7 +212,8 @@ fn every_lab_has_the_same_findings_on_one_thread_and_on_three(entry: &'static En
     assert_eq!(one, three, "{}", entry.card.slug);
 }
 
-fn a_script_is_proved_only_by_a_search_that_could_have_failed(entry: &'static Entry) {
+fn a_script_is_proved_only_by_a_search_that_could_have_failed() {
+    let entry = find("own-protocol").expect("the lab is in the list");
     for (scene, verdict) in [
         ("requests=1", Verdict::Unfinished),
         ("requests=2", Verdict::Holds),
