@@ -206,6 +206,7 @@ fn json(
         (runs > 0 || !broken.is_null())
             .then(|| json!({ "runs": runs, "broken": broken, "advice": advice }))
     );
+    report["fuzzer_runs"] = json!(verdict.random.forks);
     if let Some(deep) = verdict.deep {
         report["deep"] = json!({ "jobs": deep.jobs, "runs": deep.runs, "ended_early": deep.cut });
     }

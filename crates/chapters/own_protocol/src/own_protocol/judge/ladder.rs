@@ -25,13 +25,13 @@ const MILLION: u64 = 1_000_000;
 const QUICK_WORK: u64 = 8 * MILLION;
 pub const PROOF_WORK: u64 = 70 * MILLION;
 /// The work of all further searches, of one random run, and of shrinking.
-const FURTHER_WORK: u64 = 50 * MILLION;
+const FURTHER_WORK: u64 = 30 * MILLION;
 const RUN_WORK: u64 = 50 * MILLION;
 const SHRINK_WORK: u64 = 60 * MILLION;
 /// The requests and the work of the long run before the random runs, and its work after them.
 const EARLY_REQUESTS: usize = 18;
 const EARLY_WORK: u64 = MILLION;
-pub const LONG_WORK: u64 = 10 * MILLION;
+pub const LONG_WORK: u64 = 20 * MILLION;
 /// The work of watching a loop that misses the goal.
 const LIVELOCK_WORK: u64 = 3 * MILLION;
 /// A proof needs so many random runs that were played to their end.
@@ -42,6 +42,7 @@ const TIMERS_MAX: u8 = 60;
 const TOO_LARGE: &str =
     "The script has more states than the model checker can try. That is no mistake.";
 const NOT_EXERCISED: &str = "The script never carried out the requests of one search, so that search could not have failed.";
+const NO_FAILOVER: &str = "This is no proof: the script needs timeouts to serve a request, so the searches had none left for a failover.";
 const TOO_FEW_RUNS: &str =
     "Too few random runs came to their end, because the script passes a limit or computes much.";
 const STILL_BUSY: &str = "The script was still busy when this run was cut off. If it only needs more time, use slower timers.";
@@ -55,7 +56,7 @@ pub enum Progress {
 
 pub struct Judgement {
     runner: Runner,
-    verdict: Verdict,
+    pub verdict: Verdict,
     known: Recovering,
     progress: Rc<Cell<Progress>>,
 }
@@ -93,11 +94,13 @@ impl Judgement {
     async fn climb(&mut self) -> Result<(), Breach> {
         let ladder = &self.runner.model.exercise.ladder;
         // Searches that can prove nothing only look for early mistakes.
-        let (proof_work, further_work) =
-            ladder.caveat.map_or((PROOF_WORK, FURTHER_WORK), |_| (QUICK_WORK, QUICK_WORK));
-        self.runner.meter.set_total(
-            QUICK_WORK + EARLY_WORK + self.random_work(0) + LONG_WORK + proof_work + further_work,
-        );
+        let budget = |work, verdict: &Verdict| {
+            if verdict.standing == Standing::Passed { QUICK_WORK } else { work }
+        };
+        let last_searches = budget(PROOF_WORK, &self.verdict) + budget(FURTHER_WORK, &self.verdict);
+        self.runner
+            .meter
+            .set_total(QUICK_WORK + EARLY_WORK + self.random_work(0) + LONG_WORK + last_searches);
         if !self.search_all(ladder.required, QUICK_WORK).await? {
             self.verdict.searches.pop();
         }
@@ -107,12 +110,14 @@ impl Judgement {
         self.play_long_run(&mut long_run, long_run::REQUESTS, LONG_WORK).await?;
         self.weigh_random_runs();
         let left = &ladder.required[self.verdict.searches.len()..];
-        if !self.search_all(left, proof_work).await? && self.verdict.standing == Standing::Proved {
+        if !self.search_all(left, budget(PROOF_WORK, &self.verdict)).await?
+            && self.verdict.standing == Standing::Proved
+        {
             let has_ended = self.verdict.searches.iter().all(|search| search.is_complete);
             self.doubt(if has_ended { NOT_EXERCISED } else { TOO_LARGE }.to_owned());
         }
         if self.verdict.standing.solves() {
-            self.search_all(ladder.further, further_work).await?;
+            self.search_all(ladder.further, budget(FURTHER_WORK, &self.verdict)).await?;
         }
         Ok(())
     }
@@ -144,6 +149,9 @@ impl Judgement {
             plan.budgets.timers += 1 + plan.budgets.timers / 4;
         };
         self.verdict.searches.push(search.searched);
+        if needs_success && ladder.fuzzing.is_some() && plan != ladder.required[0] {
+            self.verdict.withhold_proof(NO_FAILOVER);
+        }
         search.carried_out.iter().for_each(|trace| self.note_example(DONE, trace));
         match stopped {
             Some((stop, trace)) => self.judge(stop, trace, Origin::Search).await.map(|()| false),

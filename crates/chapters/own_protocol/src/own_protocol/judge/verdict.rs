@@ -39,7 +39,7 @@ pub struct Verdict {
 pub enum Standing {
     /// The searches that a proof needs are complete and could have failed, and nothing broke a law.
     Proved,
-    /// No bug was found in an exercise that has no proof. That solves it.
+    /// No bug was found where no search can give a proof. That solves the exercise.
     Passed,
     /// No bug was found, but too little was shown to solve the exercise. The text says why.
     Tested(String),
@@ -151,6 +151,13 @@ impl Verdict {
             exercise: model.knobs.exercise,
             caveat: model.exercise.ladder.caveat,
             examples: Vec::new(),
+        }
+    }
+
+    /// Lets a script solve its exercise without a proof, for this reason.
+    pub(super) fn withhold_proof(&mut self, reason: &'static str) {
+        if self.standing == Standing::Proved {
+            (self.standing, self.caveat) = (Standing::Passed, Some(reason));
         }
     }
 

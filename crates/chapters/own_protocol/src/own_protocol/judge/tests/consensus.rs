@@ -3,10 +3,10 @@
 use super::catalogue::{Mistake, counterexamples, mistakes};
 use super::{finish, judgement, replayed, runner};
 use crate::own_protocol::exercises::Key;
-use crate::own_protocol::judge::Breach;
 use crate::own_protocol::judge::fuzzing::{Fuzzer, Strategy};
 use crate::own_protocol::judge::random::{Style, THREE, play};
 use crate::own_protocol::judge::runner::Stop;
+use crate::own_protocol::judge::{Breach, Standing};
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
 use crate::own_protocol::{laws, runs};
 use kernel::{Model, Time, link};
@@ -79,5 +79,17 @@ fn early_duels_catch_the_best_known_mistakes_of_raft() {
         let mut runner = runner(key, &wrong);
         let stop = (0..30).find_map(|seed| finish(play(&mut runner, Style::Duel, seed)).0.err());
         assert_eq!(stop, Some(Stop::Unsafe), "{name}");
+    }
+}
+
+#[test]
+fn a_register_whose_searches_have_one_election_is_not_proved() {
+    for (name, standing) in
+        [("register-votes-twice", Standing::Passed), ("abd-overwrites", Standing::Proved)]
+    {
+        let (key, Mistake { right, .. }) = mistake(name);
+        let mut judgement = judgement(key, &right);
+        finish(judgement.search_all(key.exercise().ladder.required, 1_000_000)).unwrap();
+        assert_eq!(judgement.verdict.standing, standing, "{name}");
     }
 }
