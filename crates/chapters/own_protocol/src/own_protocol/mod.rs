@@ -27,6 +27,9 @@ mod questions;
 mod runs;
 #[cfg(test)]
 mod scenarios;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod speed;
 mod state;
 mod step;
 mod transcript;

@@ -153,6 +153,16 @@ impl Script {
         &self.source
     }
 
+    /// The calls in its cache, in a fixed order.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn cached_calls(&self) -> Vec<Call> {
+        let mut calls = Vec::from_iter(
+            self.cache.borrow().outcomes.values().map(|outcome| outcome.call.clone()),
+        );
+        calls.sort_by_key(Fingerprint::of);
+        calls
+    }
+
     /// What is wrong before any handler runs, such as a syntax error.
     #[cfg(any(test, feature = "view"))]
     pub fn failure(&self) -> Option<&Failure> {

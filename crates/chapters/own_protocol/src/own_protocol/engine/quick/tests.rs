@@ -4,8 +4,8 @@ use crate::own_protocol::engine::{Call, FUEL, Input, Memory, Outcome, Script};
 use crate::own_protocol::exercises::Key;
 use crate::own_protocol::json::Json;
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
-use crate::own_protocol::runs;
-use kernel::{Fingerprint, Recipe, Time, rng};
+use crate::own_protocol::{runs, speed};
+use kernel::{Recipe, Time, rng};
 use serde_json::json;
 use std::rc::Rc;
 
@@ -155,25 +155,11 @@ fn a_full_stock_is_emptied_and_filled_again() {
     }
 }
 
-/// The distinct calls of some runs of a script, in a fixed order.
-fn calls_of(key: Key, source: &str, seeds: u64, steps: u64) -> Vec<Call> {
-    let mut model =
-        OwnProtocol::new(Knobs { requests: 12, ..Knobs::of(key) }, Some(source)).unwrap();
-    model.script = Rc::new(model.script.afresh());
-    for seed in 0..seeds {
-        runs::start(&model, Recipe { seed, ..Recipe::default() }).advance(Time::END, steps as _);
-    }
-    let cache = model.script.cache.borrow();
-    let mut calls = Vec::from_iter(cache.outcomes.values().map(|outcome| outcome.call.clone()));
-    calls.sort_by_key(Fingerprint::of);
-    calls
-}
-
 #[test]
 fn each_call_of_a_raft_is_quick_and_takes_a_third_of_the_work_at_most() {
     let source = Key::ReplicatedLog.exercise().solution;
     let (script, mut fuel) = (Script::load(source).unwrap().afresh(), 0);
-    for call in calls_of(Key::ReplicatedLog, source, 1, 80) {
+    for call in speed::calls_of(Key::ReplicatedLog, 1, 80).unwrap() {
         let (usual, is_quick) = compare(&script, &call);
         assert!(is_quick, "{call:?}");
         fuel += u64::from(usual.fuel);
@@ -198,24 +184,4 @@ fn a_step_and_a_run_count_the_exact_fuel_of_quick_calls() {
     let at_most: u32 =
         quick.script.cache.borrow().outcomes.values().map(|outcome| outcome.fuel).sum();
     assert!(at_most > FUEL + FUEL / 5, "the bounds alone would end the step");
-}
-
-#[test]
-#[ignore = "a benchmark: run it with --profile native and --nocapture"]
-#[allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "a benchmark is no model")]
-fn calls_a_second() {
-    for key in [Key::Broadcast, Key::Register, Key::ReplicatedLog] {
-        let source = key.exercise().solution;
-        let (usual, calls) = (Script::load(source).unwrap(), calls_of(key, source, 3, 300));
-        for (way, script, rounds) in [("prelude", &*usual, 1), ("quick", &usual.afresh(), 10)] {
-            let (begun, before, count) =
-                (std::time::Instant::now(), script.spent(), rounds * calls.len());
-            for call in calls.iter().cycle().take(count) {
-                script.run_quickly(call).unwrap_or_else(|| script.run(call.clone()));
-            }
-            let rate = count as f64 / begun.elapsed().as_secs_f64();
-            let work = (script.spent() - before) / count as u64;
-            println!("{key:?}, {way}: {rate:.0} calls a second, {work} work a call");
-        }
-    }
 }
