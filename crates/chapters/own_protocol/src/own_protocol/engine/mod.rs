@@ -22,6 +22,10 @@ mod host;
 mod origins;
 mod outcome;
 pub(super) mod outline;
+#[cfg_attr(
+    all(target_arch = "wasm32", not(feature = "view")),
+    allow(unreachable_code, unused_variables, reason = "no instance exists without a host")
+)]
 mod quick;
 #[cfg(test)]
 mod tests;
@@ -159,7 +163,7 @@ impl Script {
         let mut calls = Vec::from_iter(
             self.cache.borrow().outcomes.values().map(|outcome| outcome.call.clone()),
         );
-        calls.sort_by_key(Fingerprint::of);
+        calls.sort_by_key(kernel::Fingerprint::of);
         calls
     }
 
