@@ -60,6 +60,7 @@ test("a message is delivered at once, and what a cache holds is purged, by keys 
   const ways = ["Ada to Frankfurt", "Frankfurt to the origin", "the origin to Frankfurt", "Frankfurt to Ada"];
   for (const way of ways) {
     await page.getByRole("button", { name: new RegExp(`^page 2.*, ${way}. What can be done$`) }).press("Enter");
+    await page.locator(".choices button:focus").waitFor();
     await page.keyboard.press("Enter");
   }
   await log.getByText(/^Ada gets page 2/).waitFor();

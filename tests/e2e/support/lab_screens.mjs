@@ -139,7 +139,7 @@ async function breakOnPhone(page) {
   }
   const before = await places(page);
   await button(page, "Break it").click();
-  assert.match(await page.locator(".run-caption").innerText(), /Step 1: \S/);
+  await page.locator(".run-caption", { hasText: /Step 1: \S/ }).waitFor();
   assert.deepEqual(await places(page), before);
 }
 
