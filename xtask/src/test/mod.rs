@@ -144,6 +144,9 @@ fn run_stages<'scope, 'env>(
     let mut builds = is_ci().then(|| budget::Builds::watch(&project.target));
     for (index, &stage) in stages.iter().enumerate() {
         let Stage { name, about, needs, .. } = *stage;
+        if name == stages::ALONE {
+            done.extend(beside.drain(..).map(joined));
+        }
         println!("\n== [{}/{}] {name}: {about}", index + 1, stages.len());
         let lack = parts::timed("wait for the set-up", || setup.wait_for(needs));
         let can_release = wants_release && setup.has_ended(Need::SITE);
@@ -160,19 +163,23 @@ fn run_stages<'scope, 'env>(
         }
         builds.iter_mut().for_each(|builds| builds.note(name));
         if ends_checks(&stages[index..]) {
-            done.extend(beside.drain(..).map(|stage| stage.join().expect("no stage panics")));
+            done.extend(beside.drain(..).map(joined));
             if done.iter().any(|stage| stage.counts.failed > 0) {
                 println!("\nA check has failed, so no test runs.");
                 break;
             }
         }
     }
-    done.extend(beside.into_iter().map(|stage| stage.join().expect("no stage panics")));
+    done.extend(beside.into_iter().map(joined));
     if let Some(builds) = builds {
         let counts = budget::judge(project, &builds.usage())?;
         done.push(Done { name: "builds", seconds: 0.0, verdict: counts.to_string(), counts });
     }
     Ok(done)
+}
+
+fn joined(stage: std::thread::ScopedJoinHandle<'_, Done>) -> Done {
+    stage.join().expect("no stage panics")
 }
 
 /// Runs a stage, unless the set-up has named what it lacks.

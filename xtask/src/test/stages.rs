@@ -224,8 +224,11 @@ pub const QUICK: [&str; 4] = ["tidy", "fmt", "javascript", "changed"];
 /// The checks that run beside the following ones. After an edit the compiler mostly uses one core.
 pub const BESIDE_THE_COMPILER: [&str; 4] = ["tidy", "fmt", "javascript", "notices"];
 
-/// The stage that runs beside all later ones, on the cores that they leave idle. Its tests have no time-outs.
+/// The stage that runs beside later ones, on the cores that they leave idle. Its tests have no time-outs.
 pub const ON_IDLE_CORES: &str = "searches";
+
+/// The stage that waits for all before it. It leaves no core idle, and its tests depend on timing.
+pub const ALONE: &str = "e2e";
 
 /// The stages that may be skipped in CI: one needs the internet, and one may have nothing to test.
 pub const MAY_BE_SKIPPED: [&str; 2] = ["advisories", "changed"];
