@@ -5,6 +5,9 @@ mod own_protocol;
 #[doc(hidden)]
 pub use own_protocol::command;
 
+#[doc(hidden)]
+pub use own_protocol::printout;
+
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub use own_protocol::speed;

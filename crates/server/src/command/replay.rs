@@ -10,7 +10,7 @@ use clap::Args;
 use kernel::link::{self, Limits, Notice, Opened};
 use kernel::{Line, Playhead, Run, Trace};
 use lab_kit::Entry;
-use labs_own_protocol::command;
+use labs_own_protocol::printout;
 use serde_json::{Value, json};
 
 use super::lab_name::{choose_lab, find_lab};
@@ -128,8 +128,8 @@ impl Replayed {
     fn text(&self) -> anyhow::Result<String> {
         let Replayed { entry, run, trace, playhead, notices } = self;
         let mut text = trace.text(entry.card.slug);
-        if command::is_prescribed(run.recipe())
-            && let Some(steps) = command::steps(run, 0)
+        if printout::is_prescribed(run.recipe())
+            && let Some(steps) = printout::steps(run, 0)
         {
             write!(
                 text,

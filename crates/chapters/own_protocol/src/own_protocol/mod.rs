@@ -9,6 +9,7 @@ mod card;
 pub mod command;
 mod diff;
 mod engine;
+#[doc(hidden)]
 mod evidence;
 mod exercises;
 mod guide;
@@ -23,6 +24,8 @@ pub mod judge;
 mod knobs;
 mod laws;
 mod model;
+#[doc(hidden)]
+pub mod printout;
 mod questions;
 mod runs;
 #[cfg(test)]

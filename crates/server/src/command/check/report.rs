@@ -12,7 +12,7 @@ use lab_kit::check::scope::{Scope, budgets};
 use lab_kit::check::{Small, words};
 use lab_kit::{Data, Entry};
 use labs::search;
-use labs_own_protocol::command::{self, Steps};
+use labs_own_protocol::printout::{self, Steps};
 use serde_json::{Value, json};
 
 use super::super::recipe::fragment;
@@ -329,7 +329,7 @@ impl<'a> Shown<'a> {
                 if told.is_empty() { String::new() } else { format!(" → {}", told.join("; ")) };
             steps.push(format!("{} {what}{told}", cue.at));
         }
-        let of_script = command::steps(&run, way.first);
+        let of_script = printout::steps(&run, way.first);
         Ok(Some(Shown { way, steps, of_script, link: fragment(entry, text) }))
     }
 

@@ -1,5 +1,11 @@
 //! A judgement for the command line: it reports its progress, and runs the deep search on threads.
 
+#![allow(
+    clippy::disallowed_methods,
+    clippy::disallowed_types,
+    reason = "each job has one thread, and shares nothing"
+)]
+
 use super::deep::{Jobs, Report};
 use super::verdict::{Standing, Verdict};
 use super::working::Judge;

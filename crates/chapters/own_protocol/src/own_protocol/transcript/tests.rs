@@ -3,7 +3,7 @@
 use super::*;
 use crate::own_protocol::exercises::Key;
 use crate::own_protocol::knobs::Knobs;
-use crate::own_protocol::{command, runs};
+use crate::own_protocol::{printout, runs};
 
 const SCRIPT: &str = "function start(node) { node.disk.log ??= []; node.state.count = 0; }
 function request(node, req) {
@@ -61,7 +61,7 @@ fn a_transcript_follows_each_message_and_each_change() {
         n2 count: removed 2
   10  n2 is down, and misses “Add v 7” from n1 (sent in step 2)
 ";
-    assert_eq!(command::steps(&run, 0).unwrap().paragraphs.concat(), expected);
+    assert_eq!(printout::steps(&run, 0).unwrap().paragraphs.concat(), expected);
     assert!(is_prescribed(run.recipe()));
 }
 
@@ -69,7 +69,7 @@ fn a_transcript_follows_each_message_and_each_change() {
 fn a_free_run_has_a_transcript_in_which_equal_messages_are_no_duplicates() {
     let mut run = run_of(&SCRIPT.replace("node.peers", "[node.peers[0], node.peers[0]]"));
     while run.step() {}
-    let text = command::steps(&run, 0).unwrap().paragraphs.concat();
+    let text = printout::steps(&run, 0).unwrap().paragraphs.concat();
     assert_eq!(text.matches("receives “Add v 7”").count(), 2, "{text}");
     assert!(!text.contains("never arrives") && !is_prescribed(run.recipe()), "{text}");
 }
@@ -81,7 +81,7 @@ fn a_long_counterexample_is_abridged_in_its_middle() {
         SCRIPT.replace("count = 0;", "count = 0; timer(node);")
     ));
     run.advance(kernel::Time::END, 300);
-    let text = command::steps(&run, 0).unwrap().abridged();
+    let text = printout::steps(&run, 0).unwrap().abridged();
     assert!(text.contains("   20  ") && text.contains("180 steps are left out"), "{text}");
     assert!(!text.contains("  200  ") && text.contains("  201  "), "{text}");
 }
@@ -91,7 +91,7 @@ fn a_failure_stands_at_its_server_and_leaves_the_request_without_a_reply() {
     let mut run = run_of(&SCRIPT.replace("console.log", "throw Error"));
     run.step();
     act(&mut run, "request n2");
-    let text = command::steps(&run, 1).unwrap().abridged();
+    let text = printout::steps(&run, 1).unwrap().abridged();
     assert!(
         text.starts_with("  2  the client sends “broadcast 7” to n2 (no reply)\n     n2 fails: "),
         "{text}"
