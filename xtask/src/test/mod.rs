@@ -178,7 +178,7 @@ fn run_stages<'scope, 'env>(
     Ok(done)
 }
 
-fn joined(stage: std::thread::ScopedJoinHandle<'_, Done>) -> Done {
+fn joined(stage: thread::ScopedJoinHandle<'_, Done>) -> Done {
     stage.join().expect("no stage panics")
 }
 
