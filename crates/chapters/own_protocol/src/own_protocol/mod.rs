@@ -10,7 +10,7 @@ pub mod command;
 mod diff;
 mod engine;
 #[doc(hidden)]
-mod evidence;
+pub mod evidence;
 mod exercises;
 mod guide;
 mod host;

@@ -25,7 +25,7 @@ mod verdict;
 mod wire;
 mod working;
 
-pub use super::evidence::{Clue, Evidence};
+pub use super::evidence::{self, Clue, Evidence};
 pub use super::exercises::plan;
 pub use super::knobs::is_uncontested;
 pub use ladder::Progress;
