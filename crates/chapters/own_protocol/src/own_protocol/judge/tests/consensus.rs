@@ -6,6 +6,7 @@ use crate::own_protocol::exercises::Key;
 use crate::own_protocol::judge::fuzzing::{Fuzzer, Strategy};
 use crate::own_protocol::judge::random::{Style, THREE, play};
 use crate::own_protocol::judge::runner::Stop;
+use crate::own_protocol::judge::shrink::shrink;
 use crate::own_protocol::judge::{Breach, Standing};
 use crate::own_protocol::knobs::{Knobs, OwnProtocol};
 use crate::own_protocol::{laws, runs};
@@ -77,8 +78,14 @@ fn early_duels_catch_the_best_known_mistakes_of_raft() {
     ] {
         let (key, Mistake { wrong, .. }) = mistake(name);
         let mut runner = runner(key, &wrong);
-        let stop = (0..30).find_map(|seed| finish(play(&mut runner, Style::Duel, seed)).0.err());
-        assert_eq!(stop, Some(Stop::Unsafe), "{name}");
+        let mut duels = (0..30).map(|seed| finish(play(&mut runner, Style::Duel, seed)));
+        let (end, mut trace) = duels.find(|(end, _)| end.is_err()).expect(name);
+        assert_eq!(end, Err(Stop::Unsafe), "{name}");
+        if trace.moves.len() > 60 {
+            runner.allow(15_000_000);
+            trace = finish(shrink(&mut runner, Stop::Unsafe, trace));
+        }
+        assert!(trace.moves.len() <= 60, "{name}: {} steps", trace.moves.len());
     }
 }
 

@@ -40,7 +40,8 @@ fn each_right_script_passes_the_searches_of_a_proof_and_some_random_runs() {
                 assert_eq!(finish(play(&mut runner, Style::Short, seed)).0, Ok(()), "{name}");
             }
             // Consensus has too many states for a proof.
-            if key != ReplicatedLog && !["right-raft", "right-paxos"].contains(&name.as_str()) {
+            let is_other_log = key == ReplicatedLog && name.starts_with("right");
+            if !is_other_log && !["right-raft", "right-paxos"].contains(&name.as_str()) {
                 let mut judgement = judgement(key, source);
                 let searched = judgement.search_all(key.exercise().ladder.required, PROOF_WORK);
                 assert_eq!(finish(searched), Ok(true), "{name}");
