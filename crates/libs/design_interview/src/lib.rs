@@ -1,0 +1,3 @@
+//! A mock interview on a design problem. It knows no browser.
+
+#![doc(hidden)]
