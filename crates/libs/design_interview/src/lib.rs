@@ -1,3 +1,5 @@
 //! A mock interview on a design problem. It knows no browser.
 
 #![doc(hidden)]
+
+pub mod task;

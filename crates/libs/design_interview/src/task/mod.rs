@@ -1,0 +1,78 @@
+//! A design problem as a task that begins with the clients alone. `given` is always the problem's first design.
+//!
+//! The candidate's design is *bare*: it has no SLOs and no faults, so no view of it shows what was not asked.
+
+mod gaps;
+#[cfg(test)]
+mod tests;
+
+pub use gaps::{Gap, Lack, gaps};
+
+use design::{Design, Flow, Goals, Kind, Part, Run, Victim};
+use design_sim::verdict::task;
+
+/// A design without its SLOs, its faults, and the words of its problem.
+pub fn bare(design: &Design) -> Design {
+    let Design { parts, data, endpoints, mut flows, run, places, notes, .. } = design.clone();
+    for flow in &mut flows {
+        (flow.p99, flow.answered) = (None, None);
+    }
+    let run = Run { faults: Vec::new(), goals: Goals::default(), ..run };
+    Design { parts, data, endpoints, flows, run, places, notes, ..Design::default() }
+}
+
+/// The board with only the clients and their data.
+pub fn start(given: &Design) -> Design {
+    let Design { data, flows, run, .. } = bare(given);
+    let flows = flows.into_iter().map(|flow| Flow { to: None, via: None, ..flow }).collect();
+    Design { data, flows, run, ..Design::default() }
+}
+
+/// The start for a candidate who is stuck.
+pub fn first_design(given: &Design) -> Design {
+    Design { notes: Vec::new(), ..bare(given) }
+}
+
+/// The task for a design with names of its own. It may do without a load balancer.
+///
+/// Only a third-party API has a known name. A fault of any other component strikes each one of its kind.
+pub fn rules(given: &Design) -> Design {
+    let mut rules = Design { brief: None, actions: Vec::new(), ..given.clone() };
+    for flow in &mut rules.flows {
+        flow.via = None;
+    }
+    for mut fault in std::mem::take(&mut rules.run.faults) {
+        let struck = given.parts.iter().find(|part| fault.victim.includes(part));
+        if let Some(part) = struck.filter(|part| part.kind != Kind::Outside) {
+            fault.victim = Victim::Each(part.kind);
+        }
+        if !matches!(fault.victim, Victim::Action(_)) && !rules.run.faults.contains(&fault) {
+            rules.run.faults.push(fault);
+        }
+    }
+    rules
+}
+
+/// The third-party APIs of a task that are not on the board yet.
+pub fn missing_providers<'a>(design: &Design, task: &'a Design) -> Vec<&'a Part> {
+    let is_missing = |part: &&Part| part.kind == Kind::Outside && design.part(&part.name).is_none();
+    task.parts.iter().filter(is_missing).collect()
+}
+
+/// A candidate's design under all faults, SLOs and needs of its problem. Its task is [`rules`].
+pub fn judged(design: &Design, given: &Design) -> Design {
+    let (mut judged, run) = (bare(design), rules(given).run);
+    (judged.run.faults, judged.run.goals) = (run.faults, run.goals);
+    for (flow, given) in judged.flows.iter_mut().zip(&given.flows) {
+        (flow.p99, flow.answered) = (given.p99, given.answered);
+    }
+    judged.parts.extend(missing_providers(design, given).into_iter().cloned());
+    judged.adopt_needs(given);
+    judged
+}
+
+/// The first rule of the problem that a design breaks, whatever its own faults and SLOs are.
+pub fn foul(design: &Design, given: &Design) -> Option<String> {
+    let judged = judged(design, given);
+    judged.validate().err().map(|mistake| mistake.message).or_else(|| task::foul(&judged, &rules(given)))
+}
