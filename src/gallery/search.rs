@@ -47,8 +47,9 @@ static PAGES: [Page; 6] = [
     Page {
         route: Route::Interview,
         title: "Prepare for an interview",
-        about: "A short path through the labs, in eight days.",
-        keywords: "system design job week plan preparation",
+        about: "A mock interview, and a path through the labs in eight days.",
+        keywords: "system design job week plan preparation mock practise practice requirements estimation \
+            back-of-the-envelope deep dive",
     },
     Page {
         route: Route::Cards,

@@ -12,9 +12,10 @@ use crate::ui::hear::on_click;
 use crate::ui::icons;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::words::sentence;
-use crate::ways::place::Place;
+use crate::ways::place::{Place, Step};
 use lab_kit::guide::{Look, Ruling};
 use lab_kit::released_names::label;
+use labs::interview::{has_replacements, replacements};
 use labs::path::{LEVELS, Level};
 use labs::roles::{self, Role};
 use widgets::diagram::Colour;
@@ -283,9 +284,15 @@ fn of_end(lab: LabRef, is_embed: bool, on: &Callback<Msg>) -> Parts {
     let proof = questions.check.get(questions.proof()).filter(|_| !is_embed);
     let judges_code = roles::has(lab.card.slug, Role::CodeJudge);
     let attempt = if judges_code { "Write a script" } else { "Try a challenge" };
+    let challenge = match has_replacements(lab.card.slug) {
+        true => (!is_embed).then(|| ask("Choose a design problem", Ask::Tab("practice"))),
+        false => {
+            guide.challenges.first().map(|first| ask(attempt, Ask::Task(first.key.to_owned())))
+        }
+    };
     let ways = [
         proof.map(|_| ask("Prove it", Ask::Tab("check"))),
-        guide.challenges.first().map(|it| ask(attempt, Ask::Task(it.key.to_owned()))),
+        challenge,
         (!is_embed).then(|| ask("Read the interview card", Ask::Tab("lesson=interview"))),
     ];
     let ways = buttons("ways-on", ways.into_iter().flatten().collect(), None, false, on);
@@ -347,6 +354,7 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
     text.extend(tool.map(|(link, id)| tag!(p).child(tag!(a, href: ["#", id].concat()).text(link))));
     text.push(standing(task));
     let mut unannounced = vec![checklist(task)];
+    let replacement = task.nth.filter(|_| !is_embed).and_then(|nth| replacement(lab, nth));
     let reset = ("Reset", Some(Msg::Reset));
     let ruling = if let Stand::Judged(ruling) = &task.stand { Some(ruling) } else { None };
     if ruling.is_some_and(|it| it.outcome.is_solved()) {
@@ -354,6 +362,7 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
         unannounced.push(solution_link(is_embed));
         buttons.push(reset);
         match task.nth.filter(|_| !is_embed).map(|nth| challenges.get(nth + 1)) {
+            Some(_) if replacement.is_some() => {}
             Some(Some(next)) => buttons.push(ask("Next", Ask::Task(next.key.to_owned()))),
             Some(None) => unannounced.extend(next_lab(lab, is_embed)),
             None if is_embed => {}
@@ -368,11 +377,19 @@ fn of_attempt(lab: LabRef, task: &Tasked, mut buttons: Vec<Button>, is_embed: bo
         buttons.extend(task.nth.map(|_| ask("Hint", Ask::Hint)));
         buttons.extend([reset, ask("Judge", Ask::Judge)]);
     }
+    unannounced.extend(replacement);
     // The right moment for a move is found by what has just happened.
     let has_note =
         (task.has_deeds || task.has_events) && matches!(task.stand, Stand::Moving | Stand::Told(_));
     let title = format!("Moves {}/{}", task.moves.0, task.moves.1);
     Parts { title, buttons, said: text, unannounced, has_note, ..Parts::default() }
+}
+
+/// The link from a challenge to the design problem that is listed in its place.
+fn replacement(lab: LabRef, nth: usize) -> Option<Tag> {
+    let problem = replacements(lab.card.slug)?.get(nth)?;
+    let link = tag!(a, href: Step::of(problem).address()).text(problem.title);
+    Some(tag!(p).text("Draw a similar system on the whiteboard: ").child(link))
 }
 
 /// The title and the words that a teacher has given to a task.

@@ -3,12 +3,15 @@
 use super::{Ask, Shown};
 use crate::session::{LawRow, Msg};
 use crate::shell::progress::{self, Progress};
+use crate::shell::route::Route;
 use crate::tabs::lesson::{prose, section};
 use crate::terms::Explainer;
 use crate::ui::hear::on_click;
 use crate::ui::lab_ref::LabRef;
 use crate::ui::tab_row::Tab;
+use crate::ways::place::Step;
 use lab_kit::measure::numbers::counted;
+use labs::interview::{Brief, replacements};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
@@ -21,15 +24,19 @@ pub(super) fn tried(nth: usize) -> String {
 /// The tab.
 pub fn practice(lab: LabRef, shown: &Shown, laws: &[LawRow], on: &Callback<Msg>) -> Html {
     let guide = &lab.0.guide;
+    let (kind, list) = match replacements(lab.card.slug) {
+        Some(problems) => ("design problem", design_problems(problems)),
+        None => ("challenge", challenges(lab, &shown.progress, on)),
+    };
     let lead = format!(
         "Solve {}, or watch {}.",
-        counted(guide.challenges.len() as u64, "challenge"),
+        counted(guide.challenges.len() as u64, kind),
         counted(guide.tries.len() as u64, "short experiment")
     );
     tag!(div, class: "practice")
         .child(tag!(p, class: "practice-lead").text(lead))
         .child(super::task_form::sheet(lab, shown, laws, on))
-        .child(challenges(lab, &shown.progress, on))
+        .child(list)
         .child(try_this(lab, &shown.progress, on))
         .into()
 }
@@ -46,6 +53,25 @@ fn challenges(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {
             .child(tag!(div).child(tag!(b).text(*title)).child(ask))
     });
     section("Challenges").child(tag!(ul, class: "to-do").children(lines))
+}
+
+/// Links to problems of the whiteboard, and to the mock interview.
+fn design_problems(problems: &[Brief]) -> Tag {
+    let line = |href: String, title: &'static str, about: &'static str| {
+        let link = tag!(a, href: href).child(tag!(b).text(title));
+        tag!(li).child(tag!(div).child(link).child(tag!(p).text(about)))
+    };
+    let lines = problems.iter().map(|problem| {
+        let step = Step::of(problem);
+        line(step.address(), problem.title, problem.about)
+            .maybe(step.is_done().then(|| tag!(span, class: "tone-ok").text("✓ Solved")))
+    });
+    let interview = line(
+        Route::Interview.write(),
+        "Mock interview",
+        "Take one problem from the requirements to the deep dive.",
+    );
+    section("On the whiteboard").child(tag!(ul, class: "to-do").children(lines.chain([interview])))
 }
 
 fn try_this(lab: LabRef, progress: &Progress, on: &Callback<Msg>) -> Tag {

@@ -3,7 +3,7 @@
 use crate::shell::browser;
 use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, TASK};
-use labs::interview::{DAYS, Day};
+use labs::interview::{Brief, DAYS, Day};
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -36,11 +36,11 @@ impl Step {
         let stories = day.labs.iter().filter_map(|&lab| {
             Some(Step { title: labs::listed(lab)?.card.title, lab, brief: None })
         });
-        stories.chain(day.briefs.iter().map(|it| Step {
-            title: it.title,
-            lab: it.lab,
-            brief: Some(it.key),
-        }))
+        stories.chain(day.briefs.iter().map(Step::of))
+    }
+
+    pub fn of(brief: &Brief) -> Step {
+        Step { title: brief.title, lab: brief.lab, brief: Some(brief.key) }
     }
 
     pub fn address(self) -> String {

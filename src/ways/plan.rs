@@ -35,7 +35,7 @@ fn afterwards() -> Tag {
 }
 
 fn brief(brief: &Brief) -> Tag {
-    let step = Step { title: brief.title, lab: brief.lab, brief: Some(brief.key) };
+    let step = Step::of(brief);
     tag!(a, class: "card", href: step.address())
         .key(brief.key)
         .child(tag!(div, class: "thumb brief").children(still(&["brief-", brief.key].concat())))

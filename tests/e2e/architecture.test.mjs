@@ -142,7 +142,7 @@ test("the search finds the single points of failure, and a link shows each", asy
   await close();
 });
 
-test("a brief tells a failed design why, and a repaired design solves it", async () => {
+test("a linked brief tells a failed design why, is solved by a repair, and leads to the whiteboard’s problems", async () => {
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
   const press = (name) => page.getByRole("button", { name, exact: true }).click();
   const tells = (text) => page.locator(".guide").getByText(text).first().waitFor();
@@ -169,6 +169,13 @@ test("a brief tells a failed design why, and a repaired design solves it", async
   await page.keyboard.press("Escape");
   await press("Judge");
   await tells("Solved.");
+  const address = (name) => page.getByRole("link", { name }).getAttribute("href");
+  assert.equal(await address("Sell 5,000 seats"), "#/lab/whiteboard?task=tickets");
+
+  await press("Leave");
+  assert.equal(await address("Count every click"), "#/lab/whiteboard?task=short-links");
+  assert.equal(await address("Mock interview"), "#/interview");
+  assert.equal(await page.getByRole("button", { name: /^Challenge/ }).count(), 0);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -194,11 +201,17 @@ test("the picture of a brief has the judge’s figures, and names each death", a
   await close();
 });
 
-test("a failover counts down, and the picture says what the run gives away", async () => {
+test("a failover counts down, the picture says what the run gives away, and a link carries the design on", async () => {
   const { page, complaints, close } = await newTab();
-  await openLab(page, site, "users=2000000&replicas=1&failover=30&fault=database&fault-at=1&outage=60&seed=1", SLUG);
+  await openLab(page, site, "users=2000000&spike=2&spike-at=600&queues=1&job=10&replicas=1&failover=30&fault=database&fault-at=1&outage=60&seed=1", SLUG);
   await says(page, /^failover: \d+ s left/);
   await says(page, "shortened: Amazon RDS fails over in 60 to 120 s");
+
+  const carry = page.getByRole("region", { name: "Your own design" });
+  await carry.getByText(/^Not carried over: .*the spike/).waitFor();
+  await carry.getByRole("link", { name: "Open this design on the whiteboard" }).click();
+  await page.waitForURL(/#\/lab\/whiteboard\?.*design=/);
+  await page.locator(".wb-diagram").getByText("worker", { exact: true }).first().waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -93,7 +93,7 @@ test("the pages for an interview come on demand, and all cards come without thei
   await page.goto(`${site}#/`);
   await page.locator(".hero .live svg").first().waitFor();
   assert.ok(!asked.has(own("page-ways")));
-  await page.getByRole("link", { name: "Prepare for an interview" }).click();
+  await page.getByRole("link", { name: "Practise an interview" }).click();
   await page.getByRole("link", { name: "All interview cards" }).click();
   await page.locator(".interview-cards article").nth(slugs.length - 1).waitFor();
   assert.deepEqual(slugs.filter((slug) => asked.has(own(slug))), [SLUG]);

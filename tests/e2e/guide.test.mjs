@@ -234,7 +234,7 @@ test("a teacher chooses the knobs, and a system that stops working is not repair
   await close();
 });
 
-test("the gallery finds labs by words, and leads to the next story and to the end of the path", async () => {
+test("the gallery finds labs by words, and leads to the next story", async () => {
   const { page, close } = await newTab(STILL);
   await page.goto(site);
   await page.getByLabel("Search the labs").fill("Philosophers");
@@ -249,8 +249,6 @@ test("the gallery finds labs by words, and leads to the next story and to the en
   await openLab(page, site, "story=end");
   await page.locator(".brand").click();
   const second = await page.locator(".cards a").nth(1).getAttribute("href");
-  assert.equal(await page.getByRole("link", { name: "Go on here" }).getAttribute("href"), second);
-  const last = await page.locator(".cards a").last().getAttribute("href");
-  assert.equal(await page.getByRole("link", { name: "Where the path ends" }).getAttribute("href"), last);
+  assert.equal(await page.getByRole("link", { name: "Learn a concept" }).getAttribute("href"), second);
   await close();
 });

@@ -1,4 +1,4 @@
-// The three ways in, each reached by pressing from the front page: learn, prepare for an interview, teach.
+// The ways in, each reached by pressing from the front page.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -12,7 +12,8 @@ import { until } from "./support/waits.mjs";
 const site = process.env.FAULTLINE_URL;
 const WIDE = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
-const INTERVIEW = "Prepare for an interview";
+const INTERVIEW = "Practise an interview";
+const WAYS = ["Learn a concept", "Review my design", INTERVIEW, "Be on call"];
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const title = (page, name) => page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
@@ -36,16 +37,14 @@ async function assertAccessible(page) {
 }
 
 for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
-  test(`the first screen has the starts, the page three ways, and axe finds nothing on them, ${viewport.width} pixels wide`, async () => {
+  test(`the first screen has the ring, the search and four ways in, and axe finds nothing behind them, ${viewport.width} pixels wide`, async () => {
     const { page, complaints, close } = await front({ viewport, colorScheme });
     assert.ok(await isInView(page.locator(".drag-handle")));
-    const starts = ["Start here: Consistent hashing", "Draw your own design", "Write your own protocol", "Terms", "Numbers"];
-    starts.push("On call: mitigate eight real outages");
-    for (const name of [...starts, ...(viewport === WIDE ? ["Learn", INTERVIEW, "Teach"] : [])]) {
-      assert.ok(await isInView(link(page, name)), name);
-    }
+    assert.ok(await isInView(page.getByLabel("Search the labs")));
+    const inView = (links) => links.filter((link) => link.getBoundingClientRect().bottom <= innerHeight).map((link) => link.text);
+    assert.deepEqual(await page.locator(":is(.tools, main) a").evaluateAll(inView), ["Protocols", "Teach", ...WAYS]);
     await link(page, INTERVIEW).click();
-    await title(page, INTERVIEW);
+    await title(page, "Prepare for an interview");
     await assertAccessible(page);
     await link(page, "All interview cards").click();
     await page.locator(".interview-cards summary").first().click();
@@ -60,18 +59,15 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
   });
 }
 
-test("Learn leads to the chapters, and each card says how long its story takes", async () => {
-  const { page, close } = await front({ viewport: PHONE });
-  await link(page, "Learn").click();
-  const chapters = page.getByRole("navigation", { name: "Chapters" }).getByRole("listitem");
-  assert.ok(await isInView(chapters.last()));
-  assert.equal(await chapters.count(), await page.locator(".chapters h2").count());
-  await link(page, "Transactions").click();
-  assert.ok(await isInView(page.getByRole("heading", { name: /^\d\. Transactions$/ })));
-  await page.keyboard.press("Tab");
-  assert.equal(await page.locator(":focus").getAttribute("href"), "#/lab/two-phase-commit");
-  const cards = page.locator(".cards a.card");
-  assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), await cards.count());
+test("six labs come first, no lab comes twice, and each card says how long its story takes", async () => {
+  const { page, close } = await front();
+  const cards = page.locator("a.card");
+  const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split("/").at(-1)));
+  assert.deepEqual(slugs.slice(0, 6), ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]);
+  assert.equal(new Set(slugs).size, slugs.length);
+  assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), slugs.length);
+  assert.equal(await link(page, "Learn a concept").getAttribute("href"), "#/lab/hash-ring");
+  assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
   await close();
 });
 
@@ -106,7 +102,7 @@ test("each lab has an interview card, whose answer waits for a press and is alwa
   await link(page, INTERVIEW).click();
   await link(page, "All interview cards").click();
   await title(page, "Interview cards");
-  assert.deepEqual(await page.locator("summary small").allTextContents(), labs);
+  assert.deepEqual((await page.locator("summary small").allTextContents()).sort(), labs.sort());
   const answers = page.locator("article > div:visible");
   assert.equal(await answers.count(), 0);
   await page.getByText("How do you spread keys over servers").click();

@@ -75,7 +75,7 @@ mod tests {
     fn the_path_ends_with_a_whole_system_and_then_your_own() {
         let path: Vec<_> = LEVELS.iter().flat_map(Level::listed).map(|lab| lab.card.slug).collect();
         assert!(path.ends_with(&["architecture", "whiteboard", "own-protocol"]));
-        assert_eq!(path, found(""), "the front page takes the last of all labs");
+        assert_eq!(path, found(""), "the front page takes the next story from the list");
     }
 
     #[test]

@@ -7,11 +7,11 @@ pub use architecture::whiteboard::{left_out as left_off_the_whiteboard, text as 
 
 lab_kit::chapter! {
     title: "The whole system",
-    afterwards: "how to estimate a system, put its components together, and find where it breaks first",
+    afterwards: "how the components of a system work together, and where it breaks first",
     labs: [
-        architecture::Architecture => "interview estimation back-of-the-envelope capacity bottleneck \
+        architecture::Architecture => "estimation capacity bottleneck \
             utilisation single point of failure standby monolith microservices autoscaling autoscaler working \
-            set hot key url shortener news feed fan-out ticket sale throughput latency availability error rate slo \
+            set hot key fan-out throughput latency availability error rate slo \
             outage component instance",
     ],
 }

@@ -49,8 +49,7 @@ impl Lab for OwnProtocol {
     };
     const PICTURE: &'static str =
         "Three servers run your code, and a model checker finds its bugs.";
-    const ROLES: &'static [Role] =
-        &[Role::CodeJudge, Role::EndOfPath, Role::Shortcut("Write your own protocol", "?tab=play")];
+    const ROLES: &'static [Role] = &[Role::CodeJudge, Role::Shortcut("Protocols", "?tab=play")];
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const EDITED_KNOBS: usize = 2;
     const DOCUMENT: Option<&'static str> = Some("script");

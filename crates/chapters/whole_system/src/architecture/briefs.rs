@@ -1,4 +1,6 @@
 //! Three briefs, each with a workload, faults to survive, goals and a budget. The engine judges a design by its runs.
+//!
+//! Released links open them. The page lists the whiteboard's problems in their place: see `labs::interview`.
 
 use super::gauges::WINDOW;
 use super::knobs::{Design, FanOut, REPEATED_CLICKS};

@@ -3,7 +3,7 @@
 use super::briefs::{ANSWERS, SCENARIO, explain};
 use super::formulas::FORMULAS;
 use super::guide::GUIDE;
-use super::knobs::{Architecture, Design, SHEET_KNOBS};
+use super::knobs::{Architecture, Design, UNLISTED_KNOBS};
 use super::laws;
 use super::parts::Part;
 use super::state::State;
@@ -31,7 +31,7 @@ lab_kit::presets! { Design::KNOBS;
          size it or to kill it.";
     "example", "250 million users",
         real!("users=250000000&balancers=2&servers=32&cores=8&caches=9&shards=8&replicas=1&database-cores=8&seed=1"),
-        "The example of the estimation sheet: 20,255 requests a second, and 625 GB of cache on nine machines.";
+        "The example of the interview card: 20,255 requests a second, and 625 GB of cache on nine machines.";
     "test-system", "The test system",
         "users=13824000&writes=0&balancers=0&servers=1&work=4000&lookup=500&database-cores=1&network=0&\
          timeout=10000&seed=1",
@@ -164,7 +164,7 @@ impl Lab for Architecture {
         ("warm-up", &["by the clock", "by its misses"]),
     ];
     const ZEROS: &[(&str, &str)] = &[("limit", "no rate limiter"), ("autoscale", "no autoscaler")];
-    const EDITED_KNOBS: usize = SHEET_KNOBS;
+    const EDITED_KNOBS: usize = UNLISTED_KNOBS;
     const PRESETS: &'static [Preset] = PRESETS;
     const PRESET_GROUPS: &'static [(&'static str, &'static [&'static str])] = &[
         ("Systems", &["small", "example", "test-system"]),

@@ -236,8 +236,7 @@ pub(super) const PRACTICE: lab_kit::guide::Practice = lab_kit::guide::Practice::
         ),
     ],
 )
-.with_topics(WHOLE_RUN, &[("url-shortener", CODES)])
-.with_tool("Open the estimation sheet ↓", "design-steps");
+.with_topics(WHOLE_RUN, &[("url-shortener", CODES)]);
 
 const SHIELDS: &[Shield] = &[
     Shield {

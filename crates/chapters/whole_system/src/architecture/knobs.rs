@@ -23,7 +23,7 @@ pub const ENTRIES_A_QUERY: f64 = 100.0;
 /// The share of clicks, in percent, that a browser answers from a 301 that it has kept.
 pub const REPEATED_CLICKS: u8 = 30;
 /// The number of parts into which the knob of a fraction divides a whole.
-pub const PARTS: i64 = 10_000;
+const PARTS: i64 = 10_000;
 const SECONDS_A_DAY: f64 = 86_400.0;
 const GIGABYTE: f64 = 1e9;
 
@@ -238,11 +238,7 @@ kernel::knobs! {
         minor record_size: u32 = 500, Log(1, 10_000_000), "Size of a record", "B";
         /// How many records of each daily user are read often. Together they are the working set.
         minor cached: u16 = 5, Linear(0, 1_000), "Cached records of a user";
-        /// The share of users who upload a picture each day.
-        minor pictures: u8 = 10, Linear(0, 100), "Users with a picture", "%";
-        /// The size of one picture.
-        minor picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
-        /// How long data is kept.
+        /// How long short links are kept. The longer, the more codes are taken.
         minor years: u8 = 10, Linear(1, 100), "Retention in years";
         /// The ten-thousandths that are added to “Daily reads per user”.
         minor reads_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a read";
@@ -250,13 +246,17 @@ kernel::knobs! {
         minor writes_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a write";
         /// The ten-thousandths that are added to “Cached records of a user”.
         minor cached_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a cached record";
+        /// The share of users who upload a picture each day. It has no effect on a run.
+        minor pictures: u8 = 10, Linear(0, 100), "Users with a picture", "%";
+        /// The size of one picture. It has no effect on a run.
+        minor picture_size: u32 = 300_000, Log(1, 1_000_000_000), "Size of a picture", "B";
         /// The ten-thousandths of a percent that are added to “Users with a picture”.
         minor pictures_fraction: u16 = 0, Linear(0, PARTS - 1), "Fraction of a percent with a picture";
     }
 }
 
-/// How many of the last knobs belong to the estimation sheet.
-pub const SHEET_KNOBS: usize = 9;
+/// How many of the last knobs have no effect. Released links carry them, and the page does not list them.
+pub const UNLISTED_KNOBS: usize = 3;
 
 /// A number of two knobs: its whole part, and its fraction.
 fn mixed(whole: u16, fraction: u16) -> f64 {

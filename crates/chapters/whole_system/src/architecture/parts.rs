@@ -10,8 +10,8 @@ const SMALL_CORES: f64 = 2.0;
 
 /// Dollars a month for a core and for a gigabyte of memory, from sirupsen/napkin-math at revision aae5832.
 /// Its figures of late 2026 are higher: 30 and 2.5.
-pub const CORE_PRICE: f64 = 15.0;
-pub const MEMORY_PRICE: f64 = 2.0;
+const CORE_PRICE: f64 = 15.0;
+const MEMORY_PRICE: f64 = 2.0;
 /// Dollars for a million requests to a CDN: Amazon CloudFront's price for HTTP in the United States.
 const CDN_PRICE: f64 = 0.75;
 const SECONDS_A_MONTH: f64 = 30.0 * 86_400.0;

@@ -67,6 +67,8 @@ fn twice_the_users_overload_the_part_that_the_stop_names() {
         assert_eq!(gauges(&run).overloaded, Some(part), "{}", stop.say);
         assert!(load > 0.99 && failing(&run) > 3.0, "{}: {load}, {}", stop.say, failing(&run));
         assert!(stop.say.contains(part.name()), "{}", stop.say);
+        let p99 = gauges(&run).reading.latencies.percentile(99).expect(stop.say);
+        assert!(p99 > Span::millis(990), "an overload improves the p99 to {p99}: {}", stop.say);
     }
 }
 
@@ -80,14 +82,6 @@ fn the_figures_of_the_healthy_phase_are_kept() {
     let run = reach(&STORY[6]);
     let has_failed = gauges(&run).phases.iter().map(|it| it.failed_writes > 0);
     assert_eq!(Vec::from_iter(has_failed), [false, true]);
-}
-
-#[test]
-fn an_overload_never_improves_the_p99() {
-    for stop in &STORY[..5] {
-        let p99 = gauges(&reach(stop)).reading.latencies.percentile(99).expect(stop.say);
-        assert!(p99 > Span::millis(990), "{p99}: {}", stop.say);
-    }
 }
 
 #[test]

@@ -11,7 +11,6 @@ mod menu;
 mod places;
 mod reading;
 mod stage;
-mod steps;
 mod story;
 mod weak_points;
 mod wires;
@@ -31,8 +30,7 @@ use widgets::tag;
 use yew::Html;
 
 impl View for Architecture {
-    const STYLE: &'static str =
-        concat!(include_str!("../style.css"), include_str!("steps/style.css"));
+    const STYLE: &'static str = include_str!("../style.css");
     const POSTER: usize = 5;
     const COLOURS: &'static [(&'static str, Colour)] = &[
         ("CDN", places::colour(Part::Cdn)),
@@ -68,9 +66,11 @@ impl View for Architecture {
         tag!(div, class: "scene arch").child(picture).into()
     }
 
-    fn below(frame: &Frame<'_, Self>, scene: &Scene) -> Option<Html> {
-        let props = steps::props(frame, scene);
-        Some(lab_kit::apart!(page_tools_architecture, props, |props: steps::Props| tools(props)))
+    fn below(frame: &Frame<'_, Self>, _: &Scene) -> Option<Html> {
+        let design = frame.model.clone();
+        Some(lab_kit::apart!(page_tools_architecture, design, |design: Architecture| tools(
+            &design
+        )))
     }
 
     fn real() -> Option<&'static Chunk<Real>> {
@@ -80,7 +80,6 @@ impl View for Architecture {
 }
 
 /// What stands below the picture. Its code is loaded after the picture's.
-fn tools(props: steps::Props) -> Html {
-    let (weak_points, carry) = (weak_points::draw(&props.design), carry::draw(&props.design));
-    [weak_points, carry, yew::html!(<steps::Panel ..props />)].into_iter().collect()
+fn tools(design: &Architecture) -> Html {
+    [weak_points::draw(design), carry::draw(design)].into_iter().collect()
 }
