@@ -5,7 +5,7 @@
 pub mod whiteboard;
 
 #[doc(hidden)]
-pub use whiteboard::{command, for_on_call};
+pub use whiteboard::{command, for_on_call, problems};
 
 lab_kit::chapter! {
     title: "Your own design",

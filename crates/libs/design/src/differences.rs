@@ -209,7 +209,8 @@ mod tests {
 
     #[test]
     fn regions_sizes_and_faults_are_named() {
-        let text = include_str!("../../../chapters/whiteboard/designs/video.toml");
+        let problem = include_str!("../../../chapters/whiteboard/problems/video.toml");
+        let (text, _) = problem.split_once("\n[challenge]").unwrap();
         let video = Design::read(text).unwrap();
         for (old, new, words) in [
             ("\"blobs\"", "\"blobs\", region = \"eu\"", "files: region = eu"),

@@ -20,5 +20,5 @@ pub mod values;
 mod write;
 
 pub use mistake::{Mistake, choose};
-pub use read::line_of;
+pub use read::{line_of, syntax};
 pub use schema::*;

@@ -2,4 +2,5 @@
 
 #![doc(hidden)]
 
+pub mod problem;
 pub mod task;

@@ -226,7 +226,7 @@ pub fn recovery(model: &Simulation, state: &State) -> Option<u64> {
 }
 
 /// A figure with enough digits to tell it from its bound.
-pub(crate) fn figure(goal: Goal, number: f64, bound: f64) -> String {
+pub fn figure(goal: Goal, number: f64, bound: f64) -> String {
     match goal {
         Goal::FlowAnswered(_) | Goal::Answered => {
             // It is rounded down, so a miss never reads like its bound.
@@ -264,7 +264,8 @@ fn has_mixed_duplicates(design: &Design) -> bool {
     unique.next().is_some_and(|first| adds || unique.any(|other| other.name != first.name))
 }
 
-fn label(design: &Design, goal: Goal, bound: f64) -> String {
+/// The words for an SLO with its bound.
+pub fn label(design: &Design, goal: Goal, bound: f64) -> String {
     match goal {
         Goal::Duplicates if bound == 0.0 && has_mixed_duplicates(design) => {
             "No duplicate writes".into()

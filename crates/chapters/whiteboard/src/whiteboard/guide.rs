@@ -1,6 +1,5 @@
-//! Story, things to try and challenges.
+//! Story, things to try and challenges. `build.rs` writes the challenges from the folder `problems`.
 
-use super::briefs::{self, Brief};
 use super::lesson;
 use design_sim::model::laws::{ATOMIC, DELIVERED, FRESH, GOALS, ISOLATED, KEPT, ONCE, OWN};
 use lab_kit::guide::Evidence::{Counted, Marked};
@@ -93,94 +92,12 @@ pub const TRIES: &[Stop] = &[
 
 pub const PRACTICE: Practice = Practice::new(
     &["An asynchronous replica", "A hot key", "A blind retry", "One lock in a real program"],
-    &[
-        ("Sell 5,000 seats", &[]),
-        ("Charge each customer once", &[]),
-        ("Search 50 shards", &[]),
-        ("Count every click", &[]),
-        ("Keep the feeds fresh", &[]),
-        ("Deliver every chat message", &[]),
-        ("Upload and stream videos", &[]),
-        ("Find the nearest driver", &[]),
-        ("Crawl the web politely", &[]),
-        ("Serve two continents", &[]),
-    ],
+    include!(concat!(env!("OUT_DIR"), "/titles.rs")),
 );
 
-/// The challenge of a brief, which starts from a scene.
-const fn challenge(brief: Brief, from: &'static str, ask: &'static str) -> Challenge {
-    let Brief { key, hint, why, .. } = brief;
-    Challenge { key, ask, task: Task::of_text(from, &["design="]), guess: None, hint, why }
-}
+const CHALLENGES: &[Challenge] = include!(concat!(env!("OUT_DIR"), "/challenges.rs"));
 
-const CHALLENGES: &[Challenge] = &[
-    challenge(
-        briefs::ALL[2],
-        "example=tickets&seed=1",
-        "2,000 buyers come each second, and one instance dies. Change the design so that no seat is sold twice.",
-    ),
-    challenge(
-        briefs::ALL[4],
-        "example=payments&seed=1",
-        "The bank sometimes charges and does not respond. Change the design so that each customer is charged once.",
-    ),
-    Challenge {
-        guess: Some(Guess {
-            ask: "A query calls 50 shards. One call in 500 stalls for 300 ms. Does the p99 reach 300 ms?",
-            scene: "example=search&seed=1",
-            yes: AtLeast("p99", 300.0),
-        }),
-        ..challenge(
-            briefs::ALL[3],
-            "example=search&seed=1",
-            "Each query asks 50 shards, and now and then one stalls. Change the design so that the p99 latency \
-             stays below \
-             80 ms.",
-        )
-    },
-    challenge(
-        briefs::ALL[0],
-        "example=short-links&seed=1",
-        "One short link gets a fifth of 2,000 clicks a second. Change the design so that it keeps up and counts each \
-         click once.",
-    ),
-    challenge(
-        briefs::ALL[1],
-        "example=feed&seed=1",
-        "A celebrity has five million followers. Change the design so that each post is in every feed within 5 s.",
-    ),
-    challenge(
-        briefs::ALL[5],
-        "example=chat&seed=1",
-        "A WebSocket gateway with 1,000 users dies. Change the design so that each message arrives, and sending \
-         stays fast.",
-    ),
-    challenge(
-        briefs::ALL[6],
-        "example=video&seed=1",
-        "Uploads of 100 MB hold the threads of the API. Change the design so that pages and clips stay fast and cheap.",
-    ),
-    challenge(
-        briefs::ALL[7],
-        "example=rides&seed=1",
-        "8,000 drivers report their positions, and each report is a durable write. Change the design so that it keeps up.",
-    ),
-    challenge(
-        briefs::ALL[8],
-        "example=crawler&seed=1",
-        "One host has most pages, and its limit blocks all workers. Change the design so that the other hosts do not wait.",
-    ),
-    challenge(
-        briefs::ALL[9],
-        "example=two-regions&seed=1",
-        "The replica in Europe lags behind. Change the design so that users see their own writes at once, and quickly.",
-    ),
-];
-
-pub const ANSWERS: &[(&str, &str)] = &[(
-    "search",
-    "A query waits for all of its 50 calls. So almost one query in ten meets a stall, and the p99 is among these.",
-)];
+pub const ANSWERS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/answers.rs"));
 
 pub const SCENARIO: Scenario =
     Scenario::new("load fault-at traffic example", &[Work::Count("answered")]);

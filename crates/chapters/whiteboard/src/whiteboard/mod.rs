@@ -13,6 +13,8 @@ mod guide;
 mod model;
 #[cfg(any(test, feature = "view"))]
 mod picture;
+#[doc(hidden)]
+pub mod problems;
 mod questions;
 
 mod lesson {

@@ -2,7 +2,7 @@
 
 mod grammar;
 mod places;
-pub(super) mod syntax;
+pub mod syntax;
 
 use crate::mistake::{Mistake, Place, choose, is_control, quoted};
 use crate::schema::{

@@ -74,5 +74,9 @@ pub fn judged(design: &Design, given: &Design) -> Design {
 /// The first rule of the problem that a design breaks, whatever its own faults and SLOs are.
 pub fn foul(design: &Design, given: &Design) -> Option<String> {
     let judged = judged(design, given);
-    judged.validate().err().map(|mistake| mistake.message).or_else(|| task::foul(&judged, &rules(given)))
+    judged
+        .validate()
+        .err()
+        .map(|mistake| mistake.message)
+        .or_else(|| task::foul(&judged, &rules(given)))
 }

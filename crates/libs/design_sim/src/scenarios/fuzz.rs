@@ -4,15 +4,17 @@ use crate::engine::{Engine, State};
 use crate::simulation::Simulation;
 use design::Design;
 
-const SAMPLES: [&str; 7] = [
-    shipped!("example"),
-    include_str!("../../../design/src/tests/everything.toml"),
-    shipped!("chat"),
-    shipped!("video"),
-    shipped!("rides"),
-    shipped!("crawler"),
-    shipped!("two-regions"),
-];
+fn samples() -> [&'static str; 7] {
+    [
+        shipped!("example"),
+        include_str!("../../../design/src/tests/everything.toml"),
+        shipped!("chat" naive),
+        shipped!("video" naive),
+        shipped!("rides" naive),
+        shipped!("crawler" naive),
+        shipped!("two-regions" naive),
+    ]
+}
 
 /// Simulates up to a second, which includes a fault of the samples.
 fn simulate(text: &str) {
@@ -57,7 +59,7 @@ fn any_changed_sample_is_read_or_refused() {
             .flat_map(|it| <[&str; 2]>::from(it.split_at(it.floor_char_boundary(it.len() - 1))))
             .collect()
     };
-    let samples = SAMPLES.map(pieces);
+    let samples = samples().map(pieces);
     type Change = (u16, u16, u8);
     bolero::check!().with_type::<(u8, Change, Option<Change>)>().for_each(|(which, one, more)| {
         let sample = &samples[usize::from(*which) % samples.len()];

@@ -1,7 +1,13 @@
 //! A scenario for each rule, on designs that are written for it.
 
-/// The file of a design that the lab ships.
+/// The file of a design that the lab ships, or the naive design of one of its problems.
 macro_rules! shipped {
+    ($name:literal naive) => {
+        include_str!(concat!("../../../../chapters/whiteboard/problems/", $name, ".toml"))
+            .split_once("\n[challenge]")
+            .unwrap()
+            .0
+    };
     ($name:literal) => {
         include_str!(concat!("../../../../chapters/whiteboard/designs/", $name, ".toml"))
     };

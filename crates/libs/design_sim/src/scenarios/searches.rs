@@ -24,21 +24,21 @@ fn broken_by(faults: u8, text: &str) -> Vec<&'static str> {
 }
 
 macro_rules! searched {
-    ($($name:ident: $file:literal => $laws:expr;)+) => {$(
+    ($($name:ident: $file:literal $($naive:ident)? => $laws:expr;)+) => {$(
         #[test]
         fn $name() {
             let laws: &[&str] = &$laws;
-            assert_eq!(broken(shipped!($file)), laws);
+            assert_eq!(broken(shipped!($file $($naive)?)), laws);
         }
     )+};
 }
 
 searched! {
     the_example_keeps_its_data: "example" => [];
-    two_buyers_read_free: "tickets" => [ONCE];
+    two_buyers_read_free: "tickets" naive => [ONCE];
     a_conditional_write_sells_once: "solutions/tickets-if-free" => [];
     one_consumer_sells_once: "solutions/tickets-consumer" => [];
-    a_retry_charges_twice: "payments" => [ONCE];
+    a_retry_charges_twice: "payments" naive => [ONCE];
     an_idempotency_key_charges_once: "solutions/payments-key" => [];
     a_late_charge_gets_past_the_question: "shortcuts/payments-intent" => [ONCE];
     copies_in_feeds_are_no_duplicates: "solutions/feed-hybrid" => [];
@@ -47,7 +47,7 @@ searched! {
     a_direct_upload_is_stored: "solutions/video-direct" => [];
     a_position_in_a_cache_is_not_lost: "solutions/rides-memory" => [];
     a_pushed_message_is_stored: "solutions/chat-cursor" => [];
-    a_user_who_never_reads_misses_a_message: "chat" => [DELIVERED];
+    a_user_who_never_reads_misses_a_message: "chat" naive => [DELIVERED];
     a_poll_brings_each_message: "solutions/chat-poll" => [];
     a_requeued_page_is_fetched: "solutions/crawler-requeue" => [];
 }
@@ -84,7 +84,7 @@ fn jobs_that_are_partitioned_by_another_key_race() {
 
 #[test]
 fn only_a_home_region_shows_an_own_write_in_every_order() {
-    assert_eq!(broken_by(0, shipped!("two-regions")), [OWN]);
+    assert_eq!(broken_by(0, shipped!("two-regions" naive)), [OWN]);
     assert_eq!(broken_by(0, shipped!("shortcuts/two-regions-cache")), [OWN]);
     assert!(broken_by(0, shipped!("solutions/two-regions-home")).is_empty());
 }

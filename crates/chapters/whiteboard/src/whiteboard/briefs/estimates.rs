@@ -27,16 +27,12 @@ pub enum Measure {
     OpenCalls(&'static str),
     MegabytesASecond(&'static str),
     AnswersASecond,
-    /// The mean milliseconds of the flow at this position.
-    Latency(usize),
+    /// The mean milliseconds of the flow with this name.
+    Latency(&'static str),
     Connections,
     Duplicates,
     OwnStale,
     Traffic,
-}
-
-pub const fn figure(label: &'static str, paper: f64, measure: Measure) -> Figure {
-    Figure { label, paper, measure }
 }
 
 impl Figure {
@@ -61,8 +57,10 @@ impl Figure {
             Measure::OpenCalls(part) => calls(part).time as f64 / 1e9 / seconds,
             Measure::MegabytesASecond(part) => of_machines(&tally.bytes, part) / 1e6,
             Measure::AnswersASecond => tally.all_flows().answered() as f64 / seconds,
-            Measure::Latency(flow) => {
-                tally.flows[flow].latencies.mean().map_or(0.0, |it| it.as_micros() as f64 / 1e3)
+            Measure::Latency(name) => {
+                let flow = model.design.flows.iter().position(|flow| flow.name == name);
+                let mean = flow.and_then(|flow| tally.flows[flow].latencies.mean());
+                mean.map_or(0.0, |mean| mean.as_micros() as f64 / 1e3)
             }
             Measure::Connections => tally.connections as f64 / 1e3 / seconds,
             Measure::Duplicates => observer.harm.duplicates.into(),

@@ -27,6 +27,12 @@ fn mutants_of(design: &Design) -> Vec<(String, Design)> {
                 mutate(format!("no if-free in {verb}"), &|it| {
                     it[stage][nth].options.is_if_free = false
                 });
+                mutate(format!("no outbox in {verb}"), &|it| {
+                    it[stage][nth].options.has_outbox = false
+                });
+                mutate(format!("no compensate in {verb}"), &|it| {
+                    it[stage][nth].options.is_compensated = false
+                });
                 mutate(format!("optional {verb}"), &|it| it[stage][nth].options.is_optional = true);
             }
             let Some(next) = endpoint.stages.get(stage + 1) else { continue };

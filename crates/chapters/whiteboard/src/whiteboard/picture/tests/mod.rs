@@ -160,7 +160,7 @@ fn guilty_rows(example: Example, slices: usize, room: usize) -> (Vec<Row>, usize
 
 fn shipped() -> Vec<String> {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/designs");
-    let folders = ["", "solutions", "textbook", "systems"].map(|folder| format!("{root}/{folder}"));
+    let folders = ["solutions", "textbook", "systems"].map(|folder| format!("{root}/{folder}"));
     let files = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
     let mut files: Vec<_> = files
         .map(|it| it.unwrap().path())
@@ -168,7 +168,9 @@ fn shipped() -> Vec<String> {
         .collect();
     assert!(files.len() >= 16);
     files.sort();
-    files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect()
+    let texts = files.iter().map(|file| std::fs::read_to_string(file).unwrap());
+    let examples = Example::ALL.iter().filter(|example| **example != Example::Empty);
+    examples.map(|example| example.text().to_owned()).chain(texts).collect()
 }
 
 #[test]
