@@ -127,10 +127,10 @@ impl Gallery {
 /// A chapter's name, what it teaches, and which of its labs stand among the featured ones.
 fn heading(level: &Level) -> Tag {
     let mut about = ["Learn ", level.afterwards].concat();
-    let mut separator = ". See also above: ";
+    let mut separator = ". Above, see also “";
     for lab in level.listed().filter(|lab| FEATURED.contains(&lab.card.slug)) {
-        about = about + separator + lab.card.title;
-        separator = ", ";
+        about = about + separator + lab.card.title + "”";
+        separator = " and “";
     }
     tag!(div).child(tag!(h2).text(level.name)).child(tag!(p, class: "empty").text(about + "."))
 }

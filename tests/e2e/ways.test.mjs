@@ -36,6 +36,15 @@ async function assertAccessible(page) {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }
 
+// Six labs come first, no lab comes twice, and each card says how long its story takes.
+async function assertLabs(page) {
+  const cards = page.locator("a.card");
+  const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split("/").at(-1)));
+  assert.deepEqual(slugs.slice(0, 6), ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]);
+  assert.equal(new Set(slugs).size, slugs.length);
+  assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), slugs.length);
+}
+
 for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
   test(`the first screen has the ring, the search and four ways in, and axe finds nothing behind them, ${viewport.width} pixels wide`, async () => {
     const { page, complaints, close } = await front({ viewport, colorScheme });
@@ -43,6 +52,9 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     assert.ok(await isInView(page.getByLabel("Search the labs")));
     const inView = (links) => links.filter((link) => link.getBoundingClientRect().bottom <= innerHeight).map((link) => link.text);
     assert.deepEqual(await page.locator(":is(.tools, main) a").evaluateAll(inView), ["Protocols", "Teach", ...WAYS]);
+    assert.equal(await link(page, "Learn a concept").getAttribute("href"), "#/lab/hash-ring");
+    assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
+    await assertLabs(page);
     await link(page, INTERVIEW).click();
     await title(page, "Prepare for an interview");
     await assertAccessible(page);
@@ -58,18 +70,6 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
     await close();
   });
 }
-
-test("six labs come first, no lab comes twice, and each card says how long its story takes", async () => {
-  const { page, close } = await front();
-  const cards = page.locator("a.card");
-  const slugs = await cards.evaluateAll((links) => links.map((link) => link.hash.split("/").at(-1)));
-  assert.deepEqual(slugs.slice(0, 6), ["hash-ring", "snowflake", "two-phase-commit", "blocking-queue", "chat", "cdn"]);
-  assert.equal(new Set(slugs).size, slugs.length);
-  assert.equal(await cards.filter({ hasText: /[1-9] min story/ }).count(), slugs.length);
-  assert.equal(await link(page, "Learn a concept").getAttribute("href"), "#/lab/hash-ring");
-  assert.equal(await link(page, "Protocols").getAttribute("href"), "#/lab/own-protocol?tab=play");
-  await close();
-});
 
 test("the plan counts stories and briefs, leads to the first that is not done, and goes along", async () => {
   const { page, complaints, close } = await front();
