@@ -1,8 +1,10 @@
 //! The design in the editor. [`Board::edit`] lets only those changes pass that keep the rules of the task.
 
-use design::Design;
 use design::edit::Edit;
+use design::{Design, Part};
+use design_interview::task::missing_providers;
 use design_sim::verdict::task;
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// A design, and the task whose rules it must keep.
@@ -23,6 +25,20 @@ impl Board {
     /// or nobody could mend it.
     pub fn foul(&self, changed: &Design) -> Option<String> {
         let task = self.task.as_ref()?;
-        task::foul(changed, task).filter(|_| task::foul(&self.design, task).is_none())
+        let foul = |design: &Design| {
+            let mut design = Cow::Borrowed(design);
+            for provider in self.missing_providers() {
+                if design.part(&provider.name).is_none() {
+                    design.to_mut().parts.push(provider.clone());
+                }
+            }
+            task::foul(&design, task)
+        };
+        foul(changed).filter(|_| foul(&self.design).is_none())
+    }
+
+    /// The third-party APIs of the task that are still in the palette. Their absence is no foul.
+    pub fn missing_providers(&self) -> Vec<&Part> {
+        self.task.as_ref().map(|task| missing_providers(&self.design, task)).unwrap_or_default()
     }
 }

@@ -7,7 +7,7 @@
 
 mod agreement;
 mod amount;
-mod board;
+pub mod board;
 #[cfg(feature = "view")]
 pub mod column;
 #[cfg(feature = "view")]
@@ -34,7 +34,7 @@ pub mod wording;
 pub mod workspace;
 
 #[cfg(feature = "view")]
-pub use page::Editor;
+pub use {gestures::hints::hint, page::Editor};
 
 /// The style sheet of the editor.
 #[cfg(feature = "view")]

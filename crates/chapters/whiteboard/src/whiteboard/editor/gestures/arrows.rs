@@ -180,8 +180,8 @@ impl Choices {
     }
 
     /// The endpoint of a step, where a label needs it.
-    fn within(&self, spot: Spot, has_others: bool) -> String {
-        let name = &self.board.design.endpoints[spot.endpoint].address.name;
+    pub(super) fn within(&self, endpoint: usize, has_others: bool) -> String {
+        let name = &self.board.design.endpoints[endpoint].address.name;
         if has_others { [", in ", name].concat() } else { String::new() }
     }
 
@@ -199,7 +199,7 @@ impl Choices {
     }
 
     pub(super) fn cache_for(&mut self, spot: Spot, cache: &str, has_others: bool) {
-        let (design, within) = (self.board.design.clone(), self.within(spot, has_others));
+        let (design, within) = (self.board.design.clone(), self.within(spot.endpoint, has_others));
         let step = spot.step(&design);
         match &step.verb {
             Verb::Read { data, from, or_else: None } => {
@@ -232,7 +232,7 @@ impl Choices {
         let label = format!(
             "Make “{}” a job for a worker{}",
             sentence(&Step::plain(step.verb.clone())),
-            self.within(spot, has_others)
+            self.within(spot.endpoint, has_others)
         );
         match step.verb {
             Verb::Read { .. } | Verb::Connect { .. } | Verb::Limit { .. } => {

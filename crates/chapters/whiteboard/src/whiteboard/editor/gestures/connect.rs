@@ -98,6 +98,7 @@ impl Choices {
                 self.new_data(endpoint, part);
             }
         }
+        self.lead_with_due(&design.parts[service].name, part);
     }
 
     pub(super) fn step(

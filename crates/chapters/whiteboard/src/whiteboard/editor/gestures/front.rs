@@ -65,6 +65,9 @@ impl Choices {
             }
             Target::Arrow(ref arrow) => arrow.flows.clone(),
         };
+        if matches!(*target, Target::Flow(flow) if design.flows[flow].to.is_none()) {
+            self.serve_all(index, 2);
+        }
         let has_clients = !flows.is_empty();
         flows.retain(|flow| design.flows[*flow].via.as_ref() != Some(balancer));
         match *target {

@@ -6,7 +6,9 @@ mod arrows;
 mod caches;
 pub mod catalogue;
 mod connect;
+mod due;
 mod front;
+pub mod hints;
 pub mod naming;
 mod queues;
 
@@ -61,6 +63,8 @@ pub struct Choices {
     pub all: Vec<Choice>,
     /// The number of choices at the end that are seldom meant.
     pub rare: usize,
+    /// Whether the others are steps that flows still lack. `endpoint` is then only for the rare ones.
+    pub has_due: bool,
 }
 
 /// Whether a step, a flow or a topic leads to a part.
@@ -102,6 +106,7 @@ impl Choices {
             endpoint: None,
             all: Vec::new(),
             rare: 0,
+            has_due: false,
         }
     }
 
@@ -114,6 +119,9 @@ impl Choices {
             (Held::Flow(flow), &Target::Part(part)) => choices.serve(flow, part),
             (Held::Flow(_), _) => {}
             (Held::Cdn, _) => choices.cdn(target),
+            _ if held.kind() == Some(Kind::Outside) && !board.missing_providers().is_empty() => {
+                choices.provider(target, wanted)
+            }
             (Held::Worker | Held::Payments | Held::Topic, &Target::Part(part))
                 if design.parts[part].kind == Kind::Service =>
             {
@@ -160,6 +168,17 @@ impl Choices {
         edit.map_err(|why| self.refuse("Add it", why)).is_ok()
     }
 
+    /// A third-party API of the task, with its name and figures.
+    fn provider(&mut self, target: &Target, wanted: usize) {
+        let design = self.board.design.clone();
+        let caller =
+            if let Target::Part(at) = *target { Some(&*design.parts[at].name) } else { None };
+        let provider = self.board.next_provider(caller);
+        if self.prepare(&|edit| edit.design.parts.extend(provider.clone())) {
+            self.place(design.parts.len(), target, wanted, true);
+        }
+    }
+
     fn place(&mut self, part: usize, target: &Target, wanted: usize, is_new: bool) {
         let design = self.board.design.clone();
         let is_service = |at: usize| design.parts[at].kind == Kind::Service;
@@ -177,6 +196,7 @@ impl Choices {
                 self.subscriptions(part, queue)
             }
             Target::Ground => {
+                self.serve_all(part, 1);
                 offer!(self, "Put it here, and connect it later", [] | _ | {})
             }
             Target::Flow(flow) if is_idle && design.parts[part].kind == Kind::Cache => {
@@ -281,6 +301,9 @@ impl Choices {
             return self.refuse("Connect them", "Clients send their requests to a service.");
         }
         self.question = "Choose where the requests go".into();
+        if clients.to.is_none() {
+            self.serve_all(part, 2);
+        }
         let entry = design.endpoints.iter().position(|it| Some(&it.address) == clients.to.as_ref());
         if let Some(entry) = entry.filter(|at| design.endpoints[*at].address.service != *name) {
             offer!(self, format!("Move {} to {name}, with its steps", clients.name),

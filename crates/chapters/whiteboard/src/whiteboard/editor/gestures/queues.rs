@@ -26,6 +26,11 @@ impl Choices {
         let design = self.board.design.clone();
         let topic = &design.parts[queue];
         let has_producer = is_used(&design, topic);
+        // A task has no use for new work, so the steps that it has come first.
+        let is_task = self.board.task.is_some();
+        let is_remote =
+            |verb: &Verb| matches!(verb, Verb::Write { .. } | Verb::Add { .. } | Verb::Call { .. });
+        self.deferrals(endpoint, &topic.name, &|verb| is_task && is_remote(verb));
         if has_producer {
             self.subscriptions(service, queue);
         }
@@ -38,6 +43,9 @@ impl Choices {
         }
         let usual = self.all.len();
         self.jobs(&design, endpoint, &topic.name);
+        self.deferrals(endpoint, &topic.name, &|verb| {
+            matches!(verb, Verb::Work { .. }) || !is_task && is_remote(verb)
+        });
         if !has_producer {
             self.subscriptions(service, queue);
         }
@@ -92,15 +100,14 @@ impl Choices {
             let to = edit.new_job(Step::some_work());
             edit.append(endpoint, send(to, &via));
         });
-        let can_wait = |spot: &Spot| {
-            matches!(
-                spot.step(design).verb,
-                Verb::Work { .. } | Verb::Write { .. } | Verb::Add { .. } | Verb::Call { .. }
-            )
-        };
-        Spot::all(design, endpoint)
+    }
+
+    /// Some steps of an endpoint, each as a job.
+    fn deferrals(&mut self, endpoint: usize, via: &str, is_meant: &dyn Fn(&Verb) -> bool) {
+        let design = self.board.design.clone();
+        Spot::all(&design, endpoint)
             .into_iter()
-            .filter(can_wait)
+            .filter(|spot| is_meant(&spot.step(&design).verb))
             .for_each(|spot| self.queue_for(spot, via, false));
     }
 }

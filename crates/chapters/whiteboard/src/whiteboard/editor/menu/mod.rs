@@ -13,6 +13,8 @@ mod run;
 mod step;
 
 pub use add::add;
+#[cfg(feature = "view")]
+pub use next::loose_end;
 pub use next::{next, unread};
 pub use run::{regions, run};
 pub use step::step;

@@ -15,8 +15,15 @@ pub struct Next {
 /// The next change while the editor shows this endpoint. A design without endpoints shows number 0.
 pub fn next(board: &Board, endpoint: usize) -> Option<Next> {
     let form = Form::new(board);
-    let rules = [promise, service, push, unused, subscriber];
-    rules.iter().filter_map(|rule| rule(&form, endpoint)).find(|next| !next.offers.is_empty())
+    let rules = [promise, service, push];
+    let mut found = rules.iter().filter_map(|rule| rule(&form, endpoint));
+    found.find(|next| !next.offers.is_empty()).or_else(|| loose_end(board))
+}
+
+/// The next change for a component that has no use yet.
+pub fn loose_end(board: &Board) -> Option<Next> {
+    let form = Form::new(board);
+    [unused, subscriber].iter().filter_map(|rule| rule(&form)).find(|next| !next.offers.is_empty())
 }
 
 fn lacks(lack: String, offers: Vec<Option<Offer>>) -> Option<Next> {
@@ -79,7 +86,7 @@ fn push(form: &Form, _: usize) -> Option<Next> {
 }
 
 /// A topic whose events reach no service.
-fn subscriber(form: &Form, _: usize) -> Option<Next> {
+fn subscriber(form: &Form) -> Option<Next> {
     let design = &form.board.design;
     let is_published = |part: &Part| {
         design.steps().any(|step| matches!(&step.verb, Verb::Publish { to } if *to == part.name))
@@ -96,7 +103,7 @@ fn subscriber(form: &Form, _: usize) -> Option<Next> {
     )
 }
 
-fn unused(form: &Form, _: usize) -> Option<Next> {
+fn unused(form: &Form) -> Option<Next> {
     let design = &form.board.design;
     let is_idle = |part: &Part| part.kind != Kind::Outside && !is_used(design, part);
     let index = design.parts.iter().position(is_idle)?;

@@ -1,7 +1,7 @@
 //! The editor as a whole: what stands in it, and in which order.
 
 use super::saving::Warning;
-use super::{Editor, Fold, Msg, Version, focus};
+use super::{Editor, Fold, Msg, Props, Version, focus};
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::ToEditor;
@@ -19,7 +19,7 @@ use yew::{Callback, Html, KeyboardEvent, MouseEvent};
 pub struct Drawing<'a> {
     pub editor: &'a Editor,
     pub board: Board,
-    pub act: &'a Callback<String>,
+    pub props: &'a Props,
     pub send: Callback<Msg>,
 }
 
@@ -170,7 +170,8 @@ impl Drawing<'_> {
     fn folds(&self) -> Tag {
         let all =
             [(Fold::Things, "Components"), (Fold::Run, "Faults and SLOs"), (Fold::Text, "As text")];
-        let buttons = all.map(|(fold, label)| {
+        let shown = all.into_iter().filter(|(fold, _)| *fold != Fold::Run || !self.props.is_sketch);
+        let buttons = shown.map(|(fold, label)| {
             let is_open = truth(self.editor.fold == Some(fold));
             tag!(button, id: fold_id(fold), class: "editor-fold", "aria-expanded": is_open)
                 .text(label)
@@ -210,7 +211,7 @@ impl Drawing<'_> {
             Some((text, problem)) => (text.clone(), Some(problem)),
             None => (self.editor.history.present().text.clone(), None),
         };
-        let note = "The last text without a mistake runs. An edit on the board formats the file, and keeps its comments.";
+        let note = "The last text without a mistake counts. An edit on the board formats the file, and keeps its comments.";
         tag!(div)
             .child(self.head(vec!["As text".into()], Some(Msg::Fold(Fold::Text))))
             .child(tag!(p, class: "editor-note").text(note))

@@ -34,7 +34,11 @@ pub struct Props {
     /// Gets the text after each change.
     pub on_text: Callback<String>,
     /// Gets actions of the run, such as `kill db 1`.
+    #[prop_or_default]
     pub act: Callback<String>,
+    /// Whether it stands outside the lab, without a run. It then saves nothing, and offers no missing step.
+    #[prop_or_default]
+    pub is_sketch: bool,
 }
 
 /// A design with the text from which it was read.
@@ -138,8 +142,9 @@ impl Component for Editor {
             document: Document::new(text, None),
         };
         let hub = Hub::of(cx);
+        let kept = if cx.props().is_sketch { None } else { KEPT.take() };
         let mut editor = Editor {
-            history: KEPT.take().unwrap_or_else(|| History::new(first)),
+            history: kept.unwrap_or_else(|| History::new(first)),
             sent: Vec::new(),
             viewpoint: Viewpoint::default(),
             fold: None,
@@ -226,7 +231,7 @@ impl Component for Editor {
 
     fn view(&self, cx: &Context<Editor>) -> Html {
         let send = cx.link().callback(|msg| msg);
-        layout::Drawing { editor: self, board: self.board(cx.props()), act: &cx.props().act, send }
+        layout::Drawing { editor: self, board: self.board(cx.props()), props: cx.props(), send }
             .editor()
     }
 
@@ -245,7 +250,9 @@ impl Component for Editor {
         }
     }
 
-    fn destroy(&mut self, _: &Context<Editor>) {
-        KEPT.set(Some(self.history.clone()));
+    fn destroy(&mut self, cx: &Context<Editor>) {
+        if !cx.props().is_sketch {
+            KEPT.set(Some(self.history.clone()));
+        }
     }
 }

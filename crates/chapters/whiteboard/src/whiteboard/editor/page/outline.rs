@@ -87,7 +87,11 @@ impl Drawing<'_> {
     }
 
     fn next(&self) -> Html {
-        let Some(next) = menu::next(&self.board, self.editor.viewpoint.endpoint) else {
+        let next = match self.props.is_sketch {
+            true => menu::loose_end(&self.board),
+            false => menu::next(&self.board, self.editor.viewpoint.endpoint),
+        };
+        let Some(next) = next else {
             return Html::default();
         };
         let offers = next.offers.into_iter().enumerate().map(|(nth, offer)| {

@@ -57,7 +57,7 @@ impl Drawing<'_> {
         });
         let row = tag!(div, class: "editor-machines").child(tag!(p).child(dollars).maybe(all));
         let machines = design.machines(part);
-        if machines == 0 {
+        if machines == 0 || self.props.is_sketch {
             return row;
         }
         let machine = self.editor.machine.min(machines);
@@ -75,7 +75,7 @@ impl Drawing<'_> {
             let action = format!("{verb} {} {machine}", part.name);
             tag!(button, class: "small")
                 .text(label)
-                .clicked(self.act.reform(move |_| action.clone()))
+                .clicked(self.props.act.reform(move |_| action.clone()))
         };
         row.maybe((machines > 1).then_some(choice))
             .child(button("Kill", "kill"))

@@ -40,6 +40,9 @@ pub enum Warning {
 impl Editor {
     /// Finds the entry of the design that has arrived, or else offers the latest of its task.
     pub(super) fn recognize(&mut self, props: &Props) {
+        if props.is_sketch {
+            return;
+        }
         let (slot, open) = (library::slot(&props.design, props.task.as_deref()), open_id());
         let mut all = LIBRARY.all();
         all.retain(|saved| saved.slot == slot);
@@ -58,6 +61,9 @@ impl Editor {
     }
 
     pub(super) fn save(&mut self, props: &Props) {
+        if props.is_sketch {
+            return;
+        }
         let Version { design, text, document } = self.history.present();
         let typed = self.typed.as_ref().map(|(typed, _)| typed.to_string());
         let content = Content { text: text.to_string(), typed };

@@ -47,8 +47,8 @@ impl Editor {
         } else if present.text != props.text || present.document.is_outside(&slot) {
             let board = Board { design: props.design.clone(), task: props.task.clone() };
             match board.foul(&self.design()) {
-                Some(_) => self.history = History::new(version),
-                None => self.history.push(version),
+                Some(_) if !props.is_sketch => self.history = History::new(version),
+                _ => self.history.push(version),
             }
         }
         (self.typed, self.typing) = (None, None);
@@ -122,7 +122,7 @@ impl Editor {
         let design =
             Design::read(text).map_err(|Mistake { line, message }| Problem { line, message })?;
         // The text of another brief leaves this task.
-        let is_same_task = design.brief == self.design().brief;
+        let is_same_task = props.is_sketch || design.brief == self.design().brief;
         match self.board(props).foul(&design).filter(|_| is_same_task) {
             Some(message) => Err(Problem { line: None, message }),
             None => Ok(Rc::new(design)),

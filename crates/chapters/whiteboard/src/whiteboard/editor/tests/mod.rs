@@ -2,7 +2,9 @@
 
 mod additions;
 mod drawing;
+mod from_clients;
 mod reach;
+mod solutions;
 mod systems;
 
 use super::board::Board;

@@ -4,18 +4,26 @@ mod charts;
 
 mod surface;
 
+pub use surface::sketch;
+
 use crate::whiteboard::briefs::judge::board;
 use crate::whiteboard::model::Whiteboard;
 use kernel::{Machine, Time, World};
 use lab_kit::view::workspace::Workspace;
 use lab_kit::{Chunk, chunk};
 
+pub const STYLE: &str = concat!(
+    include_str!("surface/style.css"),
+    include_str!("../../picture/draw/strips.css"),
+    include_str!("surface/bar.css")
+);
+
 pub static WORKSPACE: Chunk<Workspace> = chunk!(page_board_whiteboard: Workspace = Workspace {
     board: surface::draw,
     charts: charts::draw,
     end,
     relabel,
-    style: concat!(include_str!("surface/style.css"), include_str!("../../picture/draw/strips.css"), include_str!("surface/bar.css")),
+    style: STYLE,
 });
 
 fn end(machine: &dyn Machine) -> Time {

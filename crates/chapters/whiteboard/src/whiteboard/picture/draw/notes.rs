@@ -44,7 +44,7 @@ fn names<'a>(traces: impl Iterator<Item = &'a Rc<Trace>>) -> String {
 /// The rate of a flow and its failures, or the names of its clients.
 pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
     let source = reading.model.plan.source(flow);
-    if source.op.is_none() {
+    if source.op.is_none() && reading.topic != Topic::Design {
         return (vec![Outcome::Nowhere.word().to_owned()], Colour::Lost);
     }
     if reading.model.plan.is_manual {

@@ -12,6 +12,8 @@ use yew::Callback;
 /// The height of a row, and the least width of a headline between title and buttons.
 const ROW: f64 = 34.0;
 const HEADLINE_MIN: f64 = 420.0;
+/// The room of the only button that a sketch has.
+const NOTE_BUTTON: f64 = 64.0;
 
 /// Where the column is.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -60,6 +62,9 @@ impl Surface {
 
     /// The room for title and buttons on each side of the headline, if all share a row.
     fn margin(&self) -> Option<f64> {
+        if self.is_sketch() {
+            return Some(NOTE_BUTTON);
+        }
         let margin = if self.sidebar == Sidebar::Beside { 240.0 } else { 420.0 };
         (self.size.area.width - 2.0 * margin >= HEADLINE_MIN).then_some(margin)
     }
@@ -107,16 +112,20 @@ impl Surface {
             .text("Judge")
             .clicked(on(Msg::Bar(BarMsg::Judge)));
         let note = tag!(button, class: "wb-add-note", "aria-label": "Add a note").text("+ Note");
-        tag!(div, class: "wb-bar", role: "toolbar", "aria-label": "Board",
+        let note = note.clicked(on(Msg::Note(NoteMsg::Add)));
+        let bar = tag!(div, class: "wb-bar", role: "toolbar", "aria-label": "Board",
             "data-folded": is_folded, "data-drawer": self.sidebar == Sidebar::Drawer,
-            "data-chartless": !self.has_charts)
-        .child(title.clicked(on(Msg::Note(NoteMsg::Edit(Subject::Title)))))
-        .maybe((is_folded && is_own).then_some(review))
-        .maybe(is_folded.then_some(judge))
-        .maybe(is_folded.then(|| sidebar("wb-fold-drawer", "Details", Sidebar::Drawer)))
-        .child(note.clicked(on(Msg::Note(NoteMsg::Add))))
-        .child(sidebar("wb-fold-sidebar", "Sidebar", Sidebar::Beside))
-        .child(fold("wb-fold-charts", "Charts", self.has_charts, BarMsg::Charts))
+            "data-chartless": !self.has_charts);
+        if self.is_sketch() {
+            return bar.child(note);
+        }
+        bar.child(title.clicked(on(Msg::Note(NoteMsg::Edit(Subject::Title)))))
+            .maybe((is_folded && is_own).then_some(review))
+            .maybe(is_folded.then_some(judge))
+            .maybe(is_folded.then(|| sidebar("wb-fold-drawer", "Details", Sidebar::Drawer)))
+            .child(note)
+            .child(sidebar("wb-fold-sidebar", "Sidebar", Sidebar::Beside))
+            .child(fold("wb-fold-charts", "Charts", self.has_charts, BarMsg::Charts))
     }
 
     /// The way from an empty board to the templates.

@@ -11,6 +11,7 @@ use crate::whiteboard::editor::hub::ToEditor;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::places::pins;
+use design::Kind;
 use design::edit::{self, Edit};
 use lab_kit::view::drag::Drag;
 use std::rc::Rc;
@@ -38,6 +39,7 @@ pub struct Question {
     pub answers: Vec<(String, Result<Edit, String>)>,
     /// The number of answers at the end that are folded away.
     pub rare: usize,
+    pub has_due: bool,
     pub endpoint: Option<usize>,
     pub pixel: Place,
     drop: Option<(Held, Target)>,
@@ -285,6 +287,7 @@ impl Surface {
             text: choices.question.clone(),
             answers,
             rare: choices.rare,
+            has_due: choices.has_due,
             endpoint: choices.endpoint,
             pixel,
             drop,
@@ -327,6 +330,12 @@ impl Surface {
         }
         self.unnamed =
             edit.as_ref().map(|made| new_things(&board.design, &made.design)).unwrap_or_default();
+        // A task has named its third-party APIs.
+        if board.task.is_some()
+            && drop.as_ref().is_some_and(|(held, _)| held.kind() == Some(Kind::Outside))
+        {
+            self.unnamed.clear();
+        }
         self.is_naming = !self.unnamed.is_empty();
         let new = match drop.filter(|it| it.1 == Target::Ground && !self.is_by_key) {
             // Several new things are laid out together.

@@ -49,6 +49,11 @@ pub fn draw(machine: &dyn Machine, scene: &Scene) -> Html {
     html!(<Surface {reading} canvas={Canvas::of(scene.width)} act={&scene.hand.act} />)
 }
 
+/// The board of a design at rest, outside the lab's page.
+pub fn sketch(reading: Rc<Reading>, canvas: Canvas) -> Html {
+    html!(<Surface reading={Shared(reading)} {canvas} act={Callback::noop()} />)
+}
+
 #[derive(PartialEq, Properties)]
 struct Props {
     reading: Shared<Reading>,
@@ -296,6 +301,11 @@ impl Component for Surface {
 }
 
 impl Surface {
+    /// Whether it has no run, and no page with charts and a verdict.
+    fn is_sketch(&self) -> bool {
+        self.reading.topic == Topic::Design
+    }
+
     fn board(&self) -> Board {
         Board { design: self.reading.model.design.clone(), task: self.hub.task.borrow().clone() }
     }

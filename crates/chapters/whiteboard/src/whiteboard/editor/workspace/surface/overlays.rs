@@ -97,7 +97,7 @@ impl Surface {
         let (Mode::Asking(question), design) = (&self.mode, &self.reading.model.design) else {
             return None;
         };
-        let endpoints = question.endpoint.map(|chosen| {
+        let mut endpoints = question.endpoint.map(|chosen| {
             let all = endpoints(design, &design.endpoints[chosen].address.service).into_iter().map(
                 |nth| {
                     tag!(button, "aria-pressed": (nth == chosen).to_string())
@@ -119,8 +119,10 @@ impl Surface {
         });
         let mut answers = Vec::from_iter(answers);
         let rare = answers.split_off(answers.len() - question.rare);
-        let rare = (question.rare > 0)
-            .then(|| tag!(details).child(tag!(summary).text("Other steps")).children(rare));
+        let folded = endpoints.take_if(|_| question.has_due);
+        let rare = (question.rare > 0).then(|| {
+            tag!(details).child(tag!(summary).text("Other steps")).maybe(folded).children(rare)
+        });
         let close =
             tag!(button, "aria-label": "Cancel").text("×").clicked(send.reform(|_| Msg::Cancel));
         Some(

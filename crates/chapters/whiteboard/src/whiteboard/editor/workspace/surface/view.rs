@@ -59,14 +59,14 @@ impl Surface {
         )
         .map(|key| key.size(size).within(room.width - BUTTONS, 2));
         // The two share a corner.
-        let first_try = self.first_try().filter(|_| key.is_none());
+        let first_try = self.first_try().filter(|_| key.is_none() && !self.is_sketch());
         let picture = tag!(svg, class: "picture", role: "group",
     "aria-label": self.reading.summary.clone(), width: width, height: height,
             viewBox: format!("0 0 {} {}", length(width), length(height)))
         .child(hotspots)
         .child(
             group("", view.origin, view.scale)
-                .child(self.map.diagram.draw(&self.reading, Some(act))),
+                .child(self.map.diagram.draw(&self.reading, (!self.is_sketch()).then_some(act))),
         )
         .child(self.note_layer(group("", view.origin, view.scale), send))
         .child(self.banner())
