@@ -2,5 +2,6 @@
 
 #![doc(hidden)]
 
+pub mod deep_dive;
 pub mod problem;
 pub mod task;

@@ -16,9 +16,9 @@ const CONFIRMED_MAX: f64 = 50.0;
 /// The number of times that a wrong estimate is corrected.
 const ROUNDS: usize = 5;
 
-/// The design under so many times its load. More users need more keys, and an autoscaler is at its greatest size.
-fn scaled(baseline: &Baseline, factor: f64) -> Design {
-    let mut design = baseline.design.clone();
+/// The design under so many times its load. More users need more keys.
+pub fn at_load(design: &Design, factor: f64) -> Design {
+    let mut design = design.clone();
     for flow in &mut design.flows {
         flow.rate = ((flow.rate * factor * 1e3).round() / 1e3).max(0.01);
     }
@@ -30,6 +30,12 @@ fn scaled(baseline: &Baseline, factor: f64) -> Design {
             *count = ((2.0 * online) as u32).min(KEYS_MAX);
         }
     }
+    design
+}
+
+/// A run that shows whether so many times the load saturates anything. An autoscaler is at its greatest size.
+pub fn scaled(baseline: &Baseline, factor: f64) -> Design {
+    let mut design = at_load(&baseline.design, factor);
     for part in design.parts.iter_mut().filter(|part| part.get(Setting::Autoscale) > 0) {
         part.set(Setting::Machines, part.get(Setting::Autoscale));
     }
@@ -41,7 +47,7 @@ fn scaled(baseline: &Baseline, factor: f64) -> Design {
     design
 }
 
-fn two_digits(factor: f64) -> f64 {
+pub fn two_digits(factor: f64) -> f64 {
     if factor >= 100.0 && factor.is_finite() {
         return 10.0 * two_digits(factor / 10.0);
     }

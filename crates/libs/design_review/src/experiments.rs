@@ -325,7 +325,7 @@ impl Experiment {
             .lasting(lasts)
     }
 
-    fn lasting(mut self, seconds: u32) -> Experiment {
+    pub fn lasting(mut self, seconds: u32) -> Experiment {
         self.faults.iter_mut().for_each(|fault| fault.lasts = Some(Span::secs(seconds.into())));
         Experiment { lasts: seconds, ..self }
     }

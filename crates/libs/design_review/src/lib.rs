@@ -5,7 +5,7 @@
 //!
 //! # The modules
 //!
-//! Each uses only those before it.
+//! Each uses only those before it. The mock interview asks its questions with the public ones.
 //!
 //! | module | its job |
 //! | --- | --- |
@@ -27,24 +27,24 @@
 
 #![doc(hidden)]
 
-mod baseline;
-mod capacity;
-mod experiments;
-mod fixes;
+pub mod baseline;
+pub mod capacity;
+pub mod experiments;
+pub mod fixes;
 mod markdown;
-mod repair;
+pub mod repair;
 mod report;
 mod review;
-mod schedule;
-mod survey;
-mod symptom;
+pub mod schedule;
+pub mod survey;
+pub mod symptom;
 #[cfg(test)]
 mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
-mod trial;
-mod wiring;
-mod wording;
+pub mod trial;
+pub mod wiring;
+pub mod wording;
 
 pub use report::*;
 pub use review::{Review, Scope};

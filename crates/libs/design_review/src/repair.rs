@@ -65,11 +65,14 @@ pub struct Rejection {
 }
 
 #[derive(Clone)]
-struct Chain {
+pub struct Chain {
     edits: Vec<(&'static Remedy, Rc<Symptom>)>,
-    design: Design,
-    changes: Vec<Change>,
+    pub design: Design,
+    pub changes: Vec<Change>,
 }
+
+/// The test that a chain must pass, with what it yields.
+pub type Test<'a, T> = dyn Fn(Chain) -> Task<'a, Result<T, Rejection>> + 'a;
 
 impl Chain {
     fn new(design: &Design) -> Chain {
@@ -94,7 +97,7 @@ impl Chain {
         Some(Chain { edits, design, changes })
     }
 
-    fn reject(&self, check: Check, symptom: Option<&Symptom>) -> Rejection {
+    pub fn reject(&self, check: Check, symptom: Option<&Symptom>) -> Rejection {
         Rejection {
             check,
             symptom: symptom.cloned().map(Rc::new),
@@ -118,6 +121,15 @@ fn is_progress(before: &Symptom, after: &Symptom) -> bool {
 impl Problem<'_> {
     /// The smallest fix found. Otherwise the number of chains that were run, and the one that came furthest.
     pub async fn solve(self) -> Result<Repair, (usize, Option<Rejection>)> {
+        self.search(CHAINS_MAX, &|chain| Box::pin(async move { self.check(&chain).await })).await
+    }
+
+    /// The same search with any test, among at most so many chains.
+    pub async fn search<T>(
+        self,
+        chains: usize,
+        test: &Test<'_, T>,
+    ) -> Result<T, (usize, Option<Rejection>)> {
         let extend = |chain: &Chain, symptom: &Rc<Symptom>| {
             Vec::from_iter(
                 TABLE.iter().filter_map(|remedy| chain.with(remedy, symptom, self.baseline)),
@@ -126,13 +138,13 @@ impl Problem<'_> {
         let mut open =
             VecDeque::from(extend(&Chain::new(self.design), &Rc::new(self.symptom.clone())));
         let (mut tried, mut best) = (Vec::new(), None::<Rejection>);
-        while let Some(chain) = open.pop_front().filter(|_| tried.len() < CHAINS_MAX) {
+        while let Some(chain) = open.pop_front().filter(|_| tried.len() < chains) {
             if tried.contains(&chain.design) {
                 continue;
             }
             tried.push(chain.design.clone());
-            let rejection = match self.check(&chain).await {
-                Ok(repair) => return Ok(self.shorten(chain, repair).await),
+            let rejection = match test(chain.clone()).await {
+                Ok(repair) => return Ok(self.shorten(chain, repair, test).await),
                 Err(rejection) => rejection,
             };
             if let (Some(next), Some((_, last))) = (&rejection.symptom, chain.edits.last())
@@ -155,7 +167,7 @@ impl Problem<'_> {
         Err((tried.len(), best))
     }
 
-    async fn shorten(self, mut chain: Chain, mut repair: Repair) -> Repair {
+    async fn shorten<T>(self, mut chain: Chain, mut repair: T, test: &Test<'_, T>) -> T {
         for left_out in (0..chain.edits.len() - 1).rev() {
             let mut others = chain.edits.iter().enumerate().filter(|(nth, _)| *nth != left_out);
             let shorter = others
@@ -168,7 +180,7 @@ impl Problem<'_> {
                     .edits
                     .iter()
                     .any(|(remedy, _)| remedy.causes.contains(&self.symptom.cause))
-                && let Ok(smaller) = self.check(&shorter).await
+                && let Ok(smaller) = test(shorter.clone()).await
             {
                 (chain, repair) = (shorter, smaller);
             }

@@ -118,6 +118,31 @@ pub struct Finding {
     pub fix: Fixing,
 }
 
+/// A design file, and the way to watch it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Replay {
+    pub text: String,
+    pub playback: Playback,
+    /// Whether its end shows most. Otherwise the end of its fault does.
+    pub is_lasting: bool,
+}
+
+impl Finding {
+    /// Its run as designed, and that with its fix.
+    pub fn replays(&self) -> (Replay, Option<Replay>) {
+        let is_lasting = self.kind.harms_data() || self.kind == Weakness::NoRecovery;
+        let replay = |text: &str, playback: &Playback| Replay {
+            text: text.to_owned(),
+            playback: playback.clone(),
+            is_lasting,
+        };
+        (
+            replay(&self.failing, &self.playback),
+            self.fix.found().map(|fix| replay(&fix.fixed, &fix.playback)),
+        )
+    }
+}
+
 /// The way to watch the file of a finding or a fix.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Playback {

@@ -88,6 +88,11 @@ impl Trials {
         }
     }
 
+    /// Forgets which trials wait, after a task was dropped. A poll must follow.
+    pub fn forget_wanted(&self) {
+        self.ledger.borrow_mut().wanted.clear();
+    }
+
     /// The trials for a next review. They have the observations that this one has used.
     pub fn carry_over(&self) -> Trials {
         let mut entries = self.ledger.take().entries;

@@ -111,7 +111,7 @@ fn is_open(baseline: &Baseline, experiment: &Experiment, outcome: &Outcome) -> b
     }
 }
 
-async fn run(trials: &Trials, baseline: &Baseline, mut experiment: Experiment) -> Outcome {
+pub async fn run(trials: &Trials, baseline: &Baseline, mut experiment: Experiment) -> Outcome {
     let mut outcome = probe(trials, baseline, experiment.clone(), SEED).await;
     if is_open(baseline, &experiment, &outcome) {
         experiment = experiment.lengthened();

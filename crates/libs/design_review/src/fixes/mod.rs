@@ -22,7 +22,7 @@ pub struct Remedy {
     pub causes: &'static [Cause],
     /// Makes the edit, and returns it in words: a subject, a colon, and what that gets.
     edit: fn(&mut Draft<'_>) -> Option<String>,
-    trade_off: &'static str,
+    pub trade_off: &'static str,
 }
 
 /// Of the rows for one cause, the earlier is tried first.

@@ -1,5 +1,6 @@
 //! What a trial shows. Components, flows and endpoints are positions in its design.
 
+use super::judgement::{Judgement, SloChart};
 use super::witness::Witness;
 use crate::report::{Resource, Weakness};
 use serde::{Deserialize, Serialize};
@@ -7,28 +8,32 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Observation {
     /// The state after so many seconds, from 0 to the last request. A search has none.
-    pub(crate) seconds: Vec<Second>,
+    pub seconds: Vec<Second>,
     /// Each flow's requests as a verdict counts them, and their p99 latency in milliseconds.
-    pub(crate) totals: Vec<(Counts, f64)>,
+    pub totals: Vec<(Counts, f64)>,
     /// The highest consumer lag in seconds.
-    pub(crate) lag: f64,
-    pub(crate) dead_letters: u32,
+    pub lag: f64,
+    pub dead_letters: u32,
     /// A queue that gives up on a quarter of its jobs, or more.
-    pub(crate) discarding: Option<usize>,
+    pub discarding: Option<usize>,
     /// The mean seconds of the slowest step's own work.
-    pub(crate) longest_work: f64,
+    pub longest_work: f64,
     /// In the second half of a run without faults, the highest first.
-    pub(crate) usage: Vec<Usage>,
+    pub usage: Vec<Usage>,
     /// For each endpoint: its calls a second, and the mean microseconds of each step.
-    pub(crate) endpoints: Vec<(f64, Vec<u64>)>,
-    pub(crate) violations: Vec<Violation>,
+    pub endpoints: Vec<(f64, Vec<u64>)>,
+    pub violations: Vec<Violation>,
     /// The labels of the goals that are missed, without those on cost.
-    pub(crate) missed: Vec<String>,
+    pub missed: Vec<String>,
+    /// One for each goal of a run.
+    pub charts: Vec<SloChart>,
+    /// Only a verdict fills it.
+    pub judgement: Judgement,
     /// The requests and faults of the searches that have seen all states.
-    pub(crate) searched: Vec<(u8, u8)>,
-    pub(crate) events: u64,
+    pub searched: Vec<(u8, u8)>,
+    pub events: u64,
     /// Whether the design was refused, or its run has passed the engine's limits.
-    pub(crate) is_past_limits: bool,
+    pub is_past_limits: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -120,16 +125,16 @@ impl Counts {
 
 impl Observation {
     /// Its seconds under load.
-    pub(crate) fn length(&self) -> u32 {
+    pub fn length(&self) -> u32 {
         self.seconds.len().saturating_sub(1) as u32
     }
 
     /// The state at a second, or at the end of a shorter run.
-    pub(crate) fn at(&self, second: u32) -> &Second {
+    pub fn at(&self, second: u32) -> &Second {
         &self.seconds[second.min(self.length()) as usize]
     }
 
-    pub(crate) fn counts(&self, flow: usize, from: u32, to: u32) -> Counts {
+    pub fn counts(&self, flow: usize, from: u32, to: u32) -> Counts {
         let (before, after) = (self.at(from).flows[flow], self.at(to).flows[flow]);
         Counts {
             answered: after.answered.saturating_sub(before.answered),
@@ -139,18 +144,18 @@ impl Observation {
     }
 
     /// Whether open calls pile up between two seconds, by more than chance.
-    pub(crate) fn piles_up(&self, from: u32, to: u32) -> bool {
+    pub fn piles_up(&self, from: u32, to: u32) -> bool {
         let (before, after) = (f64::from(self.at(from).open), f64::from(self.at(to).open));
         after > 1.1 * before + 6.0 * before.sqrt() + 20.0
     }
 
     /// The jobs that a queue gains between two seconds.
-    pub(crate) fn growth(&self, queue: usize, from: u32, to: u32) -> f64 {
+    pub fn growth(&self, queue: usize, from: u32, to: u32) -> f64 {
         f64::from(self.at(to).jobs[queue]) - f64::from(self.at(from).jobs[queue])
     }
 
     /// The resource that was overloaded most often between two seconds.
-    pub(crate) fn bottleneck(&self, from: u32, to: u32) -> Option<(usize, Resource)> {
+    pub fn bottleneck(&self, from: u32, to: u32) -> Option<(usize, Resource)> {
         let all = || (from + 1..=to).filter_map(|second| self.at(second).bottleneck);
         all().max_by_key(|found| all().filter(|other| other == found).count())
     }

@@ -1,7 +1,7 @@
 //! Runs trials.
 
 use super::observation::{Counts, Observation, Second};
-use super::{usage, violation};
+use super::{judgement, usage, violation};
 use crate::report::Resource;
 use design::{Design, Effect, Kind};
 use design_sim::engine::{Engine, SLICE, State};
@@ -29,10 +29,19 @@ pub struct Trial {
     pub(crate) text: String,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Method {
-    Run { seed: u64, stop: Option<EarlyStop> },
-    Search { is_quick: bool },
+    Run {
+        seed: u64,
+        stop: Option<EarlyStop>,
+    },
+    Search {
+        is_quick: bool,
+    },
+    /// A whole verdict, under the rules of this design file.
+    Verdict {
+        task: String,
+    },
 }
 
 /// A run ends once it has been healthy for `window` seconds, all of them after the second `from`.
@@ -58,9 +67,12 @@ struct Recording {
 
 impl Runner {
     pub fn run(&mut self, trial: &Trial) -> Observation {
-        match (Simulation::of_text(&trial.text), trial.method) {
+        match (Simulation::of_text(&trial.text), trial.method.clone()) {
             (Err(_), _) => Observation { is_past_limits: true, ..Observation::default() },
             (Ok(model), Method::Search { is_quick }) => search(&model, is_quick),
+            (Ok(model), Method::Verdict { task }) => {
+                Observation { judgement: judgement::judge(model, &task), ..Observation::default() }
+            }
             (Ok(model), Method::Run { seed, stop }) => {
                 self.start(&model, seed).finish(&model, stop)
             }
@@ -255,9 +267,9 @@ impl Recording {
                 flow.latencies.percentile(99).map_or(0.0, |p99| nanos(p99) as f64 / 1e6),
             )
         };
-        let missed = goals::lines(model, state)
-            .into_iter()
-            .filter(|line| !line.is_met && line.goal != Goal::Cost);
+        let lines = goals::lines(model, state);
+        let charts = lines.iter().map(|line| judgement::chart(model, state, line)).collect();
+        let missed = lines.into_iter().filter(|line| !line.is_met && line.goal != Goal::Cost);
         Observation {
             totals: tally.flows.iter().map(total).collect(),
             lag: goals::lag(model, state, &tally) as f64 / 1e9,
@@ -268,6 +280,7 @@ impl Recording {
             endpoints: usage::endpoints(model, &tally),
             violations: violation::of_run(model, state),
             missed: missed.map(|line| line.label).collect(),
+            charts,
             events: calendar.events,
             is_past_limits: calendar.end == Some(End::Overrun),
             ..self.observation

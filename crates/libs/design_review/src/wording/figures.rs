@@ -12,7 +12,7 @@ use design::Design;
 use design_sim::gauges::cost;
 use number_words::{count, counted, duration, list};
 
-const CASES: [&str; 4] = ["lost writes", "duplicate writes", "partial writes", "lost updates"];
+pub const CASES: [&str; 4] = ["lost writes", "duplicate writes", "partial writes", "lost updates"];
 
 /// The flow that a chart shows. Of a cascade, that is one which should have been spared.
 fn shown(design: &Design, symptom: &Symptom, flows: &[usize]) -> usize {
@@ -105,7 +105,7 @@ fn measure(design: &Design, symptom: &Symptom, run: &Observation) -> (String, St
     }
 }
 
-fn patterns(changes: &[Change]) -> String {
+pub fn patterns(changes: &[Change]) -> String {
     let mut names: Vec<String> = Vec::new();
     for change in changes {
         if !names.iter().any(|name| name == change.pattern) {

@@ -4,6 +4,6 @@ mod figures;
 mod findings;
 mod scope;
 
-pub use figures::{fix, no_fix, playback};
+pub use figures::{CASES, fix, no_fix, patterns, playback};
 pub use findings::{harm, title, why};
 pub use scope::{not_tried, survived};

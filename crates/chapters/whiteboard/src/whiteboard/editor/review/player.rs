@@ -1,7 +1,7 @@
-//! The runs of a finding without and with its fix, under one playhead.
+//! The runs of a design without and with its fix, under one playhead.
 
 use crate::whiteboard::model::Whiteboard;
-use design_review::{Finding, Playback};
+use design_review::{Playback, Replay};
 use design_sim::simulation::Simulation;
 use kernel::{Frame, Halt, Recipe, Run, Time, World};
 
@@ -23,7 +23,7 @@ pub struct Track {
 }
 
 impl Track {
-    fn new(text: &str, playback: &Playback) -> Result<Track, String> {
+    fn new(Replay { text, playback, .. }: &Replay) -> Result<Track, String> {
         let (model, plain) = (Simulation::of_text(text)?, Recipe::default());
         let (model, recipe) = match playback {
             Playback::Run { seed, .. } => (model, Recipe { seed: *seed, ..plain }),
@@ -87,38 +87,38 @@ pub struct Player {
     pub is_playing: bool,
     /// Whether the shown run has yet to reach the position.
     pub is_behind: bool,
+    /// The most real seconds that a run takes. A longer one plays faster.
+    pub seconds_max: f64,
     is_still: bool,
 }
 
 impl Player {
     /// Plays from just before the fault. With reduced motion, it stands where the harm shows.
-    pub fn new(finding: &Finding, is_still: bool) -> Result<Player, String> {
-        let designed = Track::new(&finding.failing, &finding.playback)?;
-        let lasts =
-            finding.kind.harms_data() || finding.kind == design_review::Weakness::NoRecovery;
-        let position = match &finding.playback {
+    pub fn new(replay: &Replay, is_still: bool) -> Result<Player, String> {
+        let designed = Track::new(replay)?;
+        let position = match &replay.playback {
             _ if !is_still => designed.start(),
-            Playback::Run { fault: Some((_, to, _)), .. } if !lasts => to.saturating_sub(1).into(),
+            Playback::Run { fault: Some((_, to, _)), .. } if !replay.is_lasting => {
+                to.saturating_sub(1).into()
+            }
             _ => designed.end(),
         };
-        let mut player = Player {
+        Ok(Player {
             designed,
             fixed: None,
             variant: Variant::Designed,
             position,
             is_playing: !is_still,
             is_behind: true,
+            seconds_max: f64::MAX,
             is_still,
-        };
-        player.take_fix(finding);
-        Ok(player)
+        })
     }
 
     /// Takes the fix, which may come while the finding plays.
-    pub fn take_fix(&mut self, finding: &Finding) {
+    pub fn take_fix(&mut self, fixed: Option<&Replay>) {
         if self.fixed.is_none() {
-            self.fixed =
-                finding.fix.found().and_then(|fix| Track::new(&fix.fixed, &fix.playback).ok());
+            self.fixed = fixed.and_then(|replay| Track::new(replay).ok());
         }
     }
 
@@ -169,7 +169,11 @@ impl Player {
     /// Lets real seconds pass. The playhead waits for a run that is behind.
     pub fn advance(&mut self, seconds: f64, has_time: &dyn Fn() -> bool) {
         if self.is_playing && !self.is_behind {
-            let speed = if self.track().is_by_steps() { SPEEDS.1 } else { SPEEDS.0 };
+            let speed = if self.track().is_by_steps() {
+                SPEEDS.1
+            } else {
+                SPEEDS.0.max(self.track().end() / self.seconds_max)
+            };
             self.position = (self.position + seconds * speed).min(self.track().end());
             self.is_playing = !self.is_at_end();
         }

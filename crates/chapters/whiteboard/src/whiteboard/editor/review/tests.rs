@@ -46,7 +46,7 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
     let Playback::Run { fault: Some((from, ..)), series, .. } = finding.playback.clone() else {
         panic!("an outage is a run")
     };
-    let mut player = Player::new(&finding, false).unwrap();
+    let mut player = Player::new(&finding.replays().0, false).unwrap();
     assert_eq!(player.position, f64::from(from - 2));
     play(&mut player, 5.0);
     let (moment, designed) = (player.track().frame().now, answered(&player));
@@ -70,7 +70,7 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
         p99: 0.0,
         reveals: Vec::new(),
     }));
-    player.take_fix(&finding);
+    player.take_fix(finding.replays().1.as_ref());
     player.show(Variant::Fixed);
     assert!(player.reached() < player.position);
     while player.is_behind {
@@ -86,7 +86,7 @@ fn a_counterexample_ends_with_its_harm_and_plays_again() {
         finding.kind == Weakness::Duplicate
             && matches!(finding.playback, Playback::Counterexample { .. })
     });
-    let mut player = Player::new(&race, false).unwrap();
+    let mut player = Player::new(&race.replays().0, false).unwrap();
     let state = |player: &Player| {
         (player.track().frame().state.system.observer.harm.duplicates, player.is_playing)
     };

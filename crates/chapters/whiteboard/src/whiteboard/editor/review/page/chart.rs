@@ -18,7 +18,8 @@ fn series(track: &Track) -> &[f64] {
     if let Playback::Run { series, .. } = &track.playback { series } else { &[] }
 }
 
-pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
+/// `colour` is that of the run as designed.
+pub fn draw(player: &Player, colour: Colour, area: Rect, canvas: Canvas) -> Tag {
     let track = player.track();
     let Playback::Run { fault, label: name, unit, series: shown, .. } = &track.playback else {
         return tag!(g);
@@ -83,7 +84,7 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
     )
     .size(Size::Large)
     .bold()
-    .colour(if player.variant == Variant::Fixed { Colour::Ok } else { Colour::Lost });
+    .colour(if player.variant == Variant::Fixed { Colour::Ok } else { colour });
     let name = label(canvas.pick(Place::new(24.0, 68.0), Place::new(left, 15.0)), name.clone())
         .start()
         .colour(Colour::Soft);
@@ -94,7 +95,7 @@ pub fn draw(player: &Player, area: Rect, canvas: Canvas) -> Tag {
         .child(tag!(path, class: "hairline", d: path(&[('M', &[plot.x, plot.bottom()]), ('h', &[plot.width])])))
         .children([0.0, most].into_iter().filter(|_| canvas.is_wide).map(tick))
         .child(tag!(path, class: "review-playhead", d: path(&[('M', &[place(now, 0.0).x, plot.y]), ('v', &[plot.height])])))
-        .maybe(line(designed, "review-designed", "as designed", Colour::Lost, !is_fix_above))
+        .maybe(line(designed, "review-designed", "as designed", colour, !is_fix_above))
         .maybe(line(fixed, "review-fixed", "with the fix", Colour::Ok, is_fix_above))
         .child(if canvas.is_wide { figure.start() } else { figure.end() })
         .child(name.within(canvas.pick(136.0, plot.width - 100.0), canvas.pick(3, 1)))

@@ -1,4 +1,4 @@
-//! The diagram of a design, with a numbered pin for each finding.
+//! The diagram of a design, with a numbered pin for each finding, or with components to choose from.
 
 use crate::whiteboard::picture::draw::reading::Reading;
 use crate::whiteboard::picture::draw::stage::Board;
@@ -6,6 +6,7 @@ use crate::whiteboard::picture::draw::{controls, rect};
 use crate::whiteboard::picture::graph::Thing;
 use crate::whiteboard::picture::layout::Node;
 use design_review::Finding;
+use std::rc::Rc;
 use widgets::diagram::Rect;
 use widgets::path::length;
 use widgets::tag;
@@ -16,7 +17,36 @@ use yew::Callback;
 const PIN: f64 = 24.0;
 const SCALE_MAX: f64 = 1.35;
 
-pub fn draw(
+/// What can be pressed on a diagram.
+#[derive(Clone, Default, PartialEq)]
+pub enum Marks {
+    #[default]
+    None,
+    Findings {
+        findings: Rc<[Finding]>,
+        open: Option<String>,
+        on_toggle: Callback<String>,
+    },
+    /// Each component, by its name.
+    Components {
+        picked: String,
+        on_pick: Callback<String>,
+    },
+}
+
+fn components(reading: &Reading, board: &Board, picked: &str, on_pick: &Callback<String>) -> Tag {
+    tag!(g).children(board.layout.nodes.iter().filter_map(|node| {
+        let Thing::Part(part) = node.thing else { return None };
+        let (name, on_pick) = (reading.model.part_name(part).to_owned(), on_pick.clone());
+        let area = rect(node.shape.with(node.label)).inset(-2.0, -4.0);
+        let group = tag!(g, class: "review-choice", "data-picked": name == picked);
+        Some(group.child(controls::button(area, format!("Choose {name}"), Vec::new(), move || {
+            on_pick.emit(name.clone())
+        })))
+    }))
+}
+
+fn pins(
     reading: &Reading,
     board: &Board,
     findings: &[Finding],
@@ -40,10 +70,20 @@ pub fn draw(
             .child(tag!(text, x: at.x, y: at.y + 4.0, "aria-hidden": "true").text(nth + 1));
         Some(pin.child(controls::button(Rect::around(at, PIN, PIN), name, Vec::new(), move || on_toggle.emit(id.clone()))))
     });
+    tag!(g).children(pins)
+}
+
+pub fn draw(reading: &Reading, board: &Board, marks: &Marks) -> Tag {
+    let marks = match marks {
+        Marks::None => tag!(g),
+        Marks::Findings { findings, open, on_toggle } => {
+            pins(reading, board, findings, open.as_deref(), on_toggle)
+        }
+        Marks::Components { picked, on_pick } => components(reading, board, picked, on_pick),
+    };
     let view = rect(board.layout.extent).inset(-12.0, board.canvas.pick(-18.0, -8.0));
     let picture = tag!(svg, class: "picture", role: "group", "aria-label": reading.summary.clone(),
         style: format!("max-width:{}px", length(view.width * board.canvas.pick(SCALE_MAX, 1.05))),
         viewBox: [view.x, view.y, view.width, view.height].map(length).join(" "));
-    tag!(div, class: "review-diagram")
-        .child(picture.child(board.draw(reading, None)).child(tag!(g).children(pins)))
+    tag!(div, class: "review-diagram").child(picture.child(board.draw(reading, None)).child(marks))
 }

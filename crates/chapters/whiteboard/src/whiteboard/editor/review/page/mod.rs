@@ -7,8 +7,10 @@ mod panel;
 mod pool;
 mod stage;
 
+pub use diagram::Marks;
 pub use panel::Props;
-pub use pool::run_trial;
+pub use pool::{Pool, Workload, run_trial};
+pub use stage::Stage;
 
 use lab_kit::apart;
 use panel::Panel;

@@ -1,5 +1,6 @@
 //! The state of the tab: the review under way, and what each press does to it.
 
+use super::diagram::Marks;
 use super::findings::{self, Rows};
 use super::pool::Pool;
 use super::stage::Stage;
@@ -36,7 +37,7 @@ pub struct Props {
 
 #[derive(Default)]
 pub struct Panel {
-    pool: Option<Rc<RefCell<Pool>>>,
+    pool: Option<Rc<RefCell<Pool<Review>>>>,
     /// The text that the listing is about.
     reviewed: Rc<str>,
     listing: Listing,
@@ -95,7 +96,7 @@ impl Component for Panel {
             Msg::Cancel => self.stop(Phase::Cancelled),
             Msg::Toggle(id) => {
                 self.listing.toggle(&id);
-                self.pool.iter().for_each(|pool| pool.borrow_mut().review.prefer(&id));
+                self.pool.iter().for_each(|pool| pool.borrow_mut().workload.prefer(&id));
                 self.focus = Some(findings::button_id(&id));
             }
             Msg::Apply => {
@@ -118,9 +119,21 @@ impl Component for Panel {
         }
         let on_toggle = link.callback(Msg::Toggle);
         let pinned = listing.rows().into_iter().filter(|_| !listing.is_stale);
+        let (findings, open) = (Rc::<[_]>::from_iter(pinned.cloned()), listing.open());
+        let caption = if open.is_none() && !findings.is_empty() {
+            "Press a finding to watch it happen."
+        } else {
+            ""
+        };
+        let (replay, fixed) = open.map(|finding| finding.replays()).unzip();
+        let marks = Marks::Findings {
+            findings,
+            open: open.map(|finding| finding.id.clone()),
+            on_toggle: on_toggle.clone(),
+        };
         let stage = html! {
-            <Stage text={props.text.clone()} findings={Rc::from_iter(pinned.cloned())}
-                open={listing.open().map(|finding| finding.id.clone())} on_toggle={&on_toggle} />
+            <Stage text={props.text.clone()} replay={replay.map(Rc::new)} fixed={fixed.flatten().map(Rc::new)}
+                has_switch={!props.is_graded} {marks} {caption} />
         };
         let rows =
             Rows { listing, stage: &stage, on_toggle, on_apply: link.callback(|_| Msg::Apply) };
@@ -168,7 +181,7 @@ impl Panel {
         (self.reviewed, self.listing) = (text.clone(), Listing::default());
         self.focus = Some(HEADLINE.to_owned());
         let review = match self.pool.take().and_then(Rc::into_inner) {
-            Some(pool) => pool.into_inner().review.again(text),
+            Some(pool) => pool.into_inner().workload.again(text),
             None => Review::new(
                 text,
                 if *is_graded { Scope::Findings } else { Scope::FindingsAndFixes },
@@ -187,7 +200,7 @@ impl Panel {
 
     /// Takes the latest report, and says whether it has news.
     fn read(&mut self) -> bool {
-        let report = self.pool.as_ref().map(|pool| pool.borrow().review.report());
+        let report = self.pool.as_ref().map(|pool| pool.borrow().workload.report());
         let Some(report) = report.filter(|report| *report != self.listing.report) else {
             return false;
         };

@@ -1,6 +1,6 @@
 //! The workers of a review. Each answer brings the next order at once, so a tab in the background goes on.
 
-use design_review::{Review, Runner, Trial};
+use design_review::{Observation, Review, Runner, Trial};
 use js_sys::Uint8Array;
 use lab_kit::web::real::{Heard, Hire, Hired, Post};
 use std::cell::RefCell;
@@ -10,8 +10,29 @@ use yew::Callback;
 /// Each worker has a memory of its own.
 const WORKERS_MAX: usize = 4;
 
-pub struct Pool {
-    pub review: Review,
+/// What hands out trials, and takes in their observations.
+pub trait Workload: 'static {
+    fn next_trial(&mut self) -> Option<Trial>;
+    fn record(&mut self, trial: &Trial, observation: Observation);
+    fn is_done(&self) -> bool;
+}
+
+impl Workload for Review {
+    fn next_trial(&mut self) -> Option<Trial> {
+        self.next_trial()
+    }
+
+    fn record(&mut self, trial: &Trial, observation: Observation) {
+        self.record(trial, observation);
+    }
+
+    fn is_done(&self) -> bool {
+        self.is_done()
+    }
+}
+
+pub struct Pool<W> {
+    pub workload: W,
     workers: Vec<(Hired, Duty)>,
 }
 
@@ -21,16 +42,16 @@ enum Duty {
     Running(Trial),
 }
 
-impl Pool {
+impl<W: Workload> Pool<W> {
     /// Starts a worker for each core. `on_news` hears of each observation, and of a failure.
     pub fn start(
-        review: Review,
+        workload: W,
         hire: Hire,
         on_news: &Callback<Result<(), String>>,
-    ) -> Result<Rc<RefCell<Pool>>, String> {
+    ) -> Result<Rc<RefCell<Self>>, String> {
         let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
-        let count = if review.is_done() { 0 } else { cores.clamp(1, WORKERS_MAX) };
-        let pool = Rc::new(RefCell::new(Pool { review, workers: Vec::new() }));
+        let count = if workload.is_done() { 0 } else { cores.clamp(1, WORKERS_MAX) };
+        let pool = Rc::new(RefCell::new(Pool { workload, workers: Vec::new() }));
         for nth in 0..count {
             let (weak, on_news) = (Rc::downgrade(&pool), on_news.clone());
             let worker = hire.worker(Callback::from(move |heard| {
@@ -52,13 +73,18 @@ impl Pool {
             (Heard::Broke(why), _) => return Err(why),
             (Heard::Said(answer), Duty::Running(trial)) => {
                 let observation = postcard::from_bytes(&Uint8Array::new(&answer).to_vec());
-                self.review.record(&trial, observation.map_err(|_| "its answer cannot be read")?);
+                self.workload.record(&trial, observation.map_err(|_| "its answer cannot be read")?);
             }
             _ => {}
         }
+        self.dispatch()
+    }
+
+    /// Gives each idle worker a trial.
+    pub fn dispatch(&mut self) -> Result<(), String> {
         for (worker, duty) in &mut self.workers {
             if matches!(duty, Duty::Idle)
-                && let Some(trial) = self.review.next_trial()
+                && let Some(trial) = self.workload.next_trial()
             {
                 let bytes = postcard::to_allocvec(&trial).expect("a trial has a form in bytes");
                 worker.order(&Uint8Array::from(&*bytes))?;

@@ -1,6 +1,7 @@
-//! The picture of a review: the design with its pins, or the run of the open finding with switch, chart and player.
+//! The picture of a review or a deep dive: the design with its marks, or a run with switch, chart and player.
 
-use super::{chart, diagram};
+use super::chart;
+use super::diagram::{self, Marks};
 use crate::whiteboard::editor::review::player::{Player, Variant};
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::size::Measured;
@@ -8,7 +9,7 @@ use crate::whiteboard::picture::draw::stage::Board;
 use crate::whiteboard::picture::draw::waterfall;
 use crate::whiteboard::picture::places::pins;
 use design::Design;
-use design_review::{Finding, Fixing};
+use design_review::Replay;
 use design_sim::simulation::Simulation;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::render::{AnimationFrame, request_animation_frame};
@@ -16,7 +17,7 @@ use lab_kit::web::browser::now_ms;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
-use widgets::diagram::{Canvas, Rect};
+use widgets::diagram::{Canvas, Colour, Rect};
 use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -24,20 +25,26 @@ use yew::prelude::*;
 
 /// The least and the most milliseconds that one picture stands for. Fewer pictures leave the cores to the workers.
 const FRAME_MS: (f64, f64) = (45.0, 250.0);
+/// The most real seconds of a run that answers a question.
+const ANSWER_SECONDS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The user's design.
     pub text: Rc<str>,
-    pub findings: Rc<[Finding]>,
-    pub open: Option<String>,
-    pub on_toggle: Callback<String>,
-}
-
-impl Props {
-    fn finding(&self) -> Option<&Finding> {
-        self.findings.iter().find(|finding| Some(&finding.id) == self.open.as_ref())
-    }
+    /// The run to play. Without one, the design stands still.
+    pub replay: Option<Rc<Replay>>,
+    /// The same run with a fix, which may come later.
+    pub fixed: Option<Rc<Replay>>,
+    pub has_switch: bool,
+    pub marks: Marks,
+    pub caption: AttrValue,
+    /// Whether the run answers a question. It then plays in a short time, and its colour gives no verdict.
+    #[prop_or_default]
+    pub is_answer: bool,
+    /// It is called when the playhead reaches the end.
+    #[prop_or_default]
+    pub on_end: Callback<()>,
 }
 
 #[derive(Default)]
@@ -73,12 +80,12 @@ impl Component for Stage {
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let props = ctx.props();
         let [now, before] = [props, old]
-            .map(|props| (&props.text, props.finding().map(|finding| &finding.failing)));
+            .map(|props| (&props.text, props.replay.as_ref().map(|replay| &replay.text)));
         if now != before {
             self.player = player(props);
             self.read(props);
-        } else if let Some((player, finding)) = self.player.as_mut().zip(props.finding()) {
-            player.take_fix(finding);
+        } else if let Some(player) = &mut self.player {
+            player.take_fix(props.fixed.as_deref());
         }
         true
     }
@@ -102,6 +109,9 @@ impl Component for Stage {
             (Msg::Show(variant), Some(player)) => player.show(variant),
         }
         self.read(ctx.props());
+        if self.player.as_ref().is_some_and(|player| player.is_at_end() && !player.is_behind) {
+            ctx.props().on_end.emit(());
+        }
         true
     }
 
@@ -111,12 +121,10 @@ impl Component for Stage {
             "data-narrow": !self.canvas().is_wide, "data-behind": self.player.as_ref().is_some_and(|player| player.is_behind))
             .node_ref(self.size.node.clone());
         let Some((reading, board)) = &self.picture else { return stage.into() };
-        let diagram =
-            diagram::draw(reading, board, &props.findings, props.open.as_deref(), &props.on_toggle);
+        let diagram = diagram::draw(reading, board, &props.marks);
         let caption = tag!(p, class: "review-caption");
         let Some(player) = &self.player else {
-            let hint = props.findings.first().map(|_| "Press a finding to watch it happen.");
-            return stage.child(caption.maybe(hint)).child(diagram).into();
+            return stage.child(caption.text(props.caption.clone())).child(diagram).into();
         };
         let words = player.designed.is_by_steps().then(|| match player.track().is_by_steps() {
             true => reading.headline.text.clone(),
@@ -125,11 +133,13 @@ impl Component for Stage {
                     .to_owned()
             }
         });
+        let words = words.or((!props.caption.is_empty()).then(|| props.caption.to_string()));
+        let colour = if props.is_answer && !props.has_switch { Colour::Ink } else { Colour::Lost };
         stage
             .child(switch(ctx, player))
             .maybe(words.map(|words| caption.text(words)))
             .child(diagram)
-            .child(self.evidence(player, reading))
+            .child(self.evidence(player, reading, colour))
             .child(self.transport(ctx, player))
             .into()
     }
@@ -181,14 +191,14 @@ impl Stage {
     }
 
     /// The chart of a run, or the requests of a counterexample.
-    fn evidence(&self, player: &Player, reading: &Reading) -> Tag {
+    fn evidence(&self, player: &Player, reading: &Reading, colour: Colour) -> Tag {
         let (canvas, is_by_steps) = (self.canvas(), player.track().is_by_steps());
         let height = if player.designed.is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
         let area = Rect { height, ..self.size.area };
         tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
             .maybe(area.is_seen().then(|| match is_by_steps {
                 true => waterfall::draw(reading, waterfall::subject(reading, 0), area, canvas),
-                false => chart::draw(player, area, canvas),
+                false => chart::draw(player, colour, area, canvas),
             }))
     }
 
@@ -229,7 +239,14 @@ impl Stage {
 
 fn player(props: &Props) -> Option<Player> {
     let query = gloo::utils::window().match_media("(prefers-reduced-motion: reduce)");
-    Player::new(props.finding()?, query.ok().flatten().is_some_and(|query| query.matches())).ok()
+    let is_still = query.ok().flatten().is_some_and(|query| query.matches());
+    let mut player = Player::new(props.replay.as_ref()?, is_still).ok()?;
+    player.take_fix(props.fixed.as_deref());
+    if props.is_answer {
+        player.seconds_max = ANSWER_SECONDS;
+        player.show(Variant::Fixed);
+    }
+    Some(player)
 }
 
 fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
@@ -238,8 +255,7 @@ fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
             .text(name)
             .clicked(ctx.link().callback(move |_| Msg::Show(variant)))
     };
-    let is_graded = ctx.props().finding().is_some_and(|finding| finding.fix == Fixing::NotAsked);
-    tag!(div, class: "review-switch", role: "group", "aria-label": "Variant", hidden: is_graded)
+    tag!(div, class: "review-switch", role: "group", "aria-label": "Variant", hidden: !ctx.props().has_switch)
         .child(button(Variant::Designed, "As designed", false))
         .child(button(Variant::Fixed, "With the fix", player.fixed.is_none()))
 }
@@ -247,7 +263,7 @@ fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
 /// Space plays and pauses, also on the open finding. Other controls keep their own use of it.
 fn listen_to_space(on_space: Callback<()>) -> EventListener {
     const PLAYS: &str =
-        "body, main, .side, .review-transport input, .review-finding[data-open] > button";
+        "body, main, .side, .dive h2, .review-transport input, .review-finding[data-open] > button";
     EventListener::new_with_options(
         &gloo::utils::document(),
         "keydown",

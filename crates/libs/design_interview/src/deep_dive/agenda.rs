@@ -1,0 +1,117 @@
+//! The choice of the next question.
+//!
+//! An overload comes first, since it hides all else. The SLOs follow while the problem's own budget still holds, so
+//! no later budget can buy off its central difficulty. The rest are growth, and the worst findings of the review.
+
+use super::progress::{QUESTIONS_MAX, Repair};
+use super::question::{Question, Scenario};
+use super::subject::{Subject, duties};
+use design::Kind;
+use design_review::baseline::Baseline;
+use design_review::schedule::join;
+use design_review::{capacity, experiments, wiring, wording};
+use kernel::Fingerprint;
+use kernel::order::sorted;
+
+/// The experiments that are compared with each other, and the most that one question may cost.
+const BATCH: usize = 3;
+const TRIED_MAX: usize = 6;
+/// The most questions from the review.
+const REVIEWED_MAX: usize = 3;
+/// One in so many of them looks for something that holds, so that being asked says nothing.
+const HOLDING: u64 = 3;
+
+/// The family of a scenario's key, if it is from the review. The earlier tend to do more harm.
+fn family(key: &str) -> Option<u64> {
+    Some(match key.split(' ').next()? {
+        "slos" | "load" => return None,
+        "data" => 0,
+        "kill" => 1,
+        "hang" | "slow" | "outage" => 2,
+        "region" => 4,
+        _ => 3,
+    })
+}
+
+/// The next question, or the one whose key is `stored`. There is none after the last.
+pub async fn next(subject: &Subject, stored: &str) -> Option<Question> {
+    let earlier = Some(&subject.earlier).filter(|earlier| earlier.len() < QUESTIONS_MAX)?;
+    let is_new = |key: &str| earlier.iter().all(|round| round.scenario != key);
+    let ask = |scenario, load| Some(Question::new(scenario, &subject.judged(), load));
+    let full = subject.baseline(1.0).await;
+    let overload = subject.overload(&full).await.filter(|overload| overload.bottleneck.is_some());
+    let has_rivals = full.run.usage.iter().any(|usage| usage.part != full.run.usage[0].part);
+    if is_new("load") && has_rivals && (overload.is_some() || earlier.len() >= 2) {
+        return ask(Scenario::Load, 1.0);
+    }
+    if is_new("slos") {
+        return ask(Scenario::Slos { asks_speed: overload.is_none() || is_new("load") }, 1.0);
+    }
+    if earlier.iter().filter_map(|round| family(&round.scenario)).count() >= REVIEWED_MAX {
+        return None;
+    }
+    let load = overload
+        .map_or(1.0, |overload| capacity::two_digits(0.5 / overload.shortfall.unwrap_or(2.0)));
+    let baseline =
+        Some(subject.baseline(load).await).filter(|baseline| baseline.run.length() > 0)?;
+    let mut all = scenarios(subject, &baseline);
+    all.retain(|scenario| is_new(&scenario.key()));
+    match all.iter().position(|scenario| scenario.key() == stored) {
+        Some(nth) => ask(all.swap_remove(nth), load),
+        None => ask(choose(subject, &baseline, all).await?, load),
+    }
+}
+
+/// The review's experiments on components that are in use. Those that will likely find something come first.
+fn scenarios(subject: &Subject, baseline: &Baseline) -> Vec<Scenario> {
+    let (design, watches_data) = (&baseline.design, subject.watches_data(baseline));
+    let mut faults = experiments::all(baseline);
+    faults
+        .retain(|experiment| experiment.part().is_none_or(|part| !duties(design, part).is_empty()));
+    let faults = sorted(faults, |experiment| {
+        let victim = experiment.part().and_then(|name| design.part(name));
+        (victim.is_some_and(|part| part.kind == Kind::Cache).into(), 0)
+    });
+    let data = design.steps().any(wiring::is_write).then_some(Scenario::Data);
+    data.into_iter()
+        .chain(faults.into_iter().map(|experiment| Scenario::Fault { experiment, watches_data }))
+        .collect()
+}
+
+async fn choose(subject: &Subject, baseline: &Baseline, all: Vec<Scenario>) -> Option<Scenario> {
+    let lot = Fingerprint::of(&(baseline.design.write(), subject.earlier.len() as u64));
+    let reviewed = || subject.earlier.iter().filter(|round| family(&round.scenario).is_some());
+    let wants_holding =
+        lot.is_multiple_of(HOLDING) && reviewed().all(|round| round.repair != Repair::NotNeeded);
+    let keys = Vec::from_iter(all.iter().map(Scenario::key));
+    let repeats = |nth: usize| {
+        reviewed().filter(|round| family(&round.scenario) == family(&keys[nth])).count() as u64
+    };
+    let chance = |nth: usize| Fingerprint::of(&(lot, &keys[nth]));
+    let order = sorted(Vec::from_iter(0..all.len()), |nth| {
+        let own = family(&keys[*nth]);
+        let rank = keys[..*nth].iter().filter(|key| family(key) == own).count() as u64;
+        (repeats(*nth), if wants_holding { chance(*nth) } else { rank << 8 | own.unwrap_or(0) })
+    });
+    let (mut weak, mut holding) = (Vec::new(), Vec::new());
+    for (done, batch) in (1..).zip(order.chunks(BATCH)) {
+        let tasks = batch.iter().map(|nth| match &all[*nth] {
+            Scenario::Fault { experiment, watches_data } => {
+                subject.fault(baseline, experiment.clone(), *watches_data)
+            }
+            _ => subject.data(baseline),
+        });
+        for (nth, outcome) in batch.iter().zip(join(tasks.collect()).await) {
+            weak.extend(subject.news(&outcome).map(|symptom| (*nth, symptom.harm())));
+            holding.extend(wording::survived(baseline, &outcome).map(|_| *nth));
+        }
+        let is_found = if wants_holding { !holding.is_empty() } else { !weak.is_empty() };
+        if is_found || done * BATCH >= TRIED_MAX && weak.len() + holding.len() > 0 {
+            break;
+        }
+    }
+    let worst =
+        weak.into_iter().max_by_key(|(nth, harm)| (!repeats(*nth), *harm)).map(|(nth, _)| nth);
+    let held = holding.into_iter().min_by_key(|nth| (repeats(*nth), chance(*nth)));
+    all.into_iter().nth(if wants_holding { held.or(worst) } else { worst.or(held) }?)
+}

@@ -1,0 +1,159 @@
+//! The component that saturates first, and whether that leaves room to grow.
+
+use super::{Answer, Defect};
+use crate::deep_dive::replay::{Metric, Setup};
+use crate::deep_dive::subject::Subject;
+use design::Kind;
+use design_review::baseline::Baseline;
+use design_review::capacity::{self, two_digits};
+use design_review::symptom::Symptom;
+use design_review::{Bottleneck, Resource, wording};
+use kernel::decimal::plain;
+use std::rc::Rc;
+
+/// The factor of today's load that a design should carry.
+const GROWTH: f64 = 2.0;
+/// The factor within which two components saturate together. The capacity is not known more exactly.
+const TIE: f64 = 1.15;
+/// The load of the run that plays, as a factor of the capacity, and its most events a second.
+const BEYOND: f64 = 1.25;
+const EVENTS_MAX: f64 = 300_000.0;
+const SECONDS: u32 = 12;
+
+fn times(factor: f64) -> String {
+    plain(two_digits(factor)) + "×"
+}
+
+/// The tightest resource of each component, the tightest first, and whether runs have confirmed the first.
+async fn ranking(
+    subject: &Subject,
+    baseline: &Baseline,
+    overload: Option<&Symptom>,
+) -> (Vec<Bottleneck>, bool) {
+    let (first, is_confirmed) = match overload {
+        Some(Symptom { bottleneck, shortfall, .. }) => {
+            let factor = 1.0 / shortfall.unwrap_or(1.0);
+            (
+                bottleneck.clone().map(|(part, resource)| Bottleneck { factor, part, resource }),
+                false,
+            )
+        }
+        None => capacity::measure(&subject.trials, baseline)
+            .await
+            .map_or((None, false), |found| (Some(found.first), found.is_confirmed)),
+    };
+    let mut all = Vec::from_iter(first);
+    for next in capacity::estimate(&subject.trials, baseline).await {
+        if all.iter().all(|known| known.part != next.part) {
+            let factor = all.first().map_or(0.0, |first| first.factor).max(next.factor);
+            all.push(Bottleneck { factor, ..next });
+        }
+    }
+    (all, is_confirmed)
+}
+
+pub async fn answer(subject: &Subject) -> Answer {
+    let baseline = subject.baseline(1.0).await;
+    let overload =
+        subject.overload(&baseline).await.filter(|overload| overload.bottleneck.is_some());
+    let (all, is_confirmed) = ranking(subject, &baseline, overload.as_ref()).await;
+    let first = all.first().expect("the question is asked only where resources are in use");
+    let most = if overload.is_some() {
+        1.0
+    } else {
+        (EVENTS_MAX / baseline.design.events_a_second()).max(1.0)
+    };
+    let shown = two_digits((BEYOND * first.factor).min(most));
+    let refuses =
+        matches!(first.resource, Resource::RateLimit | Resource::Quota | Resource::Connections);
+    let scaled = capacity::scaled(&baseline, shown);
+    let setup = Setup::new(
+        if refuses { Metric::Failures } else { Metric::Backlog },
+        scaled.run.seconds.clamp(SECONDS, 60),
+    );
+    let replay = Rc::new(setup.record(subject, &scaled, None).await.replay);
+    let defect = match overload {
+        Some(_) => defect(subject, 1.0).await,
+        None if first.factor < BEYOND * GROWTH => defect(subject, GROWTH).await,
+        None => None,
+    };
+    let next = all.iter().skip(1).take(2).map(|next| {
+        format!(
+            " {} follows at about {} ({}).",
+            next.part,
+            times(next.factor),
+            next.resource.label()
+        )
+    });
+    let verdict =
+        match defect.as_ref().and_then(|defect| Some((defect.load, defect.symptom.as_ref()?))) {
+            Some((1.0, symptom)) => format!(
+                "Today’s load is already too much. {}.",
+                wording::title(&baseline.design, symptom)
+            ),
+            Some(_) => "Next year brings twice today’s load, which is too much.".to_owned(),
+            None => "Next year brings twice today’s load, and the design carries that.".to_owned(),
+        };
+    let lab = match (first.resource, baseline.design.part(&first.part).map(|part| part.kind)) {
+        (Resource::HotKey, _) => "locks",
+        (Resource::Threads, _) => "threads",
+        (Resource::RateLimit | Resource::Quota, _) => "rate-limiter",
+        (_, Some(Kind::Store)) => "database-scaling",
+        (_, Some(Kind::Queue)) => "message-queue",
+        (_, Some(Kind::Cache)) => "cache-strategies",
+        _ => "load-balancing",
+    };
+    let method = if is_confirmed {
+        "Runs just below and above the first factor confirm it."
+    } else {
+        "The factors are estimated from utilisation."
+    };
+    Answer {
+        truths: all
+            .iter()
+            .filter(|other| other.factor <= TIE * first.factor)
+            .map(|other| other.part.clone())
+            .collect(),
+        title: format!(
+            "{} saturates first ({}), at about {} today’s load",
+            first.part,
+            first.resource.label(),
+            times(first.factor)
+        ),
+        why: verdict + &String::from_iter(next),
+        scope: format!(
+            "{method} Caches are warm, and all machines are up. Latency rises well before saturation."
+        ),
+        slos: Vec::new(),
+        replay,
+        caption: format!(
+            "A run at {} today’s load{}",
+            times(shown),
+            if shown < first.factor { ", the most that can play here" } else { "" }
+        ),
+        labs: vec![lab.to_owned()],
+        defect,
+    }
+}
+
+async fn defect(subject: &Subject, load: f64) -> Option<Defect> {
+    let baseline = subject.baseline(load).await;
+    let symptom = subject.overload(&baseline).await?;
+    let (setup, is_required) =
+        (Setup::new(Metric::of(&symptom), baseline.design.run.seconds), load == 1.0);
+    Some(Defect {
+        goal: if is_required {
+            "Keep up with today’s load."
+        } else {
+            "Keep up with twice today’s load."
+        }
+        .to_owned(),
+        causes: vec![symptom.id()],
+        load,
+        is_required,
+        symptom: Some(symptom),
+        tolerated: Vec::new(),
+        before: setup.record(subject, &baseline.design, None).await,
+        setup,
+    })
+}

@@ -1,0 +1,92 @@
+//! The verdict on the problem's SLOs, under its own faults.
+
+use super::{Answer, Defect};
+use crate::deep_dive::progress::Slo;
+use crate::deep_dive::question::{NONE, Question};
+use crate::deep_dive::replay::{Metric, Setup, counterexample};
+use crate::deep_dive::subject::Subject;
+use design_review::Playback;
+use design_review::baseline::SEED;
+use design_review::trial::JudgedSlo;
+use design_sim::verdict::SEEDS;
+use number_words::counted;
+use std::rc::Rc;
+
+pub async fn answer(subject: &Subject, question: &Question) -> Answer {
+    let (verdict, design) = (subject.verdict().await, subject.judged());
+    let is_asked = |slo: &&JudgedSlo| question.choices.iter().any(|choice| choice.key == slo.label);
+    let missed = Vec::from_iter(verdict.slos.iter().filter(is_asked).filter(|slo| !slo.is_met));
+    let first = missed.iter().min_by_key(|slo| slo.witness.is_some()).copied();
+    let charted = first.or(verdict.slos.iter().filter(is_asked).min_by_key(|slo| slo.key != "p99"));
+    let setup = Setup {
+        metric: charted.map_or(Metric::Failures, |slo| Metric::Slo(slo.label.clone())),
+        seed: verdict.missed_seed.unwrap_or(SEED),
+        seconds: design.run.seconds,
+    };
+    let before = match first.and_then(|slo| Some((slo, slo.witness.as_ref()?))) {
+        Some((slo, witness)) => counterexample(
+            &design,
+            Playback::Counterexample { cues: witness.cues(), steps: witness.steps },
+            &slo.label,
+        ),
+        None => setup.record(subject, &design, None).await,
+    };
+    let (title, why) = match (first, &verdict.foul) {
+        (Some(slo), _) => {
+            let more = (missed.len() > 1)
+                .then(|| format!(" and {}", counted(missed.len() as u64 - 1, "other SLO")));
+            (
+                format!("The design misses “{}”{}", slo.label, more.unwrap_or_default()),
+                slo.why.clone(),
+            )
+        }
+        (None, Some(foul)) => {
+            ("The design meets these SLOs, but breaks a rule".to_owned(), foul.clone())
+        }
+        _ if verdict.slos.iter().all(|slo| slo.is_met) => {
+            ("The design meets all SLOs".to_owned(), String::new())
+        }
+        _ => (
+            "The design misses only SLOs on speed and availability".to_owned(),
+            "It is still overloaded.".to_owned(),
+        ),
+    };
+    let mut answer = Answer {
+        truths: missed
+            .iter()
+            .map(|slo| slo.label.clone())
+            .chain(first.is_none().then(|| NONE.to_owned()))
+            .collect(),
+        title,
+        why,
+        scope: format!(
+            "Each figure is the worst of {} runs. {} {}",
+            SEEDS.len(),
+            verdict.scope,
+            verdict.caveats.join(" ")
+        ),
+        slos: verdict.slos.iter().map(Slo::from).collect(),
+        replay: Rc::new(before.replay.clone()),
+        caption: format!("One of {} runs at today’s load", SEEDS.len()),
+        labs: subject.problem.labs.iter().take(2).map(|(slug, _)| slug.clone()).collect(),
+        defect: None,
+    };
+    if first.is_some() || verdict.foul.is_some() {
+        let symptom = subject.suspect(&verdict).await;
+        answer.defect = Some(Defect {
+            goal: "Meet all SLOs, under the same load and faults.".to_owned(),
+            causes: missed
+                .iter()
+                .map(|slo| slo.key.clone())
+                .chain(symptom.iter().map(|symptom| symptom.id()))
+                .collect(),
+            load: 1.0,
+            is_required: true,
+            symptom,
+            tolerated: Vec::new(),
+            setup,
+            before,
+        });
+    }
+    answer
+}

@@ -1,0 +1,235 @@
+//! The check of a repair: the task's rules, the same experiment, and the SLOs that the design met before.
+
+use super::answer::Defect;
+use super::question::{Question, Scenario};
+use super::subject::{Subject, crash_of_a_writer, death, duties};
+use crate::task;
+use design::{Design, Effect};
+use design_review::baseline::Baseline;
+use design_review::experiments::{self, Experiment};
+use design_review::schedule::{Task, join, join_until};
+use design_review::symptom::{Cause, Symptom};
+use design_review::trial::Judgement;
+use design_review::{Playback, Replay, wording};
+use design_sim::gauges::cost;
+use number_words::count;
+use std::rc::Rc;
+
+/// The share of a flow that a repair may cost without a fault.
+const ERRORS_MAX: f64 = 0.005;
+/// The most missed SLOs that a rejection explains.
+const EXPLAINED_MAX: usize = 2;
+
+/// The reason why a repair does not pass.
+pub struct Rejection {
+    pub words: String,
+    /// What a further edit may end.
+    pub symptom: Option<Box<Symptom>>,
+}
+
+/// A repair that has passed, beside the design before it.
+pub struct Comparison {
+    pub before: Rc<Replay>,
+    pub after: Rc<Replay>,
+    /// Each label with its value before and after.
+    pub figures: Vec<[String; 3]>,
+}
+
+#[derive(Clone, Copy)]
+pub struct Check<'a> {
+    pub subject: &'a Subject,
+    pub question: &'a Question,
+    pub defect: &'a Defect,
+}
+
+pub fn dollars(amount: u32) -> String {
+    format!("${}", count(amount))
+}
+
+fn reject(words: Option<String>) -> Result<(), Rejection> {
+    words.map_or(Ok(()), |words| Err(Rejection { words, symptom: None }))
+}
+
+fn reject_symptom(title: String, why: &str, symptom: &Symptom) -> Result<(), Rejection> {
+    Err(Rejection { words: format!("{title}. {why}"), symptom: Some(Box::new(symptom.clone())) })
+}
+
+/// The misses of a verdict that `count`, in sentences.
+fn misses(verdict: &Judgement, counts: &dyn Fn(&str, &str) -> bool) -> Option<String> {
+    let missed = verdict.slos.iter().filter(|slo| !slo.is_met && counts(&slo.key, &slo.label));
+    let words = missed.enumerate().map(|(nth, slo)| {
+        format!(
+            "It misses “{}”: {}. {}",
+            slo.label,
+            slo.value,
+            if nth < EXPLAINED_MAX { &slo.why } else { "" }
+        )
+    });
+    Some(Vec::from_iter(words).join("\n")).filter(|words| !words.is_empty())
+}
+
+impl<'a> Check<'a> {
+    pub fn run(self, design: &Design, budget: Option<u32>) -> Task<'a, Result<(), Rejection>> {
+        let (repaired, given) = (self.subject.with(design), &self.subject.problem.design);
+        Box::pin(async move {
+            let price = cost::total(&repaired.design);
+            reject(budget.filter(|budget| price > *budget).map(|budget| {
+                format!(
+                    "The design costs {} a month, which is {} over the budget.",
+                    dollars(price),
+                    dollars(price - budget)
+                )
+            }))?;
+            reject(task::foul(&repaired.design, given))?;
+            reject(task::gaps(&repaired.design, given).into_iter().next().map(|gap| gap.sentence))?;
+            if matches!(self.question.scenario, Scenario::Slos { .. }) {
+                let verdict = repaired.verdict().await;
+                let Some(words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone()) else {
+                    return Ok(());
+                };
+                return Err(Rejection {
+                    words,
+                    symptom: repaired.suspect(&verdict).await.map(Box::new),
+                });
+            }
+            let baseline = repaired.baseline(self.defect.load).await;
+            self.without_faults(&baseline).await?;
+            let checks: Vec<Task<'_, _>> =
+                vec![Box::pin(self.experiment(&baseline)), Box::pin(self.keeps_slos(&repaired))];
+            join_until(checks, &Result::is_err).await.into_iter().collect()
+        })
+    }
+
+    async fn without_faults(self, baseline: &Baseline) -> Result<(), Rejection> {
+        reject(
+            (baseline.run.length() == 0)
+                .then(|| "The design makes more calls than the simulator can run.".to_owned()),
+        )?;
+        let (design, is_load) = (&baseline.design, self.question.scenario == Scenario::Load);
+        let before = self.subject.baseline(self.defect.load).await;
+        if let Some(overload) = self.subject.overload(baseline).await
+            && (is_load || self.subject.overload(&before).await.is_none())
+        {
+            let why = format!("Without any fault: {}.", wording::harm(&overload));
+            return reject_symptom(wording::title(design, &overload), &why, &overload);
+        }
+        // The review excuses what a rate limit refuses. Those users are not served, though.
+        let fails = |flow: &usize| match baseline.usual(*flow) {
+            counts if is_load => f64::from(counts.limited) > ERRORS_MAX * counts.ended(),
+            counts => counts.is_worse(before.usual(*flow), ERRORS_MAX),
+        };
+        let failing = (0..design.flows.len()).find(fails);
+        reject(failing.map(|flow| {
+            format!(
+                "Requests of {} fail or are refused without any fault.",
+                design.flows[flow].name
+            )
+        }))
+    }
+
+    /// The same fault for a repaired design. It strikes each component that has taken over a duty of its victim.
+    fn reruns(self, asked: &Experiment, baseline: &Baseline) -> Vec<Experiment> {
+        let (before, after) = (&self.subject.design, &baseline.design);
+        let is_heir = |victim: &str, part: &str| {
+            let (due, own) = (duties(before, victim), duties(before, part));
+            duties(after, part)
+                .iter()
+                .any(|duty| due.contains(duty) && (part == victim || !own.contains(duty)))
+        };
+        let kind =
+            |experiment: &Experiment| (experiment.effect().map(Effect::verb), experiment.demand);
+        let alike = experiments::all(baseline).into_iter().filter(|other| {
+            kind(other) == kind(asked)
+                && other.region() == asked.region()
+                && asked.part().zip(other.part()).is_none_or(|(victim, part)| is_heir(victim, part))
+        });
+        let same = |other: Experiment| match asked.effect() {
+            Some(Effect::Surge(_)) => Experiment { recovery: other.recovery, ..asked.clone() },
+            _ => other.clone().lasting(other.lasts.max(asked.lasts)),
+        };
+        alike.map(same).collect()
+    }
+
+    async fn experiment(self, baseline: &Baseline) -> Result<(), Rejection> {
+        let (subject, Some(asked)) = (self.subject, &self.defect.symptom) else { return Ok(()) };
+        let (mut tasks, fault, watches_data) = match self.question.scenario {
+            Scenario::Fault { watches_data, .. } => {
+                (Vec::new(), Some(asked.experiment.clone()), watches_data)
+            }
+            Scenario::Data => {
+                // A database without its replica has no failover that could lose a write.
+                let before = subject.baseline(self.defect.load).await;
+                let failover =
+                    death(&before, &asked.subject).filter(|_| asked.cause == Cause::Failover);
+                (vec![subject.data(baseline)], failover, false)
+            }
+            _ => return Ok(()),
+        };
+        let reruns = fault.iter().flat_map(|fault| self.reruns(fault, baseline));
+        tasks.extend(reruns.map(|experiment| subject.fault(baseline, experiment, watches_data)));
+        let outcomes = join(tasks).await;
+        let symptoms = outcomes.iter().flat_map(|outcome| &outcome.symptoms);
+        match symptoms
+            .filter(|symptom| !self.defect.tolerated.contains(&symptom.id()))
+            .max_by_key(|symptom| symptom.harm())
+        {
+            Some(left) => reject_symptom(
+                wording::title(&baseline.design, left),
+                &wording::why(&baseline.design, left),
+                left,
+            ),
+            None => reject(
+                outcomes
+                    .iter()
+                    .any(|outcome| outcome.run.is_past_limits)
+                    .then(|| "Calls multiply until the simulator stops the run.".to_owned()),
+            ),
+        }
+    }
+
+    /// The figures of an overloaded design are chance, so it has no SLO to keep.
+    async fn keeps_slos(self, repaired: &Subject) -> Result<(), Rejection> {
+        if self.defect.is_required || self.defect.load < 1.0 {
+            return Ok(());
+        }
+        let verdicts = join(vec![self.subject.verdict(), repaired.verdict()]).await;
+        let (before, after) = (&verdicts[0], &verdicts[1]);
+        let was_met = |key: &str, label: &str| {
+            key != "cost" && before.slos.iter().all(|slo| slo.is_met || slo.label != label)
+        };
+        let broken =
+            misses(after, &was_met).or(after.foul.clone().filter(|_| before.foul.is_none()));
+        reject(broken.map(|words| {
+            format!("The change passes this experiment, but harms launch day.\n{words}")
+        }))
+    }
+
+    pub async fn compare(self, design: &Design) -> Comparison {
+        let (repaired, defect) = (self.subject.with(design), self.defect);
+        let baseline = repaired.baseline(defect.load).await;
+        let (system, experiment) = match (&self.question.scenario, &defect.symptom) {
+            (Scenario::Slos { .. }, _) => (&repaired.judged(), None),
+            (Scenario::Data, _) => (&baseline.design, Some(crash_of_a_writer(&baseline))),
+            (Scenario::Fault { .. }, Some(asked)) => {
+                (&baseline.design, self.reruns(&asked.experiment, &baseline).into_iter().next())
+            }
+            _ => (&baseline.design, None),
+        };
+        let (before, mut after) = (
+            defect.before.clone(),
+            defect.setup.record(&repaired, system, experiment.as_ref()).await,
+        );
+        if matches!(before.replay.playback, Playback::Counterexample { .. }) {
+            after.figure.1 = "none found".to_owned();
+        }
+        let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
+        Comparison {
+            figures: vec![
+                [before.figure.0, before.figure.1, after.figure.1],
+                ["cost a month".to_owned(), was, is],
+            ],
+            before: Rc::new(before.replay),
+            after: Rc::new(after.replay),
+        }
+    }
+}

@@ -1,0 +1,143 @@
+//! What a candidate has done in the deep dive. It is stored, and a report shows it without any simulation.
+
+use design_review::trial::JudgedSlo;
+use serde::{Deserialize, Serialize};
+
+pub const QUESTIONS_MAX: usize = 5;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Progress {
+    /// The questions so far. All but the last are done.
+    pub rounds: Vec<Round>,
+    /// The design with the repairs of the earlier questions. It is empty before the first repair.
+    pub design: String,
+    /// The repair of the last question, as far as it is drawn. It may be empty.
+    pub draft: String,
+    /// The verdict on the final design. It is empty until the deep dive is over.
+    pub slos: Vec<Slo>,
+}
+
+/// One question.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Round {
+    /// The key of its scenario: `slos`, `load`, `data`, or a fault such as `kill db`.
+    pub scenario: String,
+    /// “The primary of db dies”.
+    pub title: String,
+    pub phase: Phase,
+    /// The key of the chosen answer.
+    pub guess: String,
+    pub is_right: bool,
+    /// What happened, without a full stop. It is empty until the guess is judged.
+    pub finding: String,
+    /// The keys of the causes of that finding.
+    pub causes: Vec<String>,
+    pub repair: Repair,
+    /// The dollars a month that its repair has added to the problem's budget.
+    pub granted: u32,
+    /// The slugs of the labs that teach it.
+    pub labs: Vec<String>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Phase {
+    #[default]
+    Predict,
+    Watch,
+    Answer,
+    Fix,
+    Done,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Repair {
+    /// The design held.
+    #[default]
+    NotNeeded,
+    /// It is not done yet, or was skipped.
+    Open,
+    /// It was skipped, and no fix is known.
+    NoneKnown,
+    Shown,
+    Fixed,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Slo {
+    pub label: String,
+    pub value: String,
+    pub is_met: bool,
+}
+
+impl From<&JudgedSlo> for Slo {
+    fn from(slo: &JudgedSlo) -> Slo {
+        Slo { label: slo.label.clone(), value: slo.value.clone(), is_met: slo.is_met }
+    }
+}
+
+impl Repair {
+    pub fn label(self) -> &'static str {
+        match self {
+            Repair::NotNeeded => "No fix needed",
+            Repair::Open => "Not fixed",
+            Repair::NoneKnown => "Not fixed, and no fix is known",
+            Repair::Shown => "A fix was shown",
+            Repair::Fixed => "Fixed within the budget",
+        }
+    }
+
+    pub fn is_applied(self) -> bool {
+        matches!(self, Repair::Shown | Repair::Fixed)
+    }
+}
+
+impl Round {
+    /// Its points, and the most. One is for the prediction, and one for a design that holds or was fixed.
+    pub fn score(&self) -> (u32, u32) {
+        let holds = matches!(self.repair, Repair::NotNeeded | Repair::Fixed);
+        (
+            u32::from(self.is_right) + u32::from(holds),
+            1 + u32::from(self.repair != Repair::NoneKnown),
+        )
+    }
+}
+
+impl Progress {
+    pub fn is_done(&self) -> bool {
+        !self.slos.is_empty()
+    }
+
+    /// The questions whose answer the candidate has seen.
+    pub fn answered(&self) -> impl Iterator<Item = &Round> {
+        self.rounds.iter().filter(|round| !round.finding.is_empty())
+    }
+
+    pub fn score(&self) -> (u32, u32) {
+        self.answered().map(Round::score).fold((0, 0), |sum, own| (sum.0 + own.0, sum.1 + own.1))
+    }
+
+    /// The design that was `drawn`, with all repairs that have passed their check.
+    pub fn final_design<'a>(&'a self, drawn: &'a str) -> &'a str {
+        let is_applied = self.rounds.last().is_some_and(|round| round.repair.is_applied());
+        let texts = [if is_applied { &self.draft[..] } else { "" }, &self.design];
+        texts.into_iter().find(|text| !text.is_empty()).unwrap_or(drawn)
+    }
+
+    /// The slugs of the labs for the questions that have lost a point, each once.
+    pub fn labs(&self) -> Vec<&str> {
+        let mut slugs = Vec::new();
+        for slug in
+            self.answered().filter(|round| round.score().0 < 2).flat_map(|round| &round.labs)
+        {
+            if !slugs.contains(&slug.as_str()) {
+                slugs.push(slug.as_str());
+            }
+        }
+        slugs
+    }
+}

@@ -1,0 +1,207 @@
+//! The words and choices of a scenario. Nothing here sees an outcome, so nothing here can give one away.
+
+use crate::problem::{self, Reveal};
+use design::{Design, Effect, Fault, Kind, Victim};
+use design_review::Weakness;
+use design_review::experiments::{Demand, Experiment};
+use design_sim::engine::State;
+use design_sim::goals::{self, Goal};
+use design_sim::simulation::{Simulation, kind_label, machine_label};
+use kernel::Fingerprint;
+use number_words::{amount, percentage, seconds};
+
+/// The keys of choices.
+pub const NONE: &str = "none";
+pub const BRIEF: &str = "brief";
+pub const THROUGHOUT: &str = "throughout";
+pub const LASTING: &str = "lasting";
+pub const HARM: &str = "harm";
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Scenario {
+    /// The problem's SLOs under its own faults. After an overload that was left, those on speed are no question.
+    Slos {
+        asks_speed: bool,
+    },
+    Load,
+    Data,
+    Fault {
+        experiment: Experiment,
+        watches_data: bool,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub key: String,
+    pub label: String,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Question {
+    pub scenario: Scenario,
+    /// The share of the design's load under which it runs.
+    pub load: f64,
+    pub title: String,
+    pub situation: String,
+    pub ask: &'static str,
+    pub choices: Vec<Choice>,
+}
+
+impl Scenario {
+    pub fn key(&self) -> String {
+        let experiment = match self {
+            Scenario::Slos { .. } => return "slos".to_owned(),
+            Scenario::Load => return "load".to_owned(),
+            Scenario::Data => return "data".to_owned(),
+            Scenario::Fault { experiment, .. } => experiment,
+        };
+        let verb = match (experiment.effect(), experiment.demand) {
+            (Some(Effect::Kill), Demand::Nothing) => "restart",
+            (Some(Effect::Hang), Demand::Nothing) => "outage",
+            (effect, _) => effect.map_or("", Effect::verb),
+        };
+        match experiment.region() {
+            Some(region) => format!("region {verb} {region}"),
+            None => format!("{verb} {}", experiment.part().unwrap_or("all")),
+        }
+    }
+
+    /// Whether a requirement that was not asked comes back here. Every deep dive has the question on SLOs.
+    pub fn brings_up(&self, question: &problem::Question) -> bool {
+        match self {
+            Scenario::Slos { .. } => true,
+            Scenario::Load => question.reveals.contains(&Reveal::Skew),
+            _ => false,
+        }
+    }
+}
+
+fn choice(key: &str, label: &str) -> Choice {
+    Choice { key: key.to_owned(), label: label.to_owned() }
+}
+
+impl Question {
+    /// `design` has the problem's faults and SLOs.
+    pub(super) fn new(scenario: Scenario, design: &Design, load: f64) -> Question {
+        let rate = amount(design.flows.iter().map(|flow| flow.rate).sum());
+        let (title, mut situation, ask, choices) = match &scenario {
+            Scenario::Slos { asks_speed } => {
+                let faults = design.run.faults.iter().map(|fault| {
+                    let length = fault.lasts.map(|lasts| format!(" for {}", seconds(lasts)));
+                    format!(" After {}, {}{}.", seconds(fault.at), fault_words(fault), length.unwrap_or_default())
+                });
+                (
+                    "Launch day",
+                    format!("Clients send {rate} requests a second.{}", String::from_iter(faults)),
+                    "Which of these SLOs does your design miss?",
+                    slo_choices(design, *asks_speed),
+                )
+            }
+            Scenario::Load => (
+                "Traffic grows",
+                format!("Today’s load is {rate} requests a second. Traffic climbs from zero to ten times that, and beyond."),
+                "Which component saturates first?",
+                design.parts.iter().map(|part| choice(&part.name, &part.name)).collect(),
+            ),
+            Scenario::Data => (
+                "A crash at the worst moment",
+                "Two requests race for one key. At any step, a machine may crash or a reply may come too late.".to_owned(),
+                "What can happen to your data?",
+                vec![
+                    choice(Weakness::DataLoss.key(), "An acknowledged write is lost"),
+                    choice(Weakness::Duplicate.key(), "A record is written or counted twice"),
+                    choice(Weakness::Partial.key(), "A request is left half done"),
+                    choice(Weakness::LostUpdate.key(), "One update overwrites another"),
+                    choice(NONE, "The data stays correct"),
+                ],
+            ),
+            Scenario::Fault { experiment, watches_data } => (
+                &experiment.words[..],
+                fault_situation(experiment),
+                "What will users see?",
+                fault_choices(experiment, *watches_data),
+            ),
+        };
+        if load < 1.0 && matches!(scenario, Scenario::Fault { .. }) {
+            situation += &format!(
+                " Your design is still overloaded, so this runs at {} of today’s load.",
+                percentage(load)
+            );
+        }
+        let (title, salt) = (title.to_owned(), scenario.key() + &rate);
+        let choices =
+            kernel::order::sorted(choices, |choice| (Fingerprint::of(&(&salt, &choice.key)), 0));
+        Question { scenario, load, title, situation, ask, choices }
+    }
+}
+
+/// “one instance of each service dies”.
+pub fn fault_words(fault: &Fault) -> String {
+    let strikes_one = !fault.is_all && matches!(fault.effect, Effect::Kill | Effect::Slow(_));
+    let victim = match &fault.victim {
+        Victim::Each(Kind::Store) if strikes_one => "a primary of each database".to_owned(),
+        Victim::Each(kind) if strikes_one && !kind.is_managed() => {
+            format!("one {} of each {}", machine_label(*kind), kind_label(*kind))
+        }
+        Victim::Each(kind) => format!("each {}", kind_label(*kind)),
+        Victim::Region(name) => format!("region {name}"),
+        Victim::Part(name) | Victim::Flow(name) | Victim::Action(name) => name.clone(),
+    };
+    let verb = match fault.effect {
+        Effect::Kill => "dies",
+        Effect::Slow(factor) => &format!("is {factor}× slower"),
+        Effect::Surge(factor) => &format!("surges {factor}×"),
+        Effect::Pause => "pauses",
+        Effect::Partition => "is partitioned",
+        Effect::Do => "begins",
+        Effect::Hang => "hangs",
+        Effect::Deploy => "is deployed",
+    };
+    format!("{victim} {verb}")
+}
+
+fn slo_choices(design: &Design, asks_speed: bool) -> Vec<Choice> {
+    // The labels do not depend on the load, and a state without users is cheap.
+    let model = Simulation::of_design("", design.clone(), false, 0.01, None);
+    let mut lines =
+        model.map(|model| goals::lines(&model, &State::new(&model.plan, 0))).unwrap_or_default();
+    let is_speed = |goal: Goal| {
+        goal.is_availability()
+            || matches!(goal, Goal::P99(_) | Goal::Lag | Goal::Failed | Goal::Recovers)
+    };
+    if !asks_speed && lines.iter().filter(|line| !is_speed(line.goal)).count() > 1 {
+        lines.retain(|line| !is_speed(line.goal));
+    }
+    let slos = lines.iter().map(|line| choice(&line.label, &line.label));
+    slos.chain([choice(NONE, "It meets all of these")]).collect()
+}
+
+/// The review lengthens a fault whose outcome is open, so the words leave its length out.
+fn fault_situation(experiment: &Experiment) -> String {
+    match (experiment.effect(), experiment.demand) {
+        (Some(Effect::Surge(_)), _) => return format!("The surge lasts for {} s.", experiment.lasts),
+        (Some(Effect::Kill), Demand::Nothing) => "The cache is back after a second, without its entries.",
+        (Some(Effect::Kill), _) => "It stays down for longer than any failover takes. Then it comes back.",
+        (Some(Effect::Hang), _) => "For a while it accepts calls, and never answers those. Then it answers new calls again.",
+        (Some(Effect::Partition), _) => "For a while no call enters or leaves that region.",
+        _ => "It stays slow for a while. Then it is as fast as before.",
+    }
+    .to_owned()
+}
+
+fn fault_choices(experiment: &Experiment, watches_data: bool) -> Vec<Choice> {
+    let mut all = vec![
+        choice(NONE, "No new errors or timeouts: delays at worst"),
+        choice(LASTING, "Errors that go on long after it is over"),
+    ];
+    match experiment.demand {
+        Demand::Nothing => all.push(choice(THROUGHOUT, "Errors for a while, then a recovery")),
+        _ => all.extend([
+            choice(BRIEF, "Errors at first, which stop before it is over"),
+            choice(THROUGHOUT, "Errors until it is over, then a recovery"),
+        ]),
+    }
+    all.extend(watches_data.then(|| choice(HARM, "Lost, duplicate or half-done writes")));
+    all
+}

@@ -1,0 +1,379 @@
+//! A deep dive under way. Only its [`Progress`] is stored: all else is computed from that, and so survives a reload.
+
+use super::agenda;
+use super::answer::{self, Answer};
+use super::check::{Check, Comparison, dollars};
+use super::progress::{Phase, Progress, QUESTIONS_MAX, Repair, Round, Slo};
+use super::question::Question;
+use super::solution::{self, Solution};
+use super::subject::Subject;
+use crate::problem::Problem;
+use crate::task;
+use design::Design;
+use design_review::schedule::{Task, Trials};
+use design_review::{Observation, Trial};
+use design_sim::gauges::cost;
+use design_sim::verdict::task::with_needs;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+/// What a candidate does. A command that does not fit the phase changes nothing.
+#[derive(Clone, Debug)]
+pub enum Command {
+    Guess(String),
+    Reveal,
+    BeginFix,
+    WatchAgain,
+    Edit(String),
+    Check,
+    ShowFix,
+    /// It also skips a repair.
+    Next,
+}
+
+/// A result that takes trials.
+#[derive(Default)]
+enum Job<T> {
+    #[default]
+    Idle,
+    Running(Task<'static, T>),
+    Done(Rc<T>),
+}
+
+impl<T> Job<T> {
+    /// Begins the work if it is new, and goes on with it.
+    fn poll(&mut self, work: impl FnOnce() -> Task<'static, T>) -> Option<Rc<T>> {
+        if matches!(self, Job::Idle) {
+            *self = Job::Running(work());
+        }
+        if let Job::Running(task) = self
+            && let Poll::Ready(result) = task.as_mut().poll(&mut Context::from_waker(Waker::noop()))
+        {
+            *self = Job::Done(Rc::new(result));
+        }
+        if let Job::Done(result) = self { Some(result.clone()) } else { None }
+    }
+
+    fn result(&self) -> Option<&T> {
+        if let Job::Done(result) = self { Some(result) } else { None }
+    }
+}
+
+/// A question, or the final verdict.
+enum Turn {
+    Ask(Rc<Question>),
+    End(Vec<Slo>),
+}
+
+/// The work on one question.
+#[derive(Default)]
+struct Work {
+    turn: Job<Turn>,
+    answer: Job<Answer>,
+    solution: Job<Solution>,
+    check: Job<Result<Comparison, String>>,
+    /// The next turn, whose trials run while the candidate reads.
+    prefetch: Job<Turn>,
+    /// What the draft counts as if it passes the check that was asked for.
+    attempt: Option<Repair>,
+    rejection: Option<String>,
+}
+
+pub struct Session {
+    progress: Progress,
+    /// The design before the present question.
+    text: Rc<str>,
+    subject: Rc<Subject>,
+    work: Work,
+    runs: u32,
+}
+
+fn read(text: &str) -> Result<Design, String> {
+    Design::read(text).map(|design| task::bare(&design)).map_err(|mistake| mistake.to_string())
+}
+
+async fn turn(subject: Rc<Subject>, stored: String) -> Turn {
+    if let Some(question) = agenda::next(&subject, &stored).await {
+        return Turn::Ask(Rc::new(question));
+    }
+    let verdict = subject.verdict().await;
+    let granted = subject.earlier.iter().map(|round| round.granted).fold(0, u32::saturating_add);
+    let slos = verdict.slos.iter().map(|slo| match subject.rules.run.goals.cost {
+        Some(given) if slo.key == "cost" && granted > 0 => Slo {
+            label: format!("{}, plus {} granted for fixes", slo.label, dollars(granted)),
+            value: slo.value.clone(),
+            is_met: cost::total(&subject.design) <= given.saturating_add(granted),
+        },
+        _ => slo.into(),
+    });
+    let foul = verdict
+        .foul
+        .clone()
+        .or(verdict.slos.is_empty().then(|| "No SLO could be judged.".to_owned()));
+    Turn::End(slos.chain(foul.map(|label| Slo { label, ..Slo::default() })).collect())
+}
+
+impl Session {
+    /// Begins or resumes the deep dive on the design that was `drawn`. `reference` is a model solution.
+    pub fn new(
+        problem: Rc<Problem>,
+        reference: &str,
+        drawn: &str,
+        mut progress: Progress,
+    ) -> Result<Session, String> {
+        let text = Rc::from(if progress.design.is_empty() { drawn } else { &progress.design });
+        let (design, rules) = (read(&text)?, task::rules(&problem.design));
+        if let Some(flow) = design.flows.iter().find(|flow| flow.to.is_none()) {
+            return Err(format!(
+                "The flow “{}” leads nowhere. Connect it to a service first.",
+                flow.name
+            ));
+        }
+        task::foul(&design, &problem.design).map_or(Ok(()), Err)?;
+        progress.rounds.truncate(QUESTIONS_MAX + 1);
+        if progress.rounds.is_empty() && !progress.is_done() {
+            progress.rounds.push(Round::default());
+        }
+        let earlier = progress.rounds[..progress.rounds.len().saturating_sub(1)].into();
+        let rules = Rc::new(with_needs(&rules, &rules).unwrap_or(rules));
+        let subject = Rc::new(Subject {
+            trials: Trials::default(),
+            problem,
+            reference: reference.into(),
+            rules,
+            design,
+            earlier,
+        });
+        let mut session = Session { progress, text, subject, work: Work::default(), runs: 0 };
+        session.poll();
+        Ok(session)
+    }
+
+    pub fn progress(&self) -> &Progress {
+        &self.progress
+    }
+
+    /// The design that the question is about.
+    pub fn text(&self) -> &Rc<str> {
+        &self.text
+    }
+
+    pub fn draft(&self) -> &str {
+        if self.progress.draft.is_empty() { &self.text } else { &self.progress.draft }
+    }
+
+    pub fn round(&self) -> Option<&Round> {
+        self.progress.rounds.last().filter(|_| !self.progress.is_done())
+    }
+
+    /// The phase of the question, once all that it shows is computed.
+    pub fn phase(&self) -> Option<Phase> {
+        Some(self.round()?.phase).filter(|phase| match phase {
+            Phase::Predict => self.question().is_some(),
+            Phase::Done => self.comparison().is_some(),
+            _ => self.answer().is_some(),
+        })
+    }
+
+    pub fn question(&self) -> Option<&Question> {
+        if let Turn::Ask(question) = self.work.turn.result()? { Some(question) } else { None }
+    }
+
+    /// There is none before the guess.
+    pub fn answer(&self) -> Option<&Answer> {
+        self.round().filter(|round| round.phase != Phase::Predict).and(self.work.answer.result())
+    }
+
+    pub fn solution(&self) -> Option<&Solution> {
+        self.answer().and(self.work.solution.result())
+    }
+
+    pub fn budget(&self) -> Option<u32> {
+        let check = Check {
+            subject: &self.subject,
+            question: self.question()?,
+            defect: self.answer()?.defect.as_ref()?,
+        };
+        solution::given_budget(check).or_else(|| self.solution()?.budget)
+    }
+
+    pub fn is_checking(&self) -> bool {
+        self.work.attempt.is_some()
+    }
+
+    /// What the latest check has found wrong, in lines.
+    pub fn rejection(&self) -> Option<&str> {
+        self.work.rejection.as_deref()
+    }
+
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.work.check.result()?.as_ref().ok()
+    }
+
+    /// The number of trials that have ended since the last command.
+    pub fn runs(&self) -> u32 {
+        self.runs
+    }
+
+    pub fn next_trial(&mut self) -> Option<Trial> {
+        self.subject.trials.start_next("")
+    }
+
+    pub fn record(&mut self, trial: &Trial, observation: Observation) {
+        self.subject.trials.record(trial, observation);
+        self.runs += 1;
+        self.poll();
+    }
+
+    pub fn apply(&mut self, command: Command) {
+        let is_choice = matches!((&command, self.question()), (Command::Guess(key), Some(question)) if question.choices.iter().any(|choice| choice.key == *key));
+        let is_weak = self.answer().map(|answer| answer.defect.is_some());
+        let (work, Some(round)) = (&mut self.work, self.progress.rounds.last_mut()) else { return };
+        match (command, round.phase, is_weak) {
+            (Command::Guess(key), Phase::Predict, _) if is_choice => {
+                (round.guess, round.phase) = (key, Phase::Watch)
+            }
+            (Command::Reveal, Phase::Watch, Some(_)) => round.phase = Phase::Answer,
+            (Command::BeginFix, Phase::Answer, Some(true)) => round.phase = Phase::Fix,
+            (Command::WatchAgain, Phase::Fix, _) => {
+                (round.phase, work.attempt) = (Phase::Answer, None)
+            }
+            (Command::Edit(text), Phase::Fix, _) => {
+                (self.progress.draft, work.attempt) = (text, None)
+            }
+            (Command::Check, Phase::Fix, _) => {
+                (work.attempt, work.check) = (Some(Repair::Fixed), Job::Idle)
+            }
+            (Command::ShowFix, Phase::Fix, _) => {
+                (work.attempt, work.check) = (Some(Repair::Shown), Job::Idle)
+            }
+            (Command::Next, Phase::Answer | Phase::Fix | Phase::Done, Some(_)) => {
+                if round.repair.is_applied() {
+                    self.progress.design = self.draft().to_owned();
+                }
+                (self.subject, self.work) = (self.next_subject(), Work::default());
+                self.text = self.progress.final_design(&self.text).into();
+                self.progress.draft.clear();
+                self.progress.rounds.push(Round::default());
+            }
+            _ => return,
+        }
+        self.runs = 0;
+        self.subject.trials.forget_wanted();
+        self.poll();
+    }
+
+    fn next_subject(&self) -> Rc<Subject> {
+        let design = read(self.progress.final_design(&self.text)).ok();
+        let design =
+            design.filter(|design| task::foul(design, &self.subject.problem.design).is_none());
+        let subject = self.subject.with(design.as_ref().unwrap_or(&self.subject.design));
+        Rc::new(Subject { earlier: self.progress.rounds[..].into(), ..subject })
+    }
+
+    /// Does all that needs no further trial. What is polled first gets the workers first.
+    fn poll(&mut self) -> Option<()> {
+        let (subject, stored) = (self.subject.clone(), self.round()?.scenario.clone());
+        let question =
+            match &*self.work.turn.poll(|| Box::pin(turn(subject.clone(), stored.clone())))? {
+                Turn::Ask(question) => question.clone(),
+                Turn::End(slos) => {
+                    self.progress.rounds.pop();
+                    self.progress.slos.clone_from(slos);
+                    return None;
+                }
+            };
+        let round = self.progress.rounds.last_mut()?;
+        if stored != question.scenario.key() {
+            *round = Round {
+                scenario: question.scenario.key(),
+                title: question.title.clone(),
+                ..Round::default()
+            };
+        }
+        let asked = question.clone();
+        let answer = self
+            .work
+            .answer
+            .poll(|| Box::pin(async move { answer::find(&subject, &asked).await }))?;
+        if round.phase != Phase::Predict && round.finding.is_empty() {
+            round.is_right = answer.truths.contains(&round.guess);
+            (round.finding, round.labs) = (answer.title.clone(), answer.labs.clone());
+            if let Some(defect) = &answer.defect {
+                (round.causes, round.repair) = (defect.causes.clone(), Repair::Open);
+            }
+        }
+        if answer.defect.is_some() {
+            self.poll_repair(Case { subject: self.subject.clone(), question, answer })?;
+        }
+        let next = self.next_subject();
+        self.work.prefetch.poll(|| Box::pin(turn(next, String::new()))).map(drop)
+    }
+
+    /// Returns something once the repair is done.
+    fn poll_repair(&mut self, case: Case) -> Option<()> {
+        let own = case.clone();
+        let search =
+            || -> Task<'static, _> { Box::pin(async move { solution::find(own.check()).await }) };
+        // The candidate's own check goes before the search, unless it needs the budget from that.
+        let is_own = self.work.attempt == Some(Repair::Fixed) && self.budget().is_some()
+            || self.round()?.repair == Repair::Fixed;
+        if !is_own {
+            let (solution, round) =
+                (self.work.solution.poll(search)?, self.progress.rounds.last_mut()?);
+            if solution.design.is_none() && round.repair == Repair::Open {
+                round.repair = Repair::NoneKnown;
+            }
+            if self.work.attempt.take_if(|attempt| *attempt == Repair::Shown).is_some() {
+                self.progress.draft = solution.design.as_ref()?.rewrite(&self.text);
+                self.accept(Repair::Shown, &case);
+            }
+        }
+        let is_done = self.round()?.phase == Phase::Done;
+        if !is_done && !self.is_checking() {
+            return None;
+        }
+        let (own, draft, budget) = (case.clone(), self.draft().to_owned(), self.budget());
+        let result = self.work.check.poll(|| {
+            Box::pin(async move {
+                let design = read(&draft)?;
+                own.check().run(&design, budget).await.map_err(|rejection| rejection.words)?;
+                Ok(own.check().compare(&design).await)
+            })
+        })?;
+        match (&*result, self.work.attempt.take()) {
+            (Ok(_), Some(repair)) => self.accept(repair, &case),
+            (Ok(_), None) => Some(()),
+            (Err(words), _) => {
+                let round = self.progress.rounds.last_mut()?;
+                (round.phase, round.repair, round.granted) = (Phase::Fix, Repair::Open, 0);
+                self.work.rejection = Some(words.clone());
+                self.poll_repair(case)
+            }
+        }
+    }
+
+    fn accept(&mut self, repair: Repair, case: &Case) -> Option<()> {
+        let added = cost::total(&read(self.draft()).ok()?)
+            .saturating_sub(cost::total(&self.subject.design));
+        let round = self.progress.rounds.last_mut()?;
+        (round.phase, round.repair) = (Phase::Done, repair);
+        round.granted = if case.check().defect.is_required { 0 } else { added };
+        Some(())
+    }
+}
+
+/// A question whose answer has a defect, in a form that a job can own.
+#[derive(Clone)]
+struct Case {
+    subject: Rc<Subject>,
+    question: Rc<Question>,
+    answer: Rc<Answer>,
+}
+
+impl Case {
+    fn check(&self) -> Check<'_> {
+        let defect = self.answer.defect.as_ref().expect("only a defect is repaired");
+        Check { subject: &self.subject, question: &self.question, defect }
+    }
+}

@@ -1,0 +1,187 @@
+//! The design that a question is about, and the experiments that questions and checks share.
+
+use super::progress::Round;
+use crate::problem::Problem;
+use crate::task;
+use design::{Design, Effect, Kind, Places};
+use design_review::baseline::{Baseline, SEED};
+use design_review::experiments::{self, Demand, Experiment};
+use design_review::schedule::{Task, Trials, join};
+use design_review::survey::{self, Outcome};
+use design_review::symptom::{self, Cause, Symptom};
+use design_review::trial::{Judgement, Method};
+use design_review::{capacity, wiring};
+use std::rc::Rc;
+
+/// The SLO of each weakness that harms data.
+pub const DATA_SLOS: [&str; 4] = ["lost", "duplicates", "partial", "lost-updates"];
+
+#[derive(Clone)]
+pub struct Subject {
+    pub trials: Trials,
+    pub problem: Rc<Problem>,
+    /// The file of a model solution. It may be empty.
+    pub reference: Rc<str>,
+    /// The task, with the needs of its flows.
+    pub rules: Rc<Design>,
+    /// It has no faults and no SLOs.
+    pub design: Design,
+    pub earlier: Rc<[Round]>,
+}
+
+impl Subject {
+    pub fn with(&self, design: &Design) -> Subject {
+        Subject { design: task::bare(design), ..self.clone() }
+    }
+
+    /// The design under the problem's faults and SLOs. It has no places or notes, so moving a box repeats no trial.
+    pub fn judged(&self) -> Design {
+        let mut design = task::judged(&self.design, &self.problem.design);
+        design.adopt_needs(&self.rules);
+        Design { places: Places::default(), notes: Vec::new(), ..design }
+    }
+
+    pub fn verdict(&self) -> Task<'_, Judgement> {
+        let trial =
+            self.trials.observe(&self.judged(), Method::Verdict { task: self.rules.write() });
+        Box::pin(async { trial.await.judgement.clone() })
+    }
+
+    /// The design under so many times its load.
+    pub fn baseline(&self, load: f64) -> Task<'_, Baseline> {
+        let design =
+            if load == 1.0 { self.judged() } else { capacity::at_load(&self.judged(), load) };
+        Box::pin(async move { Baseline::measure(&self.trials, &design).await })
+    }
+
+    /// What fails without any fault.
+    pub fn overload<'a>(&'a self, baseline: &'a Baseline) -> Task<'a, Option<Symptom>> {
+        Box::pin(async {
+            baseline.run.seconds.first()?;
+            survey::own_load(&self.trials, baseline).await.overload().cloned()
+        })
+    }
+
+    /// Whether an earlier question was about this cause.
+    pub fn has_asked(&self, symptom: &Symptom) -> bool {
+        let slo =
+            if let Cause::Data(kind) = symptom.cause { DATA_SLOS.get(kind as usize) } else { None };
+        self.earlier.iter().any(|round| round.causes.contains(&symptom.id()))
+            || slo.is_some_and(|slo| self.has_left(slo))
+    }
+
+    /// Whether the repair of a cause was skipped.
+    pub fn has_left(&self, cause: &str) -> bool {
+        let skipped = self.earlier.iter().filter(|round| !round.repair.is_applied());
+        skipped.flat_map(|round| &round.causes).any(|left| left == cause)
+    }
+
+    /// Whether harm to data in a fault would be news.
+    pub fn watches_data(&self, baseline: &Baseline) -> bool {
+        self.design.steps().any(wiring::is_write)
+            && !DATA_SLOS.iter().any(|slo| self.has_left(slo))
+            && symptom::of_baseline(baseline).iter().all(|symptom| !symptom.kind.harms_data())
+    }
+
+    pub fn fault<'a>(
+        &'a self,
+        baseline: &'a Baseline,
+        experiment: Experiment,
+        watches_data: bool,
+    ) -> Task<'a, Outcome> {
+        Box::pin(async move {
+            let mut outcome = survey::run(&self.trials, baseline, experiment).await;
+            outcome.symptoms.retain(|symptom| watches_data || !symptom.kind.harms_data());
+            outcome
+        })
+    }
+
+    /// Model checking, and the run that plays where it finds nothing.
+    pub fn data<'a>(&'a self, baseline: &'a Baseline) -> Task<'a, Outcome> {
+        Box::pin(async {
+            let search = survey::model_checking(&self.trials, baseline);
+            let run = survey::probe(&self.trials, baseline, crash_of_a_writer(baseline), SEED);
+            let mut outcomes = join(search.into_iter().chain([run]).collect()).await;
+            let all = outcomes.iter().flat_map(|outcome| &outcome.symptoms);
+            let symptoms = all.filter(|symptom| symptom.kind.harms_data()).cloned().collect();
+            Outcome { symptoms, ..outcomes.swap_remove(0) }
+        })
+    }
+
+    /// The symptom that may explain a verdict's misses: an overload, harm to data, or a death without a spare.
+    pub fn suspect<'a>(&'a self, verdict: &'a Judgement) -> Task<'a, Option<Symptom>> {
+        Box::pin(async {
+            let baseline =
+                Some(self.baseline(1.0).await).filter(|baseline| baseline.run.length() > 0)?;
+            if let Some(overload) = self.overload(&baseline).await {
+                return Some(overload);
+            }
+            let misses = |key: &&str| verdict.slos.iter().any(|slo| !slo.is_met && slo.key == *key);
+            let mut tasks =
+                Vec::from_iter(DATA_SLOS.iter().any(misses).then(|| self.data(&baseline)));
+            let deaths =
+                || self.rules.run.faults.iter().filter(|fault| fault.effect == Effect::Kill);
+            if ["answered", "p99", "lag"].iter().any(misses) {
+                let struck = self
+                    .design
+                    .parts
+                    .iter()
+                    .filter(|part| deaths().any(|fault| fault.victim.includes(part)));
+                tasks.extend(struck.filter_map(|part| {
+                    Some(self.fault(&baseline, death(&baseline, &part.name)?, false))
+                }));
+            }
+            let mut symptoms = join(tasks).await.into_iter().flat_map(|outcome| outcome.symptoms);
+            symptoms.find(|symptom| DATA_SLOS.get(symptom.kind as usize).is_none_or(misses))
+        })
+    }
+
+    /// The worst symptom that no question has had.
+    pub fn news<'a>(&self, outcome: &'a Outcome) -> Option<&'a Symptom> {
+        let new = outcome.symptoms.iter().filter(|symptom| !self.has_asked(symptom));
+        new.max_by_key(|symptom| symptom.harm())
+    }
+}
+
+/// The experiment in which one machine of a component dies.
+pub fn death(baseline: &Baseline, part: &str) -> Option<Experiment> {
+    experiments::all(baseline).into_iter().find(|experiment| {
+        (experiment.part(), experiment.effect(), experiment.demand)
+            == (Some(part), Some(Effect::Kill), Demand::Redundancy)
+    })
+}
+
+pub fn crash_of_a_writer(baseline: &Baseline) -> Experiment {
+    let writes = wiring::spots(&baseline.design, &|_, step| wiring::is_write(step));
+    let crash =
+        writes.first().and_then(|spot| death(baseline, wiring::service(&baseline.design, *spot)));
+    crash.unwrap_or_else(|| Experiment::own_load(baseline))
+}
+
+/// What a component does for a flow, whatever its name.
+#[derive(PartialEq)]
+pub struct Duty<'a> {
+    flow: &'a str,
+    kind: Kind,
+    data: Option<&'a str>,
+    /// Whether a service does it after the response.
+    is_job: bool,
+}
+
+pub fn duties<'a>(design: &'a Design, name: &str) -> Vec<Duty<'a>> {
+    let (Some(part), mut all) = (design.part(name), Vec::new()) else { return Vec::new() };
+    for flow in &design.flows {
+        let duty = |data, is_job| Duty { flow: &flow.name, kind: part.kind, data, is_job };
+        all.extend((flow.via.as_deref() == Some(name)).then(|| duty(None, false)));
+        for (nth, is_job) in flow.to.iter().flat_map(|to| design.reached(to)) {
+            let endpoint = &design.endpoints[nth];
+            all.extend((endpoint.address.service == name).then(|| duty(None, is_job)));
+            let steps = endpoint.stages.iter().flatten();
+            let calls = steps.filter(|step| {
+                part.kind != Kind::Service && step.verb.parts().any(|callee| callee == name)
+            });
+            all.extend(calls.map(|step| duty(step.verb.data(), false)));
+        }
+    }
+    all
+}

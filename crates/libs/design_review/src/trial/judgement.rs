@@ -1,0 +1,87 @@
+//! A verdict under a task and the charts of its SLOs, in a form that a worker can send.
+
+use super::witness::{PlainCue, Witness};
+use design::Design;
+use design_sim::engine::State;
+use design_sim::gauges::timeline::Quantity;
+use design_sim::goals::Line;
+use design_sim::simulation::Simulation;
+use design_sim::verdict::Judge;
+use serde::{Deserialize, Serialize};
+
+const SECOND: u64 = 1_000_000_000;
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Judgement {
+    pub foul: Option<String>,
+    pub slos: Vec<JudgedSlo>,
+    /// The seed that was worst for the first SLO that a run has missed.
+    pub missed_seed: Option<u64>,
+    /// What model checking has tried, in sentences.
+    pub scope: String,
+    pub caveats: Vec<String>,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct JudgedSlo {
+    /// Its key in the file, which several flows can share.
+    pub key: String,
+    pub label: String,
+    pub value: String,
+    pub is_met: bool,
+    pub why: String,
+    pub witness: Option<Witness>,
+}
+
+/// The figure of an SLO in one run.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct SloChart {
+    /// The label of the SLO, and its figure at the end.
+    pub slo: String,
+    pub value: String,
+    /// What the series shows.
+    pub label: String,
+    pub is_time: bool,
+    /// The worst value of each second.
+    pub series: Vec<f64>,
+}
+
+pub fn judge(model: Simulation, task: &str) -> Judgement {
+    let verdict = Judge::new(model, Design::read(task).ok().as_ref()).without_reruns().finish();
+    let lines = verdict.lines.into_iter().zip(verdict.why).zip(verdict.searched);
+    let slos = lines.map(|((Line { goal, label, value, is_met, .. }, why), searched)| {
+        let witness = searched.counterexample().map(|found| Witness {
+            fault: None,
+            cues: found.cues.iter().filter_map(PlainCue::of).collect(),
+            steps: found.steps,
+        });
+        JudgedSlo { key: goal.key().to_owned(), label, value, is_met, why, witness }
+    });
+    Judgement {
+        foul: verdict.foul,
+        slos: slos.collect(),
+        missed_seed: verdict.missed_seed,
+        scope: verdict.scope,
+        caveats: verdict.caveats.into_iter().map(str::to_owned).collect(),
+    }
+}
+
+pub fn chart(model: &Simulation, state: &State, line: &Line) -> SloChart {
+    let (quantity, mut series) = (line.goal.quantity().unwrap_or(Quantity::Answers), Vec::new());
+    for sample in &state.gauges.0.timeline.samples {
+        let (second, value) = (sample.end.div_ceil(SECOND) as usize, quantity.of(sample).max(0.0));
+        series.resize(second.max(series.len()), value);
+        series.last_mut().into_iter().for_each(|worst| *worst = value.max(*worst));
+    }
+    // The observer may find the first case only after the last request.
+    let first_case = series.iter().position(|value| *value > 0.0).map_or(0, |nth| nth + 1);
+    series.truncate(first_case.max(model.design.run.seconds as usize));
+    let label = match quantity {
+        Quantity::P99(Some(flow)) => format!("{}: {}", model.flow_name(flow), quantity.name()),
+        Quantity::Failures => "failed requests a second".to_owned(),
+        Quantity::Answers => "responses a second".to_owned(),
+        _ => quantity.name().to_owned(),
+    };
+    let is_time = matches!(quantity, Quantity::P99(_) | Quantity::OldestJob);
+    SloChart { slo: line.label.clone(), value: line.value.clone(), label, is_time, series }
+}
