@@ -22,7 +22,7 @@ mod menu;
 mod options;
 #[cfg(feature = "view")]
 mod page;
-mod review;
+pub mod review;
 mod templates;
 #[cfg(test)]
 mod tests;
@@ -34,7 +34,7 @@ pub mod wording;
 pub mod workspace;
 
 #[cfg(feature = "view")]
-pub use {gestures::hints::hint, page::Editor};
+pub use {gestures::hints::hint, page::Editor, page::focus};
 
 /// The style sheet of the editor.
 #[cfg(feature = "view")]

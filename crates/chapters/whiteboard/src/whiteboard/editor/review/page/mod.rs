@@ -18,17 +18,19 @@ use std::sync::Once;
 use web_sys::CssStyleSheet;
 use yew::{Html, html};
 
+pub static STYLE: &str = include_str!("style.css");
+
 pub fn draw(props: Props) -> Html {
     apart!(page_review_whiteboard, props, |props: Props| {
-        static STYLE: Once = Once::new();
-        STYLE.call_once(adopt_style);
+        static ADOPTED: Once = Once::new();
+        ADOPTED.call_once(adopt_style);
         html!(<Panel ..props />)
     })
 }
 
 fn adopt_style() {
     if let Ok(sheet) = CssStyleSheet::new()
-        && sheet.replace_sync(include_str!("style.css")).is_ok()
+        && sheet.replace_sync(STYLE).is_ok()
     {
         gloo::utils::document().adopted_style_sheets().push(&sheet);
     }
