@@ -202,7 +202,7 @@ mod tests {
     /// A knob that the command does not know would be dropped in silence.
     #[test]
     fn each_knob_is_honoured_or_named_as_left_out() {
-        // Details of a part that is named, and the sheet's figures, which no run depends on.
+        // Details of a part that is named, and knobs that this run does not depend on.
         let details =
             "workers queued-writes replica-lag pictures pictures-fraction picture-size years";
         // The round trip is measured.
