@@ -87,7 +87,9 @@ impl Component for App {
             (Route::Gallery, _) => html! { <Gallery /> },
             (Route::Terms, _) => self.list("Terms", &TERMS_PAGE),
             (Route::Numbers, _) => self.list("Numbers", &NUMBERS_PAGE),
-            (Route::Interview | Route::Cards, _) => self.list("Interview", &WAYS_PAGE),
+            (Route::Interview | Route::MockInterview(_) | Route::Cards, _) => {
+                self.list("Interview", &WAYS_PAGE)
+            }
             (Route::OnCall(_), _) => self.list("On call", &ON_CALL_PAGE),
             (Route::Teach, _) => self.list("Teach", &WAYS_PAGE),
             (Route::Lab { link, embed, many, real, guide, tab, .. }, Some(lab)) => {
@@ -140,7 +142,7 @@ impl App {
             Route::Terms => &TERMS_PAGE,
             Route::Numbers => &NUMBERS_PAGE,
             Route::OnCall(_) => &ON_CALL_PAGE,
-            Route::Interview | Route::Cards | Route::Teach => &WAYS_PAGE,
+            Route::Interview | Route::MockInterview(_) | Route::Cards | Route::Teach => &WAYS_PAGE,
             _ => return,
         };
         if page.here().is_none() {

@@ -11,8 +11,10 @@ pub enum Route {
     Terms,
     /// The labs' numbers beside those of their sources.
     Numbers,
-    /// The plan of eight days before an interview.
+    /// The problems of the mock interview, and the plan of eight days.
     Interview,
+    /// A mock interview, with the rest of the address: a problem, and perhaps a report.
+    MockInterview(String),
     /// The interview cards of all labs.
     Cards,
     /// What a teacher can do.
@@ -68,6 +70,8 @@ const TERMS: &str = "terms";
 const NUMBERS: &str = "numbers";
 /// The path of the plan before an interview.
 const INTERVIEW: &str = "interview";
+/// The path of a mock interview, before its problem.
+const MOCK: &str = "interview/mock/";
 /// The path of the interview cards.
 const CARDS: &str = "interview/cards";
 /// The path of the page for teachers.
@@ -98,16 +102,20 @@ impl Route {
             let (left, right, many) = (run("a="), run("b="), run(MANY));
             return Route::Compare { slug: slug.to_owned(), left, right, many };
         }
+        let with_query = |rest| [rest, if query.is_empty() { "" } else { "?" }, query].concat();
+        if let Some(problem) = path.strip_prefix(MOCK) {
+            return Route::MockInterview(with_query(problem));
+        }
         if let Some(case) =
             path.strip_prefix(ON_CALL).filter(|it| it.is_empty() || it.starts_with('/'))
         {
-            return Route::OnCall([case, if query.is_empty() { "" } else { "?" }, query].concat());
+            return Route::OnCall(with_query(case));
         }
         match path.strip_prefix("lab/") {
             _ if path.is_empty() => Route::Gallery,
             _ if path == TERMS => Route::Terms,
             _ if path == NUMBERS => Route::Numbers,
-            _ if path == INTERVIEW => Route::Interview,
+            _ if path == INTERVIEW || MOCK.strip_suffix('/') == Some(path) => Route::Interview,
             _ if path == CARDS => Route::Cards,
             _ if path == TEACH => Route::Teach,
             Some(slug) if !slug.contains('/') => {
@@ -147,6 +155,7 @@ impl Route {
             Route::Terms => ["#/", TERMS].concat(),
             Route::Numbers => ["#/", NUMBERS].concat(),
             Route::Interview => ["#/", INTERVIEW].concat(),
+            Route::MockInterview(rest) => ["#/", MOCK, rest].concat(),
             Route::Cards => ["#/", CARDS].concat(),
             Route::Teach => ["#/", TEACH].concat(),
             Route::OnCall(rest) => ["#/", ON_CALL, rest].concat(),
@@ -247,6 +256,7 @@ mod tests {
             Route::Terms,
             Route::Numbers,
             Route::Interview,
+            Route::MockInterview("chat?report=abc".to_owned()),
             Route::Cards,
             Route::Teach,
             lab("", None),

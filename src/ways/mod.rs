@@ -1,10 +1,11 @@
-//! The ways in beside the path: a plan for an interview, all interview cards, and a page for teachers.
+//! The ways in beside the path: the mock interview, a plan, all interview cards, and a page for teachers.
 //!
 //! They share one chunk, because each chunk adds its name and its digest to every first visit.
 
 mod cards;
 mod class;
 mod class_columns;
+mod mock_interview;
 pub mod place;
 mod plan;
 mod teach;
@@ -21,15 +22,22 @@ use yew::prelude::*;
 
 const STYLE: &str = css!(include_str!("../../style/ways.css"));
 
-/// The three pages, which come when one of them is wanted.
+/// The pages, which come when one of them is wanted.
 pub static WAYS_PAGE: Chunk<Draw<()>> = chunk!(page_ways: Draw<()> = draw);
 
 fn draw((): ()) -> Html {
     styles::adopt(STYLE);
     let (title, content) = match Route::read(&browser::fragment()) {
+        Route::MockInterview(address) => return mock_interview::page(address),
         Route::Cards => ("Interview cards", cards::cards()),
         Route::Teach => ("Teach with Faultline", teach::teach()),
-        _ => ("Prepare for an interview", plan::plan()),
+        _ => (
+            "Prepare for an interview",
+            tag!(div)
+                .child(mock_interview::offer())
+                .child(tag!(h2, class: "plan-title").text("A plan of eight days"))
+                .child(plan::plan()),
+        ),
     };
     gloo::utils::document().set_title(&[title, " · Faultline"].concat());
     let main = tag!(main, class: "way-in", id: "main").child(tag!(h1).text(title)).child(content);

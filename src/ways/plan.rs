@@ -9,13 +9,13 @@ use labs::roles::{self, Role};
 use widgets::tag;
 use widgets::tag::Tag;
 
-/// The page below its title.
+/// The plan below its heading.
 pub fn plan() -> Tag {
     let summary = summary(&DAYS.iter().flat_map(Step::all).collect::<Vec<_>>());
     let days = (1..).zip(DAYS).map(|(number, of)| day(number, of));
     tag!(div, class: "plan")
         .child(lead(
-            "Eight days for a system design interview. In each lab, follow the story and solve a challenge. Then \
+            "In each lab, follow the story and solve a challenge. Then \
              answer its interview card aloud. A day ends with a design problem: you draw a system, and a \
              simulation judges it. On the last day you are on call.",
         ))

@@ -4,6 +4,9 @@
 #[doc(hidden)]
 pub mod whiteboard;
 
+#[cfg(feature = "view")]
+#[doc(hidden)]
+pub use whiteboard::mock_interview;
 #[doc(hidden)]
 pub use whiteboard::{command, for_on_call, problems};
 

@@ -2,6 +2,11 @@
 
 #![doc(hidden)]
 
+pub mod api;
+pub mod attempt;
 pub mod deep_dive;
+pub mod estimate;
 pub mod problem;
+pub mod report;
+pub mod requirements;
 pub mod task;

@@ -10,6 +10,8 @@ mod editor;
 #[doc(hidden)]
 pub mod for_on_call;
 mod guide;
+#[cfg(feature = "view")]
+pub mod mock_interview;
 mod model;
 #[cfg(any(test, feature = "view"))]
 mod picture;

@@ -1,0 +1,99 @@
+use super::*;
+use crate::api::{Access, Use};
+use crate::report::Report;
+use serde_json::Value;
+
+/// An attempt as it was released. Never change it.
+const SAMPLE: &str = include_str!("format-1.json");
+
+fn shortener() -> Problem {
+    Problem::read(include_str!("../../../../chapters/whiteboard/problems/short-links.toml"))
+        .unwrap()
+}
+
+fn assert_kept(old: &Value, new: &Value) {
+    match old {
+        Value::Object(fields) => {
+            fields.iter().for_each(|(name, value)| assert_kept(value, &new[name]))
+        }
+        Value::Array(items) => {
+            items.iter().enumerate().for_each(|(nth, item)| assert_kept(item, &new[nth]))
+        }
+        _ => assert_eq!(old, new),
+    }
+}
+
+#[test]
+fn format_1_keeps_every_field() {
+    assert_kept(&SAMPLE.parse().unwrap(), &Attempt::read(SAMPLE).unwrap().write().parse().unwrap());
+}
+
+#[test]
+fn a_damaged_or_newer_text_is_refused() {
+    for text in ["", "{}", "null", &SAMPLE[..200], &"[".repeat(60_000), r#"{"format":1,"step":7}"#]
+    {
+        assert_eq!(Attempt::read(text), Err("its text is damaged"));
+    }
+    assert!(Attempt::read(r#"{"format":2}"#).unwrap_err().contains("newer"));
+}
+
+#[test]
+fn the_results_do_not_depend_on_the_order_of_the_problem() {
+    let (mut problem, attempt) = (shortener(), Attempt::read(SAMPLE).unwrap());
+    for _ in 0..2 {
+        let results = Report::new(&problem, &attempt).sections.map(|section| section.result);
+        assert_eq!(
+            results,
+            ["2 of 6 found", "2 of 3 right", "2 of 3 right", "1 of 1 SLOs met", "1 of 2 points"]
+        );
+        problem.questions.reverse();
+        problem.entities.reverse();
+    }
+}
+
+#[test]
+fn only_what_was_asked_is_known() {
+    let (problem, attempt) = (shortener(), Attempt::read(SAMPLE).unwrap());
+    let known = attempt.requirements(&problem);
+    assert_eq!((known.questions_left(), known.missed().count(), known.budget()), (3, 4, Some(480)));
+    assert!(!known.notes().concat().contains("p99"));
+    assert_eq!(Attempt::default().requirements(&problem).budget(), None);
+}
+
+#[test]
+fn a_link_gives_the_same_report_which_names_help_and_overtime() {
+    let markdown = |attempt| {
+        Report::new(&shortener(), attempt).markdown(None, |slug| Some(("Lab", slug.to_owned())))
+    };
+    let attempt = Attempt::read(SAMPLE).unwrap();
+    let (text, sent) = (markdown(&attempt), attempt.for_link());
+    assert_eq!(markdown(&sent), text);
+    for part in [
+        "1:40 over",
+        "repaired",
+        "given first design",
+        "supplied 1 fix",
+        "\\<db\\>",
+        "revisit\n\n- [Lab](<failover>)",
+    ] {
+        assert!(text.contains(part), "{part} in {text}");
+    }
+}
+
+#[test]
+fn a_defensible_call_is_right_and_a_wrong_one_is_corrected() {
+    let feed =
+        Problem::read(include_str!("../../../../chapters/whiteboard/problems/feed.toml")).unwrap();
+    let corrections = |problem: &Problem, reads: &str, writes: &str| {
+        let call = &problem.calls[0];
+        let uses = Access::ALL.into_iter().zip([reads, writes]).flat_map(|(access, keys)| {
+            keys.split(' ').map(move |key| Use(call.flow.clone(), access, key.to_owned()))
+        });
+        Choices { uses: uses.collect(), ..Choices::default() }.corrections(problem, call).concat()
+    };
+    assert_eq!(corrections(&shortener(), "link clicks", "clicks"), "");
+    assert!(corrections(&shortener(), "link", "").contains("must write Click count"));
+    assert!(corrections(&shortener(), "link", "link clicks").contains("need not write Link"));
+    assert_eq!([corrections(&feed, "feed", ""), corrections(&feed, "post", "")], ["", ""]);
+    assert!(corrections(&feed, "", "").contains("must read"));
+}

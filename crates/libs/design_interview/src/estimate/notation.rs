@@ -1,0 +1,111 @@
+//! A number as engineers type it: `1,000`, `0.1`, `1/10`, `1e6`, `2.5 × 10^8`, `2³⁰`.
+//!
+//! A text that two readers could understand in two ways is refused.
+
+/// A text that is read from its start.
+pub struct Reader<'a> {
+    /// The latest digits, if they are written as `1.500`. Many countries write thousands in this way.
+    pub doubtful: Option<&'a str>,
+    pub rest: &'a str,
+}
+
+pub const TIMES: &[&str] = &["*", "x", "X", "×", "·"];
+pub const DIVIDED_BY: &[&str] = &["/", "÷", "in"];
+
+const RAISED: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
+const FRACTIONS: [(&str, f64); 3] = [("½", 0.5), ("¼", 0.25), ("¾", 0.75)];
+
+pub fn begins(text: &str) -> bool {
+    text.strip_prefix('.').unwrap_or(text).starts_with(|sign: char| sign.is_ascii_digit())
+        || FRACTIONS.iter().any(|(sign, _)| text.starts_with(sign))
+}
+
+pub fn ambiguous(digits: &str) -> String {
+    format!("“{digits}” is ambiguous. Write thousands as in 1,500, and a fraction as in 1.5.")
+}
+
+impl Reader<'_> {
+    /// Takes one of some signs, if a number follows it.
+    pub fn take_operator(&mut self, signs: &[&str]) -> bool {
+        let after = signs.iter().find_map(|sign| self.rest.trim_start().strip_prefix(sign));
+        let after = after.map(str::trim_start).filter(|after| begins(after));
+        self.rest = after.unwrap_or(self.rest);
+        after.is_some()
+    }
+
+    /// Takes a number with its exponent. The text [`begins`] with one.
+    pub fn power(&mut self) -> Result<f64, String> {
+        for (sign, value) in FRACTIONS {
+            if let Some(rest) = self.rest.strip_prefix(sign) {
+                self.rest = rest;
+                return Ok(value);
+            }
+        }
+        let is_numeric = |sign: char| sign.is_ascii_digit() || sign == '.' || is_separator(sign);
+        let digits = self.rest
+            [..self.rest.find(|sign| !is_numeric(sign)).unwrap_or(self.rest.len())]
+            .trim_end();
+        self.rest = &self.rest[digits.len()..];
+        let base = decimal(digits).ok_or_else(|| ambiguous(digits))?;
+        if let Some(exponent) = self.exponent(&["e", "E"]) {
+            return Ok(base * 10f64.powi(exponent));
+        }
+        if digits.split_once('.').is_some_and(|(lead, rest)| may_lead(lead) && rest.len() == 3) {
+            self.doubtful = Some(digits);
+        }
+        Ok(base.powi(self.exponent(&["^", "**"]).or_else(|| self.raised()).unwrap_or(1)))
+    }
+
+    /// Takes one of some signs, and a whole number after it.
+    fn exponent(&mut self, signs: &[&str]) -> Option<i32> {
+        let text = signs.iter().find_map(|sign| self.rest.trim_start().strip_prefix(sign))?;
+        let text = text.trim_start();
+        let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
+        let rest = digits.trim_start_matches(|sign: char| sign.is_ascii_digit());
+        let exponent = text[..text.len() - rest.len()].parse().ok()?;
+        self.rest = rest;
+        Some(exponent)
+    }
+
+    /// Takes an exponent in raised digits.
+    fn raised(&mut self) -> Option<i32> {
+        let digit = |letter| RAISED.chars().position(|digit| digit == letter);
+        let digits = self.rest.chars().map_while(digit).map(|digit| digit as i32);
+        let exponent = digits.reduce(|sum, digit| sum.saturating_mul(10).saturating_add(digit))?;
+        self.rest = self.rest.trim_start_matches(|sign| RAISED.contains(sign));
+        Some(exponent)
+    }
+}
+
+/// Whether a character may stand between groups of digits.
+fn is_separator(character: char) -> bool {
+    character.is_whitespace() || matches!(character, ',' | '_' | '\'' | '’')
+}
+
+/// Whether digits may stand before the first group of three.
+fn may_lead(digits: &str) -> bool {
+    (1..=3).contains(&digits.len()) && !digits.starts_with('0')
+}
+
+/// The value of digits with their separators, if it is clear.
+fn decimal(text: &str) -> Option<f64> {
+    // A second point shows that points part the thousands. A comma before one or two last digits does not.
+    let text = match text.split_once(',') {
+        _ if text.matches('.').count() > 1 && !text.contains(',') => text.replace('.', ","),
+        Some((whole, places)) if places.len() < 3 || (whole == "0" && places.len() > 3) => {
+            [whole, ".", places].concat()
+        }
+        _ => text.to_owned(),
+    };
+    let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
+    let groups: Vec<&str> = whole.split(is_separator).collect();
+    if let [lead, middle @ .., last] = &groups[..] {
+        // India writes a million as 10,00,000.
+        let is_even = [2, 3].iter().any(|length| middle.iter().all(|group| group.len() == *length));
+        if !(may_lead(lead) && is_even && last.len() == 3) {
+            return None;
+        }
+    }
+    let digits: u128 = (groups.concat() + fraction).parse().ok()?;
+    Some(digits as f64 / 10f64.powi(fraction.len() as i32))
+}

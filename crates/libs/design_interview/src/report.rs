@@ -1,0 +1,240 @@
+//! The page on which an interview ends. It needs no simulation, and its lists are cut to fit one sheet of paper.
+
+use crate::attempt::{Attempt, Clock, MINUTES, Step, clock_time};
+use crate::deep_dive::{Repair, Round, TradeOff, trade_offs};
+use crate::estimate::Sheet;
+use crate::problem::Problem;
+use design::Design;
+use design::export::{destination, escape, mermaid};
+use number_words::{list, things};
+
+const TRADE_OFFS_MAX: usize = 6;
+const LABS_MAX: usize = 6;
+
+pub const SCOPE: &str = "Only what was computed is scored. Prose is not, and neither is the time. \
+                         A simulation compares designs. It predicts no production system.";
+
+pub struct Report {
+    pub title: String,
+    pub prompt: String,
+    /// What the clock has counted, in a sentence.
+    pub time: String,
+    /// The final design, unless its text is damaged.
+    pub design: Option<Design>,
+    pub sections: [Section; 5],
+    pub trade_offs: Vec<TradeOff>,
+    /// The slugs of the labs to revisit. Those for the lost points come first.
+    pub labs: Vec<String>,
+}
+
+/// The result of one step.
+pub struct Section {
+    pub step: Step,
+    /// “2 of 3 right”.
+    pub result: String,
+    /// Each finding, with whether it was right.
+    pub findings: Vec<(bool, String)>,
+    /// The help that the result rests on. It may be empty.
+    pub note: String,
+}
+
+impl Section {
+    /// A section whose result is the number of its right findings.
+    fn counted(step: Step, words: &str, findings: Vec<(bool, String)>) -> Section {
+        let right = findings.iter().filter(|(is_right, _)| *is_right).count();
+        let result = match findings.len() {
+            0 => "not judged".to_owned(),
+            all => format!("{right} of {all} {words}"),
+        };
+        Section { step, result, findings, note: String::new() }
+    }
+}
+
+impl Report {
+    pub fn new(problem: &Problem, attempt: &Attempt) -> Report {
+        let design = Design::read(attempt.final_design()).ok();
+        let mut labs = Vec::new();
+        for slug in attempt
+            .deep_dive
+            .labs()
+            .into_iter()
+            .chain(problem.labs.iter().map(|(slug, _)| slug.as_str()))
+        {
+            if labs.len() < LABS_MAX && !labs.iter().any(|known| known == slug) {
+                labs.push(slug.to_owned());
+            }
+        }
+        Report {
+            title: format!("Mock interview: {}", problem.name),
+            prompt: problem.prompt.clone(),
+            time: time(&attempt.clock),
+            sections: [
+                requirements(problem, attempt),
+                estimate(problem, attempt),
+                api(problem, attempt),
+                slos(attempt),
+                deep_dive(attempt),
+            ],
+            trade_offs: design.iter().flat_map(trade_offs).take(TRADE_OFFS_MAX).collect(),
+            design,
+            labs,
+        }
+    }
+
+    /// The report as a file. `lab` gives the title and the address of a slug.
+    pub fn markdown(
+        &self,
+        link: Option<&str>,
+        lab: impl Fn(&str) -> Option<(&'static str, String)>,
+    ) -> String {
+        let mut blocks = vec![
+            format!("# {}", escape(&self.title)),
+            format!("> {}", escape(&self.prompt)),
+            self.time.clone(),
+        ];
+        blocks.extend(
+            link.map(|link| format!("[Open this report in Faultline](<{}>)", destination(link))),
+        );
+        blocks
+            .extend(self.design.iter().map(|design| format!("```mermaid\n{}```", mermaid(design))));
+        for Section { step, result, findings, note } in &self.sections {
+            blocks.push(format!("## {}. {}: {result}", step.number(), step.name()));
+            blocks.push(
+                findings
+                    .iter()
+                    .map(|(is_right, text)| {
+                        format!("- {} {}\n", if *is_right { "✓" } else { "✕" }, escape(text))
+                    })
+                    .collect(),
+            );
+            blocks.push(note.clone());
+        }
+        blocks.push("## Trade-offs to say aloud".to_owned());
+        blocks.push(
+            self.trade_offs
+                .iter()
+                .map(|choice| format!("- **{}.** {}\n", choice.pattern, escape(&choice.words)))
+                .collect(),
+        );
+        blocks.push("## Labs to revisit".to_owned());
+        let labs = self.labs.iter().filter_map(|slug| lab(slug));
+        blocks.push(
+            labs.map(|(title, address)| format!("- [{title}](<{}>)\n", destination(&address)))
+                .collect(),
+        );
+        blocks.push(SCOPE.to_owned());
+        let blocks: Vec<_> =
+            blocks.iter().map(|block| block.trim_end()).filter(|block| !block.is_empty()).collect();
+        blocks.join("\n\n") + "\n"
+    }
+}
+
+/// How an attempt stands, in a few words for the list of problems.
+pub fn summary(attempt: &Attempt) -> String {
+    match attempt.step {
+        Step::Report => format!("Deep dive: {}", deep_dive(attempt).result),
+        step => format!("At step {}: {}", step.number(), step.name()),
+    }
+}
+
+fn time(clock: &Clock) -> String {
+    let counted = match (clock_time(clock.total()), clock.total().saturating_sub(MINUTES * 60)) {
+        (total, 0) => format!("{total} of {MINUTES} minutes"),
+        (total, over) => {
+            format!("{total}, which is {} over the {MINUTES} minutes", clock_time(over))
+        }
+    };
+    match clock.was_off {
+        true if clock.total() < 60 => "The clock was switched off.".to_owned(),
+        true => format!("The clock was off for some of the time. It counted {counted}."),
+        false => format!("The interview took {counted}."),
+    }
+}
+
+fn requirements(problem: &Problem, attempt: &Attempt) -> Section {
+    let questions = problem.questions.iter().filter(|question| !question.reveals.is_empty());
+    let findings = questions.map(|question| match attempt.asked.contains(&question.key) {
+        true => (true, question.notes.join(" · ")),
+        false => (false, ["Not asked: ", &question.notes.join(" · ")].concat()),
+    });
+    Section::counted(Step::Requirements, "found", findings.collect())
+}
+
+fn estimate(problem: &Problem, attempt: &Attempt) -> Section {
+    let findings = Sheet::of(problem).lines().into_iter().map(|line| {
+        let (is_right, words) = line.judge(attempt.text_of(line.key).unwrap_or_default());
+        (
+            is_right,
+            format!("{}: {words}. Exact: {}.", line.label, line.quantity.write(line.exact.value)),
+        )
+    });
+    Section::counted(Step::Estimate, "right", findings.collect())
+}
+
+fn api(problem: &Problem, attempt: &Attempt) -> Section {
+    let needed: Vec<_> = crate::api::on_board(problem).map(|entity| entity.name.clone()).collect();
+    let wrong = problem.entities.iter().filter(|entity| !attempt.api.is_right(entity));
+    let wrong: String = wrong
+        .map(|entity| {
+            format!(
+                " {} {}.",
+                entity.name,
+                if entity.data.is_empty() { "is not needed" } else { "was missing" }
+            )
+        })
+        .collect();
+    let mut findings = vec![(wrong.is_empty(), format!("Entities: {}.{wrong}", list(&needed)))];
+    for (call, flow) in problem.calls.iter().zip(&problem.design.flows) {
+        let is_right = attempt.api.corrections(problem, call).is_empty();
+        let corrected = if is_right { "" } else { "Corrected: " };
+        findings.push((
+            is_right,
+            format!("{corrected}{} {}.", call.signature, crate::api::promise(flow)),
+        ));
+    }
+    Section::counted(Step::Api, "right", findings)
+}
+
+fn slos(attempt: &Attempt) -> Section {
+    let progress = &attempt.deep_dive;
+    let findings = progress.slos.iter().map(|slo| {
+        (
+            slo.is_met,
+            [slo.label.as_str(), if slo.value.is_empty() { "" } else { ": " }, &slo.value].concat(),
+        )
+    });
+    let mut note =
+        "This is the design after the deep dive, under the problem’s load and faults.".to_owned();
+    if attempt.took_first_design {
+        note += " It began as the given first design.";
+    }
+    let shown = progress.rounds.iter().filter(|round| round.repair == Repair::Shown).count();
+    if shown > 0 {
+        note += &format!(" The interviewer supplied {}.", things(shown as u64, "fix", "fixes"));
+    }
+    Section { note, ..Section::counted(Step::Design, "SLOs met", findings.collect()) }
+}
+
+fn deep_dive(attempt: &Attempt) -> Section {
+    let finding = |round: &Round| {
+        let ((points, most), guess) =
+            (round.score(), if round.is_right { "right" } else { "wrong" });
+        (
+            points == most,
+            format!(
+                "{}. {}. The prediction was {guess}. {}.",
+                round.title,
+                round.finding,
+                round.repair.label()
+            ),
+        )
+    };
+    let (points, most) = attempt.deep_dive.score();
+    Section {
+        step: Step::DeepDive,
+        result: format!("{points} of {most} points"),
+        findings: attempt.deep_dive.answered().map(finding).collect(),
+        note: "A right prediction is one point. A design that holds, or an own fix, is another."
+            .to_owned(),
+    }
+}
