@@ -24,8 +24,9 @@ async function secondsUntil(text, button, until) {
   return seconds;
 }
 
-const read = (path) => readFileSync(new URL(path, DESIGNS), "utf8");
-for (const path of readdirSync(DESIGNS, { recursive: true }).sort()) {
+const read = (path) => readFileSync(new URL(path, DESIGNS), "utf8").split("\n[challenge]")[0];
+const problems = readdirSync(new URL("../problems/", DESIGNS)).map((name) => `../problems/${name}`);
+for (const path of [...problems, ...readdirSync(DESIGNS, { recursive: true })].sort()) {
   if (path.endsWith(".toml") && /^brief =/m.test(read(path))) {
     const seconds = await secondsUntil(read(path), "Run and judge", () => document.querySelector(".board-standing b"));
     console.log(`${path}: ${seconds.toFixed(2)} s`);

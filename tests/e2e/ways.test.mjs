@@ -74,9 +74,9 @@ for (const [viewport, colorScheme] of [[WIDE, "light"], [PHONE, "dark"]]) {
 test("the plan counts stories and briefs, leads to the first that is not done, and goes along", async () => {
   const { page, complaints, close } = await front();
   await page.evaluate(() => ["chat", "retry-storm"].forEach((lab) => localStorage.setItem(`faultline.progress.${lab}`, "story")));
-  await page.evaluate(() => localStorage.setItem("faultline.progress.whiteboard", "task-chat"));
+  await page.evaluate(() => localStorage.setItem("faultline.progress.whiteboard", "task-chat task-webhooks"));
   await link(page, INTERVIEW).click();
-  await page.getByText("3 of 28 stories and design problems done").waitFor();
+  await page.getByText("4 of 30 stories and design problems done").waitFor();
   const days = await page.locator(".plan h2").allTextContents();
   assert.deepEqual(days.map((day) => day.endsWith("✓ Done")), [false, false, false, false, false, true, false, false]);
   await page.getByRole("link", { name: "Go on: CDN" }).click();

@@ -48,6 +48,10 @@ const RIDES: Brief =
     drawn("rides", "Find the nearest driver", "Each driver reports a position every 4 s.");
 const CRAWLER: Brief =
     drawn("crawler", "Crawl the web politely", "One host has most pages, and a rate limit.");
+const CHECKOUT: Brief =
+    drawn("checkout", "Leave no order half done", "A customer pays, and gets no food.");
+const WEBHOOKS: Brief =
+    drawn("webhooks", "Deliver webhooks on time", "One dead customer blocks all others.");
 const TWO_REGIONS: Brief = drawn(
     "two-regions",
     "Serve two continents",
@@ -98,8 +102,8 @@ pub static DAYS: &[Day] = &[
         labs: &["database-scaling", "replicated-store", "failover"],
         briefs: &[TWO_REGIONS],
     },
-    Day { title: "Survive a crash", labs: &["chat", "retry-storm"], briefs: &[CHAT] },
-    Day { title: "Put it together", labs: &["blog", "architecture"], briefs: &[FEEDS] },
+    Day { title: "Survive a crash", labs: &["chat", "retry-storm"], briefs: &[CHAT, WEBHOOKS] },
+    Day { title: "Put it together", labs: &["blog", "architecture"], briefs: &[FEEDS, CHECKOUT] },
     Day { title: "Go on call", labs: &[], briefs: &OUTAGES },
 ];
 

@@ -312,9 +312,17 @@ fn fault_foul(solution: &Design, task: &Design, fault: &Fault) -> Option<String>
         |design: &Design, data: &str| design.home(data).is_some_and(|it| it.name == *name);
     let flows =
         task.flows.iter().zip(&solution.flows).all(|(was, is)| !is_there(was) || is_there(is));
-    let data =
-        task.data.iter().all(|it| !lives_there(task, &it.name) || lives_there(solution, &it.name));
     let kind = task.part(name)?.kind;
+    // A third party's data cannot move, and a missing write of it is lost. So an unfinished design is no foul.
+    let is_observed = |data: &String| {
+        kind == Kind::Outside
+            && task.run.goals.lost == Some(0)
+            && task.flows.iter().any(|flow| flow.writes.contains(data))
+    };
+    let data =
+        task.data.iter().map(|data| &data.name).all(|data| {
+            !lives_there(task, data) || lives_there(solution, data) || is_observed(data)
+        });
     let is_used = |design: &Design| {
         design.steps().any(|step| {
             step.verb.parts().any(|part| part == name)

@@ -31,7 +31,7 @@ const NO_FLOWS: &str = "the design has no [flows], so no request would be sent";
 /// Review a system design, judge it against its SLOs, or import it from traces.
 ///
 /// A design is a TOML file of components, data, endpoints, flows and service level objectives (SLOs).
-/// The lab Whiteboard shows and saves such files. `faultline design problems` writes ten to start from.
+/// The lab Whiteboard shows and saves such files. `faultline design problems` writes some to start from.
 #[derive(Debug, Args)]
 pub struct Design {
     #[command(subcommand)]
@@ -66,7 +66,7 @@ enum Action {
         json: bool,
     },
 
-    /// Write the ten design problems as files. Each has a naive design that misses an SLO.
+    /// Write the design problems as files. Each has a naive design that misses an SLO.
     ///
     /// If one of the files is there already, nothing is written, and the exit code is 64.
     #[command(name = "problems", visible_alias = "briefs")]

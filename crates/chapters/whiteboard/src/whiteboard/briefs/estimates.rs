@@ -31,6 +31,7 @@ pub enum Measure {
     Latency(&'static str),
     Connections,
     Duplicates,
+    Partial,
     OwnStale,
     Traffic,
 }
@@ -64,6 +65,7 @@ impl Figure {
             }
             Measure::Connections => tally.connections as f64 / 1e3 / seconds,
             Measure::Duplicates => observer.harm.duplicates.into(),
+            Measure::Partial => observer.anomalies.0.partial.into(),
             Measure::OwnStale => observer.lapses.0.own_stale.into(),
             Measure::Traffic => cost::traffic(tally).into(),
         }

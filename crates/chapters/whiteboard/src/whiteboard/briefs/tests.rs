@@ -7,11 +7,14 @@ use design::edit::task::empty_board;
 use design::{Design, syntax};
 use design_interview::problem::Problem;
 use design_sim::engine::{Engine, State};
-use design_sim::goals;
+use design_sim::goals::{self, Goal};
 use design_sim::simulation::Simulation;
 use design_sim::verdict::{Searched, Verdict, task};
 use kernel::{World, link};
 use lab_kit::Entry;
+
+/// The slices of a run between two looks at its goals.
+const SLICES: u32 = 50;
 
 fn design(text: &str) -> Design {
     Design::read(text).unwrap()
@@ -50,8 +53,32 @@ fn missed_at_once(text: &str) -> Vec<&'static str> {
     lines.filter(|line| !line.is_met).map(|line| line.goal.key()).collect()
 }
 
+/// Whether the first seed misses such a goal. The run stops at a miss that its rest cannot undo.
+fn misses_early(text: &str, is_meant: &dyn Fn(Goal) -> bool) -> bool {
+    use Goal::{Cost, Duplicates, Late, Lost, OwnStale, Partial, Stale, Throttled};
+    let model = super::judge::begin(text, None).unwrap().model;
+    let mut state = State::new(&model.plan, 1);
+    while !state.is_over() {
+        for _ in 0..SLICES {
+            if !state.is_over() {
+                Engine::simulate(&model.plan, &mut state);
+            }
+        }
+        let is_final = |goal| {
+            state.is_over()
+                || [Cost, Duplicates, Late, Lost, OwnStale, Partial, Stale, Throttled]
+                    .contains(&goal)
+        };
+        let lines = goals::lines(&model, &state);
+        if lines.iter().any(|line| !line.is_met && is_meant(line.goal) && is_final(line.goal)) {
+            return true;
+        }
+    }
+    false
+}
+
 pub(super) fn passes(text: &str) -> bool {
-    missed_at_once(text).is_empty() && judge(text).is_met()
+    !misses_early(text, &|_| true) && judge(text).is_met()
 }
 
 /// The name and the text of each design in a folder.
@@ -139,7 +166,7 @@ fn assert_cheats_fail(naive: &str, test: syntax::Entry<'_>) {
         match task::foul(&design(&text), &design(naive)) {
             Some(foul) => assert!(foul.contains(expected), "{edits:?}: {foul}"),
             None => assert!(
-                missed_at_once(&text).contains(&expected)
+                misses_early(&text, &|goal| goal.key() == expected)
                     || missed(&judge(&text)).contains(&expected),
                 "{edits:?}"
             ),
@@ -224,8 +251,10 @@ fn the_example_meets_its_goals() {
 #[test]
 fn an_empty_board_keeps_the_rules_and_answers_nothing() {
     for brief in ALL {
-        let verdict = judge(&empty_board(&design(brief.text)).write());
-        assert!(verdict.foul.is_none() && missed(&verdict).contains(&"answered"), "{}", brief.key);
+        let (naive, key) = (design(brief.text), brief.key);
+        let text = empty_board(&naive).write();
+        assert_eq!(task::foul(&design(&text), &naive), None, "{key}");
+        assert!(missed_at_once(&text).contains(&"answered"), "{key}");
     }
 }
 
