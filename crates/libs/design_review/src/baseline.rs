@@ -16,7 +16,7 @@ const WINDOW_EVENTS: f64 = 100_000.0;
 const IDLE_EVENTS: f64 = 3_000.0;
 const WINDOW_MAX: f64 = 700.0;
 /// The utilisation from which a resource is saturated.
-const SATURATED: f64 = 0.97;
+pub const SATURATED: f64 = 0.97;
 /// The seconds of a run that decides whether a busy design keeps up.
 const SOAK: u32 = 40;
 

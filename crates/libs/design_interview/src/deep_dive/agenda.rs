@@ -68,6 +68,9 @@ fn scenarios(subject: &Subject, baseline: &Baseline) -> Vec<Scenario> {
     let mut faults = experiments::all(baseline);
     faults
         .retain(|experiment| experiment.part().is_none_or(|part| !duties(design, part).is_empty()));
+    // Only clients that may go to any region can outlast the loss of one, and a candidate cannot move clients.
+    let has_anycast = design.flows.iter().any(|flow| design.is_anycast(flow));
+    faults.retain(|experiment| has_anycast || experiment.region().is_none());
     let faults = sorted(faults, |experiment| {
         let victim = experiment.part().and_then(|name| design.part(name));
         (victim.is_some_and(|part| part.kind == Kind::Cache).into(), 0)

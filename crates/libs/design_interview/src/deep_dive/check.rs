@@ -7,12 +7,12 @@ use crate::task;
 use design::{Design, Effect};
 use design_review::baseline::Baseline;
 use design_review::experiments::{self, Experiment};
-use design_review::schedule::{Task, join, join_until};
-use design_review::symptom::{Cause, Symptom};
+use design_review::schedule::{Task, join};
+use design_review::symptom::{self, Cause, Symptom};
 use design_review::trial::Judgement;
 use design_review::{Playback, Replay, wording};
 use design_sim::gauges::cost;
-use number_words::count;
+use number_words::{count, percentage};
 use std::rc::Rc;
 
 /// The share of a flow that a repair may cost without a fault.
@@ -94,9 +94,8 @@ impl<'a> Check<'a> {
             }
             let baseline = repaired.baseline(self.defect.load).await;
             self.without_faults(&baseline).await?;
-            let checks: Vec<Task<'_, _>> =
-                vec![Box::pin(self.experiment(&baseline)), Box::pin(self.keeps_slos(&repaired))];
-            join_until(checks, &Result::is_err).await.into_iter().collect()
+            self.experiment(&baseline).await?;
+            self.keeps_slos(&repaired).await
         })
     }
 
@@ -112,6 +111,13 @@ impl<'a> Check<'a> {
         {
             let why = format!("Without any fault: {}.", wording::harm(&overload));
             return reject_symptom(wording::title(design, &overload), &why, &overload);
+        }
+        if let Some(full) = symptom::of_saturation(baseline).filter(|_| is_load) {
+            return reject_symptom(
+                wording::title(design, &full),
+                "That leaves no headroom at this load.",
+                &full,
+            );
         }
         // The review excuses what a rate limit refuses. Those users are not served, though.
         let fails = |flow: &usize| match baseline.usual(*flow) {
@@ -223,13 +229,13 @@ impl<'a> Check<'a> {
             after.figure.1 = "none found".to_owned();
         }
         let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
-        Comparison {
-            figures: vec![
-                [before.figure.0, before.figure.1, after.figure.1],
-                ["cost a month".to_owned(), was, is],
-            ],
-            before: Rc::new(before.replay),
-            after: Rc::new(after.replay),
+        let mut figures = vec![[before.figure.0, before.figure.1, after.figure.1]];
+        if self.question.scenario == Scenario::Load {
+            let [was, is] = [&self.subject.baseline(defect.load).await, &baseline]
+                .map(|run| percentage((100.0 / run.headroom().max(1.0)).round() / 100.0));
+            figures.push(["highest utilisation".to_owned(), was, is]);
         }
+        figures.push(["cost a month".to_owned(), was, is]);
+        Comparison { figures, before: Rc::new(before.replay), after: Rc::new(after.replay) }
     }
 }

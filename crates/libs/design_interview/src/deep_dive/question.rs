@@ -93,14 +93,14 @@ impl Question {
                 });
                 (
                     "Launch day",
-                    format!("Clients send {rate} requests a second.{}", String::from_iter(faults)),
+                    format!("On this board, clients send {rate} requests a second.{}", String::from_iter(faults)),
                     "Which of these SLOs does your design miss?",
                     slo_choices(design, *asks_speed),
                 )
             }
             Scenario::Load => (
                 "Traffic grows",
-                format!("Today’s load is {rate} requests a second. Traffic climbs from zero to ten times that, and beyond."),
+                format!("Today’s load on this board is {rate} requests a second. Traffic climbs from zero to ten times that, and beyond."),
                 "Which component saturates first?",
                 design.parts.iter().map(|part| choice(&part.name, &part.name)).collect(),
             ),
@@ -118,7 +118,7 @@ impl Question {
             ),
             Scenario::Fault { experiment, watches_data } => (
                 &experiment.words[..],
-                fault_situation(experiment),
+                fault_situation(experiment) + " A client’s timeout counts as an error.",
                 "What will users see?",
                 fault_choices(experiment, *watches_data),
             ),
@@ -192,7 +192,7 @@ fn fault_situation(experiment: &Experiment) -> String {
 
 fn fault_choices(experiment: &Experiment, watches_data: bool) -> Vec<Choice> {
     let mut all = vec![
-        choice(NONE, "No new errors or timeouts: delays at worst"),
+        choice(NONE, "Nothing worse than delays"),
         choice(LASTING, "Errors that go on long after it is over"),
     ];
     match experiment.demand {

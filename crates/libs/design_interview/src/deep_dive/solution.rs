@@ -3,6 +3,7 @@
 use super::check::Check;
 use crate::task;
 use design::Design;
+use design::differences::differences;
 use design_review::repair::{self, Chain};
 use design_review::wording;
 use design_sim::gauges::cost;
@@ -50,13 +51,15 @@ pub async fn find(check: Check<'_>) -> Solution {
         && let Ok(reference) = Design::read(&check.subject.reference)
         && check.run(&reference, budget).await.is_ok()
     {
+        let reference = task::bare(&reference);
+        let changed = format!("What differs: {}.", differences(&reference, &check.subject.design));
         let replaced =
             "No small edit was found within the budget. So a model solution replaces your design.";
         return Solution {
             budget,
             hint: problem.hint.clone(),
-            design: Some(task::bare(&reference)),
-            changes: vec![replaced.to_owned(), problem.why.clone()],
+            design: Some(reference),
+            changes: vec![replaced.to_owned(), problem.why.clone(), changed],
         };
     }
     let hint = "The search has found no fix. You may find one, and skipping costs no point.";

@@ -2,7 +2,7 @@
 
 use super::causes;
 use super::kinds::{Cause, Harmed, Slo, Symptom};
-use crate::baseline::{Baseline, saturation};
+use crate::baseline::{Baseline, SATURATED, saturation};
 use crate::experiments::{Demand, Experiment, LONG};
 use crate::report::{Resource, Weakness};
 use crate::trial::{Counts, Observation, Violation, WARM_UP};
@@ -40,6 +40,25 @@ pub fn of_baseline(baseline: &Baseline) -> Vec<Symptom> {
     let overload = case.overload();
     let is_down = overload.is_some();
     overload.into_iter().chain(case.data(is_down)).collect()
+}
+
+/// A full resource as an overload, though no request may fail yet. Busy partitions can just be merging their jobs.
+pub fn of_saturation(baseline: &Baseline) -> Option<Symptom> {
+    let (experiment, run) = (&Experiment::own_load(baseline), &baseline.run);
+    let full = run
+        .usage
+        .iter()
+        .filter(|usage| usage.share >= SATURATED && usage.resource != Resource::Partitions);
+    let full = full.min_by_key(|usage| usage.resource)?;
+    let slowest = (0..run.totals.len()).max_by_key(|flow| run.totals[*flow].1.to_bits())?;
+    let (case, window) = (Case { baseline, experiment, run }, (run.length() / 2, run.length()));
+    let symptom = case.outage(
+        Weakness::Overload,
+        Harmed::Flows(vec![slowest]),
+        window,
+        Some((full.part, full.resource)),
+    );
+    Some(Symptom { shortfall: Some(full.share.max(1.0)), ..symptom })
 }
 
 pub fn of_run(baseline: &Baseline, experiment: &Experiment, run: &Rc<Observation>) -> Vec<Symptom> {

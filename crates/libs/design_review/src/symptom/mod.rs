@@ -4,5 +4,5 @@ mod causes;
 mod detect;
 mod kinds;
 
-pub use detect::{of_baseline, of_data, of_run};
+pub use detect::{of_baseline, of_data, of_run, of_saturation};
 pub use kinds::{Cause, Harmed, Slo, Symptom};

@@ -173,7 +173,7 @@ fn survival(
     let title = match errors {
         NONE => "The design holds",
         BRIEF => "The design holds, after some errors",
-        THROUGHOUT => "Requests fail, and the design recovers by itself",
+        THROUGHOUT => "Requests fail or time out, and the design recovers by itself",
         _ => "Requests fail, and the recovery is slow",
     };
     let design = &baseline.design;

@@ -6,7 +6,7 @@ use crate::deep_dive::subject::Subject;
 use design::Kind;
 use design_review::baseline::Baseline;
 use design_review::capacity::{self, two_digits};
-use design_review::symptom::Symptom;
+use design_review::symptom::{self, Symptom};
 use design_review::{Bottleneck, Resource, wording};
 use kernel::decimal::plain;
 use std::rc::Rc;
@@ -44,7 +44,11 @@ async fn ranking(
     };
     let mut all = Vec::from_iter(first);
     for next in capacity::estimate(&subject.trials, baseline).await {
-        if all.iter().all(|known| known.part != next.part) {
+        // A second shortage of one component is named too, such as a hot key behind too few cores.
+        let is_other = |known: &Bottleneck| {
+            known.part != next.part || known.resource != next.resource && next.factor < 1.0
+        };
+        if all.iter().all(is_other) {
             let factor = all.first().map_or(0.0, |first| first.factor).max(next.factor);
             all.push(Bottleneck { factor, ..next });
         }
@@ -77,12 +81,12 @@ pub async fn answer(subject: &Subject) -> Answer {
         None if first.factor < BEYOND * GROWTH => defect(subject, GROWTH).await,
         None => None,
     };
-    let next = all.iter().skip(1).take(2).map(|next| {
+    let next = all.iter().skip(1).take(3).map(|next| {
         format!(
-            " {} follows at about {} ({}).",
+            " {} ({}) follows at about {}.",
             next.part,
-            times(next.factor),
-            next.resource.label()
+            next.resource.label(),
+            times(next.factor)
         )
     });
     let verdict =
@@ -138,7 +142,9 @@ pub async fn answer(subject: &Subject) -> Answer {
 
 async fn defect(subject: &Subject, load: f64) -> Option<Defect> {
     let baseline = subject.baseline(load).await;
-    let symptom = subject.overload(&baseline).await?;
+    let symptom =
+        subject.overload(&baseline).await.filter(|overload| overload.bottleneck.is_some());
+    let symptom = symptom.or_else(|| symptom::of_saturation(&baseline))?;
     let (setup, is_required) =
         (Setup::new(Metric::of(&symptom), baseline.design.run.seconds), load == 1.0);
     Some(Defect {

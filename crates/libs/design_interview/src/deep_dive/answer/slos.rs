@@ -33,11 +33,15 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
     };
     let (title, why) = match (first, &verdict.foul) {
         (Some(slo), _) => {
+            let mut reasons = Vec::from_iter(
+                missed.iter().map(|other| &other.why[..]).filter(|why| *why != slo.why).take(1),
+            );
+            reasons.insert(0, &slo.why);
             let more = (missed.len() > 1)
                 .then(|| format!(" and {}", counted(missed.len() as u64 - 1, "other SLO")));
             (
                 format!("The design misses “{}”{}", slo.label, more.unwrap_or_default()),
-                slo.why.clone(),
+                reasons.join(" "),
             )
         }
         (None, Some(foul)) => {
