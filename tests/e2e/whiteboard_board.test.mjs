@@ -220,7 +220,7 @@ test("a folded board has the window, and notes and a title keep its verdict", as
 
   await page.getByRole("button", { name: "New", exact: true }).click();
   await page.getByRole("button", { name: "Start from an empty board" }).click();
-  await onBoard(page, "Or start from a template").click();
+  await onBoard(page, "Or start from a template, a file or traces").click();
   assert.equal(await page.locator(".board-templates button").count(), 5);
   await page.keyboard.press("Enter");
   await onBoard(page, "Title: Web app").waitFor();

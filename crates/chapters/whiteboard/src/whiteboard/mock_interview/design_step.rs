@@ -5,13 +5,15 @@ use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::hint;
 use design::{Design, Flow};
 use design_interview::task::{self, Gap};
-use lab_kit::measure::numbers::{amount, duration, large};
+use lab_kit::measure::numbers::{amount, count, duration};
 use std::rc::Rc;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
 const BY_PRESSES: &str = " Or press one, and then the other.";
+const SHARE: &str = "Sizes and prices are for that share. It is easier than the whole. \
+    A popular key gets less load, more of the data fits a cache, and fewer machines can fail.";
 const READY: &str = "Press a component to size it, or an arrow for its options. \
     Load and faults come in the deep dive.";
 
@@ -26,8 +28,8 @@ pub struct Props {
     pub budget: Option<u32>,
     /// The name of each flow, with its signature.
     pub api: Vec<(String, String)>,
-    /// The requests a second of the whole system.
-    pub estimated_rate: Option<f64>,
+    /// The board has one in so many requests of the whole system.
+    pub one_in: u32,
     pub on_text: Callback<String>,
     pub on_first_design: Callback<()>,
     pub on_done: Callback<()>,
@@ -71,8 +73,8 @@ pub fn DesignStep(props: &Props) -> Html {
     let top: Html = tag!(div, class: "design-step")
         .child(tag!(h2, class: "unseen").text("Design"))
         .child(next)
-        .child(tag!(ul, class: "goals", "aria-label": "API").children(calls))
-        .maybe(share(props))
+        .child(tag!(ul, "aria-label": "API").children(calls))
+        .maybe(share(props.one_in))
         .child(requirements(&props.slos))
         .into();
     let foot: Html = foot(props, status.obstacle.is_none()).into();
@@ -98,17 +100,16 @@ fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
 }
 
 /// The share of the estimated load that is simulated, and what that gives away.
-fn share(props: &Props) -> Option<Tag> {
-    let whole = props.estimated_rate?;
-    let one_in = (whole / props.task.flows.iter().map(|flow| flow.rate).sum::<f64>()).round();
-    (one_in > 1.0).then(|| {
+fn share(one_in: u32) -> Option<Tag> {
+    (one_in > 1).then(|| {
         tag!(p, class: "design-share")
-            .child(tag!(b).text(format!("The board has 1 in {} ", large(one_in))))
-            .text(format!(
-                "of the estimated {} requests a second, and prices only those. \
-                A share is easier: hot keys are cooler, more data fits a cache, and fewer machines can fail.",
-                large(whole)
-            ))
+            .child(
+                tag!(b).text(format!(
+                    "About 1 in {} estimated requests is simulated. ",
+                    count(one_in)
+                )),
+            )
+            .text(SHARE)
     })
 }
 

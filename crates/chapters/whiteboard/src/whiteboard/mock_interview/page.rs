@@ -11,7 +11,6 @@ use super::{api, diagram, estimate, requirements};
 use crate::whiteboard::problems;
 use design::Design;
 use design_interview::attempt::{Attempt, Step};
-use design_interview::estimate::Sheet;
 use design_interview::problem::Problem;
 use lab_kit::document;
 use std::rc::Rc;
@@ -242,9 +241,8 @@ fn design(form: Form<'_>, task: Rc<Design>) -> Html {
     let on_text =
         form.edit(|attempt, text: String| (attempt.design, attempt.step) = (text, Step::Design));
     let on_first_design = form.edit(|attempt, ()| attempt.took_first_design = true);
-    let (estimated_rate, on_done) =
-        (Some(Sheet::of(form.problem).peak_rate()), form.go_to::<()>(Step::DeepDive));
-    html!(<DesignStep {task} {text} slos={known.notes()} budget={known.budget()} {api} {estimated_rate} {on_text} {on_first_design} {on_done} />)
+    let (one_in, on_done) = (form.problem.scale.one_in, form.go_to::<()>(Step::DeepDive));
+    html!(<DesignStep {task} {text} slos={known.notes()} budget={known.budget()} {api} {one_in} {on_text} {on_first_design} {on_done} />)
 }
 
 fn deep_dive(form: Form<'_>, problem: Rc<Problem>) -> Html {

@@ -93,10 +93,12 @@ pub fn rules(given: &Design) -> Rc<Design> {
     Rc::new(task::bare(&task::rules(given)))
 }
 
-/// The design of a stored text. Without a readable one, the board has the clients.
+/// The design of a stored text. An empty or damaged text stands for the start.
 pub fn model(text: &str, given: &Design) -> Simulation {
     Simulation::of_text(text)
-        .or_else(|_| Simulation::of_text(&task::start(given).write()))
+        .ok()
+        .filter(|model| !model.design.flows.is_empty())
+        .or_else(|| Simulation::of_text(&task::start(given).write()).ok())
         .expect("the clients of a problem are a design")
 }
 

@@ -147,19 +147,21 @@ fn depends_on(design: &Design, later: &Step, earlier: &Step) -> bool {
 }
 
 impl Due {
-    /// Adds the step before the first that depends on it. A read of a cache alone becomes cache-aside.
+    /// Adds the step before the first that depends on it.
+    ///
+    /// It replaces a read of a cache alone, and is then cache-aside. Only a crawl must pass the cache by.
     fn add(&self, edit: &mut Edit) {
-        let Due { endpoint, step } = self.clone();
+        let Due { endpoint, mut step } = self.clone();
         let is_cached = |spot: &Spot| {
             matches!(&spot.step(&edit.design).verb, Verb::Read { data, from, or_else: None }
                 if step.verb.data() == Some(data) && is_cache(&edit.design, from))
         };
         let cached = Spot::all(&edit.design, endpoint).into_iter().find(is_cached);
-        if let (Verb::Read { from: home, .. }, Some(spot)) = (&step.verb, cached)
-            && let Verb::Read { or_else, .. } = &mut edit.step(spot).verb
+        if let (Verb::Read { data, from, or_else }, Some(spot)) = (&mut step.verb, cached)
+            && let Verb::Read { from: cache, .. } = edit.take(spot).verb
+            && edit.design.flows.iter().all(|flow| flow.fetches.as_ref() != Some(data))
         {
-            *or_else = Some(home.clone());
-            return;
+            *or_else = Some(std::mem::replace(from, cache));
         }
         let is_free =
             |stage: &&Vec<Step>| !stage.iter().any(|later| depends_on(&edit.design, later, &step));

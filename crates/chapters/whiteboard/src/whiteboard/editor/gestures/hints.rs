@@ -40,6 +40,7 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
         let endpoint = design.flows[gap.flow].to.as_ref().map(ToString::to_string);
         let advice = match gap.lack {
             Lack::Work => "Press its work to set the time, or add work with “+ step”.",
+            Lack::Promise(Promise::Fetch, _) => "A crawl must read each page without a cache.",
             Lack::Order(_) => "Press a step, and move it with ↑ or ↓.",
             _ => "Check the options of each step, or undo your last change.",
         };

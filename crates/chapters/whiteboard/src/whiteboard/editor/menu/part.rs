@@ -205,7 +205,14 @@ pub(super) fn endpoint(form: &mut Form, index: usize) {
     form.name("Name", &address.name, move |edit, name| {
         edit.readdress(index, &|it| it.name.clone_from(&name))
     });
-    let go = |edit: &mut Edit, to: &String| edit.readdress(index, &|it| it.service.clone_from(to));
+    let go = |edit: &mut Edit, to: &String| {
+        if *to != address.service {
+            // That service may have an endpoint of this name.
+            let free = edit.new_endpoint(to, &address.name, Vec::new());
+            edit.design.endpoints.pop();
+            edit.readdress(index, &|moved| moved.clone_from(&free));
+        }
+    };
     let services = design.parts.iter().filter(|part| part.kind == Kind::Service);
     let mut offers: Vec<_> =
         services.map(|part| form.offer(&part.name, &|edit| go(edit, &part.name))).collect();

@@ -132,7 +132,7 @@ impl Surface {
     pub(super) fn template_offer(&self, send: &Callback<Msg>) -> Option<Tag> {
         (self.map.hotspots.is_empty() && self.hub.task.borrow().is_none()).then(|| {
             tag!(button, class: "wb-offer", style: super::overlays::at(self.room().centre()))
-                .text("Or start from a template")
+                .text("Or start from a template, a file or traces")
                 .clicked(send.reform(|_| Msg::Bar(BarMsg::Templates)))
         })
     }
