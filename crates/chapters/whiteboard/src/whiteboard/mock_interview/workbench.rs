@@ -10,6 +10,7 @@ use design_sim::gauges::cost;
 use design_sim::simulation::Simulation;
 use kernel::Tone;
 use lab_kit::measure::numbers::count;
+use lab_kit::view::workspace::SharedState;
 use std::rc::Rc;
 use widgets::diagram::Canvas;
 use widgets::tag;
@@ -36,6 +37,8 @@ pub struct Workbench {
     reading: Rc<Reading>,
     rules: Rc<Design>,
     size: Measured,
+    /// What board and editor share.
+    shared: SharedState,
 }
 
 impl Component for Workbench {
@@ -45,7 +48,12 @@ impl Component for Workbench {
 
     fn create(ctx: &Context<Self>) -> Workbench {
         let props = ctx.props();
-        Workbench { reading: reading(props), rules: rules(&props.task), size: Measured::default() }
+        Workbench {
+            reading: reading(props),
+            rules: rules(&props.task),
+            size: Measured::default(),
+            shared: SharedState::default(),
+        }
     }
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
@@ -73,12 +81,13 @@ impl Component for Workbench {
             .child(tag!(div, class: "workbench-top").child(props.top.clone()))
             .child(editor)
             .child(tag!(div, class: "workbench-foot").child(props.foot.clone()));
-        tag!(div, class: "workbench")
+        let both: Html = tag!(div, class: "workbench")
             .child(side)
             .child(
                 tag!(div, class: "workbench-board").node_ref(self.size.node.clone()).child(board),
             )
-            .into()
+            .into();
+        html!(<ContextProvider<SharedState> context={self.shared.clone()}>{both}</ContextProvider<SharedState>>)
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {

@@ -43,8 +43,8 @@ fn names<'a>(traces: impl Iterator<Item = &'a Rc<Trace>>) -> String {
 
 /// The rate of a flow and its failures, or the names of its clients.
 pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
-    let source = reading.model.plan.source(flow);
-    if source.op.is_none() && reading.topic != Topic::Design {
+    let (source, has_run) = (reading.model.plan.source(flow), reading.topic != Topic::Design);
+    if has_run && source.op.is_none() {
         return (vec![Outcome::Nowhere.word().to_owned()], Colour::Lost);
     }
     if reading.model.plan.is_manual {
@@ -57,7 +57,8 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
             Colour::Lock,
         );
     }
-    if source.sessions.is_some_and(|it| it.connect.is_some()) && crowd.disconnected() > 0 {
+    if has_run && source.sessions.is_some_and(|it| it.connect.is_some()) && crowd.disconnected() > 0
+    {
         return (
             worded(&count(crowd.disconnected()), &[" disconnected", " offline", " off"]),
             Colour::Lost,
