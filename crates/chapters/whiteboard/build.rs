@@ -54,7 +54,7 @@ fn generate() -> Result<()> {
         write(name, &format!("&[{}]", String::from_iter(problems.iter().map(line))))
     };
     problems.sort_by_key(|problem| problem.number);
-    table("briefs", &problems, |problem| &problem.brief)?;
+    table("problems", &problems, |problem| &problem.brief)?;
     table("listed", &problems, |problem| &problem.listed)?;
     table("texts", &problems, |problem| &problem.text)?;
     write("tests", &String::from_iter(problems.iter().map(|problem| problem.test.as_str())))?;

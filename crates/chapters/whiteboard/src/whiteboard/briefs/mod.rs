@@ -34,7 +34,7 @@ pub struct Brief {
 }
 
 /// `build.rs` writes them from the folder `problems`.
-pub const ALL: &[Brief] = include!(concat!(env!("OUT_DIR"), "/briefs.rs"));
+pub const ALL: &[Brief] = include!(concat!(env!("OUT_DIR"), "/problems.rs"));
 
 /// The naive design of a brief.
 pub fn design(key: &str) -> Result<Design, String> {
