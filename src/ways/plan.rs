@@ -57,7 +57,7 @@ fn summary(steps: &[Step]) -> Tag {
     let (done, all) = (steps.iter().filter(|step| step.is_done()).count(), steps.len());
     let next = steps.iter().find(|step| !step.is_done()).map(|step| {
         let call = if done == 0 { "Start: " } else { "Go on: " };
-        tag!(a, class: "button next", href: step.address())
+        tag!(a, class: "button", href: step.address())
             .on_click(|_| follow(true))
             .text([call, step.title].concat())
     });

@@ -45,7 +45,7 @@ async function estimate(page) {
   await page.getByLabel("Storage").press("Enter");
   await see(page, "1.2 TB is 9.1 times too low");
   await page.getByLabel("Bandwidth").fill("4 ms");
-  await page.keyboard.press("Enter");
+  await page.getByLabel("Bandwidth").press("Enter");
   await see(page, "“ms” is not a unit of this field.");
   await assertAccessible(page);
   await page.getByLabel("Bandwidth").fill("4 Mbps");

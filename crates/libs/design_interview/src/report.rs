@@ -6,7 +6,7 @@ use crate::estimate::Sheet;
 use crate::problem::Problem;
 use design::Design;
 use design::export::{destination, escape, mermaid};
-use number_words::{list, things};
+use number_words::{count, list, things};
 
 const TRADE_OFFS_MAX: usize = 6;
 const LABS_MAX: usize = 6;
@@ -72,7 +72,7 @@ impl Report {
                 requirements(problem, attempt),
                 estimate(problem, attempt),
                 api(problem, attempt),
-                slos(attempt),
+                slos(problem, attempt),
                 deep_dive(attempt),
             ],
             trade_offs: design.iter().flat_map(trade_offs).take(TRADE_OFFS_MAX).collect(),
@@ -113,7 +113,7 @@ impl Report {
         blocks.push(
             self.trade_offs
                 .iter()
-                .map(|choice| format!("- **{}.** {}\n", choice.pattern, escape(&choice.words)))
+                .map(|choice| format!("- **{}:** {}\n", choice.pattern, escape(&choice.words)))
                 .collect(),
         );
         blocks.push("## Labs to revisit".to_owned());
@@ -195,7 +195,7 @@ fn api(problem: &Problem, attempt: &Attempt) -> Section {
     Section::counted(Step::Api, "right", findings)
 }
 
-fn slos(attempt: &Attempt) -> Section {
+fn slos(problem: &Problem, attempt: &Attempt) -> Section {
     let progress = &attempt.deep_dive;
     let findings = progress.slos.iter().map(|slo| {
         (
@@ -203,8 +203,7 @@ fn slos(attempt: &Attempt) -> Section {
             [slo.label.as_str(), if slo.value.is_empty() { "" } else { ": " }, &slo.value].concat(),
         )
     });
-    let mut note =
-        "This is the design after the deep dive, under the problem’s load and faults.".to_owned();
+    let mut note = "This is the design after the deep dive.".to_owned();
     if attempt.took_first_design {
         note += " It began as the given first design.";
     }
@@ -212,17 +211,23 @@ fn slos(attempt: &Attempt) -> Section {
     if shown > 0 {
         note += &format!(" The interviewer supplied {}.", things(shown as u64, "fix", "fixes"));
     }
+    if problem.scale.one_in > 1 {
+        note += &format!(
+            " Only 1 in {} requests was simulated and priced.",
+            count(problem.scale.one_in)
+        );
+    }
     Section { note, ..Section::counted(Step::Design, "SLOs met", findings.collect()) }
 }
 
 fn deep_dive(attempt: &Attempt) -> Section {
     let finding = |round: &Round| {
         let ((points, most), guess) =
-            (round.score(), if round.is_right { "right" } else { "wrong" });
+            (round.score(), if round.is_right { "Right" } else { "Wrong" });
         (
             points == most,
             format!(
-                "{}. {}. The prediction was {guess}. {}.",
+                "{}. {}. {guess} prediction. {}: {points} of {most}.",
                 round.title,
                 round.finding,
                 round.repair.label()
@@ -234,7 +239,7 @@ fn deep_dive(attempt: &Attempt) -> Section {
         step: Step::DeepDive,
         result: format!("{points} of {most} points"),
         findings: attempt.deep_dive.answered().map(finding).collect(),
-        note: "A right prediction is one point. A design that holds, or an own fix, is another."
+        note: "A right prediction is one point. Needing no fix, or making your own, is another."
             .to_owned(),
     }
 }

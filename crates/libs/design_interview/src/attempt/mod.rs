@@ -164,6 +164,11 @@ impl Attempt {
         self.checked.iter().any(|key| key == field)
     }
 
+    /// The dollars a month that the deep dive has added to the problem's budget.
+    pub fn extra_budget(&self) -> u32 {
+        self.deep_dive.rounds.iter().fold(0, |sum, round| sum.saturating_add(round.granted))
+    }
+
     pub fn final_design(&self) -> &str {
         self.deep_dive.final_design(&self.design)
     }

@@ -70,11 +70,6 @@ impl Sheet {
         Sheet { scale: problem.scale.clone(), loads: loads.collect() }
     }
 
-    /// The requests a second at the peak.
-    pub fn peak_rate(&self) -> f64 {
-        self.loads.iter().map(|(_, load)| self.scale.peak_rate(load)).sum()
-    }
-
     /// Throughput, storage and bandwidth. A line whose result is zero is left out.
     pub fn lines(&self) -> Vec<Line> {
         let line = |key, label, scope: &str, quantity, [exact, paper]: [Working; 2]| Line {

@@ -27,6 +27,13 @@ pub fn draw(form: Form<'_>) -> Tag {
                 .children(entities.into_iter().map(|entity| entity_card(form, entity))),
         )
         .maybe(calls);
+    let is_open = |call: &&Call| choices.uses.iter().all(|Use(flow, ..)| *flow != call.flow);
+    let open_call = problem
+        .calls
+        .iter()
+        .find(is_open)
+        .filter(|_| choices.are_entities_checked && !choices.are_calls_checked);
+    let reminder = open_call.map(|call| note(["Still to choose: ", &call.signature].concat()));
     let check = |is_empty: bool| tag!(button, class: "mock-next go", disabled: is_empty);
     let button = if !choices.are_entities_checked {
         check(choices.entities.is_empty())
@@ -35,7 +42,7 @@ pub fn draw(form: Form<'_>) -> Tag {
             }))
             .text("Check the entities")
     } else if !choices.are_calls_checked {
-        check(choices.uses.is_empty())
+        check(open_call.is_some())
             .clicked(form.edit_and_focus(Some("#mock-calls".to_owned()), |attempt, _| {
                 attempt.api.are_calls_checked = true
             }))
@@ -47,9 +54,10 @@ pub fn draw(form: Form<'_>) -> Tag {
         "Name the entities and the API",
         "An entity is a kind of record. Press all that apply. Your first answer counts.",
     )
+    .maybe((!choices.are_entities_checked).then(|| features(form)))
     .child(work)
-    .child(board_contents(form))
-    .child(tag!(div, class: "mock-foot").child(button))
+    .maybe(choices.are_entities_checked.then(|| board_contents(form)))
+    .child(tag!(div, class: "mock-foot").child(button).maybe(reminder))
 }
 
 fn toggle<T: PartialEq>(chosen: &mut Vec<T>, choice: T) {
@@ -72,6 +80,7 @@ fn entity_card(form: Form<'_>, entity: &Entity) -> Tag {
     let verdict = match (entity.is_optional, entity.data.is_empty()) {
         (true, _) => "Fine either way. ",
         (false, true) => "Not needed. ",
+        (false, false) if !choices.is_right(entity) => "Missing. ",
         (false, false) => "Needed. ",
     };
     let reason = || {
@@ -116,12 +125,17 @@ fn call_row(form: Form<'_>, call: &Call) -> Tag {
         .maybe(verdict)
 }
 
+fn features(form: Form<'_>) -> Tag {
+    let calls = form.problem.calls.iter().map(|call| tag!(li).text(call.does.clone()));
+    side("What the system does").child(tag!(ul, class: "mock-notes").children(calls))
+}
+
 /// The names that the checked entities and calls have on the board.
 fn board_contents(Form { problem, attempt, .. }: Form<'_>) -> Tag {
     let row = |from: &str, kind, name: String| {
         tag!(li).text([from, " → ", kind].concat()).child(tag!(code).text(name))
     };
-    let data = on_board(problem).filter(|_| attempt.api.are_entities_checked);
+    let data = on_board(problem);
     let flows =
         problem.calls.iter().zip(&problem.design.flows).filter(|_| attempt.api.are_calls_checked);
     let rows = tag!(ul, class: "mock-notes")
@@ -130,8 +144,6 @@ fn board_contents(Form { problem, attempt, .. }: Form<'_>) -> Tag {
             row(&call.signature, "flow ", flow.name.clone()).child(note(promise(flow)))
         }));
     side("On your board")
-        .child(note(
-            "Once checked and corrected, the entities become its data, and the calls its flows.",
-        ))
+        .child(note("The corrected entities become its data, and the calls its flows."))
         .child(rows)
 }

@@ -45,8 +45,9 @@ fn givens(form: Form<'_>, Sheet { scale, loads }: &Sheet) -> Tag {
             .filter(|(_, size)| *size > 0.0);
         let sizes: Vec<_> =
             sizes.map(|(verb, size)| [verb, &Quantity::Size.write(size)].concat()).collect();
-        fact(format!("{} {} a day for each", count(load.daily), load.noun))
-            .maybe((!sizes.is_empty()).then(|| note(format!("One {}.", sizes.join(" and ")))))
+        fact(format!("Each has {} {} a day", count(load.daily), load.noun)).maybe(
+            (!sizes.is_empty()).then(|| note(format!("One of these {}.", sizes.join(" and ")))),
+        )
     });
     let facts = tag!(ul, class: "mock-notes")
         .child(fact(format!("{} {}", count(scale.users), scale.who)))

@@ -111,7 +111,7 @@ impl Component for Interview {
             }
             Msg::Edit(edit) if !is_outdated => {
                 (edit.apply)(&mut self.attempt);
-                self.focus = edit.focus.or(self.focus.take());
+                self.focus = edit.focus;
             }
             Msg::Seconds(seconds) if !is_outdated => {
                 self.attempt.clock.count(self.attempt.step, seconds)
@@ -205,14 +205,12 @@ impl Interview {
 fn steps(form: Form<'_>) -> Tag {
     let button = |step: Step| {
         let is_shown = step == form.attempt.shown();
-        let sign = if step == Step::Report { "≡".to_owned() } else { step.number().to_string() };
+        let is_timed = step != Step::Report;
         tag!(button, "aria-current": is_shown.then_some("step"), disabled: step > form.attempt.step)
             .clicked(form.go_to(step))
-            .child(tag!(b, "aria-hidden": "true").text(sign))
+            .maybe(is_timed.then(|| tag!(b, "aria-hidden": "true").text(step.number())))
             .child(tag!(span).text(step.name()))
-            .maybe(
-                (step != Step::Report).then(|| tag!(small).text(format!("{} min", step.minutes()))),
-            )
+            .maybe(is_timed.then(|| tag!(small).text(format!("{} min", step.minutes()))))
     };
     tag!(nav, class: "mock-steps", "aria-label": "Steps").children(Step::ALL.map(button))
 }

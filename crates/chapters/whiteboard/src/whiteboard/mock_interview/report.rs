@@ -101,7 +101,7 @@ impl Component for ReportPage {
         let Props { problem, attempt, is_sent, host } = ctx.props();
         let report = Report::new(problem, attempt);
         let trade_offs = report.trade_offs.iter().map(|choice| {
-            tag!(li).child(tag!(b).text([choice.pattern, ". "].concat())).text(choice.words.clone())
+            tag!(li).child(tag!(b).text([choice.pattern, ": "].concat())).text(choice.words.clone())
         });
         let labs = report.labs.iter().filter_map(|slug| (host.lab)(slug));
         let labs = labs.map(|(title, address)| tag!(li).child(tag!(a, href: address).text(title)));
@@ -131,16 +131,17 @@ impl Component for ReportPage {
 
 impl ReportPage {
     fn tools(&self, ctx: &Context<Self>, report: &Report) -> Tag {
-        let Props { problem, is_sent, host, .. } = ctx.props();
+        let Props { problem, attempt, is_sent, host } = ctx.props();
         let (address, onward) = if *is_sent {
             (problem.key.as_str(), "Try this problem yourself")
         } else {
             ("", "Choose another problem")
         };
-        let board = report.design.as_ref().zip((host.lab)(Whiteboard::CARD.slug)).map(
-            |(design, (_, lab))| {
-                let packed = document::pack(&task::judged(design, &problem.design).write());
-                tag!(a, class: "button", href: format!("{lab}?design={packed}&seed=1"))
+        let board = report.design.as_ref().map(|design| {
+                let mut judged = task::judged(design, &problem.design);
+judged.run.goals.cost = judged.run.goals.cost.map(|cost| cost.saturating_add(attempt.extra_budget()));
+let packed = document::pack(&judged.write());
+                tag!(a, class: "button", href: format!("#/lab/{}?design={packed}&seed=1", Whiteboard::CARD.slug))
                     .text("Open on the whiteboard")
             },
         );
