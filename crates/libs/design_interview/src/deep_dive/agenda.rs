@@ -106,7 +106,10 @@ async fn choose(subject: &Subject, baseline: &Baseline, all: Vec<Scenario>) -> O
         });
         for (nth, outcome) in batch.iter().zip(join(tasks.collect()).await) {
             weak.extend(subject.news(&outcome).map(|symptom| (*nth, symptom.harm())));
-            holding.extend(wording::survived(baseline, &outcome).map(|_| *nth));
+            // Dead letters are no finding, and are worse than delays. So no choice would be true.
+            let holds =
+                outcome.run.dead_letters == 0 && wording::survived(baseline, &outcome).is_some();
+            holding.extend(holds.then_some(*nth));
         }
         let is_found = if wants_holding { !holding.is_empty() } else { !weak.is_empty() };
         if is_found || done * BATCH >= TRIED_MAX && weak.len() + holding.len() > 0 {

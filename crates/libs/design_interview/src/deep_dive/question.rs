@@ -17,6 +17,9 @@ pub const THROUGHOUT: &str = "throughout";
 pub const LASTING: &str = "lasting";
 pub const HARM: &str = "harm";
 
+/// The choice that refers to the others, and so stands last.
+const ALL_MET: &str = "None: it meets all of these";
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum Scenario {
     /// The problem's SLOs under its own faults. After an overload that was left, those on speed are no question.
@@ -130,8 +133,9 @@ impl Question {
             );
         }
         let (title, salt) = (title.to_owned(), scenario.key() + &rate);
-        let choices =
-            kernel::order::sorted(choices, |choice| (Fingerprint::of(&(&salt, &choice.key)), 0));
+        let choices = kernel::order::sorted(choices, |choice| {
+            ((choice.label == ALL_MET).into(), Fingerprint::of(&(&salt, &choice.key)))
+        });
         Question { scenario, load, title, situation, ask, choices }
     }
 }
@@ -173,8 +177,8 @@ fn slo_choices(design: &Design, asks_speed: bool) -> Vec<Choice> {
     if !asks_speed && lines.iter().filter(|line| !is_speed(line.goal)).count() > 1 {
         lines.retain(|line| !is_speed(line.goal));
     }
-    let slos = lines.iter().map(|line| choice(&line.label, &line.label));
-    slos.chain([choice(NONE, "It meets all of these")]).collect()
+    let slos = lines.iter().map(|line| choice(&line.label, &format!("“{}”", line.label)));
+    slos.chain([choice(NONE, ALL_MET)]).collect()
 }
 
 /// The review lengthens a fault whose outcome is open, so the words leave its length out.

@@ -203,6 +203,8 @@ const PROBLEMS: &[(&str, &str)] = &[
     (shipped!("problems/rides"), shipped!("designs/solutions/rides-memory")),
     (shipped!("problems/tickets"), shipped!("designs/solutions/tickets-if-free")),
     (shipped!("problems/short-links"), shipped!("designs/solutions/short-links-batch")),
+    (shipped!("problems/webhooks"), shipped!("designs/solutions/webhooks-work-queue")),
+    (shipped!("problems/checkout"), shipped!("designs/solutions/checkout-outbox")),
 ];
 
 #[test]

@@ -293,6 +293,9 @@ impl Sidebar<'_> {
             .child(self.button("", "Skip", Command::Next));
         let status = match self.session.is_checking() {
             true => self.waiting("Running the same experiment…"),
+            false if has_no_fix => {
+                tag!(small, role: "status").text("The search has found no fix to show.")
+            }
             false => tag!(small).text("Only your own fix earns the point. The hint is free."),
         };
         tag!(div, class: "dive-text").child(status).child(actions)

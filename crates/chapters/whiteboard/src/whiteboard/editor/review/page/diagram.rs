@@ -39,7 +39,8 @@ fn components(reading: &Reading, board: &Board, picked: &str, on_pick: &Callback
         let Thing::Part(part) = node.thing else { return None };
         let (name, on_pick) = (reading.model.part_name(part).to_owned(), on_pick.clone());
         let area = rect(node.shape.with(node.label)).inset(-2.0, -4.0);
-        let group = tag!(g, class: "review-choice", "data-picked": name == picked);
+        let group = tag!(g, class: "review-choice", "data-picked": name == picked)
+            .child(rect(node.shape).inset(-4.0, -3.0).draw("review-ring", 8.0));
         Some(group.child(controls::button(area, format!("Choose {name}"), Vec::new(), move || {
             on_pick.emit(name.clone())
         })))
