@@ -57,6 +57,12 @@ fn count(number: f64) -> String {
     Quantity::Count.write(number)
 }
 
+/// The mean requests of one user in a day: “6 clicks”, “1.0 posts”.
+pub fn daily_requests(load: &Load) -> String {
+    let number = count(load.daily);
+    format!("{number}{} {}", if number == "1" { ".0" } else { "" }, load.noun)
+}
+
 /// A number rounded to its first digit.
 fn one_digit(number: f64) -> f64 {
     let unit = (-30..60).map(|power| 10f64.powi(power)).take_while(|unit| *unit <= number).last();
@@ -112,7 +118,7 @@ impl Sheet {
             let size = size.map(|size| size(load));
             if size != Some(0.0) {
                 let each = size.map(|size| format!(" × {}", bytes(size))).unwrap_or_default();
-                terms.push(format!("{} {}{each}", count(load.daily), load.noun));
+                terms.push(daily_requests(load) + &each);
                 sum += load.daily * size.unwrap_or(1.0);
             }
         }

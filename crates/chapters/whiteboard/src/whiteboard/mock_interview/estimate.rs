@@ -2,7 +2,7 @@
 
 use super::form::{Form, mark, note, side};
 use design_interview::attempt::Step;
-use design_interview::estimate::{LETTERS_MAX, Line, Quantity, Sheet, Working};
+use design_interview::estimate::{LETTERS_MAX, Line, Quantity, Sheet, Working, daily_requests};
 use design_interview::problem::Reveal;
 use web_sys::HtmlInputElement;
 use widgets::tag;
@@ -45,7 +45,7 @@ fn givens(form: Form<'_>, Sheet { scale, loads }: &Sheet) -> Tag {
             .filter(|(_, size)| *size > 0.0);
         let sizes: Vec<_> =
             sizes.map(|(verb, size)| [verb, &Quantity::Size.write(size)].concat()).collect();
-        fact(format!("Each has {} {} a day", count(load.daily), load.noun)).maybe(
+        fact(format!("Each has {} a day", daily_requests(load))).maybe(
             (!sizes.is_empty()).then(|| note(format!("One of these {}.", sizes.join(" and ")))),
         )
     });
