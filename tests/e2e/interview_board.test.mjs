@@ -29,7 +29,7 @@ test("a finger draws from the clients on, sees nothing unasked, and saves only i
       await onBoard(page, name).tap();
     }
   }
-  await hint("Each call works");
+  await hint("Each call reaches its data");
   assert.ok(await button("Start the deep dive").isEnabled());
   assert.deepEqual(await violations(page), []);
 

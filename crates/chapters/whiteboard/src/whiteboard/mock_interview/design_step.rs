@@ -61,7 +61,7 @@ impl Status {
 pub fn DesignStep(props: &Props) -> Html {
     let Props { task, text, on_text, .. } = props;
     let status = use_memo((text.clone(), task.clone()), Status::of);
-    let ready = || ("Each call works under a light load.".to_owned(), READY.to_owned());
+    let ready = || ("Each call reaches its data.".to_owned(), READY.to_owned());
     let (state, advice) = status.obstacle.clone().unwrap_or_else(ready);
     let next = tag!(p, id: "design-next", role: "status", "data-ready": status.obstacle.is_none())
         .child(tag!(b).text(state))
@@ -85,7 +85,7 @@ pub fn DesignStep(props: &Props) -> Html {
 fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
     let signature = props.api.iter().find(|(name, _)| *name == flow.name);
     let (class, state, sign) =
-        if is_done { ("tone-ok", "works", "✓") } else { ("tone-soft", "to do", "○") };
+        if is_done { ("tone-ok", "done", "✓") } else { ("tone-soft", "to do", "○") };
     let work = match flow.work.as_micros() {
         0 => String::new(),
         micros => format!(" × {} CPU", duration(micros as f64 / 1e6)),

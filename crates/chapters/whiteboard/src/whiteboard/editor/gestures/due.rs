@@ -245,7 +245,7 @@ impl Choices {
             let mut labels = Vec::from_iter(all.iter().map(Due::label));
             labels.dedup();
             labels[1..].iter_mut().for_each(|label| label[..1].make_ascii_lowercase());
-            offer!(self, format!("{} ({} steps)", list(&labels), all.len()), [all] move |edit| {
+            offer!(self, format!("{} ({}\u{a0}steps)", list(&labels), all.len()), [all] move |edit| {
                 all.iter().for_each(|due| due.add(edit));
                 edit.place = Some(Place::Outline(all[0].endpoint));
             });

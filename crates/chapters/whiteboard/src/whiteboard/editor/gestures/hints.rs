@@ -46,19 +46,23 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
         };
         return format!("See the steps of {} below. {advice}", endpoint.unwrap_or_default());
     };
-    let thing = match held {
-        Held::Flow(flow) => design.flows[flow].name.clone(),
-        Held::Part(part) => design.parts[part].name.clone(),
-        _ if tools().take(PINNED).any(|tool| tool.held == held) => format!("“{}”", held.label()),
-        _ => format!("“{}” from “Search”", held.label()),
-    };
     let place = match target {
         Target::Part(part) => &design.parts[part].name,
         _ => &design.flows[gap.flow].name,
+    };
+    let words = match held {
+        Held::Flow(flow) => format!("Drag {} onto {place}.", design.flows[flow].name),
+        Held::Part(part) => {
+            format!("Press the ⊕ of {place}, and then {}.", design.parts[part].name)
+        }
+        _ if tools().take(PINNED).any(|tool| tool.held == held) => {
+            format!("Drag “{}” onto {place}.", held.label())
+        }
+        _ => format!("Drag “{}” from “Search” onto {place}.", held.label()),
     };
     let other = match gap.lack {
         Lack::Promise(Promise::Receive, _) => " Or let the client poll, with “+ step”.",
         _ => "",
     };
-    format!("Drag {thing} onto {place}.{other}")
+    words + other
 }

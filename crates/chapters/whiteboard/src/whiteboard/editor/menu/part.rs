@@ -171,7 +171,10 @@ pub(super) fn part(form: &mut Form, index: usize) {
     });
     for (it, _) in part.kind.settings() {
         form.is_fixed = form.is_task() && part.kind.is_given(*it);
+        // In a task, a database is sized by its given speed.
+        let is_speed = form.is_fixed && (part.kind, *it) == (Kind::Store, Setting::Work);
         form.is_minor = !part.kind.is_managed()
+            && !is_speed
             && (it.is_given() && *it != Setting::Limit
                 || matches!(
                     it,

@@ -75,7 +75,7 @@ fn a_drop_offers_what_the_flows_lack_before_all_else() {
     assert_eq!(
         Vec::from_iter(usual.iter().map(|choice| &choice.label)),
         [
-            "Read link, add 1 to clicks and write a new link (3 steps)",
+            "Read link, add 1 to clicks and write a new link (3\u{a0}steps)",
             "Read link, in open",
             "Add 1 to clicks, in open",
             "Write a new link, in create"

@@ -3,11 +3,12 @@
 use super::arrows::Line;
 use super::notes::{both, worded};
 use super::reading::{Reading, Topic};
+use super::rect;
 use super::stage::Board;
-use crate::whiteboard::picture::graph::{Link, Traffic};
+use crate::whiteboard::picture::graph::{Link, Thing, Traffic};
 use crate::whiteboard::picture::hops::is_fallback;
-use crate::whiteboard::picture::layout::{Area, Point};
-use design::Each;
+use crate::whiteboard::picture::layout::{Area, Node, Point};
+use design::{Each, Kind};
 use design_sim::plan::{Action, Caller};
 use lab_kit::measure::numbers::{bytes, count, counted, duration};
 use widgets::diagram::{Label, label};
@@ -33,6 +34,9 @@ pub fn draw(reading: &Reading, board: &Board, lines: &[Line<'_>]) -> Tag {
     };
     let mut taken: Vec<Area> = board.layout.bands.iter().map(|band| band.title).collect();
     taken.extend(board.layout.stickies.iter().map(|sticky| sticky.area));
+    if reading.topic == Topic::Design && !board.is_printed {
+        taken.extend(board.layout.nodes.iter().filter_map(|node| handle(reading, board, node)));
+    }
     tag!(g).children(lines.iter().filter(is_named).filter_map(|line| {
         let mut texts = steps(reading, line.link)
             .into_iter()
@@ -53,6 +57,13 @@ pub fn draw(reading: &Reading, board: &Board, lines: &[Line<'_>]) -> Tag {
         let words = words.into_iter().map(|row| row.colour(line.colour));
         Some(tag!(g).children(words.map(|row| if line.is_guilty { row.bold() } else { row })))
     }))
+}
+
+/// The room of a service's handle, which the long words of a design at rest would cover.
+fn handle(reading: &Reading, board: &Board, node: &Node) -> Option<Area> {
+    let (Thing::Part(part), at) = (node.thing, board.handle(rect(node.shape))) else { return None };
+    (reading.model.plan.site(part).kind == Kind::Service)
+        .then(|| Area::around([at.x, at.y], [ROW; 2]))
 }
 
 /// The steps of an arrow with their objects, for a document.

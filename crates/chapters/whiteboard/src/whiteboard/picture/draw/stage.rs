@@ -32,6 +32,7 @@ pub struct Board {
     pub ways: Vec<Way>,
     pub payloads: Payloads,
     pub canvas: Canvas,
+    pub is_printed: bool,
 }
 
 /// A shared value that equals only itself.
@@ -135,6 +136,12 @@ impl Board {
             .child(messages::draw(reading, self))
     }
 
+    /// The middle of the handle from which a service with this shape is connected.
+    pub fn handle(&self, shape: Rect) -> Place {
+        self.canvas
+            .pick(shape.at(1.0, 0.0).moved(-4.0, -11.0), shape.at(0.0, 0.5).moved(-12.0, 0.0))
+    }
+
     /// The diagram of all things, on a sheet without edges.
     pub fn endless(reading: &Reading, pins: &[(Thing, Point)], canvas: Canvas) -> Board {
         Board::whole(reading, pins, canvas, false)
@@ -178,7 +185,7 @@ impl Board {
         let way =
             |corners: &[Point]| corners[1..].windows(2).map(piece).fold(piece(corners), Way::then);
         let ways = layout.arrows.iter().map(|(_, corners)| way(corners)).collect();
-        Board { layout, ways, payloads: Payloads::new(plan), canvas }
+        Board { layout, ways, payloads: Payloads::new(plan), canvas, is_printed: sheet.is_printed }
     }
 }
 

@@ -92,8 +92,7 @@ impl Map {
             // Beside a shape its arrows can be pressed.
             let area = canvas
                 .pick(Rect::around(whole.centre(), shape.width + 8.0, whole.height + 4.0), whole);
-            let plus = canvas
-                .pick(shape.at(1.0, 0.0).moved(-4.0, -11.0), shape.at(0.0, 0.5).moved(-12.0, 0.0));
+            let plus = diagram.handle(shape);
             Hotspot {
                 target,
                 name,
