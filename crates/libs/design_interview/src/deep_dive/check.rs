@@ -215,7 +215,10 @@ impl<'a> Check<'a> {
         let baseline = repaired.baseline(defect.load).await;
         let (system, experiment) = match (&self.question.scenario, &defect.symptom) {
             (Scenario::Slos { .. }, _) => (&repaired.judged(), None),
-            (Scenario::Data, _) => (&baseline.design, Some(crash_of_a_writer(&baseline))),
+            (Scenario::Data, Some(asked)) => {
+                let crash = asked.experiment.part().and_then(|part| death(&baseline, part));
+                (&baseline.design, Some(crash.unwrap_or_else(|| crash_of_a_writer(&baseline))))
+            }
             (Scenario::Fault { .. }, Some(asked)) => {
                 (&baseline.design, self.reruns(&asked.experiment, &baseline).into_iter().next())
             }

@@ -171,7 +171,11 @@ impl Component for DeepDive {
             (Some((_, Some(Phase::Fix), _)), (_, Some(Phase::Fix), _)) => {
                 focus::reveal(".dive-notes:not(:empty)");
             }
-            _ => focus::give(&[HEADING.to_owned()]),
+            _ => {
+                focus::give(&[HEADING.to_owned()]);
+                // On a phone, the board would cover the heading.
+                gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+            }
         }
     }
 }
