@@ -11,6 +11,10 @@ use bolero::{TypeGenerator, check};
 use cache_sim::trace::{By, Contender, Curves, Reader};
 use chat_room::bounds::{Key, Name, OutOfBounds, RoomName, Text};
 use chat_room::protocol::{Ask, Tell};
+use design_interview::attempt::Attempt;
+use design_interview::estimate::Quantity;
+use design_interview::problem::Problem;
+use design_interview::report::Report;
 use http_cache::demo_origin::{DemoOrigin, Request};
 use labs_network::chat::journal::Journal;
 use labs_network::chat::judge::judge as judge_journal;
@@ -278,5 +282,29 @@ fn an_access_log() {
         for who in Contender::ALL {
             curves.measure(who, &capacities, |point| assert!((0.0..=1.0).contains(&point.hits)));
         }
+    });
+}
+
+#[test]
+fn typed_estimates() {
+    use Quantity::{Bandwidth, Count, Daily, Rate, Size};
+    check!().for_each(|bytes: &[u8]| {
+        for quantity in [Count, Daily, Rate, Size, Bandwidth] {
+            match quantity.read(&String::from_utf8_lossy(bytes)) {
+                Ok(value) => assert!(value.is_finite() && value >= 0.0, "{value}"),
+                Err(message) => assert!(!message.is_empty()),
+            }
+        }
+    });
+}
+
+#[test]
+fn links_of_interviews() {
+    let problem = Problem::read(labs::problems::text("short-links").unwrap()).unwrap();
+    check!().for_each(|bytes: &[u8]| {
+        let Ok(attempt) = Attempt::read(&String::from_utf8_lossy(bytes)) else { return };
+        let report = |attempt| Report::new(&problem, attempt).markdown(None, |_| None);
+        let sent = Attempt::read(&attempt.for_link().write()).expect("what we write");
+        assert_eq!(report(&sent), report(&attempt));
     });
 }

@@ -11,8 +11,9 @@ use crate::chapters::{CHAPTERS, module_of};
 const KIT: &str = "crates/lab_kit/src/";
 
 /// The whiteboard's top folders, each with the path by which its files name it.
-const WHITEBOARD: [(&str, &str); 6] = [
+const WHITEBOARD: [(&str, &str); 7] = [
     ("crates/libs/design/src/", "crate::"),
+    ("crates/libs/design_interview/src/", "crate::"),
     ("crates/libs/design_review/src/", "crate::"),
     ("crates/libs/design_sim/src/", "crate::"),
     ("crates/libs/design_import/src/", "crate::"),
