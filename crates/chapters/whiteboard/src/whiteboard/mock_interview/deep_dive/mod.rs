@@ -173,7 +173,7 @@ impl Component for DeepDive {
             }
             _ => {
                 focus::give(&[HEADING.to_owned()]);
-                // On a phone, the board would cover the heading.
+                // On a phone, each phase begins at the top of the page.
                 gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
             }
         }
