@@ -20,7 +20,9 @@ async function assertAccessible(page) {
 }
 
 async function clarify(page) {
-  for (const name of [/How long/, /currencies/, /cost/, /worse/, /receipt/, /server is down/]) {
+  await page.getByRole("button", { name: /currencies/ }).click();
+  await see(page, "it does not use up a question");
+  for (const name of [/How long/, /language/, /cost/, /worse/, /receipt/, /server is down/]) {
     await page.getByRole("button", { name }).click();
   }
   await see(page, "No questions left.");
@@ -58,7 +60,8 @@ async function nameEntities(page) {
   await page.getByRole("button", { name: /^Charge/ }).click();
   await page.getByRole("button", { name: /^Ledger/ }).click();
   await press(page, "Check the entities");
-  await press(page.getByRole("group", { name: "POST /payments reads" }), "Charge");
+  await press(page, "Next: POST /payments");
+  await page.getByRole("group", { name: "POST /payments reads" }).locator(":focus").click();
   await press(page, "Check the calls");
   await see(page, "It must write Charge");
   await assertAccessible(page);
@@ -128,7 +131,7 @@ test("an interview survives a reload, and ends on one page that a link carries",
   await press(page, "Copy link");
   const link = await page.getByLabel("Link to this report").inputValue();
   const sections = await results(page);
-  assert.match(sections.join(), /4 of 6 found.*2 of 3 right.*1 of 2 right.*SLOs met.*supplied 1 fix.*points.*Trade-offs.*Labs/);
+  assert.match(sections.join(), /4 of 6 found.*2 of 3 right.*1 of 2 right.*SLOs met, with help.*supplied 1 fix.*points.*Trade-offs.*Labs/);
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as Markdown")]);
   assert.match(await readFile(await file.path(), "utf8"), /```mermaid.*## 2\. Estimate: 2 of 3 right/s);
   for (const format of ["A4", "Letter"]) {

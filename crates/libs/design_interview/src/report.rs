@@ -32,10 +32,32 @@ pub struct Section {
     pub step: Step,
     /// “2 of 3 right”.
     pub result: String,
-    /// Each finding, with whether it was right.
-    pub findings: Vec<(bool, String)>,
+    pub findings: Vec<(Grade, String)>,
     /// The help that the result rests on. It may be empty.
     pub note: String,
+}
+
+#[derive(Clone, Copy)]
+pub enum Grade {
+    Right,
+    Half,
+    Wrong,
+}
+
+impl Grade {
+    pub fn sign(self) -> &'static str {
+        match self {
+            Grade::Right => "✓",
+            Grade::Half => "½",
+            Grade::Wrong => "✕",
+        }
+    }
+}
+
+impl From<bool> for Grade {
+    fn from(is_right: bool) -> Grade {
+        if is_right { Grade::Right } else { Grade::Wrong }
+    }
 }
 
 impl Section {
@@ -46,6 +68,8 @@ impl Section {
             0 => "not judged".to_owned(),
             all => format!("{right} of {all} {words}"),
         };
+        let findings =
+            findings.into_iter().map(|(is_right, text)| (is_right.into(), text)).collect();
         Section { step, result, findings, note: String::new() }
     }
 }
@@ -102,14 +126,14 @@ impl Report {
             blocks.push(
                 findings
                     .iter()
-                    .map(|(is_right, text)| {
-                        format!("- {} {}\n", if *is_right { "✓" } else { "✕" }, escape(text))
-                    })
+                    .map(|(grade, text)| format!("- {} {}\n", grade.sign(), escape(text)))
                     .collect(),
             );
             blocks.push(note.clone());
         }
-        blocks.push("## Trade-offs to say aloud".to_owned());
+        if !self.trade_offs.is_empty() {
+            blocks.push("## Trade-offs to say aloud".to_owned());
+        }
         blocks.push(
             self.trade_offs
                 .iter()
@@ -155,7 +179,7 @@ fn requirements(problem: &Problem, attempt: &Attempt) -> Section {
     let questions = problem.questions.iter().filter(|question| !question.reveals.is_empty());
     let findings = questions.map(|question| match attempt.asked.contains(&question.key) {
         true => (true, question.notes.join(" · ")),
-        false => (false, ["Not asked: ", &question.notes.join(" · ")].concat()),
+        false => (false, format!("Not asked: “{}”", question.ask)),
     });
     Section::counted(Step::Requirements, "found", findings.collect())
 }
@@ -197,11 +221,9 @@ fn api(problem: &Problem, attempt: &Attempt) -> Section {
 
 fn slos(problem: &Problem, attempt: &Attempt) -> Section {
     let progress = &attempt.deep_dive;
-    let findings = progress.slos.iter().map(|slo| {
-        (
-            slo.is_met,
-            [slo.label.as_str(), if slo.value.is_empty() { "" } else { ": " }, &slo.value].concat(),
-        )
+    let findings = progress.slos.iter().map(|slo| match slo.value.as_str() {
+        "" => (slo.is_met, slo.label.clone()),
+        value => (slo.is_met, format!("{} (result: {value})", slo.label)),
     });
     let mut note = "This is the design after the deep dive.".to_owned();
     if attempt.took_first_design {
@@ -217,22 +239,21 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
             count(problem.scale.one_in)
         );
     }
-    Section { note, ..Section::counted(Step::Design, "SLOs met", findings.collect()) }
+    let had_help = attempt.took_first_design || shown > 0;
+    let words = if had_help { "SLOs met, with help" } else { "SLOs met" };
+    Section { note, ..Section::counted(Step::Design, words, findings.collect()) }
 }
 
 fn deep_dive(attempt: &Attempt) -> Section {
     let finding = |round: &Round| {
-        let ((points, most), guess) =
-            (round.score(), if round.is_right { "Right" } else { "Wrong" });
-        (
-            points == most,
-            format!(
-                "{}. {}. {guess} prediction. {}: {points} of {most}.",
-                round.title,
-                round.finding,
-                round.repair.label()
-            ),
-        )
+        let grade = match round.score() {
+            (0, _) => Grade::Wrong,
+            (points, most) if points < most => Grade::Half,
+            _ => Grade::Right,
+        };
+        let Round { title, finding, repair, .. } = round;
+        let guess = if round.is_right { "Right" } else { "Wrong" };
+        (grade, format!("{title}. {finding}. {guess} prediction. {}.", repair.label()))
     };
     let (points, most) = attempt.deep_dive.score();
     Section {

@@ -22,8 +22,9 @@ impl<'a> Requirements<'a> {
         self.problem.questions.iter().filter(|question| !question.reveals.is_empty()).count()
     }
 
+    /// An optional question does not count.
     pub fn questions_left(self) -> usize {
-        self.limit().saturating_sub(self.asked().count())
+        self.limit().saturating_sub(self.asked().filter(|question| !question.is_optional).count())
     }
 
     /// The questions that reveal a requirement and were not asked, each with its position.

@@ -44,7 +44,13 @@ fn the_results_do_not_depend_on_the_order_of_the_problem() {
         let results = Report::new(&problem, &attempt).sections.map(|section| section.result);
         assert_eq!(
             results,
-            ["2 of 6 found", "2 of 3 right", "2 of 3 right", "1 of 1 SLOs met", "1 of 2 points"]
+            [
+                "2 of 6 found",
+                "2 of 3 right",
+                "2 of 3 right",
+                "1 of 1 SLOs met, with help",
+                "1 of 2 points"
+            ]
         );
         problem.questions.reverse();
         problem.entities.reverse();
@@ -55,9 +61,17 @@ fn the_results_do_not_depend_on_the_order_of_the_problem() {
 fn only_what_was_asked_is_known() {
     let (problem, attempt) = (shortener(), Attempt::read(SAMPLE).unwrap());
     let known = attempt.requirements(&problem);
-    assert_eq!((known.questions_left(), known.missed().count(), known.budget()), (3, 4, Some(480)));
+    assert_eq!((known.questions_left(), known.missed().count(), known.budget()), (4, 4, Some(480)));
     assert!(!known.notes().concat().contains("p99"));
     assert_eq!(Attempt::default().requirements(&problem).budget(), None);
+}
+
+#[test]
+fn a_good_question_that_reveals_nothing_is_free() {
+    let problem = shortener();
+    let left =
+        |key: &str| Requirements { problem: &problem, keys: &[key.to_owned()] }.questions_left();
+    assert_eq!(["aliases", "database", "scale"].map(left), [6, 5, 5]);
 }
 
 #[test]
@@ -70,6 +84,8 @@ fn a_link_gives_the_same_report_which_names_help_and_overtime() {
     assert_eq!(markdown(&sent), text);
     for part in [
         "1:40 over",
+        "- ½ The primary",
+        "Not asked: “How fast must a redirect be?”",
         "repaired",
         "given first design",
         "supplied 1 fix",

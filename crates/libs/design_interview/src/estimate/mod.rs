@@ -10,6 +10,8 @@ use number_words::{amount, bytes, large, precise_percentage};
 
 /// The factor by which a right estimate may be too high or too low.
 const TOLERANCE: f64 = 2.0;
+/// The factor within which a wrong estimate matches a common mistake, despite its rounding.
+const ROUNDING: f64 = 1.3;
 /// The number of characters from which a code is drawn: digits, small letters and capitals.
 const ALPHABET: f64 = 62.0;
 
@@ -128,8 +130,10 @@ impl Sheet {
         [
             Working { formula: format!("{} {}", count(users), self.scale.who), value: users }
                 .times(sum, &terms),
-            Working { formula: count(users), value: users }
-                .times(rounded, &if size.is_some() { bytes(rounded) } else { count(rounded) }),
+            Working { formula: count(users), value: users }.times(
+                rounded,
+                &if size.is_some() { bytes(rounded) + " a day" } else { count(rounded) },
+            ),
         ]
     }
 
@@ -151,6 +155,26 @@ impl Sheet {
         [(exact, days), (paper, rounded)].map(|(day, days)| {
             day.times(days, &(count(days) + if days == 1.0 { " day" } else { " days" }))
         })
+    }
+
+    /// A question about the common mistake that would explain a wrong estimate.
+    pub fn likely_mistake(&self, line: &Line, text: &str) -> Option<&'static str> {
+        let value = line.quantity.read(text).ok().filter(|_| !line.judge(text).0)?;
+        let is_off_by = |factor: f64| {
+            (1.0 / ROUNDING..=ROUNDING).contains(&(value / line.exact.value / factor))
+        };
+        match line.quantity {
+            Quantity::Rate | Quantity::Bandwidth if is_off_by(1.0 / self.scale.peak) => {
+                Some("That is about the average. Did you leave out the peak?")
+            }
+            Quantity::Bandwidth if is_off_by(8.0) || is_off_by(1.0 / 8.0) => {
+                Some("Did you mix up bits and bytes? A byte has 8 bits.")
+            }
+            Quantity::Size if is_off_by(1.0 / self.scale.days) => {
+                Some("That is about one day’s data. Did you leave out how long it is kept?")
+            }
+            _ => None,
+        }
     }
 
     pub fn inputs(&mut self) -> Vec<Input<'_>> {
@@ -258,7 +282,7 @@ mod tests {
             lines[0].exact.formula,
             "250 million users × (5 reads + 2 writes) ÷ 86,400 s × 2 at the peak"
         );
-        assert_eq!(lines[1].paper.formula, "250 million × 1 kB × 4,000 days");
+        assert_eq!(lines[1].paper.formula, "250 million × 1 kB a day × 4,000 days");
         assert!(
             example()
                 .codes()
@@ -276,6 +300,16 @@ mod tests {
             [false, false, false, true, true, false]
         );
         assert_eq!(storage.judge("91 TB").1, "91 TB is 10 times too low");
+    }
+
+    #[test]
+    fn a_common_mistake_is_named_only_where_it_fits() {
+        let sheet = example();
+        let mistake = |line: usize, text| sheet.likely_mistake(&sheet.lines()[line], text);
+        assert!(mistake(0, "17,500").unwrap().contains("peak"));
+        assert!(mistake(1, "250 GB").unwrap().contains("one day"));
+        assert!(mistake(2, "24 Mbps").unwrap().contains("bits"));
+        assert_eq!([mistake(0, "21k"), mistake(0, "5k"), mistake(1, "400 TB")], [None; 3]);
     }
 
     #[test]

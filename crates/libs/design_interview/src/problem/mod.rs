@@ -44,6 +44,8 @@ pub struct Question {
     pub answer: String,
     /// Nothing, if the answer does not change the design.
     pub reveals: Vec<Reveal>,
+    /// Whether it is a good question although it reveals nothing. Asking it then costs nothing.
+    pub is_optional: bool,
     /// What a candidate writes down: the fact, and the label of each SLO.
     pub notes: Vec<String>,
 }

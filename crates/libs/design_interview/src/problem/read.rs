@@ -87,6 +87,10 @@ impl<'a> Table<'a> {
         items.into_iter().map(|item| position(item, what, item.text()?, known)).collect()
     }
 
+    fn flag(&self, key: &str) -> Result<bool, Mistake> {
+        Ok(self.choices(key, "value", &["false", "true"])? == [1])
+    }
+
     fn data_sets(&self, key: &str, design: &Design) -> Result<Vec<String>, Mistake> {
         let names: Vec<&str> = design.data.iter().map(|data| data.name.as_str()).collect();
         Ok(self.choices(key, "data set", &names)?.iter().map(|at| names[*at].to_owned()).collect())
@@ -130,7 +134,7 @@ fn entities(list: Entry<'_>, design: &Design) -> Result<Vec<Entity>, Mistake> {
             fields: table.text("fields")?,
             why: table.text("why")?,
             data: table.data_sets("data", design)?,
-            is_optional: table.choices("optional", "value", &["false", "true"])? == [1],
+            is_optional: table.flag("optional")?,
         });
     }
     for name in design.data.iter().map(|data| &data.name) {
@@ -186,16 +190,20 @@ fn questions(list: Entry<'_>, problem: &Problem) -> Result<Vec<Question>, Mistak
     let names: Vec<&str> = requirements.iter().map(|known| known.name.as_str()).collect();
     let mut questions = Vec::new();
     for entry in list.entries()? {
-        let table = Table::of(entry, &["topic", "ask", "answer", "reveals", "note"])?;
+        let table = Table::of(entry, &["topic", "ask", "answer", "reveals", "note", "optional"])?;
         let mut question = Question {
             key: entry.key.to_owned(),
             topic: table.text("topic")?,
             ask: table.text("ask")?,
             answer: table.text("answer")?,
             reveals: Vec::new(),
+            is_optional: table.flag("optional")?,
             notes: Vec::new(),
         };
         let revealed = table.choices("reveals", "requirement", &names)?;
+        if question.is_optional && !revealed.is_empty() {
+            return Err(wrong(entry, "reveals a requirement, so it cannot be optional"));
+        }
         let revealed = revealed.iter().map(|at| &requirements[*at]);
         if table.find("note").is_some() || revealed.clone().any(|known| known.label.is_none()) {
             question.notes.push(table.text("note")?);

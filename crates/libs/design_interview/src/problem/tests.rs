@@ -14,6 +14,7 @@ fn each_shipped_problem_has_choices_to_make_and_short_sentences() {
                 .unwrap_or_else(|why| panic!("{}: {why}", path.display()));
         let idle = questions.iter().filter(|question| question.reveals.is_empty()).count();
         assert!((7..=9).contains(&questions.len()) && (2..=3).contains(&idle), "{key}");
+        assert!(questions.iter().filter(|question| question.is_optional).count() < idle, "{key}");
         assert!(
             entities.iter().any(|entity| entity.data.is_empty() && !entity.is_optional),
             "{key}"
@@ -63,6 +64,7 @@ fn a_mistake_names_its_key_and_its_cause() {
         ("[\"p99 open\"]", "[\"p99 create\"]", "There is no requirement “p99 create”"),
         ("[\"cost\"]", "[]", "exactly one question that reveals “cost”"),
         ("[\"cost\"]", "[\"cost\", \"lost\"]", "exactly one question that reveals “lost”"),
+        ("[questions.budget]", "[questions.budget]\noptional = true", "cannot be optional"),
         ("note = \"One link", "# ", "“skew” needs “note”"),
     ] {
         let mistake = Problem::read(&SHORT_LINKS.replace(from, to)).unwrap_err();

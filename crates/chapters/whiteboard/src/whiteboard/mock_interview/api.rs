@@ -27,29 +27,6 @@ pub fn draw(form: Form<'_>) -> Tag {
                 .children(entities.into_iter().map(|entity| entity_card(form, entity))),
         )
         .maybe(calls);
-    let is_open = |call: &&Call| choices.uses.iter().all(|Use(flow, ..)| *flow != call.flow);
-    let open_call = problem
-        .calls
-        .iter()
-        .find(is_open)
-        .filter(|_| choices.are_entities_checked && !choices.are_calls_checked);
-    let reminder = open_call.map(|call| note(["Still to choose: ", &call.signature].concat()));
-    let check = |is_empty: bool| tag!(button, class: "mock-next go", disabled: is_empty);
-    let button = if !choices.are_entities_checked {
-        check(choices.entities.is_empty())
-            .clicked(form.edit_and_focus(Some("#mock-entities".to_owned()), |attempt, _| {
-                attempt.api.are_entities_checked = true
-            }))
-            .text("Check the entities")
-    } else if !choices.are_calls_checked {
-        check(open_call.is_some())
-            .clicked(form.edit_and_focus(Some("#mock-calls".to_owned()), |attempt, _| {
-                attempt.api.are_calls_checked = true
-            }))
-            .text("Check the calls")
-    } else {
-        form.next(Step::Design, true)
-    };
     form.layout(
         "Name the entities and the API",
         "An entity is a kind of record. Press all that apply. Your first answer counts.",
@@ -57,7 +34,31 @@ pub fn draw(form: Form<'_>) -> Tag {
     .maybe((!choices.are_entities_checked).then(|| features(form)))
     .child(work)
     .maybe(choices.are_entities_checked.then(|| board_contents(form)))
-    .child(tag!(div, class: "mock-foot").child(button).maybe(reminder))
+    .child(tag!(div, class: "mock-foot").child(next_button(form)))
+}
+
+/// Checks the choices, or leads to the first call that has none.
+fn next_button(form: Form<'_>) -> Tag {
+    let choices = &form.attempt.api;
+    let is_open = |call: &&Call| choices.uses.iter().all(|Use(flow, ..)| *flow != call.flow);
+    if !choices.are_entities_checked {
+        let check = form.edit_and_focus(Some("#mock-entities".to_owned()), |attempt, _| {
+            attempt.api.are_entities_checked = true
+        });
+        tag!(button, class: "mock-next go", disabled: choices.entities.is_empty())
+            .clicked(check)
+            .text("Check the entities")
+    } else if choices.are_calls_checked {
+        form.next(Step::Design, true)
+    } else if let Some(call) = form.problem.calls.iter().find(is_open) {
+        let show = form.edit_and_focus(Some(format!("#mock-call-{} button", call.flow)), |_, _| ());
+        tag!(button, class: "mock-next").clicked(show).text(["Next: ", &call.signature].concat())
+    } else {
+        let check = form.edit_and_focus(Some("#mock-calls".to_owned()), |attempt, _| {
+            attempt.api.are_calls_checked = true
+        });
+        tag!(button, class: "mock-next go").clicked(check).text("Check the calls")
+    }
 }
 
 fn toggle<T: PartialEq>(chosen: &mut Vec<T>, choice: T) {
@@ -101,9 +102,9 @@ fn call_row(form: Form<'_>, call: &Call) -> Tag {
                 .clicked(form.edit(move |attempt, _| toggle(&mut attempt.api.uses, used)))
                 .text(entity.name.clone())
         });
-        tag!(div, class: "row", role: "group", "aria-label": [&call.signature, " ", access.verb()].concat())
+        tag!(div, role: "group", "aria-label": [&call.signature, " ", access.verb()].concat())
             .child(tag!(span, class: "mock-note").text(access.verb()))
-            .children(buttons)
+            .child(tag!(div, class: "row").children(buttons))
     };
     let verdict = choices.are_calls_checked.then(|| {
         let corrections = choices.corrections(form.problem, call).join(" ");
@@ -114,7 +115,7 @@ fn call_row(form: Form<'_>, call: &Call) -> Tag {
             corrections
         })
     });
-    tag!(div, class: "mock-line")
+    tag!(div, class: "mock-line", id: format!("mock-call-{}", call.flow))
         .child(
             tag!(p)
                 .child(tag!(code).text(call.signature.clone()))

@@ -9,12 +9,16 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
+const ON_PAPER: &str =
+    "On paper, add up one user’s day, and round it to one digit. A year has 400 days.";
+
 pub fn draw(form: Form<'_>) -> Tag {
     let sheet = Sheet::of(form.problem);
     let lines = sheet.lines();
     let is_done = lines.iter().all(|line| is_final(form, line));
     let work = tag!(div)
-        .children(lines.iter().map(|line| row(form, line)))
+        .children(lines.iter().map(|line| row(form, &sheet, line)))
+        .maybe(lines.iter().any(|line| is_final(form, line)).then(|| note(ON_PAPER)))
         .maybe(sheet.codes().filter(|_| is_done).map(note))
         .maybe(is_done.then(|| other_numbers(form, sheet.clone())));
     let foot = if is_done {
@@ -45,9 +49,8 @@ fn givens(form: Form<'_>, Sheet { scale, loads }: &Sheet) -> Tag {
             .filter(|(_, size)| *size > 0.0);
         let sizes: Vec<_> =
             sizes.map(|(verb, size)| [verb, &Quantity::Size.write(size)].concat()).collect();
-        fact(format!("Each has {} a day", daily_requests(load))).maybe(
-            (!sizes.is_empty()).then(|| note(format!("One of these {}.", sizes.join(" and ")))),
-        )
+        fact(format!("Each has {} a day", daily_requests(load)))
+            .maybe((!sizes.is_empty()).then(|| note(format!("One {}.", sizes.join(" and ")))))
     });
     let facts = tag!(ul, class: "mock-notes")
         .child(fact(format!("{} {}", count(scale.users), scale.who)))
@@ -84,7 +87,7 @@ fn field(form: Form<'_>, key: &str, quantity: Quantity, text: &str) -> (Tag, Tag
     (input, tag!(p, class: class, id: id + "-echo", "aria-live": "polite").text(echo))
 }
 
-fn row(form: Form<'_>, line: &Line) -> Tag {
+fn row(form: Form<'_>, sheet: &Sheet, line: &Line) -> Tag {
     let (key, text) = (line.key, form.attempt.text_of(line.key).unwrap_or_default());
     let title = |tag: Tag| {
         tag.child(tag!(b).text(line.label))
@@ -96,6 +99,9 @@ fn row(form: Form<'_>, line: &Line) -> Tag {
         return tag!(div, class: "mock-line", id: format!("mock-{key}"), tabindex: "-1")
             .child(title(tag!(p)))
             .child(tag!(p).child(mark(is_right)).text(words))
+            .maybe(
+                sheet.likely_mistake(line, text).map(|why| tag!(p, class: "tone-wait").text(why)),
+            )
             .child(working(line));
     }
     let finish =

@@ -2,6 +2,7 @@
 
 use design_interview::attempt::{Attempt, Step};
 use design_interview::problem::Problem;
+use design_interview::report::Grade;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::Callback;
@@ -76,12 +77,13 @@ pub fn note(text: impl tag::Value) -> Tag {
     tag!(p, class: "mock-note").text(text)
 }
 
-/// A tick or a cross.
-pub fn mark(is_right: bool) -> Tag {
-    let (class, name, sign) = if is_right {
-        ("mock-mark tone-ok", "Passed:", "✓")
-    } else {
-        ("mock-mark tone-lost", "Missed:", "✕")
+/// The sign of a grade.
+pub fn mark(grade: impl Into<Grade>) -> Tag {
+    let grade = grade.into();
+    let (class, name) = match grade {
+        Grade::Right => ("mock-mark tone-ok", "Passed:"),
+        Grade::Half => ("mock-mark tone-wait", "Half passed:"),
+        Grade::Wrong => ("mock-mark tone-lost", "Missed:"),
     };
-    tag!(span, class: class, role: "img", "aria-label": name).text(sign)
+    tag!(span, class: class, role: "img", "aria-label": name).text(grade.sign())
 }

@@ -191,13 +191,21 @@ impl Interview {
             Step::Requirements => requirements::draw(form),
             Step::Estimate => estimate::draw(form),
             Step::Api => api::draw(form),
-            Step::Design if attempt.deep_dive.rounds.is_empty() => filled(design(form, self.task.clone())),
+            Step::Design if attempt.deep_dive.rounds.is_empty() => {
+                filled(design(form, self.task.clone()))
+            }
             Step::Design => form
-                .layout("The design that you drew", "The deep dive’s questions come from it. You change it there, with each fix.")
+                .layout(
+                    "The design that you drew",
+                    "The deep dive’s questions come from it. You change it there, with each fix.",
+                )
                 .child(diagram::draw(&attempt.design))
                 .child(tag!(div, class: "mock-foot").child(form.next(Step::DeepDive, true))),
             Step::DeepDive => filled(deep_dive(form, problem.clone())),
-            Step::Report => tag!(div).child(html!(<ReportPage problem={problem.clone()} attempt={attempt.clone()} is_sent=false host={*host} />)),
+            Step::Report => {
+                let (problem, attempt, host) = (problem.clone(), attempt.clone(), *host);
+                tag!(div).child(html!(<ReportPage {problem} {attempt} is_sent=false {host} />))
+            }
         }
     }
 }

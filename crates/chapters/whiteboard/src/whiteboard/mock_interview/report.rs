@@ -4,6 +4,7 @@ use super::diagram;
 use super::form::{mark, note};
 use super::host::Host;
 use crate::whiteboard::model::Whiteboard;
+use design::Design;
 use design_interview::attempt::{Attempt, clock_time};
 use design_interview::problem::Problem;
 use design_interview::report::{Report, SCOPE, Section};
@@ -31,6 +32,15 @@ pub struct Props {
 }
 
 impl Props {
+    /// The address of a design on the whiteboard, with the budget that the deep dive has granted.
+    fn board_address(&self, design: &Design) -> String {
+        let mut judged = task::judged(design, &self.problem.design);
+        if let Some(cost) = &mut judged.run.goals.cost {
+            *cost = cost.saturating_add(self.attempt.extra_budget());
+        }
+        format!("#/lab/{}?design={}&seed=1", Whiteboard::CARD.slug, document::pack(&judged.write()))
+    }
+
     /// The link to the report, unless the attempt is too long for one.
     fn link(&self) -> Option<String> {
         let text = Some(self.attempt.for_link().write())
@@ -111,6 +121,7 @@ impl Component for ReportPage {
             .child(tag!(h1, tabindex: "-1").text(report.title.clone()))
             .child(tag!(p, class: "tone-soft").text(format!("“{}” {}", report.prompt, report.time)))
             .maybe(is_sent.then(|| tag!(p, class: "tone-wait").text(AS_RECORDED)))
+            .child(tag!(ul, class: "mock-scores").children(report.sections.iter().map(score)))
             .child(self.tools(ctx, &report))
             .child(diagram::draw(attempt.final_design()))
             .child(
@@ -131,20 +142,16 @@ impl Component for ReportPage {
 
 impl ReportPage {
     fn tools(&self, ctx: &Context<Self>, report: &Report) -> Tag {
-        let Props { problem, attempt, is_sent, host } = ctx.props();
+        let Props { problem, is_sent, host, .. } = ctx.props();
         let (address, onward) = if *is_sent {
             (problem.key.as_str(), "Try this problem yourself")
         } else {
             ("", "Choose another problem")
         };
         let board = report.design.as_ref().map(|design| {
-                let mut judged = task::judged(design, &problem.design);
-judged.run.goals.cost = judged.run.goals.cost.map(|cost| cost.saturating_add(attempt.extra_budget()));
-let packed = document::pack(&judged.write());
-                tag!(a, class: "button", href: format!("#/lab/{}?design={packed}&seed=1", Whiteboard::CARD.slug))
-                    .text("Open on the whiteboard")
-            },
-        );
+            let address = ctx.props().board_address(design);
+            tag!(a, class: "button", href: address).text("Open on the whiteboard")
+        });
         let buttons = tag!(div, class: "row")
             .child(
                 tag!(button, class: "go")
@@ -168,6 +175,10 @@ let packed = document::pack(&judged.write());
     }
 }
 
+fn score(section: &Section) -> Tag {
+    tag!(li).child(note(section.step.name())).child(tag!(b).text(section.result.clone()))
+}
+
 fn result(section: &Section, attempt: &Attempt) -> Tag {
     let step = section.step;
     let time = || {
@@ -180,7 +191,7 @@ fn result(section: &Section, attempt: &Attempt) -> Tag {
     let findings = section
         .findings
         .iter()
-        .map(|(is_right, text)| tag!(li).child(mark(*is_right)).text(text.clone()));
+        .map(|(grade, text)| tag!(li).child(mark(*grade)).text(text.clone()));
     tag!(section)
         .child(
             tag!(h2)

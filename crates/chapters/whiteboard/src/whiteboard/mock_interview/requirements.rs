@@ -11,9 +11,8 @@ pub fn draw(form: Form<'_>) -> Tag {
     let known = form.attempt.requirements(form.problem);
     let left = if form.attempt.step == Step::Requirements { known.questions_left() } else { 0 };
     let lead = format!(
-        "That is all the interviewer says. You have time for {} of these {} questions. Ask those that shape the design.",
-        known.limit(),
-        form.problem.questions.len()
+        "That is all the interviewer says. You have {} questions. Ask those that shape the design.",
+        known.limit()
     );
     let questions = form.problem.questions.iter().map(|question| row(form, question, left > 0));
     let notes = known.notes();
@@ -46,9 +45,10 @@ fn row(form: Form<'_>, question: &Question, has_time: bool) -> Tag {
         }
     });
     let outcome = match question.reveals.is_empty() {
+        true if question.is_optional => note("Worth asking, so it does not use up a question."),
         true => note("This adds no requirement."),
-        false => tag!(p, class: "mock-noted tone-ok")
-            .text(["Noted: ", &question.notes.join(" · ")].concat()),
+        false => tag!(ul, class: "mock-noted tone-ok")
+            .children(question.notes.iter().map(|text| tag!(li).text(["Noted: ", text].concat()))),
     };
     let answer = is_asked.then(|| [tag!(p).text(question.answer.clone()), outcome]);
     tag!(li, "data-asked": is_asked)
