@@ -21,7 +21,7 @@ test("a finger draws from the clients on, sees nothing unasked, and saves only i
   const hint = (words) => page.locator("#design-next", { hasText: words }).waitFor();
   for (const [words, ...presses] of [
     ["Drag “Service” onto pay", "Service", "pay,"],
-    ["pay does not yet write charge", "Search", "Third-party API", "api,", "Write charge"],
+    ["pay does not yet write charge", "More", "Third-party API", "api,", "Write charge"],
   ]) {
     await hint(words);
     assert.ok(await button("Start the deep dive").isDisabled());

@@ -143,7 +143,7 @@ const FOOD_DELIVERY = [
   ["drag", "Cache", "couriers,"],
   ["press", "Write data of its own"],
   ["type", "redis"],
-  ["press", "Search"],
+  ["press", "More"],
   ["drag", "Payment provider", "orders,"],
   ["drag", "Queue", "orders,"],
   ["press", "Send a job to a new worker"],
@@ -169,7 +169,7 @@ test("food delivery takes at most 20 gestures, and a question closes when the us
   assert.equal(design(page).match(/"(orders|menu|couriers)\.\w+", via = "lb"/g).length, 3);
   assert.equal(await page.locator(".editor-next").count(), 0);
 
-  await gestures.press("Search");
+  await gestures.press("More");
   await page.keyboard.type("mainframe");
   await page.getByText("Nothing has that name").waitFor();
   assert.deepEqual(await violations(page, ".wb-palette"), []);

@@ -34,6 +34,8 @@ pub enum Lack {
     Endpoint,
     /// Every request fails, in the way that this word names.
     Response(&'static str),
+    /// It writes data to a third-party API that only other flows should write.
+    StrayWrite(String),
     Promise(Promise, String),
     Work,
     /// A step comes too early for this need. Without one, it reads a record that is yet to be written.
@@ -103,6 +105,7 @@ impl LightRun<'_> {
             Some(Lack::Promise(promise, data.clone()))
         };
         self.failure(id)
+            .or_else(|| self.stray_write(id, flow))
             .or_else(|| Promise::ALL.into_iter().find_map(unkept))
             .or_else(|| self.usual(id, &|trace| self.flaw(trace)))
             .or_else(|| self.links(id, flow))
@@ -143,6 +146,18 @@ impl LightRun<'_> {
         };
         let outcomes: Vec<_> = self.traces_of(flow).map(failed).collect::<Option<_>>()?;
         Some(Lack::Response(outcomes.first()?.word()))
+    }
+
+    fn stray_write(&self, id: FlowId, flow: &Flow) -> Option<Lack> {
+        let is_sent = |data: &&String| {
+            self.did(id, &|op| {
+                matches!(op.action, Action::Change(_))
+                    && self.touches(op, data)
+                    && self.plan.site(op.part).kind == Kind::Outside
+            })
+        };
+        let written = self.design.flows.iter().flat_map(|other| &other.writes);
+        written.filter(|data| !flow.writes.contains(data)).find(is_sent).cloned().map(Lack::StrayWrite)
     }
 
     fn keeps(&self, flow: FlowId, promise: Promise, data: &str) -> bool {
@@ -220,6 +235,7 @@ impl Lack {
         let duty = match self {
             Lack::Endpoint => "reach a service".to_owned(),
             Lack::Response(word) => return format!("Each request of {name} fails: {word}."),
+            Lack::StrayWrite(data) => return format!("{name} writes {data}, which belongs to another call."),
             Lack::Promise(Promise::Add, data) => format!("count {data}"),
             Lack::Promise(Promise::Fetch, data) => format!("fetch {data}"),
             Lack::Promise(promise, data) => format!("{} {data}", promise.verb()),

@@ -12,7 +12,7 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 const BY_PRESSES: &str = " Or press one, and then the other.";
-const SHARE: &str = "Sizes and prices are for that share. It is easier than the whole. \
+const SHARE: &str = "Sizes and prices are for that share. \
     A popular key gets less load, more of the data fits a cache, and fewer machines can fail.";
 const READY: &str = "Press a component to size it, or an arrow for its options. \
     Load and faults come in the deep dive.";
@@ -102,14 +102,8 @@ fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
 /// The share of the estimated load that is simulated, and what that gives away.
 fn share(one_in: u32) -> Option<Tag> {
     (one_in > 1).then(|| {
-        tag!(p, class: "design-share")
-            .child(
-                tag!(b).text(format!(
-                    "About 1 in {} estimated requests is simulated. ",
-                    count(one_in)
-                )),
-            )
-            .text(SHARE)
+        let summary = format!("About 1 in {} requests is simulated, which is easier", count(one_in));
+        tag!(details, class: "design-share").child(tag!(summary).text(summary)).child(tag!(p).text(SHARE))
     })
 }
 

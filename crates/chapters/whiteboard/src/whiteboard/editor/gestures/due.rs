@@ -207,7 +207,9 @@ impl Choices {
         };
         let names = Vec::from_iter(flows.iter().map(|flow| design.flows[*flow].name.clone()));
         self.question = "Choose where the requests go".into();
-        offer!(self, format!("Send {} {way} {name}", list(&names)), [] move |edit| {
+        let has_service = design.parts.iter().any(|part| part.kind == Kind::Service);
+        let onward = if has_service { "" } else { " to a new service" };
+        offer!(self, format!("Send {} {way} {name}{onward}", list(&names)), [] move |edit| {
             for &flow in &flows {
                 let mut service = name.clone();
                 if kind == Kind::LoadBalancer {
@@ -226,6 +228,7 @@ impl Choices {
         if part.kind == Kind::Queue {
             self.crawl(service, &part.name);
             self.due_jobs(service, &part.name);
+            self.first_jobs(service, &part.name);
         } else {
             self.due_steps(self.board.due(service, part));
         }
@@ -273,6 +276,20 @@ impl Choices {
                         edit.defer(spot, queue.clone());
                     }
                 });
+            }
+        }
+    }
+
+    /// A job of its own for each flow that ends in a service, and still lacks a write.
+    fn first_jobs(&mut self, service: &str, queue: &str) {
+        let design = self.board.design.clone();
+        for flow in &design.flows {
+            if let Some(to) = flow.to.as_ref().filter(|to| to.service == service)
+                && let [(endpoint, _)] = design.reached(to)[..]
+                && open_promises(&design, flow).iter().any(|(promise, _)| *promise == Promise::Write)
+            {
+                let within = self.within(endpoint, self.endpoint.is_some());
+                self.new_kinds_of_job(endpoint, queue, &within);
             }
         }
     }

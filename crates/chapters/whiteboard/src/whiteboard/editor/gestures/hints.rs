@@ -22,7 +22,7 @@ pub fn gesture(board: &Board, gap: &Gap) -> Option<(Held, Target)> {
             board.home(data).map_or(Kind::Store, |home| home.kind)
         }
         Lack::Links => Kind::Queue,
-        Lack::Response(_) | Lack::Work | Lack::Order(_) => return None,
+        Lack::Response(_) | Lack::StrayWrite(_) | Lack::Work | Lack::Order(_) => return None,
     };
     let reached = design.reached(design.flows[gap.flow].to.as_ref()?);
     reached.into_iter().rev().find_map(|(endpoint, _)| {
@@ -41,6 +41,7 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
         let advice = match gap.lack {
             Lack::Work => "Press its work to set the time, or add work with “+ step”.",
             Lack::Promise(Promise::Fetch, _) => "A crawl must read each page without a cache.",
+            Lack::StrayWrite(_) => "Remove that write, or the step that leads to it. Each call can send its own kind of job.",
             Lack::Order(_) => "Press a step, and move it with ↑ or ↓.",
             _ => "Check the options of each step, or undo your last change.",
         };
@@ -58,7 +59,7 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
         _ if tools().take(PINNED).any(|tool| tool.held == held) => {
             format!("Drag “{}” onto {place}.", held.label())
         }
-        _ => format!("Drag “{}” from “Search” onto {place}.", held.label()),
+        _ => format!("Drag “{}” from “More” onto {place}.", held.label()),
     };
     let other = match gap.lack {
         Lack::Promise(Promise::Receive, _) => " Or let the client poll, with “+ step”.",

@@ -100,6 +100,20 @@ impl Choices {
             let to = edit.new_job(Step::some_work());
             edit.append(endpoint, send(to, &via));
         });
+        self.new_kinds_of_job(endpoint, via, "");
+    }
+
+    /// A job with a new endpoint, for each service that consumes a queue already. `within` ends each label.
+    pub(super) fn new_kinds_of_job(&mut self, endpoint: usize, via: &str, within: &str) {
+        let design = self.board.design.clone();
+        let consumes = |part: &&Part| design.receivers(via).any(|to| to.service == part.name);
+        let stem = &design.endpoints[endpoint].address.name;
+        for Part { name, .. } in design.parts.iter().filter(consumes) {
+            offer!(self, format!("Send a new kind of job to {name}{within}"), [name, stem, via] move |edit| {
+                let to = edit.new_endpoint(&name, &stem, vec![vec![Step::some_work()]]);
+                edit.append(endpoint, Step::plain(Verb::Send { to, via: via.clone() }));
+            });
+        }
     }
 
     /// Some steps of an endpoint, each as a job.

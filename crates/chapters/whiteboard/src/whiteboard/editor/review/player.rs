@@ -89,6 +89,8 @@ pub struct Player {
     pub is_behind: bool,
     /// The most real seconds that a run takes. A longer one plays faster.
     pub seconds_max: f64,
+    /// The last second of a fault whose harm ends with it, until the playhead has returned there.
+    in_fault: Option<f64>,
     is_still: bool,
 }
 
@@ -96,13 +98,13 @@ impl Player {
     /// Plays from just before the fault. With reduced motion, it stands where the harm shows.
     pub fn new(replay: &Replay, is_still: bool) -> Result<Player, String> {
         let designed = Track::new(replay)?;
-        let position = match &replay.playback {
-            _ if !is_still => designed.start(),
+        let in_fault = match &replay.playback {
             Playback::Run { fault: Some((_, to, _)), .. } if !replay.is_lasting => {
-                to.saturating_sub(1).into()
+                Some(to.saturating_sub(1).into())
             }
-            _ => designed.end(),
+            _ => None,
         };
+        let position = if is_still { in_fault.unwrap_or(designed.end()) } else { designed.start() };
         Ok(Player {
             designed,
             fixed: None,
@@ -111,6 +113,7 @@ impl Player {
             is_playing: !is_still,
             is_behind: true,
             seconds_max: f64::MAX,
+            in_fault: in_fault.filter(|_| !is_still),
             is_still,
         })
     }
@@ -142,6 +145,13 @@ impl Player {
     pub fn seek(&mut self, position: f64) {
         self.position = position.clamp(0.0, self.track().end());
         (self.is_playing, self.is_behind) = (false, true);
+    }
+
+    /// Goes back to where the harm shows, since all looks well after a recovery. It does so only once.
+    pub fn return_to_fault(&mut self) {
+        if let Some(position) = self.in_fault.take() {
+            self.seek(position);
+        }
     }
 
     /// The position that the picture shows.

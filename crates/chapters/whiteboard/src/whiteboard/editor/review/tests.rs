@@ -81,6 +81,20 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
 }
 
 #[test]
+fn a_run_that_recovers_returns_to_its_fault_once() {
+    let replay = outage().replays().0;
+    let still = Player::new(&replay, true).unwrap();
+    let mut player = Player::new(&replay, false).unwrap();
+    assert!(!still.is_at_end());
+    for rest in [still.position, still.track().end()] {
+        play(&mut player, 1_000.0);
+        player.return_to_fault();
+        assert_eq!((player.position, player.is_playing), (rest, false));
+        player.toggle();
+    }
+}
+
+#[test]
 fn a_counterexample_ends_with_its_harm_and_plays_again() {
     let race = finding(|finding| {
         finding.kind == Weakness::Duplicate

@@ -86,10 +86,24 @@ fn a_drop_offers_what_the_flows_lack_before_all_else() {
 }
 
 #[test]
+fn two_calls_share_a_worker_but_not_a_write_to_a_third_party() {
+    let given = briefs::design("webhooks").unwrap();
+    let mut user = User::candidate(&given);
+    user.put(Held::New(Kind::Service), "emit", "Send emit and").add(Kind::Queue, "new worker");
+    user.take_first(user.held("api"), &user.target("jobs"));
+    user.follow_hints(&given);
+    user.has(r#"worker.emit-acme = ["work 4ms", "write acme-event to acme"]"#);
+
+    let shared = user.board.design.write().replace("send worker.emit-acme", "send worker.process");
+    let found = gaps(&Design::read(&shared).unwrap(), &given);
+    assert_eq!(found[0].sentence, "emit-acme writes event, which belongs to another call.");
+}
+
+#[test]
 fn a_third_party_api_comes_from_the_palette_as_the_task_has_it_and_stays() {
     let given = briefs::design("payments").unwrap();
     let mut user = User::candidate(&given);
-    assert_eq!(user.follow_hints(&given)[1], "Drag “Third-party API” from “Search” onto api.");
+    assert_eq!(user.follow_hints(&given)[1], "Drag “Third-party API” from “More” onto api.");
     assert_eq!(user.board.design.part("bank"), given.part("bank"));
     assert_eq!(Choices::removal(&user.board, &user.target("bank")).possible().count(), 0);
     assert_eq!(user.choices(Held::Payments, "api").possible().count(), 0);

@@ -10,6 +10,8 @@ use design::Design;
 use design_interview::deep_dive::{Command, Phase, Progress, Scenario, Session};
 use design_interview::problem::Problem;
 use design_review::{Observation, Trial};
+use design_sim::gauges::cost;
+use lab_kit::measure::numbers::count;
 use lab_kit::web::real::Hire;
 use sidebar::{HEADING, Sidebar};
 use std::cell::RefCell;
@@ -175,36 +177,44 @@ impl Component for DeepDive {
                 focus::give(&[HEADING.to_owned()]);
                 // On a phone, each phase begins at the top of the page.
                 gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+                if matches!(now, (_, Some(Phase::Watch), _)) {
+                    focus::reveal(".dive-stage");
+                }
             }
         }
     }
+}
+
+fn priced_caption(text: &str) -> String {
+    let caption = |design| format!("Your design: ${} a month", count(cost::total(&design)));
+    Design::read(text).map(caption).unwrap_or_default()
 }
 
 impl DeepDive {
     fn stage(&self, session: &Session, phase: Option<Phase>, send: &Callback<Msg>) -> Html {
         let is_load =
             session.question().is_some_and(|question| question.scenario == Scenario::Load);
+        let text = Rc::<str>::from(session.progress().final_design(session.text()));
         let (mut marks, mut fixed) = (Marks::None, None);
         let (replay, caption) = match (phase, session.answer(), session.comparison()) {
             (Some(Phase::Done), _, Some(comparison)) => {
                 fixed = Some(comparison.after.clone());
-                (Some(comparison.before.clone()), "")
+                (Some(comparison.before.clone()), String::new())
             }
             (Some(Phase::Watch | Phase::Answer), Some(answer), _) => {
-                (Some(answer.replay.clone()), &answer.caption[..])
+                (Some(answer.replay.clone()), answer.caption.clone())
             }
             (Some(Phase::Predict), ..) if is_load => {
                 marks = Marks::Components {
                     picked: self.picked.clone(),
                     on_pick: send.reform(Msg::Pick),
                 };
-                (None, "Press the component that saturates first.")
+                (None, "Press the component that saturates first.".to_owned())
             }
-            _ => (None, "Your design"),
+            _ => (None, priced_caption(&text)),
         };
-        let text = Rc::<str>::from(session.progress().final_design(session.text()));
         html! {
-            <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {marks} caption={caption.to_owned()}
+            <Stage {text} {replay} has_switch={fixed.is_some()} fixed={fixed.clone()} {marks} {caption}
                 is_answer=true on_end={send.reform(|()| Msg::Do(Command::Reveal))} />
         }
     }

@@ -106,6 +106,11 @@ impl Sidebar<'_> {
 
     pub fn head(&self) -> Tag {
         let Some(question) = self.session.question() else { return self.heading() };
+        // A fix has met its goal, which may be less than the question's situation.
+        let defect = self.session.answer().and_then(|answer| answer.defect.as_ref());
+        if let (Some(Phase::Done), Some(defect)) = (self.session.phase(), defect) {
+            return self.heading().child(paragraph("", &format!("The goal: {}", defect.goal)));
+        }
         self.heading().child(paragraph("", &question.situation)).maybe(self.unasked(question))
     }
 
@@ -217,9 +222,10 @@ impl Sidebar<'_> {
     fn comparison(&self, round: &Round, comparison: &Comparison) -> Tag {
         let shown = self.session.solution().filter(|_| round.repair == Repair::Shown);
         let figures = comparison.figures.iter().map(|[label, before, after]| {
+let change = if before == after { format!("still {after}") } else { format!("{before} → {after}") };
             tag!(li)
                 .child(tag!(span).text(label.clone()))
-                .child(tag!(b).text(format!("{before} → {after}")))
+                .child(tag!(b).text(change))
         });
         tag!(div, class: "dive-result dive-text")
             .child(if shown.is_some() {
@@ -310,10 +316,12 @@ fn prediction(question: &Question, round: &Round) -> Tag {
 }
 
 fn result(question: &Question, round: &Round, answer: &Answer) -> Tag {
+    // The list of SLOs shows what else was right.
+    let is_listed = round.is_right && !answer.slos.is_empty();
     let others = question
         .choices
         .iter()
-        .filter(|choice| choice.key != round.guess && answer.truths.contains(&choice.key));
+.filter(|_| !is_listed)        .filter(|choice| choice.key != round.guess && answer.truths.contains(&choice.key));
     let others = Vec::from_iter(others.map(|choice| tag!(dd).text(choice.label.clone())));
     let term = (!others.is_empty())
         .then(|| tag!(dt).text(if round.is_right { "Also right:" } else { "The answer:" }));

@@ -39,7 +39,7 @@ pub struct Props {
     pub has_switch: bool,
     pub marks: Marks,
     pub caption: AttrValue,
-    /// Whether the run answers a question. It then plays in a short time, and its colour gives no verdict.
+    /// Whether the run answers a question. It then plays fast, rests in its fault, and has a neutral colour.
     #[prop_or_default]
     pub is_answer: bool,
     /// It is called when the playhead reaches the end.
@@ -92,6 +92,7 @@ impl Component for Stage {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let now = now_ms();
+        let was_playing = self.player.as_ref().is_some_and(|player| player.is_playing);
         self.frame.take_if(|_| matches!(msg, Msg::Frame));
         match (msg, &mut self.player) {
             (Msg::Resized, _) => self.size.measure(),
@@ -103,6 +104,11 @@ impl Component for Stage {
             (Msg::Frame, Some(player)) => {
                 let elapsed = now - std::mem::replace(&mut self.drawn_ms, now);
                 player.advance(elapsed.min(FRAME_MS.1) / 1e3, &|| now_ms() < now + FRAME_MS.0);
+                let props = ctx.props();
+                if was_playing && player.is_at_end() && props.is_answer && !props.has_switch {
+                    props.on_end.emit(());
+                    player.return_to_fault();
+                }
             }
             (Msg::Toggle, Some(player)) => player.toggle(),
             (Msg::Seek(position), Some(player)) => player.seek(position),

@@ -213,6 +213,7 @@ impl Surface {
             (_, Grip::Hotspot(nth))
                 if self.selected == Some(nth)
                     && !self.is_by_key
+                    && self.hub.chosen().is_some()
                     && self.map.hotspots[nth].way.is_none() =>
             {
                 self.begin_renaming(nth)
@@ -336,7 +337,9 @@ impl Surface {
         {
             self.unnamed.clear();
         }
-        self.is_naming = !self.unnamed.is_empty();
+        // On a phone, the keyboard would cover the hint for a sketch's next step.
+        let asks_names = self.map.diagram.canvas.is_wide || !self.is_sketch();
+        self.is_naming = asks_names && !self.unnamed.is_empty();
         let new = match drop.filter(|it| it.1 == Target::Ground && !self.is_by_key) {
             // Several new things are laid out together.
             _ if self

@@ -65,7 +65,7 @@ pub fn draw(in_hand: Option<Held>, sought: Option<&str>, send: &Callback<Msg>) -
         .children(tools().map(|tool| button(tool, Some(tool.about), !shown.contains(&tool.held))));
     let opener = tag!(button, "aria-expanded": sought.is_some().to_string())
         .child(framed(tag!(path, class: "wb-lens", d: LENS)))
-        .text("Search")
+        .text("More")
         .clicked(send.reform(|_| Msg::Search));
     tag!(div, class: "wb-palette", role: "toolbar", "aria-label": "Palette")
         .children(tools().take(PINNED).map(|tool| button(tool, None, false)))
