@@ -1,5 +1,6 @@
 //! The check of a repair: the task's rules, the same experiment, and the SLOs that the design met before.
 
+use super::advice;
 use super::answer::Defect;
 use super::question::{Question, Scenario};
 use super::subject::{Subject, crash_of_a_writer, death, duties};
@@ -68,6 +69,16 @@ fn misses(verdict: &Judgement, counts: &dyn Fn(&str, &str) -> bool) -> Option<St
     Some(Vec::from_iter(words).join("\n")).filter(|words| !words.is_empty())
 }
 
+/// Each SLO that was missed, with its value before and after. The cost has a line of its own.
+fn mended(before: &Judgement, after: &Judgement) -> Vec<[String; 3]> {
+    let missed = before.slos.iter().filter(|slo| !slo.is_met && slo.key != "cost");
+    let figures = missed.map(|was| {
+        let is = after.slos.iter().find(|slo| slo.label == was.label);
+        [was.label.as_str(), &was.value, is.map_or("none", |slo| &slo.value)].map(str::to_owned)
+    });
+    figures.collect()
+}
+
 impl<'a> Check<'a> {
     pub fn run(self, design: &Design, budget: Option<u32>) -> Task<'a, Result<(), Rejection>> {
         let (repaired, given) = (self.subject.with(design), &self.subject.problem.design);
@@ -84,13 +95,15 @@ impl<'a> Check<'a> {
             reject(task::gaps(&repaired.design, given).into_iter().next().map(|gap| gap.sentence))?;
             if matches!(self.question.scenario, Scenario::Slos { .. }) {
                 let verdict = repaired.verdict().await;
-                let Some(words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone()) else {
+                let Some(mut words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone())
+                else {
                     return Ok(());
                 };
-                return Err(Rejection {
-                    words,
-                    symptom: repaired.suspect(&verdict).await.map(Box::new),
-                });
+                let symptom = repaired.suspect(&verdict).await.map(Box::new);
+                if symptom.as_ref().is_none_or(|symptom| symptom.cause != Cause::Overload) {
+                    words.extend(advice::on_balancer(&repaired.judged(), &verdict));
+                }
+                return Err(Rejection { words, symptom });
             }
             let baseline = repaired.baseline(self.defect.load).await;
             self.without_faults(&baseline).await?;
@@ -109,7 +122,7 @@ impl<'a> Check<'a> {
         if let Some(overload) = self.subject.overload(baseline).await
             && (is_load || self.subject.overload(&before).await.is_none())
         {
-            let why = format!("Without any fault: {}.", wording::harm(&overload));
+            let why = advice::on_overload(&self.subject.trials, baseline, &overload).await;
             return reject_symptom(wording::title(design, &overload), &why, &overload);
         }
         if let Some(full) = symptom::of_saturation(baseline).filter(|_| is_load) {
@@ -179,11 +192,11 @@ impl<'a> Check<'a> {
             .filter(|symptom| !self.defect.tolerated.contains(&symptom.id()))
             .max_by_key(|symptom| symptom.harm())
         {
-            Some(left) => reject_symptom(
-                wording::title(&baseline.design, left),
-                &wording::why(&baseline.design, left),
-                left,
-            ),
+            Some(left) => {
+                let mut why = wording::why(&baseline.design, left);
+                why.extend(advice::on_hang(&baseline.design, left));
+                reject_symptom(wording::title(&baseline.design, left), &why, left)
+            }
             None => reject(
                 outcomes
                     .iter()
@@ -231,13 +244,18 @@ impl<'a> Check<'a> {
         if matches!(before.replay.playback, Playback::Counterexample { .. }) {
             after.figure.1 = "none found".to_owned();
         }
-        let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
-        let mut figures = vec![[before.figure.0, before.figure.1, after.figure.1]];
+        let mut figures = match self.question.scenario {
+            Scenario::Slos { .. } => {
+                mended(&self.subject.verdict().await, &repaired.verdict().await)
+            }
+            _ => vec![[before.figure.0, before.figure.1, after.figure.1]],
+        };
         if self.question.scenario == Scenario::Load {
             let [was, is] = [&self.subject.baseline(defect.load).await, &baseline]
                 .map(|run| percentage((100.0 / run.headroom().max(1.0)).round() / 100.0));
-            figures.push(["highest utilisation".to_owned(), was, is]);
+            figures.push(["mean utilisation of the busiest".to_owned(), was, is]);
         }
+        let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
         figures.push(["cost a month".to_owned(), was, is]);
         Comparison { figures, before: Rc::new(before.replay), after: Rc::new(after.replay) }
     }

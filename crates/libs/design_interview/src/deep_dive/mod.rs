@@ -11,10 +11,13 @@
 //! | `replay` | the run to watch, with its chart |
 //! | `answer` | what happens, and which choices are true |
 //! | `check` | whether a repair passes |
+//! | `advice` | what a failed check points to |
+//! | `sizing` | services sized for their load |
 //! | `solution` | a fix that passes that check, and the budget that follows from it |
 //! | `session` | all of it in order |
 //! | `trade_offs` | what to say about the patterns of a design |
 
+mod advice;
 mod agenda;
 mod answer;
 mod check;
@@ -22,6 +25,7 @@ mod progress;
 mod question;
 mod replay;
 mod session;
+mod sizing;
 mod solution;
 mod subject;
 #[cfg(test)]

@@ -120,7 +120,7 @@ impl Question {
                 ],
             ),
             Scenario::Fault { experiment, watches_data } => (
-                &experiment.words[..],
+                &fault_title(design, experiment)[..],
                 fault_situation(experiment) + " A client’s timeout counts as an error.",
                 "What will users see?",
                 fault_choices(experiment, *watches_data),
@@ -179,6 +179,19 @@ fn slo_choices(design: &Design, asks_speed: bool) -> Vec<Choice> {
     }
     let slos = lines.iter().map(|line| choice(&line.label, &format!("“{}”", line.label)));
     slos.chain([choice(NONE, ALL_MET)]).collect()
+}
+
+/// A queue is often named after what it holds, and “jobs dies” is hard to read.
+fn fault_title(design: &Design, experiment: &Experiment) -> String {
+    match experiment.part().and_then(|name| design.part(name)) {
+        Some(part)
+            if part.kind == Kind::Queue
+                && experiment.words.split(' ').next() == Some(&part.name) =>
+        {
+            format!("The queue {}", experiment.words)
+        }
+        _ => experiment.words.clone(),
+    }
 }
 
 /// The review lengthens a fault whose outcome is open, so the words leave its length out.

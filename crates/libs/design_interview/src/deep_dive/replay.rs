@@ -70,7 +70,7 @@ impl Setup {
             let end = fault.lasts.map_or(u32::MAX, |lasts| whole(fault.at + lasts));
             let words = experiment
                 .map_or_else(|| fault_words(fault), |experiment| experiment.words.clone());
-            (whole(fault.at), end.min(self.seconds), words)
+            (whole(fault.at), end, words)
         });
         Box::pin(async move {
             let run = subject.trials.run(&design, self.seed, None).await;
@@ -117,7 +117,7 @@ impl Setup {
                 let p99 = run.totals.iter().map(|(_, p99)| *p99).fold(0.0, f64::max);
                 figure = ("p99 latency".to_owned(), duration(p99 / 1e3));
                 (
-                    "open calls and jobs".to_owned(),
+                    "calls and jobs in flight".to_owned(),
                     "",
                     series(&|second| run.at(second).open + jobs(second)),
                 )
@@ -139,6 +139,8 @@ impl Setup {
                 (format!("{name} so far"), "", series(&|second| cases(run.at(second).cases)))
             }
         };
+        let length = self.seconds.max(series.len() as u32);
+        let fault = fault.map(|(from, to, words)| (from, to.min(length), words));
         let playback = Playback::Run { seed: self.seed, fault, label, unit, series };
         let is_lasting = matches!(self.metric, Metric::Cases(_) | Metric::Slo(_));
         Recording { replay: Replay { text: design.write(), playback, is_lasting }, figure }

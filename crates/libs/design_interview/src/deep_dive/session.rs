@@ -97,12 +97,12 @@ async fn turn(subject: Rc<Subject>, stored: String) -> Turn {
         return Turn::Ask(Rc::new(question));
     }
     let verdict = subject.verdict().await;
-    let granted = subject.earlier.iter().map(|round| round.granted).fold(0, u32::saturating_add);
-    let slos = verdict.slos.iter().map(|slo| match subject.rules.run.goals.cost {
-        Some(given) if slo.key == "cost" && granted > 0 => Slo {
+    let granted = subject.granted();
+    let slos = verdict.slos.iter().map(|slo| match subject.allowance() {
+        Some(allowance) if slo.key == "cost" && granted > 0 => Slo {
             label: format!("{}, plus {} granted for fixes", slo.label, dollars(granted)),
             value: slo.value.clone(),
-            is_met: cost::total(&subject.design) <= given.saturating_add(granted),
+            is_met: cost::total(&subject.design) <= allowance,
         },
         _ => slo.into(),
     });
@@ -226,7 +226,11 @@ impl Session {
     }
 
     pub fn apply(&mut self, command: Command) {
-        let is_choice = matches!((&command, self.question()), (Command::Guess(key), Some(question)) if question.choices.iter().any(|choice| choice.key == *key));
+        let choices = self.question().map_or(&[][..], |question| &question.choices);
+        let is_choice = match &command {
+            Command::Guess(key) => choices.iter().any(|choice| choice.key == *key),
+            _ => false,
+        };
         let is_weak = self.answer().map(|answer| answer.defect.is_some());
         let (work, Some(round)) = (&mut self.work, self.progress.rounds.last_mut()) else { return };
         match (command, round.phase, is_weak) {
@@ -354,8 +358,8 @@ impl Session {
     }
 
     fn accept(&mut self, repair: Repair, case: &Case) -> Option<()> {
-        let added = cost::total(&read(self.draft()).ok()?)
-            .saturating_sub(cost::total(&self.subject.design));
+        let covered = cost::total(&self.subject.design).max(self.subject.allowance().unwrap_or(0));
+        let added = cost::total(&read(self.draft()).ok()?).saturating_sub(covered);
         let round = self.progress.rounds.last_mut()?;
         (round.phase, round.repair) = (Phase::Done, repair);
         round.granted = if case.check().defect.is_required { 0 } else { added };

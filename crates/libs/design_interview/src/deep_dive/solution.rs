@@ -1,12 +1,16 @@
 //! A fix that has passed the candidate's own check, and the budget that follows from it.
 
 use super::check::Check;
+use super::sizing::right_size;
+use super::trade_offs::{NO_SPARE, trade_offs};
 use crate::task;
 use design::Design;
 use design::differences::differences;
 use design_review::repair::{self, Chain};
-use design_review::wording;
+use design_review::symptom::{Cause, Symptom};
+use design_review::{Change, wording};
 use design_sim::gauges::cost;
+use number_words::list;
 
 /// The most changed designs that are tried.
 const CHAINS_MAX: usize = 10;
@@ -29,15 +33,21 @@ pub fn given_budget(check: Check<'_>) -> Option<u32> {
 }
 
 pub async fn find(check: Check<'_>) -> Solution {
-    let (problem, budget) = (&check.subject.problem, given_budget(check));
-    if let Some(Chain { design, changes, .. }) = search(check, budget).await {
+    let budget = given_budget(check);
+    if let Some((design, changes)) = edits(check, budget).await {
         let (before, after) = (cost::total(&check.subject.design), cost::total(&design));
         let slack = after.saturating_sub(before) / 4 + SLACK;
-        let place = check.defect.symptom.as_ref().map_or("", |symptom| &symptom.part);
+        let enough = (before.max(after) + slack).next_multiple_of(5);
+        let place = check
+            .defect
+            .symptom
+            .as_ref()
+            .map(|symptom| format!("Begin at {} and the calls to it. ", symptom.part));
         return Solution {
-            budget: budget.or(Some((before.max(after) + slack).next_multiple_of(5))),
+            budget: budget.or(Some(enough).max(check.subject.allowance())),
             hint: format!(
-                "Begin at {place} and the calls to it. Think of: {}.",
+                "{}Think of: {}.",
+                place.unwrap_or_default(),
                 wording::patterns(&changes)
             ),
             design: Some(design),
@@ -51,32 +61,69 @@ pub async fn find(check: Check<'_>) -> Solution {
         && let Ok(reference) = Design::read(&check.subject.reference)
         && check.run(&reference, budget).await.is_ok()
     {
-        let reference = task::bare(&reference);
-        let changed = format!("What differs: {}.", differences(&reference, &check.subject.design));
-        let replaced =
-            "No small edit was found within the budget. So a model solution replaces your design.";
-        return Solution {
-            budget,
-            hint: problem.hint.clone(),
-            design: Some(reference),
-            changes: vec![replaced.to_owned(), problem.why.clone(), changed],
-        };
+        return model_solution(check, task::bare(&reference));
     }
     let hint = "The search has found no fix. You may find one, and skipping costs no point.";
     Solution { budget, hint: hint.to_owned(), design: None, changes: Vec::new() }
 }
 
-/// A chain of edits from the review's table.
-async fn search(check: Check<'_>, budget: Option<u32>) -> Option<Chain> {
-    let (subject, symptom) = (check.subject, check.defect.symptom.as_ref()?);
-    let baseline = &subject.baseline(check.defect.load).await;
-    let problem = repair::Problem {
-        trials: &subject.trials,
-        design: &subject.design,
-        baseline,
-        symptom,
-        known: &[],
+/// The two designs may share no name, so they are compared by their patterns.
+fn model_solution(check: Check<'_>, reference: Design) -> Solution {
+    let (subject, own) = (check.subject, trade_offs(&check.subject.design));
+    let patterns = trade_offs(&reference).into_iter().map(|said| said.pattern);
+    let is_new =
+        |pattern: &&str| *pattern != NO_SPARE && own.iter().all(|said| said.pattern != *pattern);
+    let added = Vec::from_iter(patterns.filter(is_new).map(str::to_owned));
+    // An earlier repair may have ended what the problem's hint is about.
+    let is_repaired = subject.earlier.iter().any(|round| round.repair.is_applied());
+    let hint = match is_repaired && !added.is_empty() {
+        true => format!("Think of: {}.", list(&added)),
+        false => subject.problem.hint.clone(),
     };
+    let changed = match added.is_empty() {
+        true => format!("What differs: {}.", differences(&reference, &subject.design)),
+        false => format!("New in this design: {}.", list(&added)),
+    };
+    let replaced =
+        "No small edit was found within the budget. So a model solution replaces your design.";
+    Solution {
+        budget: given_budget(check),
+        hint,
+        design: Some(reference),
+        changes: vec![replaced.to_owned(), subject.problem.why.clone(), changed],
+    }
+}
+
+/// Edits of the candidate's design. The review's table only adds, so a fixed budget may need smaller services first.
+async fn edits(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Change>)> {
+    let (subject, symptom) = (check.subject, check.defect.symptom.as_ref());
+    if let Some(symptom) = symptom
+        && let Some(chain) = search(check, &subject.design, symptom, budget).await
+    {
+        return Some((chain.design, chain.changes));
+    }
+    if budget.is_none() || symptom.is_some_and(|symptom| symptom.cause == Cause::Overload) {
+        return None;
+    }
+    let (sized, change) = right_size(&subject.design, &subject.baseline(1.0).await)?;
+    let Err(rejection) = check.run(&sized, budget).await else {
+        return Some((sized, vec![change]));
+    };
+    let mut chain = search(check, &sized, rejection.symptom.as_deref()?, budget).await?;
+    chain.changes.insert(0, change);
+    Some((chain.design, chain.changes))
+}
+
+/// A chain of edits from the review's table.
+async fn search(
+    check: Check<'_>,
+    design: &Design,
+    symptom: &Symptom,
+    budget: Option<u32>,
+) -> Option<Chain> {
+    let baseline = &check.subject.baseline(check.defect.load).await;
+    let problem =
+        repair::Problem { trials: &check.subject.trials, design, baseline, symptom, known: &[] };
     let test: &repair::Test<'_, Chain> = &|chain| {
         Box::pin(async move {
             match check.run(&chain.design, budget).await {

@@ -41,6 +41,16 @@ impl Subject {
         Design { places: Places::default(), notes: Vec::new(), ..design }
     }
 
+    /// The dollars a month that earlier repairs have added to the problem's budget.
+    pub fn granted(&self) -> u32 {
+        self.earlier.iter().map(|round| round.granted).fold(0, u32::saturating_add)
+    }
+
+    /// What the design may cost so far.
+    pub fn allowance(&self) -> Option<u32> {
+        Some(self.problem.design.run.goals.cost?.saturating_add(self.granted()))
+    }
+
     pub fn verdict(&self) -> Task<'_, Judgement> {
         let trial =
             self.trials.observe(&self.judged(), Method::Verdict { task: self.rules.write() });

@@ -131,10 +131,30 @@ fn only_a_real_repair_within_the_budget_passes() {
     }
     play(
         &mut session,
-        &[Command::Edit(edited(&text, &[REPLICA, ("seats", "db")])), Command::Check],
+        &[
+            Command::Edit(edited(&text, &[REPLICA, ("cores = 8", "cores = 9"), ("seats", "db")])),
+            Command::Check,
+        ],
     );
     let round = session.round().unwrap();
-    assert_eq!((round.repair, round.granted), (Repair::Fixed, 120));
+    assert_eq!((round.repair, round.granted), (Repair::Fixed, 510 - 480));
+}
+
+#[test]
+fn a_cheap_fix_keeps_the_budget_and_a_failed_check_names_the_missing_timeout() {
+    let mut session = asked("hang seats", &[SAFE]);
+    play(&mut session, &[Command::Check]);
+    assert_eq!(session.budget(), Some(480));
+    assert!(session.rejection().unwrap().ends_with("no timeout in shop.buy."));
+}
+
+#[test]
+fn idle_cores_pay_for_a_fix_and_each_mended_slo_is_compared() {
+    let mut session = asked("slos", &[("machines = 4", "cores = 24")]);
+    let missed = session.answer().unwrap().truths.len();
+    play(&mut session, &[Command::ShowFix]);
+    assert!(session.solution().unwrap().changes[0].starts_with("shop: 2 instances of 1 core"));
+    assert!(missed > 1 && session.comparison().unwrap().figures.len() == missed + 1);
 }
 
 #[test]

@@ -6,6 +6,8 @@ use design_review::fixes::TABLE;
 use design_review::wiring;
 use number_words::{counted, duration};
 
+pub const NO_SPARE: &str = "single point of failure";
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct TradeOff {
     pub pattern: &'static str,
@@ -62,7 +64,7 @@ fn of_verb(design: &Design, step: &Step) -> Option<TradeOff> {
         _ if step.options.is_direct => say("presigned URL",
             format!("I let clients transfer {data} directly, so its bytes hold no thread"), "My service cannot inspect them on the way."),
         (Verb::Read { or_else: Some(home), .. }, _) => say("cache-aside",
-            format!("I read {data} through {part}, which takes load off {home}"), "Reads can be stale, and a cold cache sends that load back."),
+            format!("I cache {data} in {part}, which takes load off {home}"), "Reads can be stale, and a cold cache sends that load back."),
         (Verb::Write { .. } | Verb::Add { .. }, _) if design.home(data).is_none() => say("in-memory state",
             format!("I keep {data} only in {part}, so its writes are cheap"), "A crash loses that data."),
         (Verb::Send { .. } | Verb::Publish { .. }, _) => say("asynchronous processing",
@@ -104,8 +106,8 @@ fn of_consistency(Step { verb, options }: &Step) -> [Option<TradeOff>; 8] {
 }
 
 #[rustfmt::skip]
-fn of_failures(Step { verb, options }: &Step) -> [Option<TradeOff>; 6] {
-    let part = verb.parts().last().unwrap_or_default();
+fn of_failures(step @ Step { verb, options }: &Step) -> [Option<TradeOff>; 6] {
+    let part = wiring::callees(step).last().or(verb.parts().next()).unwrap_or_default();
     let time = |span: kernel::Span| duration(span.as_micros() as f64 / 1e6);
     [
         options.hedge.map(|wait| say("hedged request",
@@ -128,7 +130,7 @@ fn of_redundancy(design: &Design, part: &Part) -> Option<TradeOff> {
     let name = &part.name;
     Some(match (part.kind, part.get(Setting::Sync)) {
         (Kind::Outside | Kind::Blobs | Kind::Cache, _) => return None,
-        _ if !wiring::has_spare(design, part) => say("single point of failure",
+        _ if !wiring::has_spare(design, part) => say(NO_SPARE,
             format!("I run {name} without a spare, which saves money"), "When a machine dies, its work stops until it is back."),
         (Kind::Store, 0) => say("asynchronous replication",
             format!("I replicate {name} asynchronously, so writes stay fast"), "Replicas lag, and a failover can lose acknowledged writes."),
@@ -149,12 +151,12 @@ fn of_scale(part: &Part) -> [Option<TradeOff>; 8] {
         has(Setting::Homes, 1).then(|| say("home regions",
             format!("I keep each user’s primary of {name} in that user’s region"), "Writes from another region are slow.")),
         has(Setting::Batch, 2).then(|| say("batching",
-            format!("I let {name} merge the jobs of one key, which saves writes"), "A failure repeats the whole batch.")),
+            format!("I let the queue {name} merge the jobs of one key, which saves writes"), "A failure repeats the whole batch.")),
         (has(Setting::Keyed, 1) && !part.is_work_queue()).then(|| say("partition key",
-            format!("I partition {name} by key, so each key’s jobs stay in order"), "A slow job blocks its whole partition.")),
-        part.is_work_queue().then(|| say("work queue", format!("I let any free worker take the next job of {name}"), "Jobs lose their order.")),
+            format!("I partition the queue {name} by key, so each key’s jobs stay in order"), "A slow job blocks its whole partition.")),
+        part.is_work_queue().then(|| say("work queue", format!("I let any free worker take the next job from the queue {name}"), "Jobs lose their order.")),
         has(Setting::Attempts, 1).then(|| say("dead-letter queue",
-            format!("I set a job of {name} aside after {}", counted(part.get(Setting::Attempts), "attempt")), "An operator must replay those jobs.")),
+            format!("I let the queue {name} set a job aside after {}", counted(part.get(Setting::Attempts), "attempt")), "An operator must replay those jobs.")),
         has(Setting::Jitter, 1).then(|| say("jitter", format!("I spread the reconnects to {name}, against a thundering herd"), "")),
         has(Setting::Autoscale, 1).then(|| say("autoscaling", format!("I let {name} scale with its CPU"), "New instances come too late for a sudden surge.")),
     ]

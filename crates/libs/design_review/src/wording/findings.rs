@@ -120,6 +120,9 @@ pub fn title(design: &Design, symptom: &Symptom) -> String {
         (_, _, Some(found)) if design.machines(found) > 1 => {
             format!("Without one {} of {part}, {state}", machine_label(found.kind))
         }
+        _ if state.split(' ').next() == Some(part) && matches!(symptom.harmed, Harmed::Jobs(_)) => {
+            format!("While {part} is down, work piles up")
+        }
         _ => format!("Without {part}, {state}"),
     }
 }
@@ -263,7 +266,7 @@ fn mechanism(design: &Design, symptom: &Symptom) -> String {
     match symptom.cause {
         Cause::Overload => saturated.map(|words| words + &hidden_demand(design, symptom)).unwrap_or_else(|| "nothing is saturated. Look for a missing step, or a timeout that is too short.".to_owned()),
         Cause::Metastable => format!("{} {}", saturated.map_or_else(|| "The errors go on after that.".to_owned(), |words| format!("Long after that, {words}")), feedback(design, symptom)).trim_end().to_owned(),
-        Cause::NoTimeout => format!("Calls from {subject} to {} have no timeout. {shared}", untimed(design, subject)),
+        Cause::NoTimeout => missing_timeouts(design, symptom, &shared),
         Cause::SharedThreads if !wiring::untimed(design, subject).is_empty() => format!("Calls to {subject} have no timeout. {shared}"),
         Cause::SharedThreads if symptom.experiment.effect() == Some(Effect::Hang) => format!("Calls to {subject} wait for their whole timeout. {shared}"),
         Cause::SharedThreads => format!("Calls to {subject} pile up. {shared}"),
@@ -317,20 +320,23 @@ fn hidden_demand(design: &Design, symptom: &Symptom) -> String {
     }
 }
 
-/// The components that a service calls without a timeout. A third party is a finding of its own.
-fn untimed(design: &Design, service: &str) -> String {
-    let is_untimed = |name: &&String| {
+/// The calls without a timeout that have this `effect`, and then the others of their service. A third party is a
+/// finding of its own.
+fn missing_timeouts(design: &Design, symptom: &Symptom, effect: &str) -> String {
+    let (service, victim) = (&symptom.subject, &symptom.part);
+    let is_untimed = |name: &String| {
         wiring::untimed(design, name).iter().any(|spot| wiring::service(design, *spot) == service)
     };
-    list(&Vec::from_iter(
-        design
-            .parts
-            .iter()
-            .filter(|part| part.kind != Kind::Outside)
-            .map(|part| &part.name)
-            .filter(is_untimed)
-            .cloned(),
-    ))
+    let own = design.parts.iter().filter(|part| part.kind != Kind::Outside);
+    let mut callees = Vec::from_iter(own.map(|part| part.name.clone()).filter(is_untimed));
+    if callees.len() < 2 || !callees.contains(victim) {
+        return format!("Calls from {service} to {} have no timeout. {effect}", list(&callees));
+    }
+    callees.retain(|name| name != victim);
+    format!(
+        "Calls from {service} to {victim} have no timeout. {effect} Calls to {} have none either.",
+        list(&callees)
+    )
 }
 
 /// What keeps an overload going, by the attempts that were repeated most in its window.

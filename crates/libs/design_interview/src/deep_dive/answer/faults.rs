@@ -84,7 +84,7 @@ pub async fn of_fault(
             let toll = wording::survived(&baseline, &Outcome { run, ..outcome.clone() });
             let toll = toll
                 .filter(|toll| !toll.figure.is_empty())
-                .map(|toll| format!(" The run had {}.", toll.figure));
+                .map(|toll| format!(" Measured: {}.", toll.figure));
             let (title, reason) = survival(&baseline, experiment, truths[0]);
             (title.to_owned(), reason.to_owned() + &toll.unwrap_or_default())
         }
@@ -152,7 +152,7 @@ fn victim(baseline: &Baseline, experiment: &Experiment) -> Option<Kind> {
     Some(baseline.design.part(experiment.part()?)?.kind)
 }
 
-fn data_lab(symptom: &Symptom) -> Option<&'static str> {
+pub fn data_lab(symptom: &Symptom) -> Option<&'static str> {
     Some(match symptom.cause {
         Cause::Failover => "database-scaling",
         Cause::Data(Weakness::DataLoss) => "write-ahead-log",

@@ -9,12 +9,13 @@ use design_review::capacity::{self, two_digits};
 use design_review::symptom::{self, Symptom};
 use design_review::{Bottleneck, Resource, wording};
 use kernel::decimal::plain;
+use number_words::list;
 use std::rc::Rc;
 
 /// The factor of today's load that a design should carry.
 const GROWTH: f64 = 2.0;
-/// The factor within which two components saturate together. The capacity is not known more exactly.
-const TIE: f64 = 1.15;
+/// The factor within which two components saturate together. No estimate on paper can tell them apart.
+const TIE: f64 = 1.3;
 /// The load of the run that plays, as a factor of the capacity, and its most events a second.
 const BEYOND: f64 = 1.25;
 const EVENTS_MAX: f64 = 300_000.0;
@@ -22,6 +23,17 @@ const SECONDS: u32 = 12;
 
 fn times(factor: f64) -> String {
     plain(two_digits(factor)) + "×"
+}
+
+fn next_limits(others: &[Bottleneck]) -> String {
+    let limits = others
+        .iter()
+        .take(2)
+        .map(|next| format!("{} ({}) at {}", next.part, next.resource.label(), times(next.factor)));
+    match others {
+        [] => String::new(),
+        _ => format!("Next in line: {}. ", list(&Vec::from_iter(limits))),
+    }
 }
 
 /// The tightest resource of each component, the tightest first, and whether runs have confirmed the first.
@@ -81,14 +93,6 @@ pub async fn answer(subject: &Subject) -> Answer {
         None if first.factor < BEYOND * GROWTH => defect(subject, GROWTH).await,
         None => None,
     };
-    let next = all.iter().skip(1).take(3).map(|next| {
-        format!(
-            " {} ({}) follows at about {}.",
-            next.part,
-            next.resource.label(),
-            times(next.factor)
-        )
-    });
     let verdict =
         match defect.as_ref().and_then(|defect| Some((defect.load, defect.symptom.as_ref()?))) {
             Some((1.0, symptom)) => format!(
@@ -98,15 +102,6 @@ pub async fn answer(subject: &Subject) -> Answer {
             Some(_) => "Next year brings twice today’s load, which is too much.".to_owned(),
             None => "Next year brings twice today’s load, and the design carries that.".to_owned(),
         };
-    let lab = match (first.resource, baseline.design.part(&first.part).map(|part| part.kind)) {
-        (Resource::HotKey, _) => "locks",
-        (Resource::Threads, _) => "threads",
-        (Resource::RateLimit | Resource::Quota, _) => "rate-limiter",
-        (_, Some(Kind::Store)) => "database-scaling",
-        (_, Some(Kind::Queue)) => "message-queue",
-        (_, Some(Kind::Cache)) => "cache-strategies",
-        _ => "load-balancing",
-    };
     let method = if is_confirmed {
         "Runs just below and above the first factor confirm it."
     } else {
@@ -124,7 +119,7 @@ pub async fn answer(subject: &Subject) -> Answer {
             first.resource.label(),
             times(first.factor)
         ),
-        why: verdict + &String::from_iter(next),
+        why: next_limits(&all[1..]) + &verdict,
         scope: format!(
             "{method} Caches are warm, and all machines are up. Latency rises well before saturation."
         ),
@@ -135,8 +130,21 @@ pub async fn answer(subject: &Subject) -> Answer {
             times(shown),
             if shown < first.factor { ", the most that can play here" } else { "" }
         ),
-        labs: vec![lab.to_owned()],
+        labs: vec![lab(&baseline, first).to_owned()],
         defect,
+    }
+}
+
+/// The lab that teaches a bottleneck.
+fn lab(baseline: &Baseline, first: &Bottleneck) -> &'static str {
+    match (first.resource, baseline.design.part(&first.part).map(|part| part.kind)) {
+        (Resource::HotKey, _) => "locks",
+        (Resource::Threads, _) => "threads",
+        (Resource::RateLimit | Resource::Quota, _) => "rate-limiter",
+        (_, Some(Kind::Store)) => "database-scaling",
+        (_, Some(Kind::Queue)) => "message-queue",
+        (_, Some(Kind::Cache)) => "cache-strategies",
+        _ => "load-balancing",
     }
 }
 

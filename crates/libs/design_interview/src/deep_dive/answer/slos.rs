@@ -1,5 +1,6 @@
 //! The verdict on the problem's SLOs, under its own faults.
 
+use super::faults::data_lab;
 use super::{Answer, Defect};
 use crate::deep_dive::progress::Slo;
 use crate::deep_dive::question::{NONE, Question};
@@ -7,7 +8,7 @@ use crate::deep_dive::replay::{Metric, Setup, counterexample};
 use crate::deep_dive::subject::Subject;
 use design_review::Playback;
 use design_review::baseline::SEED;
-use design_review::trial::JudgedSlo;
+use design_review::trial::{JudgedSlo, Judgement};
 use design_sim::verdict::SEEDS;
 use number_words::counted;
 use std::rc::Rc;
@@ -16,11 +17,22 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
     let (verdict, design) = (subject.verdict().await, subject.judged());
     let is_asked = |slo: &&JudgedSlo| question.choices.iter().any(|choice| choice.key == slo.label);
     let missed = Vec::from_iter(verdict.slos.iter().filter(is_asked).filter(|slo| !slo.is_met));
-    let first = missed.iter().min_by_key(|slo| slo.witness.is_some()).copied();
+    let seed = verdict.missed_seed.unwrap_or(SEED);
+    let run = subject.trials.run(&design, seed, None).await;
+    // The best miss to watch happens in this run, and before its last request.
+    let is_visible = |slo: &JudgedSlo| {
+        let chart = run.charts.iter().find(|chart| chart.slo == slo.label);
+        run.missed.contains(&slo.label)
+            && chart.is_some_and(|chart| chart.series.len() <= design.run.seconds as usize)
+    };
+    let first = missed
+        .iter()
+        .min_by_key(|slo| (slo.key == "cost", slo.witness.is_some(), !is_visible(slo)))
+        .copied();
     let charted = first.or(verdict.slos.iter().filter(is_asked).min_by_key(|slo| slo.key != "p99"));
     let setup = Setup {
         metric: charted.map_or(Metric::Failures, |slo| Metric::Slo(slo.label.clone())),
-        seed: verdict.missed_seed.unwrap_or(SEED),
+        seed,
         seconds: design.run.seconds,
     };
     let before = match first.and_then(|slo| Some((slo, slo.witness.as_ref()?))) {
@@ -31,30 +43,7 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
         ),
         None => setup.record(subject, &design, None).await,
     };
-    let (title, why) = match (first, &verdict.foul) {
-        (Some(slo), _) => {
-            let mut reasons = Vec::from_iter(
-                missed.iter().map(|other| &other.why[..]).filter(|why| *why != slo.why).take(1),
-            );
-            reasons.insert(0, &slo.why);
-            let more = (missed.len() > 1)
-                .then(|| format!(" and {}", counted(missed.len() as u64 - 1, "other SLO")));
-            (
-                format!("The design misses “{}”{}", slo.label, more.unwrap_or_default()),
-                reasons.join(" "),
-            )
-        }
-        (None, Some(foul)) => {
-            ("The design meets these SLOs, but breaks a rule".to_owned(), foul.clone())
-        }
-        _ if verdict.slos.iter().all(|slo| slo.is_met) => {
-            ("The design meets all SLOs".to_owned(), String::new())
-        }
-        _ => (
-            "The design misses only SLOs on speed and availability".to_owned(),
-            "It is still overloaded.".to_owned(),
-        ),
-    };
+    let (title, why) = explain(&verdict, first, &missed);
     let mut answer = Answer {
         truths: missed
             .iter()
@@ -71,12 +60,15 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
         ),
         slos: verdict.slos.iter().map(Slo::from).collect(),
         replay: Rc::new(before.replay.clone()),
-        caption: format!("One of {} runs at today’s load", SEEDS.len()),
+        caption: format!("One of {} runs. The SLOs count the worst", SEEDS.len()),
         labs: subject.problem.labs.iter().take(2).map(|(slug, _)| slug.clone()).collect(),
         defect: None,
     };
     if first.is_some() || verdict.foul.is_some() {
         let symptom = subject.suspect(&verdict).await;
+        if let Some(lab) = symptom.as_ref().and_then(data_lab) {
+            answer.labs = vec![lab.to_owned()];
+        }
         answer.defect = Some(Defect {
             goal: "Meet all SLOs, under the same load and faults.".to_owned(),
             causes: missed
@@ -93,4 +85,35 @@ pub async fn answer(subject: &Subject, question: &Question) -> Answer {
         });
     }
     answer
+}
+
+/// The title and the reasons. `first` is the miss that plays.
+fn explain(
+    verdict: &Judgement,
+    first: Option<&JudgedSlo>,
+    missed: &[&JudgedSlo],
+) -> (String, String) {
+    match (first, &verdict.foul) {
+        (Some(slo), _) => {
+            let other = missed.iter().find(|other| !other.why.is_empty() && other.why != slo.why);
+            let second =
+                other.map(|other| format!("\nIt also misses “{}”. {}", other.label, other.why));
+            let more = (missed.len() > 1)
+                .then(|| format!(" and {}", counted(missed.len() as u64 - 1, "other SLO")));
+            (
+                format!("The design misses “{}”{}", slo.label, more.unwrap_or_default()),
+                slo.why.clone() + &second.unwrap_or_default(),
+            )
+        }
+        (None, Some(foul)) => {
+            ("The design meets these SLOs, but breaks a rule".to_owned(), foul.clone())
+        }
+        _ if verdict.slos.iter().all(|slo| slo.is_met) => {
+            ("The design meets all SLOs".to_owned(), String::new())
+        }
+        _ => (
+            "The design misses only SLOs on speed and availability".to_owned(),
+            "It is still overloaded.".to_owned(),
+        ),
+    }
 }
