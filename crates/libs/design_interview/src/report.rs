@@ -23,7 +23,7 @@ pub struct Report {
     pub design: Option<Design>,
     pub sections: [Section; 5],
     pub trade_offs: Vec<TradeOff>,
-    /// The slugs of the labs to revisit. Those for the lost points come first.
+    /// The slugs of the labs to revisit: those for the lost points, or else those of the problem.
     pub labs: Vec<String>,
 }
 
@@ -77,16 +77,9 @@ impl Section {
 impl Report {
     pub fn new(problem: &Problem, attempt: &Attempt) -> Report {
         let design = Design::read(attempt.final_design()).ok();
-        let mut labs = Vec::new();
-        for slug in attempt
-            .deep_dive
-            .labs()
-            .into_iter()
-            .chain(problem.labs.iter().map(|(slug, _)| slug.as_str()))
-        {
-            if labs.len() < LABS_MAX && !labs.iter().any(|known| known == slug) {
-                labs.push(slug.to_owned());
-            }
+        let mut labs = attempt.deep_dive.labs();
+        if labs.is_empty() {
+            labs.extend(problem.labs.iter().map(|(slug, _)| slug.as_str()));
         }
         Report {
             title: format!("Mock interview: {}", problem.name),
@@ -101,7 +94,7 @@ impl Report {
             ],
             trade_offs: design.iter().flat_map(trade_offs).take(TRADE_OFFS_MAX).collect(),
             design,
-            labs,
+            labs: labs.into_iter().take(LABS_MAX).map(str::to_owned).collect(),
         }
     }
 
@@ -253,7 +246,8 @@ fn deep_dive(attempt: &Attempt) -> Section {
         };
         let Round { title, finding, repair, .. } = round;
         let guess = if round.is_right { "Right" } else { "Wrong" };
-        (grade, format!("{title}. {finding}. {guess} prediction. {}.", repair.label()))
+        let event = if finding.contains(title) { String::new() } else { format!("{title}. ") };
+        (grade, format!("{event}{finding}. {guess} prediction. {}.", repair.label()))
     };
     let (points, most) = attempt.deep_dive.score();
     Section {

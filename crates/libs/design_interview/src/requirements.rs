@@ -44,6 +44,26 @@ impl<'a> Requirements<'a> {
         self.asked().flat_map(|question| question.notes.clone()).collect()
     }
 
+    /// The meaning of the technical terms in those notes.
+    pub fn definitions(self) -> Vec<&'static str> {
+        let reveals = self.asked().flat_map(|question| &question.reveals);
+        let mut definitions: Vec<_> = reveals
+            .filter_map(|reveal| match reveal {
+                Reveal::Slo(Goal::P99(_)) => {
+                    Some("p99: 99 of 100 requests are at least this fast.")
+                }
+                Reveal::Slo(Goal::Lag) => Some("Consumer lag: how far queued work falls behind."),
+                Reveal::Slo(Goal::DeadLetters) => {
+                    Some("Dead letter: a job set aside after its last attempt.")
+                }
+                _ => None,
+            })
+            .collect();
+        definitions.sort_unstable();
+        definitions.dedup();
+        definitions
+    }
+
     /// The dollars a month, if the candidate has asked for them.
     pub fn budget(self) -> Option<u32> {
         self.problem.design.run.goals.cost.filter(|_| self.knows(Reveal::Slo(Goal::Cost)))

@@ -9,17 +9,13 @@ use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-const ON_PAPER: &str =
-    "On paper, add up one user’s day, and round it to one digit. A year has 400 days.";
-
 pub fn draw(form: Form<'_>) -> Tag {
     let sheet = Sheet::of(form.problem);
     let lines = sheet.lines();
     let is_done = lines.iter().all(|line| is_final(form, line));
     let work = tag!(div)
         .children(lines.iter().map(|line| row(form, &sheet, line)))
-        .maybe(lines.iter().any(|line| is_final(form, line)).then(|| note(ON_PAPER)))
-        .maybe(sheet.codes().filter(|_| is_done).map(note))
+        .maybe(sheet.codes().filter(|_| is_done).map(code_space))
         .maybe(is_done.then(|| other_numbers(form, sheet.clone())));
     let foot = if is_done {
         form.next(Step::Api, true)
@@ -64,6 +60,9 @@ fn givens(form: Form<'_>, Sheet { scale, loads }: &Sheet) -> Tag {
         }))
         .child(facts)
         .child(note("A day has 86,400 seconds, or about 100,000."))
+        .child(note(
+            "On paper, add up one user’s day, and round it to one digit. A year is about 400 days.",
+        ))
 }
 
 /// A text field, and the line that says how its text is read.
@@ -126,6 +125,10 @@ fn row(form: Form<'_>, sheet: &Sheet, line: &Line) -> Tag {
         .child(echo)
 }
 
+fn code_space(text: String) -> Tag {
+    tag!(div, class: "mock-line").child(tag!(b).text("Are there enough codes?")).child(note(text))
+}
+
 fn working(line: &Line) -> Tag {
     let row = |name: &'static str, Working { formula, value }: &Working| {
         let result = tag!(b).text(line.quantity.write_in_full(*value));
@@ -154,7 +157,7 @@ fn other_numbers(form: Form<'_>, mut sheet: Sheet) -> Tag {
         tag!(div, class: "mock-line").child(tag!(b).text(line.label)).child(working(line))
     };
     let results =
-        tag!(div).children(sheet.lines().iter().map(result)).maybe(sheet.codes().map(note));
+        tag!(div).children(sheet.lines().iter().map(result)).maybe(sheet.codes().map(code_space));
     tag!(details, class: "mock-other")
         .child(tag!(summary).text("Try other numbers"))
         .child(note("They change neither your result nor the board."))

@@ -11,7 +11,7 @@ pub fn draw(form: Form<'_>) -> Tag {
     let known = form.attempt.requirements(form.problem);
     let left = if form.attempt.step == Step::Requirements { known.questions_left() } else { 0 };
     let lead = format!(
-        "That is all the interviewer says. You have {} questions. Ask those that shape the design.",
+        "That is all the interviewer says. You may ask {} questions. Pick those that shape the design.",
         known.limit()
     );
     let questions = form.problem.questions.iter().map(|question| row(form, question, left > 0));
@@ -21,7 +21,8 @@ pub fn draw(form: Form<'_>) -> Tag {
         .child(
             tag!(ul, class: "mock-notes")
                 .children(notes.into_iter().map(|text| tag!(li).text(text))),
-        );
+        )
+        .children(known.definitions().into_iter().map(note));
     let status = match (left, known.missed().count()) {
         (0, 0) => "You have found every requirement.".to_owned(),
         (0, _) => "No questions left. What you did not ask comes back later.".to_owned(),
