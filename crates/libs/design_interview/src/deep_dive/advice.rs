@@ -4,10 +4,8 @@ use design::{Design, Effect};
 use design_review::baseline::Baseline;
 use design_review::schedule::Trials;
 use design_review::symptom::Symptom;
-use design_review::trial::Judgement;
 use design_review::{Resource, capacity, wiring, wording};
-use design_sim::plan::DETECTION;
-use number_words::{list, seconds};
+use number_words::list;
 
 /// The harm of an overload, and all else that is too small for this load.
 pub async fn on_overload(trials: &Trials, baseline: &Baseline, overload: &Symptom) -> String {
@@ -37,19 +35,4 @@ pub fn on_hang(design: &Design, symptom: &Symptom) -> Option<String> {
     endpoints.dedup();
     (!endpoints.is_empty())
         .then(|| format!("\nCalls to {victim} still have no timeout in {}.", list(&endpoints)))
-}
-
-/// Why spare instances behind a load balancer can miss the availability. `design` has the problem's faults.
-pub fn on_balancer(design: &Design, verdict: &Judgement) -> Option<String> {
-    verdict.slos.iter().find(|slo| !slo.is_met && slo.key == "answered")?;
-    let balanced = design.flows.iter().filter(|flow| flow.via.is_some());
-    balanced.filter_map(|flow| design.part(&flow.to.as_ref()?.service)).find(|service| {
-        let mut deaths = design.run.faults.iter().filter(|fault| fault.effect == Effect::Kill);
-        wiring::has_spare(design, service) && deaths.any(|fault| fault.victim.includes(service))
-    })?;
-    Some(format!(
-        "\nHere a load balancer uses a dead instance for {}, even for retries. Real ones can try another. \
-         With more and smaller instances, fewer requests meet the dead one.",
-        seconds(DETECTION)
-    ))
 }

@@ -95,14 +95,10 @@ impl<'a> Check<'a> {
             reject(task::gaps(&repaired.design, given).into_iter().next().map(|gap| gap.sentence))?;
             if matches!(self.question.scenario, Scenario::Slos { .. }) {
                 let verdict = repaired.verdict().await;
-                let Some(mut words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone())
-                else {
+                let Some(words) = misses(&verdict, &|_, _| true).or(verdict.foul.clone()) else {
                     return Ok(());
                 };
                 let symptom = repaired.suspect(&verdict).await.map(Box::new);
-                if symptom.as_ref().is_none_or(|symptom| symptom.cause != Cause::Overload) {
-                    words.extend(advice::on_balancer(&repaired.judged(), &verdict));
-                }
                 return Err(Rejection { words, symptom });
             }
             let baseline = repaired.baseline(self.defect.load).await;
@@ -241,6 +237,7 @@ impl<'a> Check<'a> {
             defect.before.clone(),
             defect.setup.record(&repaired, system, experiment.as_ref()).await,
         );
+        after.replay.is_lasting = before.replay.is_lasting;
         if matches!(before.replay.playback, Playback::Counterexample { .. }) {
             after.figure.1 = "none found".to_owned();
         }
@@ -253,7 +250,7 @@ impl<'a> Check<'a> {
         if self.question.scenario == Scenario::Load {
             let [was, is] = [&self.subject.baseline(defect.load).await, &baseline]
                 .map(|run| percentage((100.0 / run.headroom().max(1.0)).round() / 100.0));
-            figures.push(["mean utilisation of the busiest".to_owned(), was, is]);
+            figures.push(["highest mean utilisation".to_owned(), was, is]);
         }
         let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
         figures.push(["cost a month".to_owned(), was, is]);

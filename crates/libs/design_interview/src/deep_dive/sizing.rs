@@ -1,14 +1,26 @@
 //! Services cut into small instances. That frees the money of idle cores, and makes the death of one instance cheap.
 
-use design::{Design, Kind, Setting};
+use design::{Design, Effect, Kind, Setting};
 use design_review::baseline::Baseline;
 use design_review::{Change, Resource};
+use design_sim::gauges::cost;
 use number_words::counted;
 
 /// The utilisation of a service that has lost one instance.
 const TARGET: f64 = 0.6;
 /// The number of needed instances above which each gets more cores.
 const INSTANCES_MAX: u64 = 6;
+
+/// The dollars a month with a second instance of each service that the design's faults kill.
+pub fn cost_with_spares(mut design: Design) -> u32 {
+    for part in design.parts.iter_mut().filter(|part| part.kind == Kind::Service) {
+        let mut deaths = design.run.faults.iter().filter(|fault| fault.effect == Effect::Kill);
+        if deaths.any(|fault| fault.victim.includes(part)) {
+            part.tune(Setting::Machines, part.machines().max(2));
+        }
+    }
+    cost::total(&design)
+}
 
 /// The design with each service sized for its load, plus one spare instance. `baseline` must not be overloaded.
 pub fn right_size(design: &Design, baseline: &Baseline) -> Option<(Design, Change)> {

@@ -1,7 +1,7 @@
 //! A fix that has passed the candidate's own check, and the budget that follows from it.
 
 use super::check::Check;
-use super::sizing::right_size;
+use super::sizing::{cost_with_spares, right_size};
 use super::trade_offs::{NO_SPARE, trade_offs};
 use crate::task;
 use design::Design;
@@ -97,12 +97,14 @@ fn model_solution(check: Check<'_>, reference: Design) -> Solution {
 /// Edits of the candidate's design. The review's table only adds, so a fixed budget may need smaller services first.
 async fn edits(check: Check<'_>, budget: Option<u32>) -> Option<(Design, Vec<Change>)> {
     let (subject, symptom) = (check.subject, check.defect.symptom.as_ref());
-    if let Some(symptom) = symptom
+    let is_overloaded = symptom.is_some_and(|symptom| symptom.cause == Cause::Overload);
+    let lacks_money = budget.is_some_and(|budget| cost_with_spares(subject.judged()) > budget);
+    if let Some(symptom) = symptom.filter(|_| is_overloaded || !lacks_money)
         && let Some(chain) = search(check, &subject.design, symptom, budget).await
     {
         return Some((chain.design, chain.changes));
     }
-    if budget.is_none() || symptom.is_some_and(|symptom| symptom.cause == Cause::Overload) {
+    if budget.is_none() || is_overloaded {
         return None;
     }
     let (sized, change) = right_size(&subject.design, &subject.baseline(1.0).await)?;

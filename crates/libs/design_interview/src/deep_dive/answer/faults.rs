@@ -77,7 +77,8 @@ pub async fn of_fault(
         None => Metric::Failures,
     };
     let setup = Setup::new(metric, file.run.seconds);
-    let before = setup.record(subject, &baseline.design, Some(experiment)).await;
+    let mut before = setup.record(subject, &baseline.design, Some(experiment)).await;
+    before.replay.is_lasting |= truths.contains(&LASTING);
     let (title, why) = match symptom {
         Some(symptom) => explain(&baseline, symptom),
         None => {
