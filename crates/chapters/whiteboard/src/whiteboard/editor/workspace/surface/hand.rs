@@ -213,7 +213,7 @@ impl Surface {
             (_, Grip::Hotspot(nth))
                 if self.selected == Some(nth)
                     && !self.is_by_key
-                    && self.hub.chosen().is_some()
+                    && !self.has_left
                     && self.map.hotspots[nth].way.is_none() =>
             {
                 self.begin_renaming(nth)
@@ -227,6 +227,7 @@ impl Surface {
     }
 
     fn select(&mut self, nth: usize) {
+        self.has_left = false;
         (self.selected, self.focus) = (Some(nth), (!self.is_by_key).then(|| selector(nth)));
         match &self.map.hotspots[nth].target {
             Target::Flow(at) => self.open(Menu::Panel(edit::Thing::Flow(*at))),

@@ -127,6 +127,8 @@ struct Surface {
     /// What the pointer is down on, and at which pixel.
     down: Option<(Grip, Place)>,
     selected: Option<usize>,
+    /// Whether the user has left the board since selecting. A second press then opens the settings again.
+    has_left: bool,
     /// Why the latest gesture did nothing.
     refusal: Option<String>,
     /// The text of the palette’s search, while that is open.
@@ -165,6 +167,7 @@ impl Component for Surface {
             mode: Mode::Idle,
             down: None,
             selected: None,
+            has_left: false,
             refusal: None,
             search: None,
             unnamed: Vec::new(),
@@ -208,6 +211,7 @@ impl Component for Surface {
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        self.has_left |= matches!(msg, Msg::Left);
         self.is_touched |=
             matches!(msg, Msg::Note(_) | Msg::Search | Msg::Down(..) | Msg::Press(_));
         if matches!(msg, Msg::Down(..) | Msg::Press(_) | Msg::Cancel) {
