@@ -45,6 +45,7 @@ impl Engine<'_> {
             tries: Retries(retries),
             calls: [None; 2],
             tried: None,
+            upstream: Added(None),
             deadline: NEVER,
             timer: NEVER,
             permit: Added(None),
@@ -115,7 +116,13 @@ impl Engine<'_> {
             }
             (_, spreads) => {
                 let origin = spreads.map_or(origin, |flow| self.any_region(flow, op));
-                self.route(op, key, item, Route { tried, lane, origin })
+                let client = self.forwarded_wait(planned, parent);
+                let tried = client.map_or(tried, |client| self.system.waits[client].upstream.0);
+                let machine = self.route(op, key, item, Route { tried, lane, origin });
+                if let Some(client) = client {
+                    self.system.waits[client].upstream.0 = Some(machine);
+                }
+                machine
             }
         };
         let (number, is_job, is_in_retry) = match parent {

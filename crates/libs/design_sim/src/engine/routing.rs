@@ -1,8 +1,9 @@
 //! The machine that gets a call.
 
 use super::{Driver, Engine};
-use crate::plan::{Action, MachineId, Op, OpId, RegionId, Site};
+use crate::plan::{Action, Caller, MachineId, Op, OpId, RegionId, Site};
 use crate::system::Role;
+use crate::system::call::{Parent, WaitId, Waiter};
 use crate::system::controls::Duty;
 use balance::Tries;
 use design::{Each, Kind};
@@ -59,6 +60,16 @@ impl Engine<'_> {
                     _ => self.system.shards[usize::from(site.slices.start + nth)].primary,
                 }
             }
+        }
+    }
+
+    /// The wait of the client whose request a load balancer forwards under load. Its retry must avoid the failed
+    /// instance too, or a design would be more available without its load balancer.
+    pub(super) fn forwarded_wait(&self, op: &Op, parent: Parent) -> Option<WaitId> {
+        let (Caller::Balancer(_), Parent::Call(call)) = (op.caller, parent) else { return None };
+        match self.system.calls[call].waiter {
+            Waiter::Wait(client) if !self.plan.is_manual => Some(client),
+            _ => None,
         }
     }
 

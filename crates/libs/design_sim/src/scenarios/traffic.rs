@@ -41,6 +41,14 @@ fn a_load_balancer_can_die() {
 }
 
 #[test]
+fn a_retry_avoids_the_dead_instance_behind_a_load_balancer() {
+    let text = under(&web(", machines = 2", "", "work 1ms"), "kill api at 1s");
+    let failed = |flow| play(&edited(&text, "rate =", flow)).failed();
+    assert!(failed("via = 'lb', rate =") > 50);
+    assert_eq!(failed("via = 'lb', retries = 1, rate ="), 0);
+}
+
+#[test]
 fn a_pool_keeps_a_service_within_the_connections_of_its_database() {
     let with = |api| play(&web(api, ", connections = 4, work = '10ms'", "read row from db"));
     assert!(with("").share(Outcome::Refused) > 0.05);

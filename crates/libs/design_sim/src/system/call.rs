@@ -250,6 +250,8 @@ pub struct Wait {
     pub calls: [Option<CallId>; 2],
     /// The machine of the latest try, which the next one avoids.
     pub tried: Option<MachineId>,
+    /// The same for the instance behind a load balancer.
+    pub upstream: Added<Option<MachineId>>,
     /// The instants of the time-out, and of the hedge or the retry.
     pub deadline: u64,
     pub timer: u64,
