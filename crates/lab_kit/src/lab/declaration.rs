@@ -21,8 +21,6 @@ pub enum Role {
     Hero(&'static str),
     /// The front page has a button for it: the label, and the query of the link.
     Shortcut(&'static str, &'static str),
-    /// The front page shows it as the end of the path.
-    EndOfPath,
     /// Other pages open their designs in it.
     DesignBoard,
     /// It judges the user's code. That verdict takes many searches, so a single search gives none.
