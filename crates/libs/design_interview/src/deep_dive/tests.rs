@@ -3,16 +3,17 @@ use crate::problem::Problem;
 use design::Design;
 use design_review::Runner;
 use std::rc::Rc;
+use std::{env, fs};
 
-macro_rules! shipped {
-    ($path:literal) => {
-        include_str!(concat!("../../../../chapters/whiteboard/", $path, ".toml"))
-    };
+const CHAPTER: &str = "../../chapters/whiteboard";
+
+fn shipped(folder: &str, name: &str) -> String {
+    fs::read_to_string(format!("{CHAPTER}/{folder}/{name}.toml")).unwrap()
 }
 
 /// A light problem, and its first design after some edits.
 fn tickets(edits: &[(&str, &str)]) -> (Rc<Problem>, String) {
-    let mut problem = Problem::read(shipped!("problems/tickets")).unwrap();
+    let mut problem = Problem::read(&shipped("problems", "tickets")).unwrap();
     problem.design.flows[0].rate = 100.0;
     let text = edited(&problem.design.write(), edits);
     (Rc::new(problem), text)
@@ -211,35 +212,28 @@ fn blind_guesses(choices: &[Choice]) -> [&str; 5] {
     ]
 }
 
-/// The light problems come first. `DIVES=all` tries the others too.
-const PROBLEMS: &[(&str, &str)] = &[
-    (shipped!("problems/payments"), shipped!("designs/solutions/payments-key")),
-    (shipped!("problems/crawler"), shipped!("designs/solutions/crawler-partition")),
-    (shipped!("problems/video"), shipped!("designs/solutions/video-direct")),
-    (shipped!("problems/two-regions"), shipped!("designs/solutions/two-regions-home")),
-    (shipped!("problems/chat"), shipped!("designs/solutions/chat-cursor")),
-    (shipped!("problems/feed"), shipped!("designs/solutions/feed-hybrid")),
-    (shipped!("problems/search"), shipped!("designs/solutions/search-hedge")),
-    (shipped!("problems/rides"), shipped!("designs/solutions/rides-memory")),
-    (shipped!("problems/tickets"), shipped!("designs/solutions/tickets-if-free")),
-    (shipped!("problems/short-links"), shipped!("designs/solutions/short-links-batch")),
-    (shipped!("problems/webhooks"), shipped!("designs/solutions/webhooks-work-queue")),
-    (shipped!("problems/checkout"), shipped!("designs/solutions/checkout-outbox")),
-];
+/// Three light problems with their model solutions, or with `DIVES=all` every one.
+fn problems() -> impl Iterator<Item = (Rc<Problem>, String)> {
+    let wants_all = env::var("DIVES").is_ok_and(|dives| dives == "all");
+    let all = fs::read_dir(format!("{CHAPTER}/problems")).unwrap().map(|file| {
+        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+        let solution = text.lines().find_map(|line| line.strip_prefix("solution = ")).unwrap();
+        (
+            Rc::new(Problem::read(&text).unwrap()),
+            shipped("designs/solutions", solution.trim_matches('"')),
+        )
+    });
+    all.filter(move |(problem, _)| {
+        wants_all || ["payments", "crawler", "video"].contains(&&*problem.key)
+    })
+}
 
 #[test]
 fn the_shown_fixes_solve_a_problem_and_blind_guesses_do_not() {
     let (mut hits, mut questions) = ([0; 5], 0);
-    for (problem, solution) in
-        &PROBLEMS[..if std::env::var("DIVES").is_ok_and(|dives| dives == "all") {
-            PROBLEMS.len()
-        } else {
-            3
-        }]
-    {
-        let problem = Rc::new(Problem::read(problem).unwrap());
-        for (text, is_sound) in [(problem.design.write(), false), ((*solution).to_owned(), true)] {
-            let mut session = resume(&(problem.clone(), text), solution, Progress::default());
+    for (problem, solution) in problems() {
+        for (text, is_sound) in [(problem.design.write(), false), (solution.clone(), true)] {
+            let mut session = resume(&(problem.clone(), text), &solution, Progress::default());
             while let Some(Question { choices, .. }) = session.question().cloned() {
                 guess_first(&mut session);
                 let truths = &session.answer().unwrap().truths;

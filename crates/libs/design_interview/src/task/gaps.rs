@@ -157,7 +157,11 @@ impl LightRun<'_> {
             })
         };
         let written = self.design.flows.iter().flat_map(|other| &other.writes);
-        written.filter(|data| !flow.writes.contains(data)).find(is_sent).cloned().map(Lack::StrayWrite)
+        written
+            .filter(|data| !flow.writes.contains(data))
+            .find(is_sent)
+            .cloned()
+            .map(Lack::StrayWrite)
     }
 
     fn keeps(&self, flow: FlowId, promise: Promise, data: &str) -> bool {
@@ -235,7 +239,9 @@ impl Lack {
         let duty = match self {
             Lack::Endpoint => "reach a service".to_owned(),
             Lack::Response(word) => return format!("Each request of {name} fails: {word}."),
-            Lack::StrayWrite(data) => return format!("{name} writes {data}, which belongs to another call."),
+            Lack::StrayWrite(data) => {
+                return format!("{name} writes {data}, which belongs to another call.");
+            }
             Lack::Promise(Promise::Add, data) => format!("count {data}"),
             Lack::Promise(Promise::Fetch, data) => format!("fetch {data}"),
             Lack::Promise(promise, data) => format!("{} {data}", promise.verb()),

@@ -102,8 +102,11 @@ fn call(props: &Props, flow: &Flow, is_done: bool) -> Tag {
 /// The share of the estimated load that is simulated, and what that gives away.
 fn share(one_in: u32) -> Option<Tag> {
     (one_in > 1).then(|| {
-        let summary = format!("About 1 in {} requests is simulated, which is easier", count(one_in));
-        tag!(details, class: "design-share").child(tag!(summary).text(summary)).child(tag!(p).text(SHARE))
+        let summary =
+            format!("About 1 in {} requests is simulated, which is easier", count(one_in));
+        tag!(details, class: "design-share")
+            .child(tag!(summary).text(summary))
+            .child(tag!(p).text(SHARE))
     })
 }
 

@@ -286,7 +286,9 @@ impl Choices {
         for flow in &design.flows {
             if let Some(to) = flow.to.as_ref().filter(|to| to.service == service)
                 && let [(endpoint, _)] = design.reached(to)[..]
-                && open_promises(&design, flow).iter().any(|(promise, _)| *promise == Promise::Write)
+                && open_promises(&design, flow)
+                    .iter()
+                    .any(|(promise, _)| *promise == Promise::Write)
             {
                 let within = self.within(endpoint, self.endpoint.is_some());
                 self.new_kinds_of_job(endpoint, queue, &within);

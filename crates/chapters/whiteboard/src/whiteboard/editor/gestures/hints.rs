@@ -41,7 +41,9 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
         let advice = match gap.lack {
             Lack::Work => "Press its work to set the time, or add work with “+ step”.",
             Lack::Promise(Promise::Fetch, _) => "A crawl must read each page without a cache.",
-            Lack::StrayWrite(_) => "Remove that write, or the step that leads to it. Each call can send its own kind of job.",
+            Lack::StrayWrite(_) => {
+                "Remove that write, or the step that leads to it. Each call can send its own kind of job."
+            }
             Lack::Order(_) => "Press a step, and move it with ↑ or ↓.",
             _ => "Check the options of each step, or undo your last change.",
         };

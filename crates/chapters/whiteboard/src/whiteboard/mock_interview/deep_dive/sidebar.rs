@@ -222,10 +222,12 @@ impl Sidebar<'_> {
     fn comparison(&self, round: &Round, comparison: &Comparison) -> Tag {
         let shown = self.session.solution().filter(|_| round.repair == Repair::Shown);
         let figures = comparison.figures.iter().map(|[label, before, after]| {
-let change = if before == after { format!("still {after}") } else { format!("{before} → {after}") };
-            tag!(li)
-                .child(tag!(span).text(label.clone()))
-                .child(tag!(b).text(change))
+            let change = if before == after {
+                format!("still {after}")
+            } else {
+                format!("{before} → {after}")
+            };
+            tag!(li).child(tag!(span).text(label.clone())).child(tag!(b).text(change))
         });
         tag!(div, class: "dive-result dive-text")
             .child(if shown.is_some() {
@@ -321,7 +323,8 @@ fn result(question: &Question, round: &Round, answer: &Answer) -> Tag {
     let others = question
         .choices
         .iter()
-.filter(|_| !is_listed)        .filter(|choice| choice.key != round.guess && answer.truths.contains(&choice.key));
+        .filter(|_| !is_listed)
+        .filter(|choice| choice.key != round.guess && answer.truths.contains(&choice.key));
     let others = Vec::from_iter(others.map(|choice| tag!(dd).text(choice.label.clone())));
     let term = (!others.is_empty())
         .then(|| tag!(dt).text(if round.is_right { "Also right:" } else { "The answer:" }));

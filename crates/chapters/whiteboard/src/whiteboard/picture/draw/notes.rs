@@ -192,7 +192,10 @@ fn description(reading: &Reading, group: &Group) -> Vec<String> {
     let pooled = (site.pool > 0).then(|| format!("{size} · pool {}", site.pool));
 
     let short = (site.kind == Kind::Outside).then(|| "third party".to_owned());
-    entitled(titles, [limit(plan, group), pooled, Some(size), short].into_iter().flatten().collect())
+    entitled(
+        titles,
+        [limit(plan, group), pooled, Some(size), short].into_iter().flatten().collect(),
+    )
 }
 
 /// The first limit of a service.
