@@ -12,7 +12,6 @@ use design_review::schedule::{Task, join};
 use design_review::symptom::{self, Cause, Symptom};
 use design_review::trial::Judgement;
 use design_review::{Playback, Replay, wording};
-use design_sim::gauges::cost;
 use number_words::{count, percentage};
 use std::rc::Rc;
 
@@ -83,7 +82,7 @@ impl<'a> Check<'a> {
     pub fn run(self, design: &Design, budget: Option<u32>) -> Task<'a, Result<(), Rejection>> {
         let (repaired, given) = (self.subject.with(design), &self.subject.problem.design);
         Box::pin(async move {
-            let price = cost::total(&repaired.design);
+            let price = task::price(&repaired.design);
             reject(budget.filter(|budget| price > *budget).map(|budget| {
                 format!(
                     "The design costs {} a month, which is {} over the budget.",
@@ -252,7 +251,7 @@ impl<'a> Check<'a> {
                 .map(|run| percentage((100.0 / run.headroom().max(1.0)).round() / 100.0));
             figures.push(["highest mean utilisation".to_owned(), was, is]);
         }
-        let [was, is] = [&self.subject.design, design].map(|design| dollars(cost::total(design)));
+        let [was, is] = [&self.subject.design, design].map(|design| dollars(task::price(design)));
         figures.push(["cost a month".to_owned(), was, is]);
         Comparison { figures, before: Rc::new(before.replay), after: Rc::new(after.replay) }
     }

@@ -14,6 +14,8 @@ pub struct Progress {
     pub design: String,
     /// The repair of the last question, as far as it is drawn. It may be empty.
     pub draft: String,
+    /// What the latest check of that repair has found wrong, in lines.
+    pub rejection: Option<String>,
     /// The verdict on the final design. It is empty until the deep dive is over.
     pub slos: Vec<Slo>,
 }

@@ -12,7 +12,6 @@ use crate::task;
 use design::Design;
 use design_review::schedule::{Task, Trials};
 use design_review::{Observation, Trial};
-use design_sim::gauges::cost;
 use design_sim::verdict::task::with_needs;
 use std::rc::Rc;
 use std::task::{Context, Poll, Waker};
@@ -76,7 +75,6 @@ struct Work {
     prefetch: Job<Turn>,
     /// What the draft counts as if it passes the check that was asked for.
     attempt: Option<Repair>,
-    rejection: Option<String>,
 }
 
 pub struct Session {
@@ -102,7 +100,7 @@ async fn turn(subject: Rc<Subject>, stored: String) -> Turn {
         Some(allowance) if slo.key == "cost" && granted > 0 => Slo {
             label: format!("{}, plus {} granted for fixes", slo.label, dollars(granted)),
             value: slo.value.clone(),
-            is_met: cost::total(&subject.design) <= allowance,
+            is_met: task::price(&subject.design) <= allowance,
         },
         _ => slo.into(),
     });
@@ -203,7 +201,7 @@ impl Session {
 
     /// What the latest check has found wrong, in lines.
     pub fn rejection(&self) -> Option<&str> {
-        self.work.rejection.as_deref()
+        self.progress.rejection.as_deref()
     }
 
     pub fn comparison(&self) -> Option<&Comparison> {
@@ -257,7 +255,7 @@ impl Session {
                 }
                 (self.subject, self.work) = (self.next_subject(), Work::default());
                 self.text = self.progress.final_design(&self.text).into();
-                self.progress.draft.clear();
+                (self.progress.draft, self.progress.rejection) = (String::new(), None);
                 self.progress.rounds.push(Round::default());
             }
             _ => return,
@@ -351,15 +349,15 @@ impl Session {
             (Err(words), _) => {
                 let round = self.progress.rounds.last_mut()?;
                 (round.phase, round.repair, round.granted) = (Phase::Fix, Repair::Open, 0);
-                self.work.rejection = Some(words.clone());
+                self.progress.rejection = Some(words.clone());
                 self.poll_repair(case)
             }
         }
     }
 
     fn accept(&mut self, repair: Repair, case: &Case) -> Option<()> {
-        let covered = cost::total(&self.subject.design).max(self.subject.allowance().unwrap_or(0));
-        let added = cost::total(&read(self.draft()).ok()?).saturating_sub(covered);
+        let covered = task::price(&self.subject.design).max(self.subject.allowance().unwrap_or(0));
+        let added = task::price(&read(self.draft()).ok()?).saturating_sub(covered);
         let round = self.progress.rounds.last_mut()?;
         (round.phase, round.repair) = (Phase::Done, repair);
         round.granted = if case.check().defect.is_required { 0 } else { added };

@@ -1,9 +1,9 @@
 //! Services cut into small instances. That frees the money of idle cores, and makes the death of one instance cheap.
 
+use crate::task;
 use design::{Design, Effect, Kind, Setting};
 use design_review::baseline::Baseline;
 use design_review::{Change, Resource};
-use design_sim::gauges::cost;
 use number_words::counted;
 
 /// The utilisation of a service that has lost one instance.
@@ -19,7 +19,7 @@ pub fn cost_with_spares(mut design: Design) -> u32 {
             part.tune(Setting::Machines, part.machines().max(2));
         }
     }
-    cost::total(&design)
+    task::price(&design)
 }
 
 /// The design with each service sized for its load, plus one spare instance. `baseline` must not be overloaded.

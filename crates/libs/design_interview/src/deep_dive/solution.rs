@@ -9,7 +9,6 @@ use design::differences::differences;
 use design_review::repair::{self, Chain};
 use design_review::symptom::{Cause, Symptom};
 use design_review::{Change, wording};
-use design_sim::gauges::cost;
 use number_words::list;
 
 /// The most changed designs that are tried.
@@ -35,7 +34,7 @@ pub fn given_budget(check: Check<'_>) -> Option<u32> {
 pub async fn find(check: Check<'_>) -> Solution {
     let budget = given_budget(check);
     if let Some((design, changes)) = edits(check, budget).await {
-        let (before, after) = (cost::total(&check.subject.design), cost::total(&design));
+        let (before, after) = (task::price(&check.subject.design), task::price(&design));
         let slack = after.saturating_sub(before) / 4 + SLACK;
         let enough = (before.max(after) + slack).next_multiple_of(5);
         let place = check

@@ -11,6 +11,9 @@ use design_review::survey::{self, Outcome};
 use design_review::symptom::{self, Cause, Symptom};
 use design_review::trial::{Judgement, Method};
 use design_review::{capacity, wiring};
+use design_sim::goals::{self, Goal};
+use design_sim::simulation::kind_label;
+use number_words::count;
 use std::rc::Rc;
 
 /// The SLO of each weakness that harms data.
@@ -52,9 +55,24 @@ impl Subject {
     }
 
     pub fn verdict(&self) -> Task<'_, Judgement> {
-        let trial =
-            self.trials.observe(&self.judged(), Method::Verdict { task: self.rules.write() });
-        Box::pin(async { trial.await.judgement.clone() })
+        let (mut design, mut rules) = (self.judged(), Design::clone(&self.rules));
+        let uncounted = task::balancer_price(&design);
+        task::raise_budget(&mut design, uncounted);
+        task::raise_budget(&mut rules, uncounted);
+        let trial = self.trials.observe(&design, Method::Verdict { task: rules.write() });
+        Box::pin(async move {
+            let mut verdict = trial.await.judgement.clone();
+            let cost = verdict.slos.iter_mut().find(|slo| slo.key == "cost" && uncounted > 0);
+            if let Some((slo, budget)) = cost.zip(self.rules.run.goals.cost) {
+                slo.label = goals::label(&self.rules, Goal::Cost, budget.into());
+                slo.value = format!("${}", count(task::price(&self.design)));
+                if slo.why.contains(kind_label(Kind::LoadBalancer)) {
+                    slo.why = "The other components cost too much even without the load balancer."
+                        .to_owned();
+                }
+            }
+            verdict
+        })
     }
 
     /// The design under so many times its load.

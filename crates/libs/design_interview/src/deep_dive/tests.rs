@@ -102,6 +102,16 @@ fn a_design_that_holds_still_shows_its_errors() {
 }
 
 #[test]
+fn a_load_balancer_does_not_count_against_the_budget() {
+    let balancer = ("[parts]", "[parts]\nlb = { kind = 'nginx', cores = 16 }");
+    for (size, truth) in [("cores = 8", "none"), ("cores = 32", "At most $480 a month")] {
+        let session =
+            asked("slos", &[SAFE, balancer, ("rate =", "via = 'lb', rate ="), ("cores = 8", size)]);
+        assert_eq!(session.answer().unwrap().truths, [truth]);
+    }
+}
+
+#[test]
 fn both_components_of_a_tie_count() {
     let session = asked("load", &[SAFE, ("cores = 8", "cores = 1"), ("machines = 4", "cores = 2")]);
     assert_eq!(session.answer().unwrap().truths.len(), 2);
@@ -162,15 +172,19 @@ fn idle_cores_pay_for_a_fix_and_each_mended_slo_is_compared() {
 fn a_reload_keeps_question_phase_and_guess() {
     let start = tickets(&[]);
     let mut session = resume(&start, "", Progress::default());
-    for command in
-        [Command::Guess("none".into()), Command::Reveal, Command::BeginFix, Command::ShowFix]
-    {
+    for command in [
+        Command::Guess("none".into()),
+        Command::Reveal,
+        Command::BeginFix,
+        Command::Check,
+        Command::ShowFix,
+    ] {
         play(&mut session, &[command]);
         let mut reloaded = resume(&start, "", session.progress().clone());
         play(&mut reloaded, &[Command::Guess(session.answer().unwrap().truths[0].clone())]);
         assert_eq!(
-            (reloaded.progress(), reloaded.question()),
-            (session.progress(), session.question())
+            (reloaded.progress(), reloaded.question(), reloaded.rejection()),
+            (session.progress(), session.question(), session.rejection())
         );
     }
     assert_eq!((session.phase(), session.progress().score()), (Some(Phase::Done), (0, 2)));

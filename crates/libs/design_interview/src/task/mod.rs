@@ -9,7 +9,9 @@ mod tests;
 pub use gaps::{Gap, Lack, gaps};
 
 use design::{Design, Flow, Goals, Kind, Part, Run, Victim};
+use design_sim::gauges::cost;
 use design_sim::verdict::task;
+use number_words::count;
 
 /// A design without its SLOs, its faults, and the words of its problem.
 pub fn bare(design: &Design) -> Design {
@@ -69,6 +71,28 @@ pub fn judged(design: &Design, given: &Design) -> Design {
     judged.parts.extend(missing_providers(design, given).into_iter().cloned());
     judged.adopt_needs(given);
     judged
+}
+
+/// The dollars a month that no budget counts. A design without a load balancer is balanced for free, so drawing one
+/// must cost nothing either.
+pub fn balancer_price(design: &Design) -> u32 {
+    let balancers = design.parts.iter().filter(|part| part.kind == Kind::LoadBalancer);
+    balancers.map(|part| cost::price(design, part)).fold(0, u32::saturating_add)
+}
+
+/// The dollars a month that a budget must cover.
+pub fn price(design: &Design) -> u32 {
+    cost::total(design) - balancer_price(design)
+}
+
+/// That price, and what it leaves out.
+pub fn price_words(design: &Design) -> String {
+    let exception = if balancer_price(design) > 0 { " (load balancer not counted)" } else { "" };
+    format!("${} a month{exception}", count(price(design)))
+}
+
+pub fn raise_budget(design: &mut Design, dollars: u32) {
+    design.run.goals.cost = design.run.goals.cost.map(|budget| budget.saturating_add(dollars));
 }
 
 /// The first rule of the problem that a design breaks, whatever its own faults and SLOs are.

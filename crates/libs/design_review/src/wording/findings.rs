@@ -334,7 +334,7 @@ fn missing_timeouts(design: &Design, symptom: &Symptom, effect: &str) -> String 
     }
     callees.retain(|name| name != victim);
     format!(
-        "Calls from {service} to {victim} have no timeout. {effect} Calls to {} have none either.",
+        "Calls from {service} to {victim} have no timeout. {effect} Calls to {} have no timeout either.",
         list(&callees)
     )
 }

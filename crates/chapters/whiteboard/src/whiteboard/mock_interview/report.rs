@@ -35,9 +35,8 @@ impl Props {
     /// The address of a design on the whiteboard, with the budget that the deep dive has granted.
     fn board_address(&self, design: &Design) -> String {
         let mut judged = task::judged(design, &self.problem.design);
-        if let Some(cost) = &mut judged.run.goals.cost {
-            *cost = cost.saturating_add(self.attempt.extra_budget());
-        }
+        task::raise_budget(&mut judged, self.attempt.extra_budget());
+        task::raise_budget(&mut judged, task::balancer_price(design));
         format!("#/lab/{}?design={}&seed=1", Whiteboard::CARD.slug, document::pack(&judged.write()))
     }
 

@@ -6,7 +6,6 @@ use crate::whiteboard::picture::draw::size::Measured;
 use crate::whiteboard::picture::headline::Headline;
 use design::Design;
 use design_interview::task;
-use design_sim::gauges::cost;
 use design_sim::simulation::Simulation;
 use kernel::Tone;
 use lab_kit::measure::numbers::count;
@@ -114,7 +113,7 @@ pub fn model(text: &str, given: &Design) -> Simulation {
 /// The diagram, with its price as the headline.
 fn reading(props: &Props) -> Rc<Reading> {
     let model = model(&props.text, &props.task);
-    let price = cost::total(&model.design);
+    let price = task::price(&model.design);
     let (margin, tone) = match props.budget {
         Some(budget) if price > budget => {
             (format!(", ${} over budget", count(price - budget)), Tone::Lost)
@@ -122,7 +121,7 @@ fn reading(props: &Props) -> Rc<Reading> {
         Some(budget) => (format!(", budget ${}", count(budget)), Tone::Plain),
         None => (String::new(), Tone::Plain),
     };
-    let text = format!("${} a month{margin}", count(price));
+    let text = task::price_words(&model.design) + &margin;
     Rc::new(Reading {
         summary: format!("Your design: {text}"),
         headline: Headline { text, tone, guilt: None },

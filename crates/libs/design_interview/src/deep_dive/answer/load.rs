@@ -100,6 +100,9 @@ pub async fn answer(subject: &Subject) -> Answer {
                 wording::title(&baseline.design, symptom)
             ),
             Some(_) => "Next year brings twice today’s load, which is too much.".to_owned(),
+            None if first.factor < GROWTH => {
+                "Beyond that load, work queues up. A run at twice today’s load still answers its requests.".to_owned()
+            }
             None => "Next year brings twice today’s load, and the design carries that.".to_owned(),
         };
     let method = if is_confirmed {

@@ -9,9 +9,8 @@ use crate::whiteboard::problems;
 use design::Design;
 use design_interview::deep_dive::{Command, Phase, Progress, Scenario, Session};
 use design_interview::problem::Problem;
+use design_interview::task;
 use design_review::{Observation, Trial};
-use design_sim::gauges::cost;
-use lab_kit::measure::numbers::count;
 use lab_kit::web::real::Hire;
 use sidebar::{HEADING, Sidebar};
 use std::cell::RefCell;
@@ -186,7 +185,7 @@ impl Component for DeepDive {
 }
 
 fn priced_caption(text: &str) -> String {
-    let caption = |design| format!("Your design: ${} a month", count(cost::total(&design)));
+    let caption = |design| format!("Your design: {}", task::price_words(&design));
     Design::read(text).map(caption).unwrap_or_default()
 }
 
