@@ -2,6 +2,8 @@
 //!
 //! Each table is a constant of its own, so that a chunk of the page has only the words that it shows.
 
+#![allow(clippy::disallowed_methods, reason = "a build script is no model")]
+
 use std::path::Path;
 use std::{env, fs, process};
 use toml::de::{DeTable, DeValue};

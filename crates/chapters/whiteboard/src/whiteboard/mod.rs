@@ -11,6 +11,7 @@ mod editor;
 pub mod for_on_call;
 mod guide;
 #[cfg(feature = "view")]
+#[doc(hidden)]
 pub mod mock_interview;
 mod model;
 #[cfg(any(test, feature = "view"))]
