@@ -19,6 +19,7 @@ const PICTURES = [
   { path: "docs/chat.png", ...DOCS, show: chat },
   { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
   { path: "docs/review.png", ...DOCS, show: reviewedDesign },
+  { path: "docs/interview.png", ...DOCS, show: deepDive },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
   { path: "docs/on-call.png", ...DOCS, show: incident },
 ];
@@ -56,6 +57,19 @@ async function reviewedDesign(page) {
   await page.locator(".review[data-done]").waitFor({ timeout: 300_000 });
   await page.getByRole("button", { name: /Cascading failure/ }).first().click();
   await page.locator(".review-stage:not([data-behind]) .review-fixed").waitFor({ state: "attached" });
+}
+
+async function deepDive(page) {
+  const press = (name) => page.getByRole("button", { name, exact: true }).click();
+  await page.addInitScript(() => localStorage.setItem("faultline.interview.short-links", '{"format":1,"step":"design"}'));
+  await page.goto(`${process.env.FAULTLINE_URL}#/interview/mock/short-links`);
+  await page.getByText("Stuck?", { exact: true }).click();
+  await press("Start from a first design");
+  await press("Start the deep dive");
+  await page.getByRole("radio", { name: "db" }).check();
+  await press("Lock in and watch");
+  await press("Show the answer");
+  await page.locator(".dive[data-phase=answer] .review-stage:not([data-behind])").waitFor();
 }
 
 async function refutedScript(page) {

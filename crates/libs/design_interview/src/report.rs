@@ -218,7 +218,13 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
         "" => (slo.is_met, slo.label.clone()),
         value => (slo.is_met, format!("{} (result: {value})", slo.label)),
     });
-    let mut note = "This is the design after the deep dive.".to_owned();
+    let mut note =
+        "These results are for the final design, and only under launch day’s faults.".to_owned();
+    let is_left = |round: &&Round| matches!(round.repair, Repair::Open | Repair::NoneKnown);
+    let left = progress.answered().filter(is_left).count() as u64;
+    if left > 0 {
+        note += &format!(" The deep dive left {} unfixed.", things(left, "weakness", "weaknesses"));
+    }
     if attempt.took_first_design {
         note += " It began as the given first design.";
     }
@@ -233,7 +239,7 @@ fn slos(problem: &Problem, attempt: &Attempt) -> Section {
         );
     }
     let had_help = attempt.took_first_design || shown > 0;
-    let words = if had_help { "SLOs met, with help" } else { "SLOs met" };
+    let words = if had_help { "launch-day SLOs, with help" } else { "launch-day SLOs" };
     Section { note, ..Section::counted(Step::Design, words, findings.collect()) }
 }
 

@@ -48,7 +48,7 @@ fn the_results_do_not_depend_on_the_order_of_the_problem() {
                 "2 of 6 found",
                 "2 of 3 right",
                 "2 of 3 right",
-                "1 of 1 SLOs met, with help",
+                "1 of 1 launch-day SLOs, with help",
                 "1 of 2 points"
             ]
         );
