@@ -154,7 +154,7 @@ fn start() -> Option<Tag> {
 fn done(lab: &Listing) -> Option<String> {
     let progress = Progress::of(lab.card.slug);
     let solved =
-        if labs::interview::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
+        if labs::replaced::has_replacements(lab.card.slug) { 0 } else { progress.solved() };
     match (progress.has(progress::STORY), solved) {
         (false, 0) => None,
         (true, 0) => Some("✓ Story seen".to_owned()),

@@ -29,13 +29,14 @@ const fn drawn(key: &'static str, title: &'static str, about: &'static str) -> B
     Brief { lab: OWN_DESIGN_LAB, key, title, about }
 }
 
-const TICKETS: Brief = drawn("tickets", "Sell 5,000 seats", "Two buyers want the same seat.");
+pub(crate) const TICKETS: Brief =
+    drawn("tickets", "Sell 5,000 seats", "Two buyers want the same seat.");
 const PAYMENTS: Brief =
     drawn("payments", "Charge each customer once", "The bank charges, and its response gets lost.");
 
-const SHORT_LINKS: Brief =
+pub(crate) const SHORT_LINKS: Brief =
     drawn("short-links", "Count every click", "One link gets a fifth of all clicks.");
-const FEEDS: Brief =
+pub(crate) const FEEDS: Brief =
     drawn("feed", "Keep the feeds fresh", "A celebrity has five million followers.");
 const CHAT: Brief = drawn(
     "chat",
@@ -57,17 +58,6 @@ const TWO_REGIONS: Brief = drawn(
     "Serve two continents",
     "Users must see their own writes, far from the primary.",
 );
-
-/// The design problems that the page offers in the place of a lab's challenges, one for each.
-/// Only a link opens such a challenge.
-pub fn replacements(slug: &str) -> Option<&'static [Brief]> {
-    has_replacements(slug).then_some(&[SHORT_LINKS, FEEDS, TICKETS])
-}
-
-/// Whether a lab has [`replacements`]. The front page asks this, and loads none of their words.
-pub fn has_replacements(slug: &str) -> bool {
-    slug == "architecture"
-}
 
 const fn outage(key: &'static str, title: &'static str, about: &'static str) -> Brief {
     Brief { lab: crate::on_call::SLUG, key, title, about }
@@ -117,18 +107,6 @@ mod tests {
         for slug in DAYS.iter().flat_map(|day| day.labs) {
             assert!(crate::listed(slug).is_some(), "there is no lab {slug}");
         }
-    }
-
-    #[test]
-    fn each_replaced_challenge_has_its_design_problem() {
-        let challenges = crate::find("architecture").unwrap().guide.challenges.iter();
-        let problems = replacements("architecture").unwrap().iter();
-        assert!(challenges.map(|challenge| challenge.key).eq([
-            "url-shortener",
-            "social-feed",
-            "ticket-sale"
-        ]));
-        assert!(problems.map(|problem| problem.key).eq(["short-links", "feed", "tickets"]));
     }
 
     #[test]
