@@ -131,7 +131,7 @@ test("an interview survives a reload, and ends on one page that a link carries",
   await press(page, "Copy link");
   const link = await page.getByLabel("Link to this report").inputValue();
   const sections = await results(page);
-  assert.match(sections.join(), /4 of 6 found.*2 of 3 right.*1 of 2 right.*launch-day SLOs, with help.*unfixed.*supplied 1 fix.*points.*Trade-offs.*Labs/);
+  assert.match(sections.join(), /4 of 6 found.*2 of 3 right.*1 of 2 right.*launch-day SLOs, with help.*supplied 1 fix.*points.*Trade-offs.*Labs/);
   const [file] = await Promise.all([page.waitForEvent("download"), press(page, "Save as Markdown")]);
   assert.match(await readFile(await file.path(), "utf8"), /```mermaid.*## 2\. Estimate: 2 of 3 right/s);
   for (const format of ["A4", "Letter"]) {

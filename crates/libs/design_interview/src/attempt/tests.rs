@@ -58,6 +58,15 @@ fn the_results_do_not_depend_on_the_order_of_the_problem() {
 }
 
 #[test]
+fn a_weakness_that_was_left_stands_beside_the_slos() {
+    for (repair, is_left) in [("shown", false), ("open", true), ("none-known", true)] {
+        let text = SAMPLE.replace(r#""repair": "shown""#, &format!(r#""repair": "{repair}""#));
+        let report = Report::new(&shortener(), &Attempt::read(&text).unwrap());
+        assert_eq!(report.sections[3].note.contains("left 1 weakness unfixed"), is_left);
+    }
+}
+
+#[test]
 fn only_what_was_asked_is_known() {
     let (problem, attempt) = (shortener(), Attempt::read(SAMPLE).unwrap());
     let known = attempt.requirements(&problem);
