@@ -155,13 +155,11 @@ test("a new release replaces what is kept as a whole, or not at all", async (t) 
     has = before;
     return seen;
   };
-  const update = () =>
-    page.evaluate(async () => {
-      const registration = await (await navigator.serviceWorker.getRegistration()).update();
-      for (let next; (next = registration.installing ?? registration.waiting); ) {
-        await new Promise((resolve) => (next.onstatechange = resolve));
-      }
-    });
+  // A failed worker can still be `installing` after its last `statechange`, so this asks the registration.
+  const update = async () => {
+    const registration = await page.evaluateHandle(async () => (await navigator.serviceWorker.getRegistration()).update());
+    await until(() => registration.evaluate(({ installing, waiting }) => !installing && !waiting));
+  };
   await visit(page, host.url + PAGE);
   await labIsKept(page);
 
