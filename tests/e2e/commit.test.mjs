@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { smallTexts, violations } from "./support/axe.mjs";
+import { effectsDone } from "./support/chromium.mjs";
 import { openServers } from "./support/lab.mjs";
 import { begin } from "./support/searches.mjs";
 import { newTab } from "./support/tabs.mjs";
@@ -42,11 +43,13 @@ async function goUntil(page, selector, count = 1) {
   return assert.fail(`${selector} does not come`);
 }
 
-const reached = (page, step) =>
-  page.waitForFunction(
+async function reached(page, step) {
+  await page.waitForFunction(
     (step) => document.querySelector(".transport .step").textContent.endsWith(`step ${step}`),
     step,
   );
+  await effectsDone(page);
+}
 
 // What can be pressed in the picture, by the beginning of its name.
 const thing = (page, name) => page.locator(`.net .press[aria-label^="${name}"]`).first();

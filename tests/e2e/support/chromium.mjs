@@ -31,7 +31,42 @@ export async function fresh(browser, { everyFrame = false, ...options } = {}) {
   if (!everyFrame) {
     await context.addInitScript(drawLess, 80);
   }
+  if (options.javaScriptEnabled !== false) {
+    await context.addInitScript(watchEffects);
+    context.on("page", pressAtRest);
+  }
   return context;
+}
+
+// After 16 ms of rendering, Yew leaves its effects to a timer without delay. On a busy machine a test can overtake
+// that timer, and find the focus where it was. A page that plays is never at rest, so the wait has a limit.
+function watchEffects() {
+  const setTimer = setTimeout;
+  let timers = 0;
+  globalThis.setTimeout = (run, ms, ...rest) => {
+    timers += ms ? 0 : 1;
+    return setTimer(run, ms, ...rest);
+  };
+  let seen = 0;
+  globalThis.effectsDone = async () => {
+    for (let round = 0; round < 8 && seen !== timers; round += 1) {
+      seen = timers;
+      await new Promise((done) => setTimer(done));
+    }
+  };
+}
+
+// Waits for the effects of what the page has rendered. A document that is being left has none.
+export const effectsDone = (page) => page.evaluate(() => globalThis.effectsDone()).catch(() => {});
+
+// A key goes to whatever has the focus, so Playwright waits for nothing around it.
+function pressAtRest(page) {
+  const press = page.keyboard.press.bind(page.keyboard);
+  page.keyboard.press = async (key, options) => {
+    await effectsDone(page);
+    await press(key, options);
+    await effectsDone(page);
+  };
 }
 
 // Has a page wait so many milliseconds more before each frame, except while it replays a link: that work is

@@ -95,7 +95,6 @@ async fn serve(
     loop {
         let (stream, _) = listener.accept().await.unwrap();
         let (replies, seen) = (Arc::clone(&replies), Arc::clone(&seen));
-        // One request a connection; the edge sees the end of it.
         tokio::spawn(async move {
             let mut stream = BufReader::new(stream);
             let head = head(&mut stream).await;
@@ -104,13 +103,30 @@ async fn serve(
             }
             seen.lock().unwrap().push(head);
             let (first, held) = replies.lock().unwrap().pop_front().unwrap_or_default();
-            send(stream.get_mut(), first).await;
+            send(stream.get_mut(), with_close(first)).await;
             if let Some((released, rest)) = held {
                 let _ = released.await;
                 send(stream.get_mut(), rest).await;
             }
         });
     }
+}
+
+/// The origin serves one request on each connection, and must say so. Otherwise the edge may send the next request
+/// just before the close, and it cannot retry a POST.
+fn with_close(mut reply: Reply) -> Reply {
+    for (_, bytes) in &mut reply {
+        let mut end = 0;
+        let has_status = bytes.split_inclusive(|byte| *byte == b'\n').any(|line| {
+            end += line.len();
+            line.starts_with(b"HTTP/1.1 ") && !line.starts_with(b"HTTP/1.1 1")
+        });
+        if has_status {
+            bytes.splice(end..end, *b"connection: close\r\n");
+            break;
+        }
+    }
+    reply
 }
 
 async fn send(stream: &mut TcpStream, reply: Reply) {

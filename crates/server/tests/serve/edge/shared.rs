@@ -114,7 +114,7 @@ async fn the_origin_gets_no_more_at_once_than_it_may() {
     assert_eq!(slow.await.unwrap().body.len(), 50);
     assert_eq!(ground.seen().len(), 1);
     // A short wait is none that anybody notices.
-    let done = b"HTTP/1.1 204 Done\r\nconnection: close\r\n\r\n";
+    let done = b"HTTP/1.1 204 Done\r\n\r\n";
     (0..5).for_each(|_| ground.reply(vec![(PAUSE / 30, done.to_vec())]));
     let answers = join_all(["/a", "/b", "/c", "/d", "/e"].map(|path| get(ground.edge, path))).await;
     assert!(answers.iter().all(|answer| answer.status == 204));
