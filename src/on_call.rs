@@ -6,6 +6,8 @@ use crate::shell::progress::{self, Progress};
 use crate::shell::route::{Route, TASK};
 use crate::shell::{browser, styles};
 use crate::ways::place::Place;
+use kernel::Fingerprint;
+use kernel::link::document::Document;
 use lab_kit::guide::Assignment;
 use lab_kit::view::lazy::Draw;
 use lab_kit::web::browser::session_storage;
@@ -41,6 +43,8 @@ fn draw((): ()) -> Html {
         is_won: |key| Progress::of(SLUG).has(&[progress::TASK, key].concat()),
         note_won: |key| Progress::of(SLUG).note(SLUG, &[progress::TASK, key].concat()),
         open_task,
+        solution,
+        solution_link,
     };
     let address = js_sys::decode_uri_component(&address).map_or(address, String::from);
     on_call::draw(&address, VISITS.replace(VISITS.get() + 1), host)
@@ -61,24 +65,57 @@ pub fn origin(digest: Option<u64>) -> Option<String> {
         .or_else(|| Some(route(&["/", on_call::case_of_task(digest?)?, "?act=3"].concat()).write()))
 }
 
+/// Under this key the browser keeps the packed design that has last solved the task with this digest.
+fn solution_key(task: u64) -> String {
+    format!("faultline.outage.solution.{task:016x}")
+}
+
+/// Keeps the design that has solved a task, if that is the task of an outage. Both are digests of their texts.
+pub fn keep_solution(task: u64, design: u64) {
+    if let Some(design) = origin(Some(task)).and(Document::find(design)) {
+        browser::store(&solution_key(task), Some(&design.packed));
+    }
+}
+
+fn solution(task: &str) -> Option<String> {
+    let packed = browser::stored(&solution_key(Fingerprint::of(&document::pack(task))))?;
+    document::unpack(&packed).ok()
+}
+
 fn open_task(address: &str, task: &str, solution: Option<&str>, on_failure: Callback<String>) {
     let origin = route(address).write();
-    let link = |text| format!("seed=1&design={}", document::pack(text));
-    let (task, solution) = (link(task), solution.map(link).unwrap_or_default());
+    let (task, solution) = (run_of(task), solution.map(run_of).unwrap_or_default());
     spawn_local(async move {
-        match task_route(&task, solution, &origin).await {
-            Ok(route) => browser::go_to(&route.write()),
+        match task_route(&task, solution).await {
+            Ok((code, route)) => {
+                if let Some(storage) = session_storage() {
+                    _ = storage.set_item(ORIGIN, &format!("{code} {origin}"));
+                }
+                browser::go_to(&route.write());
+            }
             Err(why) => on_failure.emit(format!("The whiteboard could not be opened: {why}.")),
         }
     });
 }
 
-async fn task_route(task: &str, solution: String, origin: &str) -> Result<Route, String> {
+fn solution_link(task: &str, solution: &str, on_link: Callback<Result<String, String>>) {
+    let (task, solution) = (run_of(task), run_of(solution));
+    spawn_local(async move {
+        let found = task_route(&task, solution).await;
+        on_link.emit(found.map(|(_, route)| crate::share::address(&route)));
+    });
+}
+
+/// The link to the whiteboard's run of a design.
+fn run_of(design: &str) -> String {
+    format!("seed=1&design={}", document::pack(design))
+}
+
+/// The code of a task, and the route to its solution.
+async fn task_route(task: &str, solution: String) -> Result<(String, Route), String> {
     let lab = roles::lab(Role::DesignBoard).ok_or("this site lacks it")?;
     let entry = arrive(lab).await.map_err(|why| why.to_string())?;
-    let task = Assignment::set_on_text(entry, entry.run(task)?.recipe())?;
-    if let Some(storage) = session_storage() {
-        _ = storage.set_item(ORIGIN, &format!("{} {origin}", task.code));
-    }
-    Ok(Route::run(lab.card.slug, solution).guided([TASK, &task.code].concat()))
+    let Assignment { code, .. } = Assignment::set_on_text(entry, entry.run(task)?.recipe())?;
+    let route = Route::run(lab.card.slug, solution).guided([TASK, &code].concat());
+    Ok((code, route))
 }

@@ -5,6 +5,7 @@ use super::goals::checklist;
 use super::shown::{Playback, Tasked};
 use super::{Ask, Damage, Mode, Shown};
 use crate::session::Msg;
+use crate::shell::browser;
 use crate::shell::route::Route;
 use crate::tabs::lesson::prose;
 use crate::terms::Explainer;
@@ -427,6 +428,13 @@ pub fn onwards(lab: LabRef, task: &Tasked, is_embed: bool, on: &Callback<Msg>) -
     });
     let copy =
         || tag!(button).clicked(on_click(on, Msg::Guide(Ask::CopyLink))).text("Copy your solution");
+    if let Some(outage) = crate::on_call::origin(task.digest).filter(|_| !is_embed) {
+        let back = tag!(button, class: "go").on_click(move |_| browser::go_to(&outage));
+        return tag!(div, class: "board-ways")
+            .child(back.text("Back to the outage"))
+            .child(copy())
+            .into();
+    }
     let next = next.or((task.nth.is_none() && !is_embed).then(copy));
     [solution_link(is_embed)].into_iter().chain(next).map(Html::from).collect()
 }

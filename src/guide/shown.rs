@@ -73,7 +73,7 @@ pub struct Tasked {
     /// Whether its solution is a text.
     is_on_text: bool,
     /// The digest of the text at its start.
-    pub(super) digest: Option<u64>,
+    pub digest: Option<u64>,
 }
 
 impl Tasked {

@@ -130,7 +130,8 @@ impl LabPage {
     pub(super) fn choose(&mut self, ctx: &Context<Self>, tab: Tab) {
         let Ok(session) = &self.session else { return };
         let is_left = self.guide.is_left_by(&Msg::Guide(Ask::Stop(0)), session);
-        if tab == Tab::Story && is_left && !self.runs.is_borrowed {
+        let leaves_task = tab == Tab::Play && self.guide.text_at_start().is_some();
+        if (tab == Tab::Story && is_left || leaves_task) && !self.runs.is_borrowed {
             self.keep_address();
         }
         self.stage_for(tab);

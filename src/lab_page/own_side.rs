@@ -2,6 +2,7 @@
 
 use super::{LabPage, sharing};
 use crate::guide::{self, Ask};
+use crate::on_call;
 use crate::session::{Msg, Session};
 use crate::shell::route::TASK;
 use crate::shell::{browser, styles};
@@ -119,6 +120,12 @@ impl LabPage {
                 }
                 let task = link.strip_prefix(TASK).map(|key| Msg::Guide(Ask::Task(key.to_owned())));
                 self.apply(ctx, task.unwrap_or(Msg::Show(link)));
+            }
+            (Request::Solved(""), Ok(session)) => {
+                let task = self.show.guided.task.as_ref().and_then(|task| task.digest);
+                if let Some((task, design)) = task.zip(session.run().recipe().data) {
+                    on_call::keep_solution(task, design);
+                }
             }
             (Request::Solved(key), _) => self.apply(ctx, Msg::Guide(Ask::Solved(key))),
             (Request::SavePicture, _) => sharing::save_picture(ctx),

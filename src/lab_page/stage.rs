@@ -36,7 +36,7 @@ impl LabPage {
             0 => tag!(div, class: "stage-blank").into(),
             _ => board().unwrap_or_else(|| (session.entry().picture)(run.machine(), &scene, topic)),
         };
-        tag!(section, class: "stage", "aria-label": "Stage")
+        tag!(section, class: "stage", "aria-label": "Stage", "data-skipping": session.is_skipping())
             .child(self.still(Part::Notices(self.show.reading.notices.clone())))
             .child(travelling(session.journey()))
             .maybe(

@@ -37,6 +37,11 @@ impl Session {
         self.ahead = Some(at);
     }
 
+    /// Whether the run is being simulated to its end.
+    pub fn is_skipping(&self) -> bool {
+        self.ahead == Some(Time::END)
+    }
+
     /// Pauses and goes elsewhere in the run.
     pub(super) fn sought(&mut self, go: impl FnOnce(&mut Run) -> Result<(), Drift>) {
         self.pause();

@@ -51,6 +51,7 @@ for (const key of ["square-2017", "slack-2022"]) {
     const { page, close } = await open(browser, { everyFrame: true, viewport: { width, height: 844 } });
     await page.addInitScript(keepMemory);
     await page.goto(`${process.env.FAULTLINE_URL}#/lab/on-call/${key}`);
+    await page.locator("main.oc:not([data-working])").waitFor();
     await page.getByRole("button", { name: "10×" }).click();
     await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate });
     await page.getByRole("button", { name: "Play", exact: true }).click();

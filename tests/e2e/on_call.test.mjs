@@ -20,48 +20,44 @@ async function assertAccessible(page) {
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
 }
 
-test("a shift is lost, won by going back, explained, and its design mended", async () => {
+test("an incident is lost, won by going back, diagnosed, and explained", async () => {
   const { page, complaints, close } = await newTab();
   await page.goto(site);
   await page.getByRole("link", { name: "Be on call" }).click();
   await title(page, "Can you stop");
   await assertAccessible(page);
   await page.getByRole("link", { name: "No payment goes through" }).click();
+  await page.getByText("Alert at 0:30 Error rate").waitFor();
+  assert.doesNotMatch(await page.locator("main.oc").textContent(), /retr|bottleneck|× slow/i);
   await press(page, "Inspect auth");
-  await page.getByText("500 retries").waitFor();
+  await page.getByText("calls in · out").waitFor();
+  await press(page, "Trace");
+  await page.locator(".wb-waterfall").getByText(/write session/).first().waitFor();
+  await press(page, /^Settings/);
+  await page.getByRole("row", { name: /write session.* 500 none/i }).waitFor();
   await assertAccessible(page);
   await press(page, "Restart auth");
-  assert.ok(await page.getByRole("button", { name: "Restart redis" }).isDisabled());
+  assert.ok(await page.getByRole("button", { name: "Pause auth" }).isDisabled());
   await press(page, "Skip to the end");
   await title(page, "The incident missed its SLOs");
-  await page.getByRole("slider").fill("60");
-  await press(page, "retry only once");
+  await page.getByRole("slider").fill("55");
+  await press(page, "Set the retries of auth to 1");
   await press(page, "Skip to the end");
   await title(page, "The incident is mitigated");
-  await page.waitForURL(/square-2017\?v=1&do=restart-auth:30,cap-retries:60&at=180&fp=[\da-f]{4}$/);
+  await page.getByText("Time to recover").waitFor();
+  await page.waitForURL(/square-2017\?v=1&do=auth.restart:30,auth.retries-1:55&at=180&fp=[\da-f]{4}$/);
   const { won, notices } = natively(["replay", page.url()]);
   assert.deepEqual({ won, notices }, { won: true, notices: [] });
-  await press(page, "See the postmortem");
-  await page.getByText(/Restart auth\. Without it, the incident ends about the same/).waitFor();
-  await page.getByText(/only once\. Without it, the SLOs are missed: the system does not recover/).waitFor();
-  await press(page, /^Prevent it/);
-  await press(page, "Fix it on the whiteboard");
-  await press(page, "auth.check");
-  await press(page, /^Step 2: write session/);
-  await page.getByLabel("Retry budget").check();
-  await press(page, "Run and judge");
-  await page.getByText("It meets every SLO.").waitFor();
-  assert.ok(await page.getByRole("checkbox", { name: "Retry budget" }).isChecked());
-  assert.equal(await page.locator(".editor-draft").count(), 0);
-  await page.getByRole("link", { name: "Back to the outage" }).click();
-  await page.getByText("Two solutions").click();
-  await press(page, "Back off between retries");
-  await page.getByText("It meets every SLO.").waitFor();
-  // A tab that has only the board's link finds the way back too.
-  await page.evaluate(() => sessionStorage.removeItem("faultline.outage"));
-  await page.reload();
-  await page.getByRole("link", { name: "Back to the outage" }).click();
-  await page.getByRole("button", { name: "Fix it on the whiteboard" }).waitFor();
+  await press(page, "Try again");
+  await press(page, "Show that run");
+  await title(page, "The incident is mitigated");
+  await press(page, "2 Postmortem");
+  await page.getByRole("radio", { name: /^Bad deploy/ }).check();
+  await assertAccessible(page);
+  await press(page, "Check my diagnosis");
+  await page.getByText(/Bad deploy.*The cause: Retry storm/).waitFor();
+  await page.getByText(/Restart auth\. It blocked you for 25 s/).waitFor();
+  await page.getByText(/to 1\. Without it, the SLOs are missed: the system does not recover/).waitFor();
   await page.goto(`${site}#/interview`);
   await page.getByRole("link", { name: /Outage: No payment.*Solved/ }).click();
   await page.getByText("Day 8, 1 of 3. Next: Most logins fail").waitFor();
@@ -81,7 +77,11 @@ test("a copied link opens its shift through the static page, on a phone", async 
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.goto(copied.replace("stop:40", "stop:41"));
   await page.getByRole("alert").filter({ hasText: "this run differs" }).waitFor();
-  for (const act of ["2 Postmortem", "3 Prevent it"]) {
+  await press(page, "Name the cause");
+  await page.getByRole("radio", { name: /^Missing idempotency/ }).check();
+  await press(page, "Check my diagnosis");
+  await page.getByText("The diagnosis is right").waitFor();
+  for (const act of ["1 Mitigate", "2 Postmortem", "3 Prevent it"]) {
     await press(page, act);
     await assertAccessible(page);
   }
@@ -89,11 +89,9 @@ test("a copied link opens its shift through the static page, on a phone", async 
   await title(page, "The editor does not load");
   await page.keyboard.press("Space");
   await page.waitForURL(/canva-2024\?v=1&at=\d+&fp=/);
-  await press(page, "Take the call");
-  for (const part of [".oc-diagram", ".oc-actions button:last-of-type"]) {
-    const { y, height } = await page.locator(part).boundingBox();
-    assert.ok(y >= 0 && y + height <= PHONE.viewport.height, `${part} is in sight`);
-  }
+  await press(page, "Inspect gateway");
+  await press(page, "Restart gateway");
+  await page.waitForURL(/do=gateway.restart:/);
   assert.deepEqual(complaints, []);
   await close();
 });
@@ -120,6 +118,7 @@ test("a team's own file is refused with its cause, or plays from its link with i
   await choose(OWN.replace("calm at", "clam at"), "utf16le");
   await page.getByText("Did you mean “calm”?").waitFor();
   await choose(OWN.replace("Stop the retries", "<b>Stop</b>").replace("calm =", '"calm" =').replaceAll("calm", "тише"));
+  await press(page, "Last hint");
   await press(page, "<b>Stop</b>");
   await press(page, "Skip to the end");
   await page.waitForURL(/at=140/);

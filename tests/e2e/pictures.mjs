@@ -83,6 +83,7 @@ async function refutedScript(page) {
 
 async function incident(page) {
   await page.goto(`${process.env.FAULTLINE_URL}#/lab/on-call/square-2017?at=60`);
+  await page.getByRole("button", { name: "Inspect auth" }).click();
   await page.locator("main:not([data-working]) .wb-diagram").first().waitFor();
 }
 

@@ -4,7 +4,7 @@
 //! so a link that was cut short shows it. A link with neither is of version 1.
 
 use super::cases::{CASES, Shipped};
-use design_sim::case::{Case, Move};
+use design_sim::case::{CAUSES, Case, Cause, Move};
 use design_sim::simulation::Simulation;
 use kernel::link::Notice;
 use kernel::{Fingerprint, Model};
@@ -33,6 +33,12 @@ pub struct Address {
         expect(dead_code, reason = "only the page has acts")
     )]
     pub act: Act,
+    /// The cause that the player has named.
+    #[cfg_attr(
+        not(any(test, feature = "view")),
+        expect(dead_code, reason = "only the page asks for it")
+    )]
+    pub cause: Option<&'static Cause>,
     /// The version and the fingerprint of the link that was read.
     made_by: Option<u32>,
     fingerprint: Option<u16>,
@@ -74,6 +80,7 @@ impl Address {
                 3 if case.prevention.is_some() => Act::Prevent,
                 _ => Act::Stop,
             },
+            cause: CAUSES.iter().find(|cause| Some(cause.key) == value("cause")),
             case: Rc::new(case),
         }))
     }
@@ -122,6 +129,7 @@ impl Address {
             (self.at != self.case.alert).then(|| format!("at={}", self.at)),
             (self.seed != 1).then(|| format!("seed={}", self.seed)),
             (self.act != Act::Stop).then(|| format!("act={}", self.act as u8 + 1)),
+            self.cause.map(|cause| format!("cause={}", cause.key)),
             self.shipped.is_none().then(|| format!("design={}", self.packed)),
             state.map(|state| format!("fp={:04x}", self.seal(state))),
         ];

@@ -9,15 +9,20 @@ mod address;
 mod cases;
 #[cfg(test)]
 mod fairness;
-mod playback;
+#[cfg(any(test, feature = "view"))]
+mod metrics;
+mod prevent;
 mod replay;
 mod report;
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod verbs;
 #[cfg(feature = "view")]
 mod view;
 
 pub use cases::{CASES, Shipped, case_of_task};
+pub use prevent::{Prevented, Prevention};
 pub use replay::{Replayed, replay, task_of};
 pub use report::{CaseReport, judge};
 #[cfg(feature = "view")]

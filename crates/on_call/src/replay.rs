@@ -1,9 +1,9 @@
 //! The shift of a link, played to its end without a browser.
 
 use super::address::Address;
-use super::playback::Playback;
 use design_sim::case::{Ending, clock};
 use kernel::link::Notice;
+use labs_whiteboard::for_on_call::Playback;
 
 /// Buttons of shipped cases, each with the text by which programs know its move.
 const MOVE_NAMES: [(&str, &str); 6] = [
@@ -15,11 +15,17 @@ const MOVE_NAMES: [(&str, &str); 6] = [
     ("Grow web to 16 instances", "Grow web to 16 machines"),
 ];
 
+/// The same for titles.
+const TITLES: [(&str, &str); 1] =
+    [("Channels do not open", "Errors rise, and the machines are idle")];
+
 /// A shift, and how it has come out.
 pub struct Replayed {
     /// The case and the seed, as [`task_of`] gives them.
     pub task: String,
     pub title: String,
+    /// The title by which programs know the case.
+    pub released_title: String,
     pub version: u32,
     pub seed: u64,
     /// Each move with its time.
@@ -57,14 +63,17 @@ pub fn replay(address: &str) -> Result<Replayed, String> {
     let notice = address.notice(playback.catch_up());
     playback.seek(u64::MAX);
     let digest = playback.catch_up();
+    let released = |names: &[(&str, &str)], text: &str| {
+        let named = names.iter().find(|(shown, _)| address.shipped.is_some() && *shown == text);
+        named.map_or(text, |(_, released)| released).to_owned()
+    };
     let moves = moves.iter().map(|made| {
-        let button = case.button(made.action);
-        let named = MOVE_NAMES.iter().find(|it| address.shipped.is_some() && it.0 == button);
-        format!("{} {}", clock(made.at), named.map_or(button, |it| it.1))
+        format!("{} {}", clock(made.at), released(&MOVE_NAMES, case.button(made.action)))
     });
     Ok(Replayed {
         task: address.task(),
         title: case.model.design.title.clone(),
+        released_title: released(&TITLES, &case.model.design.title),
         version: address.version(),
         seed: *seed,
         moves: moves.collect(),

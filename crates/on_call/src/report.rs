@@ -2,7 +2,7 @@
 
 use design::Design;
 use design_sim::case::Case;
-use design_sim::case::fairness::Way;
+use design_sim::case::fairness::{RANDOM_PLAYS, Trials, Way};
 use design_sim::verdict::SEEDS;
 use lab_kit::document;
 
@@ -11,6 +11,10 @@ pub struct CaseReport {
     pub ways: Vec<(String, usize, bool)>,
     /// Of all orders under all seeds, the shifts that are won, and all.
     pub orders: Option<(usize, usize)>,
+    /// The ways that use one verb on everything.
+    pub blanket_ways: Vec<(String, usize, bool)>,
+    /// Of the random plays of verbs, those that are won, and all.
+    pub random: Option<(usize, usize)>,
     pub link: String,
 }
 
@@ -21,15 +25,18 @@ pub fn judge(text: &str, with_orders: bool) -> Result<Option<CaseReport>, String
         return Ok(None);
     }
     let case = Case::read(text)?;
+    let trials = Trials::new(&case);
     let play = |Way { name, moves, should_win }| {
-        let wins = case.wins(&moves);
+        let wins = trials.wins(&moves);
         (name, wins, wins == if should_win { SEEDS.len() } else { 0 })
     };
     let orders = with_orders.then(|| case.orders());
     Ok(Some(CaseReport {
         ways: case.ways().into_iter().map(play).collect(),
         orders: orders
-            .map(|all| (all.iter().map(|it| case.wins(it)).sum(), all.len() * SEEDS.len())),
+            .map(|all| (all.iter().map(|moves| trials.wins(moves)).sum(), all.len() * SEEDS.len())),
+        blanket_ways: case.blanket_ways().into_iter().map(play).collect(),
+        random: with_orders.then(|| (trials.random_wins(), RANDOM_PLAYS)),
         link: format!("#/lab/{}?design={}", super::SLUG, document::pack(text)),
     }))
 }

@@ -1,15 +1,14 @@
 //! Links keep their runs, and a team's own file is read or refused.
 
 use super::address::{Act, Address};
-use super::playback::Playback;
 use super::{CASES, replay};
 use design::Design;
 use design_sim::case::review::Review;
 use design_sim::case::{Case, SECOND};
-
 use kernel::Fingerprint;
 use kernel::link::Notice;
 use lab_kit::golden;
+use labs_whiteboard::for_on_call::Playback;
 
 /// The case that the manual shows.
 pub(super) fn own() -> &'static str {
@@ -90,34 +89,37 @@ fn the_board_shows_the_same_figures_as_the_charts() {
     let case = Case::read(own()).unwrap();
     let mut playback = Playback::new(&case.model, &[], 1, 5);
     let shift = &settled(&mut playback).shift;
-    let (board, charts) = (super::view::reading(shift), &shift.state.gauges.0.timeline);
+    let (board, charts) = (super::view::reading(shift, false), &shift.state.gauges.0.timeline);
     assert!(charts.interval > shift.state.gauges.0.reading.length);
     let charted = Quantity::Busy(1).of(charts.at(shift.now()).unwrap());
     assert_eq!(board.gauges.reading.part_busy(&shift.model.plan, 1), charted);
 }
 
 #[test]
-fn a_review_tells_useless_decisive_and_harmful_moves_apart() {
+fn a_review_tells_useless_blocking_decisive_and_harmful_moves_apart() {
     let case = Case::read(own()).unwrap();
-    let mut review =
-        Review::new(&case, &case.read_moves("roll-back:20,calm:55,bounce:70").unwrap(), 1);
-    while !review.is_done() {
-        review.step();
+    for (link, expected) in [
+        ("calm:20,roll-back:60", &["does not recover", "about the same"][..]),
+        (
+            "roll-back:20,calm:55,bounce:70",
+            &["blocked you for 35 s", "does not recover", "s sooner"],
+        ),
+    ] {
+        let mut review = Review::new(&case, &case.read_moves(link).unwrap(), 1);
+        while !review.is_done() {
+            review.step();
+        }
+        for (nth, words) in expected.iter().enumerate() {
+            let effect = review.effect(nth).unwrap();
+            assert!(effect.contains(words), "{link}: {effect}");
+        }
     }
-    let effects = [0, 1, 2].map(|nth| review.effect(nth).unwrap());
-    assert!(
-        effects
-            .iter()
-            .zip(["about the same", "does not recover", "s sooner"])
-            .all(|(it, words)| it.contains(words)),
-        "{effects:?}"
-    );
 }
 
 #[test]
 fn an_address_holds_a_shift_that_an_operator_could_play() {
     let again = |text: &str| Address::read(text).map(|it| it.unwrap().write(None));
-    let whole = "/square-2017?do=grow:35,cap-retries:70&at=120&seed=4&act=2";
+    let whole = "/square-2017?do=grow:35,cap-retries:70&at=120&seed=4&act=2&cause=retry-storm";
     assert_eq!(again(whole).unwrap(), whole);
     assert_eq!(
         again("/Square-2017?do=grow:0,grow:1,grow:4294967295&at=999").unwrap(),
@@ -178,7 +180,7 @@ fn a_mistake_in_a_case_names_its_key_and_line() {
     ] {
         let text = own().replace(right, wrong);
         let why = Case::read(&text).map(drop).unwrap_err();
-        let mark = if words.starts_with('[') { "[prevent]" } else { wrong.lines().last().unwrap() };
+        let mark = wrong.lines().last().unwrap();
         let line = 1 + text.lines().position(|line| line.contains(mark)).unwrap();
         assert!(why.starts_with(&format!("line {line}: ")) && why.contains(words), "{why}");
     }

@@ -38,7 +38,8 @@ pub enum Request {
     ShowEnd(u64),
     /// The run of this link, such as a counterexample of the text. A task at hand goes on.
     Show(String),
-    /// A tick for the challenge with this key, which the text has solved.
+    /// A tick for the challenge with this key, which the text has solved. For any other task the key is empty, and the
+    /// text is one that was edited in this browser.
     Solved(&'static str),
     /// *Compare*, with this [packed](crate::document::pack) text beside the one in the picture.
     Compare(String),

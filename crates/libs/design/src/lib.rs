@@ -11,6 +11,7 @@ pub mod differences;
 pub mod edit;
 pub mod export;
 mod mistake;
+pub mod mutants;
 mod read;
 mod schema;
 #[cfg(test)]

@@ -105,8 +105,9 @@ impl Simulation {
     pub fn machine_name(&self, machine: MachineId) -> String {
         let part = self.plan.owner(machine);
         let unit = machine_label(self.plan.site(part).kind);
-        match self.plan.site(part).machines.len() {
-            1 => self.part_name(part).to_owned(),
+        let site = self.plan.site(part);
+        match site.machines.len() as u16 - site.reserve {
+            1 if machine == site.machines.start => self.part_name(part).to_owned(),
             _ => format!("{unit} {} of {}", self.machine_number(machine), self.part_name(part)),
         }
     }

@@ -2,11 +2,12 @@
 
 use design_sim::case::{Shift, Stop};
 use design_sim::gauges::timeline::Quantity;
+use design_sim::simulation::Simulation;
 use design_sim::system::events::Wrong;
 use kernel::Tone;
 use lab_kit::measure::numbers::counted;
 use labs_whiteboard::for_on_call::{
-    Board, Headline, Node, Reading, Thing, Whiteboard, controls, pins, rect,
+    Board, Headline, Node, Reading, Thing, Topic, Whiteboard, controls, pins, rect,
 };
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Rect, arrow, label};
@@ -16,8 +17,11 @@ use widgets::tag::Tag;
 use widgets::way::Way;
 use yew::Callback;
 
-/// It blames no part, because the player is to find the cause.
-pub fn reading(shift: &Shift) -> Reading {
+/// A count that has risen within so many samples is still a symptom.
+const RISING: usize = 5;
+
+/// Its headline blames no component. Unless it `explains`, neither does the diagram.
+pub fn reading(shift: &Shift, explains: bool) -> Reading {
     let gauges = &shift.state.gauges.0;
     let all = gauges.timeline.latest.all_flows();
     let (text, tone) = match (all.answered(), all.ended()) {
@@ -33,20 +37,31 @@ pub fn reading(shift: &Shift) -> Reading {
         ),
     };
     // A system can answer every request, and still do harm.
-    let twice = gauges.timeline.samples.last().map(|it| Quantity::Cases(Wrong::Duplicate).of(it));
-    let has_goal = shift.model.design.run.goals.duplicates.is_some();
-    let (text, tone) = match twice.filter(|it| has_goal && *it > 0.0) {
-        Some(twice) => {
-            (format!("{text}. {} took effect twice", counted(twice as u64, "request")), Tone::Lost)
-        }
+    let twice = |earlier| {
+        let sample = gauges.timeline.samples.iter().nth_back(earlier);
+        sample.map_or(0, |sample| Quantity::Cases(Wrong::Duplicate).of(sample) as u64)
+    };
+    let (text, tone) = match shift.model.design.run.goals.duplicates.filter(|_| twice(0) > 0) {
+        Some(most) => (
+            format!("{text}. {} took effect twice", counted(twice(0), "request")),
+            if twice(0) > twice(RISING).min(most.into()) { Tone::Lost } else { tone },
+        ),
         None => (text, tone),
     };
-    Reading::of_state(
+    let reading = Reading::of_state(
         &Whiteboard(shift.model.clone()),
         &shift.state,
         Headline { text, tone, guilt: None },
         shift.now() as f64 / 1e9,
-    )
+    );
+    Reading { topic: if explains { Topic::Diagram } else { Topic::Symptoms }, ..reading }
+}
+
+pub fn name(model: &Simulation, stop: Stop) -> &str {
+    match stop {
+        Stop::Flow(id) => model.flow_name(id),
+        Stop::Part(id) => model.part_name(id),
+    }
 }
 
 fn stop(node: &Node) -> Option<Stop> {
@@ -69,13 +84,9 @@ pub fn draw(
     let nodes = &board.layout.nodes;
     let buttons = nodes.iter().filter_map(|node| {
         let ((chosen, choose), stop) = (choice.clone()?, stop(node)?);
-        let name = match stop {
-            Stop::Flow(id) => model.flow_name(id),
-            Stop::Part(id) => model.part_name(id),
-        };
         let button = controls::button(
             rect(node.shape.with(node.label)).inset(0.0, -4.0),
-            format!("Inspect {name}"),
+            format!("Inspect {}", name(model, stop)),
             Vec::new(),
             move || choose.emit(stop),
         );

@@ -1,119 +1,162 @@
-//! Which charts each act shows.
+//! Which charts each act shows, and their axis of time.
 
-use super::session::Session;
+use super::session::{Panel, Session};
 use crate::address::Act;
-use design::Kind;
-use design_sim::case::{Ending, SECOND, Stop};
-use design_sim::gauges::timeline::Quantity;
-use design_sim::system::events::Fact;
+use crate::metrics;
+use design_sim::case::{Case, Change, SECOND, Shift, Stop, clock};
+use design_sim::gauges::timeline::{Quantity, Timeline};
+use design_sim::plan::Caller;
 use kernel::Tone;
-use labs_whiteboard::for_on_call::strips::{Line, Row, Strips};
+use labs_whiteboard::for_on_call::strips::{self, Line, Row, Strips};
+use std::rc::Rc;
+use widgets::circle::Place;
+use widgets::diagram::{Rect, label};
+use widgets::tag;
+use widgets::tag::Tag;
+use yew::{Callback, MouseEvent};
 
-/// The runs of a review, in its order.
-const COMPARED: [(&str, Tone); 3] =
-    [("you ", Tone::Plain), ("no action ", Tone::Lost), ("operators ", Tone::Lock)];
+/// The height of the labels of the axis.
+const FOOT: f64 = 18.0;
+/// The least distance between two of those.
+const TICK_WIDTH: f64 = 56.0;
+/// The letters of a change's label.
+const LABEL_MAX: usize = 18;
 
-/// A narrow chart names an action by its key, and a wide one as its button does.
-pub fn strips(session: &Session, is_wide: bool) -> Strips {
-    let (shift, act) = (&session.shown().shift, session.address.act);
-    let (timeline, end) = (&shift.state.gauges.0.timeline, shift.model.plan.last_request);
-    let rows = match &session.review {
-        Some(review) => review.compared().map(|it| compared(session, it)).unwrap_or_default(),
-        None => {
-            let own = quantities(session)
-                .into_iter()
-                .map(|(title, it)| Row::of(&shift.model, title, timeline, it));
-            [Row::answers(timeline)].into_iter().chain(own).collect()
-        }
+pub fn draw(session: &Session, area: Rect, on_press: Callback<MouseEvent>) -> Tag {
+    let shift = &session.shown().shift;
+    let rows = match session.chosen.filter(|_| session.panel == Panel::Charts) {
+        Some(stop) => of_stop(shift, stop),
+        None => overview(session),
     };
-    let said = timeline.marks.iter().map(|(at, fact)| (*at, shift.model.fact_words(*fact)));
-    let faults = said.filter(|it| {
-        it.1.tone != Tone::Ok && shift.model.plan.outages.iter().any(|fault| fault.at == it.0)
-    });
-    let marks = if act == Act::Prevent {
-        faults.map(|(at, it)| (at, it.tone, it.text)).collect()
-    } else {
-        marks(session, is_wide)
-    };
-    Strips {
+    let end = shift.model.plan.last_request;
+    let all = Strips {
+        room: rows.len().max(2),
         rows,
-        room: if act == Act::Review { 2 } else { 4 },
-        marks,
+        marks: marks(session),
         now: shift.now(),
         last_request: end,
         end,
-        has_buttons: act == Act::Stop,
+        has_buttons: false,
         placeholder: "Simulating…",
+    };
+    tag!(g)
+        .child(strips::draw(&all, Rect { height: area.height - FOOT, ..area }, on_press))
+        .child(ticks(area, shift.model.design.run.seconds))
+}
+
+fn ticks(area: Rect, seconds: u32) -> Tag {
+    let axis = strips::axis(area, seconds.into());
+    let is_readable = |step: &u32| axis.at((*step).into()) - axis.start >= TICK_WIDTH;
+    let step = [10, 30, 60, 120, 300, 600].into_iter().find(is_readable).unwrap_or(1_800);
+    let tick = |second: u32| {
+        label(Place::new(axis.at(second.into()), area.height - FOOT / 2.0), clock(second)).note()
+    };
+    tag!(g).children((0..=seconds).step_by(step as usize).map(tick))
+}
+
+/// The chart of one run, with the level before the incident.
+fn measured(shift: &Shift, title: String, quantity: Quantity) -> Row {
+    let row = Row::of(&shift.model, title, &shift.state.gauges.0.timeline, quantity);
+    let normal = metrics::normal(shift, quantity).map(|level| quantity.write(level));
+    Row { note: normal.map(|level| format!("normal {level} · scale ")).unwrap_or_default(), ..row }
+}
+
+fn of_stop(shift: &Shift, stop: Stop) -> Vec<Row> {
+    let (plan, timeline) = (&shift.model.plan, &shift.state.gauges.0.timeline);
+    let calls_others = |part| {
+        plan.ops.iter().any(|op| {
+            op.part != part
+                && matches!(op.caller, Caller::Step { service: caller, .. } | Caller::Part(caller) if caller == part)
+        })
+    };
+    let row = |quantity: Quantity| {
+        let (title, second) = match quantity {
+            Quantity::FlowAnswers(flow) => {
+                ("throughput · attempts", Some(Quantity::FlowTries(flow)))
+            }
+            Quantity::Calls(part) if calls_others(part) => {
+                ("calls in · out", Some(Quantity::CallsOut(part)))
+            }
+            _ => (quantity.name(), None),
+        };
+        let mut row = measured(shift, title.to_owned(), quantity);
+        row.lines.extend(second.map(|second| Line::of(timeline, second, Tone::Wait, "")));
+        row
+    };
+    metrics::of_stop(plan, stop).into_iter().map(row).collect()
+}
+
+fn overview(session: &Session) -> Vec<Row> {
+    let (case, shift) = (session.case(), &session.shown().shift);
+    let named = |quantity: Quantity| (quantity.name().to_owned(), quantity);
+    let paged = metrics::of_pager(&shift.model.plan).into_iter().map(named);
+    if let Some(review) = &session.review {
+        // A run without moves would hide that of no action.
+        let has_moves = [!session.address.moves.is_empty(), true, !case.operators.is_empty()];
+        let own = if session.is_own { "you " } else { "response " };
+        let looks = [(Tone::Plain, own), (Tone::Lost, "no action "), (Tone::Lock, "operators ")];
+        let runs = review.compared().into_iter().flatten().zip(looks).zip(has_moves);
+        let runs = runs.filter(|(_, has_moves)| *has_moves);
+        let runs = Vec::from_iter(runs.map(|((ending, look), _)| (&ending.timeline, look)));
+        let second = case.charts.first().cloned().unwrap_or_else(|| named(Quantity::P99(None)));
+        return compared([named(Quantity::Answered), second].into_iter(), &runs);
+    }
+    if let Some(unfixed) = &session.unfixed {
+        let runs = [(shift, (Tone::Ok, "after ")), (&unfixed.shift, (Tone::Lost, "before "))];
+        return compared(paged, &runs.map(|(run, look)| (&run.state.gauges.0.timeline, look)));
+    }
+    let is_hinted = session.has_shortlist() && session.address.act == Act::Stop;
+    let hinted = case.charts.iter().filter(|_| is_hinted).cloned();
+    let mut all = Vec::from_iter(paged);
+    for chart in hinted {
+        all.extend(all.iter().all(|(_, quantity)| *quantity != chart.1).then_some(chart));
+    }
+    all.into_iter().map(|(title, quantity)| measured(shift, title, quantity)).collect()
+}
+
+/// Charts with a line for each run, which has a colour and a name.
+fn compared(
+    charts: impl Iterator<Item = (String, Quantity)>,
+    runs: &[(&Rc<Timeline>, (Tone, &'static str))],
+) -> Vec<Row> {
+    let row = |(title, quantity)| {
+        let lines = runs.iter().map(|(run, (tone, name))| Line::of(run, quantity, *tone, name));
+        Row::new(title, lines.collect())
+    };
+    charts.filter(|_| !runs.is_empty()).map(row).collect()
+}
+
+/// Changes lie close together, so a long text stands only in the side.
+fn change_label(case: &Case, change: &Change) -> String {
+    match change.part {
+        _ if change.text.chars().count() <= LABEL_MAX => change.text.clone(),
+        Some(part) => format!("{} changed", case.model.part_name(part)),
+        None => "change".to_owned(),
     }
 }
 
-/// Those of the chosen thing, or else those that the case names.
-fn quantities(session: &Session) -> Vec<(String, Quantity)> {
-    let model = &session.case().model;
-    let (name, all) = match session.chosen {
-        None if session.case().charts.is_empty() => {
-            ("all", vec![Quantity::Waiting(None), Quantity::P99(None)])
-        }
-        None => return session.case().charts.clone(),
-        Some(Stop::Flow(id)) => (model.flow_name(id), vec![Quantity::P99(Some(id))]),
-        Some(Stop::Part(id)) => {
-            let (calls, waiting) = (Quantity::Calls(id), Quantity::Waiting(Some(id)));
-            (
-                model.part_name(id),
-                match model.plan.site(id).kind {
-                    Kind::Outside | Kind::Blobs => vec![calls],
-                    Kind::Cache => vec![calls, Quantity::HitRatio(id), Quantity::Machines(id)],
-                    Kind::Queue => vec![calls, waiting],
-                    Kind::Gateway => vec![calls, Quantity::Connections(id)],
-                    _ if model.plan.site(id).autoscale > 0 => {
-                        vec![Quantity::Machines(id), waiting, Quantity::Busy(id)]
-                    }
-                    _ => vec![calls, waiting, Quantity::Busy(id)],
-                },
-            )
-        }
-    };
-    all.into_iter().map(|it| (format!("{name}: {}", it.name()), it)).collect()
-}
-
-fn compared(session: &Session, endings: &[Ending; 3]) -> Vec<Row> {
-    // A run without moves would hide that of no action.
-    let has_moves = [!session.address.moves.is_empty(), true, !session.case().operators.is_empty()];
-    let runs = endings.iter().zip(COMPARED).zip(has_moves).filter(|it| it.1).map(|it| it.0);
-    let row = |(title, quantity)| {
-        let lines =
-            runs.clone().map(|(it, (name, tone))| Line::of(&it.timeline, quantity, tone, name));
-        Row::new(title, lines.collect())
-    };
-    [(Quantity::Answered.name().to_owned(), Quantity::Answered)]
-        .into_iter()
-        .chain(quantities(session))
-        .take(2)
-        .map(row)
+/// The first act marks what an operator knows, and the third its faults.
+fn marks(session: &Session) -> Vec<(u64, Tone, String)> {
+    let (case, act) = (session.case(), session.address.act);
+    if act == Act::Prevent {
+        let Shift { model, state, .. } = &session.shown().shift;
+        let is_fault = |at: u64| model.plan.outages.iter().any(|fault| fault.at == at);
+        let begun = state.gauges.0.timeline.marks.iter().filter(|(at, _)| is_fault(*at));
+        let told = begun.map(|(at, fact)| (*at, model.fact_words(*fact)));
+        return told
+            .filter(|(_, words)| words.tone != Tone::Ok)
+            .map(|(at, words)| (at, words.tone, words.text))
+            .collect();
+    }
+    let changes =
+        case.changes.iter().filter(|change| act == Act::Stop && change.at <= session.address.at);
+    let moves = session.address.moves.iter();
+    let deadline = case.deadline().filter(|second| *second <= case.seconds());
+    changes
+        .map(|change| (change.at, Tone::Lock, change_label(case, change)))
+        .chain([(case.alert, Tone::Wait, "alert".to_owned())])
+        .chain(moves.map(|made| (made.at, Tone::Plain, case.button(made.action).to_owned())))
+        .chain(deadline.map(|second| (second, Tone::Lost, "deadline".to_owned())))
+        .map(|(second, tone, text)| (u64::from(second) * SECOND, tone, text))
         .collect()
-}
-
-fn marks(session: &Session, is_wide: bool) -> Vec<(u64, Tone, String)> {
-    let case = session.case();
-    let name = |action| match is_wide {
-        true => case.button(action).to_owned(),
-        false => ["you: ", case.action_name(action)].concat(),
-    };
-    let moves = session.address.moves.iter().map(|it| (it.at, Tone::Plain, name(it.action)));
-    let deadline = case
-        .deadline()
-        .filter(|it| *it <= case.seconds())
-        .map(|it| (it, Tone::Lost, "deadline".to_owned()));
-    let all =
-        [(case.alert, Tone::Wait, "alert".to_owned())].into_iter().chain(moves).chain(deadline);
-    // An operator's log has what probes and autoscalers do. The first of each stands for the others.
-    let shift = &session.playback.shift;
-    let kinds: [fn(&Fact) -> bool; 2] =
-        [|it| matches!(it, Fact::Probed(_, false)), |it| matches!(it, Fact::Scaled(..))];
-    let logged =
-        kinds.into_iter().filter(|_| session.address.act == Act::Stop).filter_map(|is_so| {
-            let (at, fact) = shift.state.gauges.0.timeline.marks.iter().find(|it| is_so(&it.1))?;
-            Some((*at, Tone::Wait, shift.model.fact_words(*fact).text))
-        });
-    all.map(|(at, tone, text)| (u64::from(at) * SECOND, tone, text)).chain(logged).collect()
 }

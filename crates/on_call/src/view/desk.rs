@@ -1,22 +1,23 @@
 //! The page of one case. It gives the session its frames, keys and address.
 
-use super::session::{Host, Press, Session};
+use super::session::{Press, Session};
 use super::side::Side;
 use super::stage::Stage;
+use super::{Host, inspector};
 use crate::address::{Act, Address};
-use gloo::events::{EventListener, EventListenerOptions};
-use gloo::render::{AnimationFrame, request_animation_frame};
+use design_sim::simulation::Simulation;
+use gloo::events::EventListener;
 use lab_kit::web::browser::now_ms;
 use lab_kit::web::clipboard;
+use labs_whiteboard::for_on_call::player::{Frames, listen_to_space};
 use labs_whiteboard::for_on_call::{Measured, Shared, strips};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::HtmlElement;
 use widgets::circle::Place;
 use widgets::tag;
 use yew::prelude::*;
 
-/// The most milliseconds that a frame stands for. So a shift waits while its tab is hidden.
-const FRAME_MAX: f64 = 250.0;
+/// The elements on which Space plays and pauses.
+const PLAYS: &str = "body, .oc, .oc :is(h1, input[type=range], section)";
 /// The milliseconds between two writes of the address. Browsers refuse many.
 const ADDRESS_PAUSE: f64 = 500.0;
 const ACTS: [(Act, &str); 3] =
@@ -31,13 +32,11 @@ pub struct Props {
 pub struct Desk {
     session: Session,
     charts: Measured,
-    frame: Option<AnimationFrame>,
-    /// The time of the latest frame.
-    clock: f64,
+    frames: Frames,
     /// The address in the bar, and when it was written.
     written: (String, f64),
-    /// The heading of the side, and the act and ending that it last had.
-    heading: (NodeRef, Option<(Act, bool)>),
+    /// The heading of the side, and the element that it last was.
+    heading: (NodeRef, Option<HtmlElement>),
     _keys: EventListener,
 }
 
@@ -46,7 +45,17 @@ pub enum Msg {
     Frame,
     Resized,
     ChartAt(f64),
+    /// Copies the link to what the page shows.
     Copy,
+    Linked(Result<String, String>),
+}
+
+async fn copy(link: String) -> Msg {
+    let words = match clipboard::copy(&link).await {
+        true => "The link is copied.",
+        false => "The browser refuses to copy. Send the address of the page instead.",
+    };
+    Msg::Press(Press::Notice(words.to_owned()))
 }
 
 impl Component for Desk {
@@ -54,45 +63,35 @@ impl Component for Desk {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Desk {
-        let (address, link) = (&ctx.props().address.0, ctx.link().clone());
+        let address = &ctx.props().address.0;
         gloo::utils::document()
             .set_title(&format!("On call: {} · Faultline", address.case.model.design.title));
-        let space = move |event: &Event| {
-            let control = event
-                .target_dyn_into::<Element>()
-                .and_then(|it| it.closest("button, summary, [role=button]").ok()?);
-            if control.is_none()
-                && event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == " ")
-                && link.get_component().is_some_and(|it| it.session.address.act == Act::Stop)
-            {
-                event.prevent_default();
-                link.send_message(Msg::Press(Press::Play));
-            }
-        };
+        let task = address.case.prevention.as_ref();
+        let solution = task.and_then(|task| (ctx.props().host.0.solution)(&task.text));
         Desk {
-            session: Session::new((**address).clone()),
-            charts: Measured::default(),
-            frame: None,
-            clock: 0.0,
+            session: Session::new(
+                (**address).clone(),
+                solution.and_then(|text| Simulation::of_text(&text).ok()),
+            ),
+            charts: Default::default(),
+            frames: Frames::default(),
             written: Default::default(),
             heading: Default::default(),
-            _keys: EventListener::new_with_options(
-                &gloo::utils::window(),
-                "keydown",
-                EventListenerOptions::enable_prevent_default(),
-                space,
-            ),
+            _keys: listen_to_space(PLAYS, ctx.link().callback(|()| Msg::Press(Press::Play))),
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let (host, now, session) = (&ctx.props().host.0, now_ms(), &mut self.session);
-        let elapsed = now - std::mem::replace(&mut self.clock, now);
+        let (on_frame, had_won) = (ctx.link().callback(|()| Msg::Frame), session.win.is_some());
         match msg {
             Msg::Press(press) => session.press(press),
             Msg::Frame => {
-                self.frame = None;
-                session.advance(elapsed.min(FRAME_MAX));
+                let Some(seconds) = self.frames.take(session.has_work()) else {
+                    self.frames.request(on_frame);
+                    return false;
+                };
+                session.advance(seconds);
             }
             Msg::Resized => self.charts.measure(),
             Msg::ChartAt(x) => {
@@ -104,31 +103,27 @@ impl Component for Desk {
                     / (axis.end - axis.start);
                 session.press(Press::Seek((share * axis.to).round() as u32));
             }
-            Msg::Copy => {
-                let link = (host.link)(&session.link_now());
-                ctx.link().send_future(async move {
-                    let words = if clipboard::copy(&link).await {
-                        "The link to this incident is copied."
-                    } else {
-                        "Copy the address of this page: it holds the incident."
-                    };
-                    Msg::Press(Press::Notice(words.to_owned()))
-                });
-            }
+            Msg::Copy => match session.unfixed.as_ref().zip(session.solution.as_ref()) {
+                Some((task, solution)) => (host.solution_link)(
+                    &task.shift.model.text,
+                    &solution.text,
+                    ctx.link().callback(Msg::Linked),
+                ),
+                None => ctx.link().send_future(copy((host.link)(&session.link_now()))),
+            },
+            Msg::Linked(Ok(link)) => ctx.link().send_future(copy(link)),
+            Msg::Linked(Err(why)) => session.notice = format!("There is no link: {why}."),
         }
         let address = session.link().unwrap_or_else(|| self.written.0.clone());
         if address != self.written.0 && now >= self.written.1 + ADDRESS_PAUSE {
             (host.show_address)(&address);
             self.written = (address.clone(), now);
         }
-        if self.frame.is_none()
-            && (session.is_playing || session.has_work() || address != self.written.0)
-        {
-            let link = ctx.link().clone();
-            self.frame = Some(request_animation_frame(move |_| link.send_message(Msg::Frame)));
+        if session.is_playing || session.has_work() || address != self.written.0 {
+            self.frames.request(on_frame);
         }
-        if let Some(shipped) = session.address.shipped.filter(|_| session.has_won()) {
-            (host.note_won)(shipped.key);
+        if !had_won && session.win.is_some() {
+            session.address.shipped.iter().for_each(|case| (host.note_won)(case.key));
         }
         true
     }
@@ -147,18 +142,15 @@ impl Component for Desk {
         let copy = tag!(button).text("Copy link").clicked(ctx.link().callback(|_| Msg::Copy));
         let on_chart =
             ctx.link().callback(|event: MouseEvent| Msg::ChartAt(event.client_x().into()));
-        let side = Side { session, host, send };
-        let main = tag!(main, id: "main", class: "oc",
-            "data-act": session.address.act as u32 + 1, "data-working": session.has_work())
+        let (copy_link, heading) = (ctx.link().callback(|_| Msg::Copy), &self.heading.0);
+        let main = tag!(main, id: "main", class: "oc", "data-on-call": session.is_on_call(),
+            "data-act": session.address.act as u32 + 1, "data-working": session.has_work(),
+            "data-catching-up": session.is_catching_up())
         .child(tag!(nav, class: "oc-acts", "aria-label": "Acts").children(acts))
-        .child(
-            tag!(div,
-    class: "oc-side")
-            .key(session.address.act as u32)
-            .child(side.head(&self.heading.0))
-            .child(side.body()),
-        )
-        .child(Stage { session, send }.draw(&self.charts, on_chart));
+        .child(Side { session, host, send, copy_link, heading }.draw())
+        .child(Stage { session, send }.draw(&self.charts, on_chart))
+        .child(inspector::draw(session, send))
+        .child(tag!(p, class: "oc-notice", role: "status").text(session.notice.clone()));
         tag!(div).child((host.masthead)(vec![copy])).child(main).into()
     }
 
@@ -167,10 +159,9 @@ impl Component for Desk {
             self.charts.observe(ctx.link().callback(|()| Msg::Resized));
         }
         // The button that led here may be gone, and on a phone the result is out of sight.
-        let shown = (self.session.address.act, self.session.playback.ending.is_some());
-        if self.heading.1.replace(shown).is_some_and(|old| old != shown)
-            && matches!(gloo::utils::document().query_selector("input:focus"), Ok(None))
-            && let Some(heading) = self.heading.0.cast::<HtmlElement>()
+        if let Some(heading) = self.heading.0.cast::<HtmlElement>()
+            && self.heading.1.replace(heading.clone()).is_some_and(|old| old != heading)
+            && matches!(gloo::utils::document().query_selector(".wb-player input:focus"), Ok(None))
         {
             _ = heading.focus();
         }

@@ -1,7 +1,6 @@
 //! The list of cases, and the way to a team's own.
 
-use super::board;
-use super::session::Host;
+use super::{Host, board};
 use crate::SLUG;
 use crate::cases::{CASES, Shipped};
 use design_sim::case::{Case, SECOND, Shift};
@@ -15,7 +14,7 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 pub const QUESTION: &str = "Can you stop a real outage?";
-pub const LEAD: &str = "Each case simulates a public postmortem, a company’s report on its outage. Mitigate the incident, see what each action changed, and then fix the design. An incident takes about three minutes.";
+pub const LEAD: &str = "Each case simulates a public postmortem, a company’s report on its outage. Find the cause in the charts, mitigate the incident, and then fix the design. An incident lasts about three minutes.";
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -34,19 +33,24 @@ pub fn opening(shipped: &Shipped) -> (Case, Tag) {
     while shift.now() < u64::from(case.alert) * SECOND {
         shift.step();
     }
-    let picture = board::draw(&board::reading(&shift), Canvas::of(920), &[], None);
+    let picture = board::draw(&board::reading(&shift, false), Canvas::of(920), &[], None);
     (case, tag!(div, class: "oc-thumb wb-picture").child(picture))
 }
 
-/// The heading and the cards. `address` makes the link to a key.
-pub fn cards(main: Tag, address: fn(&str) -> String, is_won: fn(&str) -> bool) -> Tag {
+/// The heading and the cards. `address` makes the link to a key. The host knows what the player has won.
+pub fn cards(main: Tag, address: fn(&str) -> String, host: Option<&Host>) -> Tag {
     let card = |shipped: &Shipped| {
         let (case, picture) = opening(shipped);
+        let wins = host.into_iter().flat_map(|host| {
+            let solution = case.prevention.as_ref().and_then(|task| (host.solution)(&task.text));
+            [(host.is_won)(shipped.key).then_some("✓ Mitigated"), solution.map(|_| "✓ Prevented")]
+        });
+        let wins = Vec::from_iter(wins.flatten()).join(" · ");
         tag!(a, class: "card", href: address(shipped.key))
             .child(tag!(div, "aria-hidden": "true").child(picture))
             .child(tag!(b).text(case.model.design.title.clone()))
             .child(tag!(span).text(["After ", &case.after].concat()))
-            .maybe(is_won(shipped.key).then(|| tag!(small, class: "tone-ok").text("✓ Mitigated")))
+            .maybe((!wins.is_empty()).then(|| tag!(small, class: "tone-ok").text(wins)))
     };
     main.child(tag!(h1).text(QUESTION))
         .child(tag!(p).text(LEAD))
@@ -109,7 +113,7 @@ impl Component for List {
         let main = cards(
             tag!(main, id: "main", class: "oc-list").maybe(mistake),
             |key| format!("#/lab/{SLUG}/{key}"),
-            host.is_won,
+            Some(host),
         );
         tag!(div).child((host.masthead)(Vec::new())).child(main.child(own)).into()
     }

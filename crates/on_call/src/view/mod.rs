@@ -3,27 +3,36 @@
 mod board;
 mod charts;
 mod desk;
+mod host;
+mod inspector;
 mod list;
+mod score;
 mod session;
 mod settings;
 mod side;
 mod stage;
 mod still;
+mod trace;
 
 #[cfg(test)]
 pub(super) use board::reading;
-pub use session::Host;
+pub use host::Host;
 pub use still::{Still, stills};
 
 use super::address::Address;
 use desk::Desk;
-use labs_whiteboard::for_on_call::{STRIPS_STYLE, STYLE, Shared};
+use labs_whiteboard::for_on_call::{STRIPS_STYLE, STYLE, Shared, player};
 use list::List;
 use std::rc::Rc;
 use widgets::tag;
 use yew::{Html, html};
 
-pub const STYLES: [&str; 3] = [STYLE, STRIPS_STYLE, include_str!("style.css")];
+pub const STYLES: [&str; 4] = [
+    STYLE,
+    STRIPS_STYLE,
+    player::STYLE,
+    concat!(include_str!("style.css"), include_str!("side/style.css"), include_str!("stage.css")),
+];
 
 /// The page of an address. Another `visit` begins again.
 pub fn draw(address: &str, visit: u32, host: Host) -> Html {

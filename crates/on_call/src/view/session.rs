@@ -1,46 +1,51 @@
 //! What a player has done in a case, and what each press does.
 
+use super::trace::Exemplar;
 use crate::address::{Act, Address};
-use crate::playback::Playback;
 use design_sim::case::review::Review;
-use design_sim::case::{Case, MOVES_MAX, Move, SECOND, Stop};
-use lab_kit::web::browser::now_ms;
-use widgets::tag::Tag;
-use yew::Callback;
+use design_sim::case::{ActionId, Case, Cause, Ending, MOVES_MAX, Move, SECOND, Stop};
+use design_sim::simulation::Simulation;
+use design_sim::verdict::SEEDS;
+use labs_whiteboard::for_on_call::player::Frames;
+use labs_whiteboard::for_on_call::{Playback, Track};
 
-/// The milliseconds that one frame may simulate.
-const WORK_MS: f64 = 25.0;
 pub const SPEEDS: [u32; 3] = [1, 3, 10];
 
-/// What the app does for the page. An address is what follows `#/lab/on-call`.
-pub struct Host {
-    /// The head of the page, with these tools.
-    pub masthead: fn(Vec<Tag>) -> Tag,
-    pub show_address: fn(&str),
-    /// The whole link of an address.
-    pub link: fn(&str) -> String,
-    pub lab_link: fn(&str) -> Option<Tag>,
-    /// The line of the interview plan for a case.
-    pub place: fn(&str, &Callback<()>) -> Option<Tag>,
-    pub is_won: fn(&str) -> bool,
-    pub note_won: fn(&str),
-    /// Leaves an address for a task on the whiteboard, or for a solution of it. The callback hears of a failure.
-    pub open_task: fn(&str, &str, Option<&str>, Callback<String>),
+/// What stands below the board. The last three are about the chosen component.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Panel {
+    Overview,
+    Charts,
+    Trace,
+    Settings,
 }
 
 #[derive(Clone)]
 pub enum Press {
     Act(Act),
-    Do(u8),
+    Do(ActionId),
     Play,
     Speed(u32),
     Seek(u32),
     Again,
     Choose(Stop),
-    Request(bool),
+    Show(Panel),
+    Hint,
+    /// Opens the list of causes. This act follows the answer.
+    Diagnose(Act),
+    Suspect(&'static Cause),
+    Confirm,
     /// Plays these moves from the alert on.
     Watch(Vec<Move>),
+    /// Goes back to the player's own win.
+    Return,
     Notice(String),
+}
+
+/// The question for the cause, while it is open.
+pub struct Diagnosis {
+    pub suspect: Option<&'static Cause>,
+    next: Act,
 }
 
 pub struct Session {
@@ -50,20 +55,29 @@ pub struct Session {
     pub playback: Playback,
     /// In a later act, the run with nobody on call.
     unattended: Option<Playback>,
+    /// The player's solution of the third act. While that act shows it, `unfixed` is the run of the task.
+    pub solution: Option<Simulation>,
+    pub unfixed: Option<Playback>,
     pub review: Option<Review>,
     pub is_playing: bool,
     pub speed: u32,
     pub chosen: Option<Stop>,
-    pub shows_request: bool,
+    pub panel: Panel,
+    pub exemplar: Exemplar,
+    /// The number of hints that were asked for.
+    pub hints: usize,
+    pub diagnosis: Option<Diagnosis>,
+    /// The moves of the player's latest win.
+    pub win: Option<Vec<Move>>,
     pub notice: String,
     /// What is wrong with the opened link.
     pub warning: String,
     /// Whether the player has made a move, and does not watch those of others.
-    is_own: bool,
+    pub is_own: bool,
 }
 
 impl Session {
-    pub fn new(address: Address) -> Session {
+    pub fn new(address: Address, solution: Option<Simulation>) -> Session {
         let (playback, act) = (
             Playback::new(&address.case.model, &address.moves, address.seed, address.at),
             address.act,
@@ -73,11 +87,17 @@ impl Session {
             address,
             playback,
             unattended: None,
+            solution,
+            unfixed: None,
             review: None,
             is_playing: false,
             speed: 1,
             chosen: None,
-            shows_request: false,
+            panel: Panel::Overview,
+            exemplar: Exemplar::default(),
+            hints: 0,
+            diagnosis: None,
+            win: None,
             notice: String::new(),
             warning: String::new(),
             is_own: false,
@@ -128,8 +148,29 @@ impl Session {
         ))
     }
 
-    pub fn has_won(&self) -> bool {
-        self.is_own && self.playback.ending.as_ref().is_some_and(|it| it.is_won)
+    /// How the incident has come out, while the first act shows its end.
+    pub fn ending(&self) -> Option<&Ending> {
+        self.playback.ending.as_ref().filter(|_| self.address.act == Act::Stop)
+    }
+
+    pub fn is_on_call(&self) -> bool {
+        self.address.act == Act::Stop && self.ending().is_none() && self.diagnosis.is_none()
+    }
+
+    /// Whether the player has yet to name a cause.
+    pub fn hides_cause(&self) -> bool {
+        self.address.cause.is_none() && !self.case().causes.is_empty()
+    }
+
+    /// Whether the last hint is out: the file's own actions and charts.
+    pub fn has_shortlist(&self) -> bool {
+        self.hints > self.case().hints.len()
+    }
+
+    /// Whether the picture is far from the playhead. A fast run is often a frame behind.
+    pub fn is_catching_up(&self) -> bool {
+        let shown = self.shown();
+        shown.position() - shown.reached() > if self.is_playing { 3.0 } else { 1.0 }
     }
 
     pub fn can_act(&self) -> bool {
@@ -142,18 +183,19 @@ impl Session {
 
     fn open(&mut self, act: Act) {
         let Address { case, moves, seed, .. } = &self.address;
+        let whole = |model| Playback::new(model, &[], SEEDS[0], u32::MAX);
+        let task = case.prevention.as_ref().filter(|_| act == Act::Prevent);
         self.review = (act == Act::Review).then(|| Review::new(case, moves, *seed));
+        self.unfixed = task.filter(|_| self.solution.is_some()).map(whole);
         self.unattended = match act {
             Act::Stop => None,
             Act::Review => {
                 Some(Playback::new(&case.model, &[], *seed, case.deadline().unwrap_or(u32::MAX)))
             }
-            Act::Prevent => {
-                case.prevention.as_ref().map(|it| Playback::new(it, &[], *seed, u32::MAX))
-            }
+            Act::Prevent => self.solution.as_ref().or(task).map(whole),
         };
-        (self.address.act, self.is_playing, self.chosen, self.shows_request) =
-            (act, false, None, false);
+        (self.address.act, self.is_playing, self.diagnosis) = (act, false, None);
+        (self.chosen, self.panel, self.exemplar) = (None, Panel::Overview, Exemplar::default());
     }
 
     fn restart(&mut self, moves: Vec<Move>) {
@@ -163,27 +205,37 @@ impl Session {
         self.open(Act::Stop);
     }
 
+    fn shown_mut(&mut self) -> &mut Playback {
+        self.unattended.as_mut().unwrap_or(&mut self.playback)
+    }
+
+    fn ask_for_cause(&mut self, next: Act) {
+        self.open(Act::Stop);
+        self.diagnosis = Some(Diagnosis { suspect: None, next });
+    }
+
     pub fn press(&mut self, press: Press) {
         self.notice.clear();
         match press {
+            Press::Act(Act::Review) if self.hides_cause() => self.ask_for_cause(Act::Review),
             Press::Act(act) => self.open(act),
             Press::Do(action) if self.can_act() => {
                 let at = self.playback.target.div_ceil(SECOND) as u32;
-                self.address.moves.retain(|it| it.at < at);
+                self.address.moves.retain(|made| made.at < at);
                 self.address.moves.push(Move { action, at });
                 (self.is_playing, self.is_own) = (true, true);
             }
             Press::Do(_) => {}
             Press::Play => {
-                self.is_playing =
-                    !self.is_playing && self.address.act == Act::Stop && !self.playback.is_at_end()
+                if self.shown().is_at_end() {
+                    let start = if self.unattended.is_some() { 0 } else { self.case().alert };
+                    self.shown_mut().move_to(start.into());
+                }
+                self.is_playing = !self.is_playing;
             }
             Press::Speed(speed) => self.speed = speed,
             Press::Seek(second) => {
-                self.unattended
-                    .as_mut()
-                    .unwrap_or(&mut self.playback)
-                    .seek(u64::from(second) * SECOND);
+                self.shown_mut().move_to(second.into());
                 self.is_playing = false;
             }
             Press::Again => self.restart(Vec::new()),
@@ -191,32 +243,61 @@ impl Session {
                 self.restart(moves);
                 (self.is_playing, self.speed) = (true, 10);
             }
-            Press::Choose(stop) => self.chosen = Some(stop).filter(|it| self.chosen != Some(*it)),
-            Press::Request(is_shown) => self.shows_request = is_shown,
+            Press::Return => {
+                self.restart(self.win.clone().unwrap_or_default());
+                self.playback.seek(u64::MAX);
+                self.is_own = true;
+            }
+            Press::Choose(stop) => {
+                self.chosen = Some(stop);
+                if self.panel == Panel::Overview {
+                    self.panel = Panel::Charts;
+                }
+            }
+            Press::Show(panel) => self.panel = panel,
+            Press::Hint => self.hints += 1,
+            Press::Diagnose(next) => self.ask_for_cause(next),
+            Press::Suspect(cause) => {
+                self.diagnosis.iter_mut().for_each(|open| open.suspect = Some(cause));
+            }
+            Press::Confirm => {
+                if let Some(Diagnosis { suspect: Some(cause), next }) = self.diagnosis {
+                    self.address.cause = Some(cause);
+                    self.open(next);
+                }
+            }
             Press::Notice(text) => self.notice = text,
         }
         self.playback.shift.moves.clone_from(&self.address.moves);
         self.advance(0.0);
     }
 
-    /// Lets so many milliseconds pass. On a slow device, the playhead waits for the simulation.
-    pub fn advance(&mut self, elapsed: f64) {
-        if self.is_playing && !self.playback.has_work() {
-            self.playback
-                .seek(self.playback.target + (elapsed * 1e6) as u64 * u64::from(self.speed));
+    /// Lets so many seconds pass. On a slow device, the playhead waits for the simulation.
+    pub fn advance(&mut self, seconds: f64) {
+        if self.is_playing {
+            let distance = seconds * f64::from(self.speed);
+            self.shown_mut().play(distance, f64::MAX);
         }
-        let until = now_ms() + WORK_MS;
-        while (0..8).all(|_| self.step()) && now_ms() < until {}
-        self.is_playing &= !self.playback.is_at_end();
+        let has_time = Frames::budget();
+        while (0..8).all(|_| self.step()) && has_time() {}
+        self.is_playing &= !self.shown().is_at_end();
         self.address.at = self.playback.second();
         self.check_link();
+        if self.is_own && self.playback.ending.as_ref().is_some_and(|ending| ending.is_won) {
+            self.win = Some(self.address.moves.clone());
+        }
+        let shown = self.unattended.as_ref().unwrap_or(&self.playback);
+        if let Some(stop) = self.chosen.filter(|_| self.panel == Panel::Trace && !shown.has_work())
+        {
+            self.exemplar.follow(&shown.shift, stop, self.is_playing);
+        }
     }
 
     /// Does a little of the work that is due, if there is any.
     fn step(&mut self) -> bool {
-        match (&mut self.unattended, &mut self.review) {
-            (Some(shown), _) if shown.has_work() => shown.step(),
-            _ if self.playback.has_work() => self.playback.step(),
+        let runs = self.unattended.iter_mut().chain(&mut self.unfixed);
+        match (runs.chain([&mut self.playback]).find(|run| run.has_work()), &mut self.review) {
+            (Some(run), _) => run.step(),
             (_, Some(review)) if !review.is_done() => review.step(),
             _ => return false,
         }
@@ -224,8 +305,7 @@ impl Session {
     }
 
     pub fn has_work(&self) -> bool {
-        self.shown().has_work()
-            || self.playback.has_work()
-            || self.review.as_ref().is_some_and(|it| !it.is_done())
+        self.unattended.iter().chain(&self.unfixed).chain([&self.playback]).any(Playback::has_work)
+            || self.review.as_ref().is_some_and(|review| !review.is_done())
     }
 }

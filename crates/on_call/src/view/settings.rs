@@ -1,8 +1,11 @@
-//! What the file says of a pressed thing, before any action: its settings by name, and its endpoints step by step.
+//! The settings of a component or flow at the playhead, as tables.
 
-use design::{Design, Flow, Kind, Part, Setting};
-use design_sim::case::Stop;
+use design::{Kind, Options, Setting, Step};
+use design_sim::case::{Shift, Stop};
+use design_sim::plan::{Action, Caller, FlowId, OpId, PartId};
 use design_sim::simulation::machine_label;
+use design_sim::system::controls::Duty;
+use kernel::Span;
 use lab_kit::measure::numbers::{amount, count, counted, seconds};
 use labs_whiteboard::for_on_call::sentence;
 use widgets::tag;
@@ -10,56 +13,127 @@ use widgets::tag::Tag;
 
 type Settings = Vec<(&'static str, String)>;
 
-pub fn draw(design: &Design, stop: Stop) -> Tag {
-    let (name, settings) = match stop {
-        Stop::Part(id) => {
-            let part = &design.parts[usize::from(id)];
-            (&part.name, of_part(part))
-        }
-        Stop::Flow(id) => {
-            let flow = &design.flows[usize::from(id)];
-            (&flow.name, of_flow(flow))
-        }
+const POLICY: [&str; 3] = ["Timeout", "Retries", "Backoff"];
+
+pub fn draw(shift: &Shift, stop: Stop) -> Tag {
+    let (settings, endpoints) = match stop {
+        Stop::Part(id) => (of_part(shift, id), endpoints(shift, id)),
+        Stop::Flow(id) => (of_flow(shift, id), Vec::new()),
     };
-    let entry =
-        |label: &str, value: Tag| tag!(div).child(tag!(dt).text(label.to_owned())).child(value);
-    let settings = settings.into_iter().map(|(label, value)| entry(label, tag!(dd).text(value)));
-    let own = design
-        .endpoints
-        .iter()
-        .filter(|endpoint| matches!(stop, Stop::Part(_)) && endpoint.address.service == *name);
-    let endpoints = own.map(|endpoint| {
-        let steps = endpoint.stages.iter().flatten().map(|step| tag!(li).text(sentence(step)));
-        entry(
-            &format!("Endpoint {}", endpoint.address.name),
-            tag!(dd).child(tag!(ol).children(steps)),
-        )
-    });
-    tag!(div, class: "oc-inspect oc-settings")
-        .child(tag!(p).child(tag!(b).text(name.clone())).text(", as designed"))
-        .child(tag!(dl).children(settings.chain(endpoints)))
+    let rows = settings.into_iter().map(|(label, value)| row(label.to_owned(), vec![value]));
+    tag!(div, class: "oc-settings", role: "group", "aria-label": "Settings", tabindex: "0")
+        .child(tag!(table).child(tag!(tbody).children(rows)))
+        .children(endpoints)
 }
 
-fn of_flow(flow: &Flow) -> Settings {
-    let retries =
-        if flow.receives.is_some() { "until connected".to_owned() } else { count(flow.retries) };
-    vec![
-        ("Requests", amount(flow.rate) + "/s"),
-        ("Timeout", seconds(flow.timeout)),
-        ("Retries", retries),
-    ]
+fn row(label: String, values: Vec<String>) -> Tag {
+    tag!(tr)
+        .child(tag!(th, scope: "row").text(label))
+        .children(values.into_iter().map(|value| tag!(td).text(value)))
 }
 
-fn of_part(part: &Part) -> Settings {
-    let machines = counted(part.machines(), machine_label(part.kind));
-    let size = ("Size", format!("{machines} of {}", counted(part.cores(), "core")));
-    let work = ("Mean time of a call", seconds(part.span(Setting::Work)));
-    let number = |label, setting| (label, count(part.get(setting)));
-    let mut all = match part.kind {
-        Kind::Service => vec![size, number("Threads of each", Setting::Threads)],
-        Kind::Cache => {
-            vec![number("Entries", Setting::Entries), ("Filled", "after each miss".to_owned())]
+/// The values of [`POLICY`] that the calls of an op have now.
+fn policy(shift: &Shift, id: OpId) -> [String; 3] {
+    let (op, changed) = (shift.model.plan.op(id), shift.state.system.controls.0.of(id));
+    let timeout = changed.timeout.or(op.timeout).map(|nanos| seconds(Span::micros(nanos / 1_000)));
+    let retries = changed.retries.unwrap_or(op.options.retries);
+    let backoff = match (op.options.backoff, op.options.backoff_cap) {
+        (Some(Span::ZERO), _) => "none".to_owned(),
+        (Some(base), Some(cap)) => format!("{} to {}", seconds(base), seconds(cap)),
+        (Some(base), None) => format!("from {}", seconds(base)),
+        (None, _) => if retries > 0 { "exponential" } else { "–" }.to_owned(),
+    };
+    [timeout.unwrap_or_else(|| "none".to_owned()), count(retries), backoff]
+}
+
+/// A table for each endpoint, with a row for each step.
+fn endpoints(shift: &Shift, service: PartId) -> Vec<Tag> {
+    let (model, plan) = (&shift.model, &shift.model.plan);
+    let all = (0..).zip(&model.design.endpoints);
+    let own = all.filter(|(_, written)| written.address.service == model.part_name(service));
+    own.map(|(endpoint, written)| {
+        let steps = (0..).zip(written.stages.iter().flatten()).map(|(nth, step)| {
+            let call = (0..).zip(&plan.ops).find(|(_, op)| {
+                op.caller == Caller::Step { service, endpoint, nth }
+                    && !matches!(
+                        op.action,
+                        Action::Work { .. } | Action::Limit(_) | Action::Fill(_)
+                    )
+            });
+            // The columns have the first four. A service time is measured, and no setting.
+            let options = Options {
+                timeout: None,
+                retries: 0,
+                backoff: None,
+                backoff_cap: None,
+                takes: None,
+                spread: None,
+                ..step.options
+            };
+            row(
+                sentence(&Step { verb: step.verb.clone(), options }),
+                call.map(|(op, _)| policy(shift, op)).unwrap_or_default().into(),
+            )
+        });
+        let names = [format!("Endpoint {}", written.address.name)]
+            .into_iter()
+            .chain(POLICY.map(str::to_owned));
+        let head = tag!(tr).children(names.map(|name| tag!(th, scope: "col").text(name)));
+        tag!(table).child(tag!(thead).child(head)).child(tag!(tbody).children(steps))
+    })
+    .collect()
+}
+
+fn of_flow(shift: &Shift, id: FlowId) -> Settings {
+    let flow = &shift.model.design.flows[usize::from(id)];
+    let mut all = vec![("Usual requests", amount(flow.rate) + "/s")];
+    if let Some(op) = shift.model.plan.source(id).op {
+        let [timeout, mut retries, mut backoff] = policy(shift, op);
+        if flow.receives.is_some() {
+            retries = "until connected".to_owned();
+            backoff = flow.backoff.map_or("fixed, without jitter".to_owned(), |_| backoff);
         }
+        all.extend(POLICY.into_iter().zip([timeout, retries, backoff]));
+    }
+    all
+}
+
+fn of_part(shift: &Shift, id: PartId) -> Settings {
+    let (plan, system) = (&shift.model.plan, &shift.state.system);
+    let (part, controls) = (&shift.model.design.parts[usize::from(id)], &system.controls.0);
+    let used = plan
+        .site(id)
+        .machines
+        .clone()
+        .filter(|machine| system.machine(*machine).duty.0 != Duty::Spare);
+    let machines = counted(used.count() as u64, machine_label(part.kind));
+    let size = (
+        "Size",
+        format!("{machines} of {}", counted(system.cores(plan, id).machines as u64, "core")),
+    );
+    let work = ("Usual time of a call", seconds(part.span(Setting::Work)));
+    let number = |label, setting| (label, count(part.get(setting)));
+    let switch = |label, stopped: u32, words: Option<String>| {
+        (label, words.filter(|_| stopped >> id & 1 == 0).unwrap_or_else(|| "off".to_owned()))
+    };
+    let probe = part.probe.as_ref().map(|probe| {
+        let effect = if probe.restarts { "restarts" } else { "removes" };
+        format!("calls “{}”, and {effect} an instance that fails", probe.endpoint.name)
+    });
+    let autoscaler = (part.get(Setting::Autoscale) > 0)
+        .then(|| "removes instances after 5 minutes below 50 % CPU".to_owned());
+    match part.kind {
+        Kind::Service => vec![
+            size,
+            number("Threads of each", Setting::Threads),
+            switch("Health check", controls.unprobed, probe),
+            switch("Autoscaler", controls.unscaled, autoscaler),
+        ],
+        Kind::Cache => vec![
+            size,
+            number("Entries", Setting::Entries),
+            ("Filled", "after each miss".to_owned()),
+        ],
         Kind::Queue => vec![
             if part.get(Setting::Ordered) == 0 {
                 ("Jobs at a time", "one for each free thread".to_owned())
@@ -67,7 +141,7 @@ fn of_part(part: &Part) -> Settings {
                 number("Jobs at a time", Setting::Partitions)
             },
             if part.get(Setting::Attempts) == 0 {
-                ("A failed job", "runs again".to_owned())
+                ("A failed job", "runs again from its first step".to_owned())
             } else {
                 number("Attempts of a job", Setting::Attempts)
             },
@@ -75,14 +149,5 @@ fn of_part(part: &Part) -> Settings {
         Kind::Outside | Kind::Blobs => vec![work],
         Kind::LoadBalancer => vec![size],
         Kind::Store | Kind::Gateway => vec![size, work],
-    };
-    all.extend(
-        part.probe
-            .iter()
-            .map(|probe| ("Health check", format!("asks for “{}”", probe.endpoint.name))),
-    );
-    if part.get(Setting::Autoscale) > 0 {
-        all.push(("Autoscaler", "removes instances after 5 minutes below 50 % CPU".to_owned()));
     }
-    all
 }

@@ -1,12 +1,12 @@
 //! What stands beside the words: headline, board, charts and player.
 
-use super::session::{Press, SPEEDS, Session};
-use super::{board, charts, settings};
+use super::session::{Panel, Press, SPEEDS, Session};
+use super::{board, charts, score, settings};
 use crate::address::Act;
 use design_sim::case::clock;
 use kernel::Tone;
+use labs_whiteboard::for_on_call::player::Transport;
 use labs_whiteboard::for_on_call::{Measured, Reading, strips, waterfall};
-use web_sys::HtmlInputElement;
 use widgets::diagram::{Canvas, Rect};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -20,58 +20,58 @@ pub struct Stage<'a> {
 impl Stage<'_> {
     pub fn draw(&self, size: &Measured, on_chart: Callback<MouseEvent>) -> Tag {
         let (session, area) = (self.session, size.area);
-        let (reading, act) = (board::reading(&session.shown().shift), session.address.act);
+        let shift = &session.shown().shift;
+        let reading = board::reading(shift, session.address.act != Act::Stop);
+        let drawn = area.is_seen().then(|| match session.panel {
+            Panel::Overview | Panel::Charts => charts::draw(session, area, on_chart),
+            Panel::Trace => {
+                let subject = session.exemplar.subject.clone();
+                waterfall::draw(&reading, subject, area, Canvas::of(area.width as u32))
+            }
+            Panel::Settings => tag!(g),
+        });
+        let table = session.chosen.filter(|_| session.panel == Panel::Settings);
+        let picture =
+            tag!(svg, class: "picture", role: "group", width: area.width, height: area.height);
+        let panel = tag!(section, class: "wb-time wb-picture", "aria-label": "Charts")
+            .node_ref(size.node.clone())
+            .child(picture.maybe(drawn))
+            .maybe(table.map(|stop| settings::draw(shift, stop)));
+        tag!(div, class: "oc-stage")
+            .child(score::draw(session))
+            .child(self.board(&reading, area))
+            .child(
+                tag!(div, class: "oc-time")
+                    .child(self.tabs())
+                    .child(panel)
+                    .child(self.player(area)),
+            )
+    }
+
+    fn board(&self, reading: &Reading, area: Rect) -> Tag {
+        let (session, act) = (self.session, self.session.address.act);
+        let (at, symptom) = (clock(session.shown().second()), &reading.headline.text);
         let headline = match act {
-            Act::Stop => reading.headline.text.clone(),
-            _ => format!(
-                "With nobody on call, at {} · {}",
-                clock(session.shown().second()),
-                reading.headline.text
-            ),
+            _ if session.is_catching_up() => format!("Simulating up to {at}…"),
+            Act::Stop => symptom.clone(),
+            _ if session.unfixed.is_some() => format!("Your design, at {at} · {symptom}"),
+            _ => format!("With nobody on call, at {at} · {symptom}"),
         };
         let feedback = if act == Act::Review { &session.case().feedback[..] } else { &[] };
         let choice = Some((session.chosen, self.send.reform(Press::Choose)));
         let diagram = area
             .is_seen()
-            .then(|| board::draw(&reading, Canvas::of(area.width as u32), feedback, choice));
-        let below = match session.chosen {
-            None if !feedback.is_empty() => {
-                tag!(ol, class: "oc-steps", "aria-label": "The feedback loop")
-                    .children(feedback.iter().map(|it| tag!(li).text(it.1.clone())))
-            }
-            None => tag!(p, class: "oc-inspect empty")
-                .text("Press a component to see its settings and its charts."),
-            Some(stop) => settings::draw(&reading.model.design, stop),
-        };
-        let tone = if reading.headline.tone == Tone::Lost { " tone-lost" } else { "" };
-        let upper = tag!(section, class: "oc-board wb-picture", "aria-label": "Board")
-            .child(tag!(p, class: ["oc-headline", tone].concat()).text(headline))
-            .child(tag!(div, class: "oc-diagram").maybe(diagram))
-            .child(below);
-        let drawn = area.is_seen().then(|| {
-            if session.shows_request {
-                request(&reading, area)
-            } else {
-                strips::draw(
-                    &charts::strips(session, Canvas::of(area.width as u32).is_wide),
-                    area,
-                    on_chart,
-                )
-            }
-        });
-        let tabs = [("Over time", false), ("Trace", true)].map(|(name, it)| {
-            self.switch(name.to_owned(), session.shows_request == it, Press::Request(it))
-        });
-        let lower = tag!(section, class: "wb-time wb-picture", "aria-label": "Charts")
-            .node_ref(size.node.clone())
-            .child(tag!(div, class: "wb-tabs", hidden: act != Act::Stop).children(tabs))
+            .then(|| board::draw(reading, Canvas::of(area.width as u32), feedback, choice));
+        let steps = tag!(ol, class: "oc-steps", "aria-label": "The feedback loop", hidden: feedback.is_empty())
+            .children(feedback.iter().map(|(_, sentence)| tag!(li).text(sentence.clone())));
+        let is_bad = reading.headline.tone == Tone::Lost && !session.is_catching_up();
+        tag!(section, class: "oc-board wb-picture", "aria-label": "Board")
             .child(
-                tag!(svg, class: "picture", role: "group", width: area.width, height: area.height)
-                    .maybe(drawn),
-            );
-        tag!(div, class: "oc-stage")
-            .child(upper)
-            .child(tag!(div, class: "oc-time").child(lower).child(self.player(area)))
+                tag!(p, class: if is_bad { "oc-headline tone-lost" } else { "oc-headline" })
+                    .text(headline),
+            )
+            .child(tag!(div, class: "oc-diagram").maybe(diagram))
+            .child(steps)
     }
 
     fn switch(&self, name: String, is_on: bool, press: Press) -> Tag {
@@ -80,55 +80,41 @@ impl Stage<'_> {
             .clicked(self.send.reform(move |_| press.clone()))
     }
 
-    /// Its slider is the axis of the charts.
+    fn tabs(&self) -> Tag {
+        let session = self.session;
+        let tab = |(name, panel): (&str, Panel)| {
+            self.switch(name.to_owned(), session.panel == panel, Press::Show(panel))
+        };
+        let tabs = tag!(div, class: "oc-tabs").child(tab(("Overview", Panel::Overview)));
+        let Some(stop) = session.chosen else {
+            return tabs
+                .child(tag!(span, class: "empty").text("Press a component for its charts."));
+        };
+        let own =
+            [("Charts", Panel::Charts), ("Trace", Panel::Trace), ("Settings", Panel::Settings)];
+        tabs.child(tag!(b).text(format!("{}:", board::name(&session.shown().shift.model, stop))))
+            .children(own.map(tab))
+    }
+
+    /// Its ruler is the axis of the charts.
     fn player(&self, area: Rect) -> Tag {
         let (session, shown) = (self.session, self.session.shown());
-        let (at, end) = (shown.second(), shown.shift.model.design.run.seconds);
-        let slider = tag!(input, "type": "range", "aria-label": "Time",
-            "aria-valuetext": clock(at), min: 0_u32, max: end,
-            style: format!("--share:{}%", 100 * at / end));
-        let seek = self.send.reform(|event: InputEvent| {
-            Press::Seek(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u32)
-        });
-        let (class, name) =
-            if session.is_playing { ("oc-play", "Pause") } else { ("oc-play go", "Play") };
-        let play = tag!(button, class: class,
-    disabled: shown.is_at_end())
-        .text(name)
-        .clicked(self.send.reform(|_| Press::Play));
-        let keys = tag!(div, class: "oc-keys", hidden: session.address.act != Act::Stop)
-            .child(play)
-            .children(
-                SPEEDS
-                    .map(|it| self.switch(format!("{it}×"), session.speed == it, Press::Speed(it))),
-            )
-            .child(
-                tag!(button,
-    disabled: shown.is_at_end())
-                .text("Skip to the end")
-                .clicked(self.send.reform(move |_| Press::Seek(end))),
-            );
-        tag!(div, class: "oc-player",
-            style: format!("--names:{}px", strips::axis(area, 1).start as u32))
-        .child(tag!(span).child(tag!(b).text(clock(at))).text(format!(" of {}", clock(end))))
-        .child(slider.value(at.to_string().into()).typed(seek))
-        .child(keys)
+        let axis = strips::axis(area, 1);
+        let transport = Transport {
+            track: shown,
+            is_playing: session.is_playing,
+            margins: (axis.start, area.width - axis.end),
+            step: 1.0,
+            on_toggle: self.send.reform(|()| Press::Play),
+            on_seek: self.send.reform(|second: f64| Press::Seek(second as u32)),
+        };
+        let speed =
+            |speed| self.switch(format!("{speed}×"), session.speed == speed, Press::Speed(speed));
+        let skip = tag!(button, disabled: shown.is_at_end())
+            .text("Skip to the end")
+            .clicked(self.send.reform(|_| Press::Seek(u32::MAX)));
+        tag!(div)
+            .child(transport.draw())
+            .child(tag!(div, class: "oc-keys").children(SPEEDS.map(speed)).child(skip))
     }
-}
-
-/// The latest request whose calls have all ended.
-fn request(reading: &Reading, area: Rect) -> Tag {
-    let timeline = &reading.gauges.timeline;
-    let subject = timeline
-        .samples
-        .iter()
-        .rev()
-        .find_map(|it| waterfall::subject_of(&reading.model, timeline, it));
-    let below = Rect::new(0.0, strips::HEAD, area.width, area.height - strips::HEAD);
-    waterfall::draw(
-        reading,
-        subject.unwrap_or_else(|| waterfall::subject(reading, 0)),
-        below,
-        Canvas::of(area.width as u32),
-    )
 }

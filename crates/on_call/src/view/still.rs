@@ -23,7 +23,7 @@ pub fn stills() -> Vec<Still> {
         let design = &case.model.design;
         let account = tag!(details)
             .child(tag!(summary).text("What really happened"))
-            .child(side::account(&case));
+            .maybe(side::account(&case));
         Still {
             path: format!("{SLUG}/{}", shipped.key),
             question: design.title.clone(),
@@ -40,7 +40,7 @@ pub fn stills() -> Vec<Still> {
         path: SLUG.to_owned(),
         question: QUESTION.to_owned(),
         summary: LEAD.to_owned(),
-        main: list::cards(main(), |key| format!("lab/{SLUG}/{key}/"), |_| false),
+        main: list::cards(main(), |key| format!("lab/{SLUG}/{key}/"), None),
     };
     [list].into_iter().chain(CASES.iter().map(of_case)).collect()
 }

@@ -242,6 +242,7 @@ fn the_outage_of_the_manual_gets_its_ways_its_orders_and_its_link() {
         report["case"]["ways"][0],
         json!({ "way": "doing nothing", "wins": 0, "fair": true })
     );
+    assert_eq!(report["case"]["verbs"]["random"]["shifts"], 200);
     assert!(report["case"]["link"].as_str().unwrap().starts_with("#/lab/on-call?design="));
 }
 
@@ -272,4 +273,24 @@ fn harm_without_an_slo_is_a_warning_and_a_tick_says_that_no_fault_was_tried() {
     let report = design("judge", &text, &["--json"]).json();
     assert_eq!(number(&report["warnings"][0]["number"]), number(&report["duplicates"]));
     assert_eq!(report["goals"][0]["note"], "no fault was tried");
+}
+
+#[test]
+fn a_solution_is_judged_under_the_third_act_of_its_case() {
+    let outage = include_str!("../../../on_call/cases/twilio-2013.toml");
+    let done = design("judge", outage, &["--prevent", "twilio-2013"]);
+    assert_eq!(done.code, Some(1));
+    assert!(done.out.starts_with("Taken from the task: the faults, the SLOs"), "{}", done.out);
+    assert!(done.out.contains("It has no idempotency key"), "{}", done.out);
+    let case = tempfile::NamedTempFile::new().unwrap();
+    fs::write(&case, outage).unwrap();
+    let options = ["--prevent", case.path().to_str().unwrap(), "--json"];
+    let fixed = outage.replace("write charge to cards", "write charge to cards once");
+    let done = design("judge", &fixed, &options);
+    assert_eq!((done.code, &done.json()["taken"][0]), (Some(0), &json!("the faults")));
+    fs::write(&case, SHOP).unwrap();
+    for (case, words) in [("twilio", "twilio-2013"), (options[1], "no table [prevent]")] {
+        let done = design("judge", outage, &["--prevent", case]);
+        assert!(done.code == Some(64) && done.err.contains(words), "{}", done.err);
+    }
 }

@@ -16,6 +16,7 @@ pub mod mock_interview;
 mod model;
 #[cfg(any(test, feature = "view"))]
 mod picture;
+mod player;
 #[doc(hidden)]
 pub mod problems;
 mod questions;

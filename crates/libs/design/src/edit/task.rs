@@ -1,6 +1,6 @@
 //! What a task gives to the designs that solve it.
 
-use crate::schema::{Design, Kind, Part, Places, Subject, Victim};
+use crate::schema::{Command, Design, Flow, Kind, Part, Places, Subject, Victim};
 
 /// A new part with the times that a task gives: those of its part of this name, or else of its first of this kind.
 pub fn new_part(task: &Design, name: &str, kind: Kind) -> Part {
@@ -12,6 +12,21 @@ pub fn new_part(task: &Design, name: &str, kind: Kind) -> Part {
         settings.for_each(|setting| part.set(setting, given.get(setting)));
     }
     part
+}
+
+/// Whether a solution may change the retries and the backoff of a task's flow.
+pub fn frees_retries(task: &Design, flow: &Flow) -> bool {
+    frees(task, flow, |command| matches!(command, Command::Retries(_)))
+}
+
+pub fn frees_timeout(task: &Design, flow: &Flow) -> bool {
+    frees(task, flow, |command| matches!(command, Command::Timeout(_)))
+}
+
+/// What an operator may set for a while, a solution may set for good.
+fn frees(task: &Design, flow: &Flow, sets: fn(Command) -> bool) -> bool {
+    task.flows.iter().any(|given| given.name == flow.name && given.is_internal)
+        || task.commands(Subject::Flow(flow.name.clone())).any(sets)
 }
 
 /// A task without its design: only providers and load balancers stay, and what its faults and their actions name.

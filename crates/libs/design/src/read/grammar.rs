@@ -310,13 +310,18 @@ impl Step {
 impl Need {
     /// A need from its words.
     pub(super) fn read(text: &str) -> Result<Need, String> {
+        const FORMS: &str = "A need has the form “read cell before write ride”, “write post before cache”, \
+                             “write session before response” or “work before connect”.";
         let text = text.to_lowercase();
         match split(&text)[..] {
-["read", read, "before", "write", write] => Ok(Need::Read { read: read.into(), write: write.into() }),
-["write", data, "before", "cache"] => Ok(Need::Stored(data.into())),
-["work", "before", "connect"] => Ok(Need::Work),
-_ => Err("A need has the form “read cell before write ride”, “write post before cache” or “work before connect”.".into()),
-}
+            ["read", read, "before", "write", write] => {
+                Ok(Need::Read { read: read.into(), write: write.into() })
+            }
+            ["write", data, "before", "cache"] => Ok(Need::Stored(data.into())),
+            ["write", data, "before", "response"] => Ok(Need::Committed(data.into())),
+            ["work", "before", "connect"] => Ok(Need::Work),
+            _ => Err(FORMS.into()),
+        }
     }
 }
 

@@ -2,12 +2,13 @@
 
 mod grammar;
 mod places;
+mod prevention;
 pub mod syntax;
 
 use crate::mistake::{Mistake, Place, choose, is_control, quoted};
 use crate::schema::{
     Action, Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind, Location, Need,
-    Part, Probe, Run, Step,
+    Part, Probe, Step,
 };
 use crate::values::{
     per_second, read_bandwidth, read_count, read_number, read_setting, read_share, read_size,
@@ -32,12 +33,17 @@ const TOP: [&str; 14] = [
     "case",
     "prevent",
 ];
-const CASE: [&str; 13] = [
+const CASE: [&str; 18] = [
     "after",
     "alert",
     "buttons",
     "charts",
     "hint",
+    "hints",
+    "changes",
+    "cause",
+    "evidence",
+    "pattern",
     "solution",
     "operators",
     "loop",
@@ -62,7 +68,7 @@ const DATA: [&str; 13] = [
     "links",
     "guess",
 ];
-const FLOW: [&str; 24] = [
+const FLOW: [&str; 25] = [
     "to",
     "via",
     "deadline",
@@ -86,6 +92,7 @@ const FLOW: [&str; 24] = [
     "receives",
     "stays",
     "fetches",
+    "internal",
     "guess",
 ];
 const RUN: [&str; 6] = ["seconds", "network", "regions", "distance", "faults", "goals"];
@@ -114,18 +121,7 @@ impl Design {
         let root = syntax::parse(&text)?;
         let mut reader = Reader::default();
         reader.top(Entry::root(&text, &root))?;
-        let Reader { mut design, marks } = reader;
-        design.respell();
-        let Err(flaw) = design.first_flaw() else {
-            design.settle_places();
-            return Ok(design);
-        };
-        let mark = |key: &str| marks.iter().find(|mark| (mark.0, mark.1) == (flaw.place, key));
-        let message = flaw.sentence(&design);
-        Err(match mark(flaw.key).or_else(|| mark("")) {
-            Some((.., offset)) => Mistake::at(&text, *offset, message),
-            None => Mistake { line: None, message },
-        })
+        reader.finish(&text)
     }
 }
 
@@ -177,6 +173,22 @@ fn read_seconds(text: &str) -> Result<u32, String> {
 }
 
 impl<'a> Reader<'a> {
+    /// The design, if it is valid.
+    fn finish(self, text: &str) -> Result<Design, Mistake> {
+        let Reader { mut design, marks } = self;
+        design.respell();
+        let Err(flaw) = design.first_flaw() else {
+            design.settle_places();
+            return Ok(design);
+        };
+        let mark = |key: &str| marks.iter().find(|mark| (mark.0, mark.1) == (flaw.place, key));
+        let message = flaw.sentence(&design);
+        Err(match mark(flaw.key).or_else(|| mark("")) {
+            Some((.., offset)) => Mistake::at(text, *offset, message),
+            None => Mistake { line: None, message },
+        })
+    }
+
     /// The fields of a table, with their positions noted.
     fn fields(
         &mut self,
@@ -200,23 +212,26 @@ impl<'a> Reader<'a> {
                 return Err(format.mistake(message));
             }
         }
-        for field in self.fields(Place::Top, root, "key or table", &TOP)? {
-            match field.key {
-                "title" => self.design.title = field.text()?.to_owned(),
-                "about" => self.design.about = field.text()?.to_owned(),
-                "brief" => self.design.brief = Some(field.text()?.trim().to_lowercase()),
-                "parts" => field.entries()?.into_iter().try_for_each(|it| self.part(it))?,
-                "data" => field.entries()?.into_iter().try_for_each(|it| self.data_set(it))?,
-                "endpoints" => self.endpoints(field)?,
-                "flows" => field.entries()?.into_iter().try_for_each(|it| self.flow(it))?,
-                "run" => self.run(field)?,
-                "actions" => field.entries()?.into_iter().try_for_each(|it| self.action(it))?,
-                "places" => self.places(field)?,
-                "notes" => field.items().into_iter().try_for_each(|table| self.note(table))?,
-                "case" => self.case(field)?,
-                "prevent" => self.prevention(field)?,
-                _ => {}
-            }
+        let fields = self.fields(Place::Top, root, "key or table", &TOP)?;
+        fields.into_iter().try_for_each(|field| self.top_field(field))
+    }
+
+    fn top_field(&mut self, field: Entry<'a>) -> Result<(), Mistake> {
+        match field.key {
+            "title" => self.design.title = field.text()?.to_owned(),
+            "about" => self.design.about = field.text()?.to_owned(),
+            "brief" => self.design.brief = Some(field.text()?.trim().to_lowercase()),
+            "parts" => field.entries()?.into_iter().try_for_each(|it| self.part(it))?,
+            "data" => field.entries()?.into_iter().try_for_each(|it| self.data_set(it))?,
+            "endpoints" => self.endpoints(field)?,
+            "flows" => field.entries()?.into_iter().try_for_each(|it| self.flow(it))?,
+            "run" => self.run(field)?,
+            "actions" => field.entries()?.into_iter().try_for_each(|it| self.action(it))?,
+            "places" => self.places(field)?,
+            "notes" => field.items().into_iter().try_for_each(|table| self.note(table))?,
+            "case" => self.case(field)?,
+            "prevent" => self.prevention(field)?,
+            _ => {}
         }
         Ok(())
     }
@@ -336,6 +351,7 @@ impl<'a> Reader<'a> {
             match field.key {
                 "to" => flow.to = Some(field.read(Address::read)?),
                 "via" => flow.via = Some(name(field)?),
+                "internal" => flow.is_internal = field.read(read_switch)?,
                 "deadline" => flow.has_deadline = field.read(read_switch)?,
                 "answered" => flow.answered = Some(field.read(read_share)?),
                 "rate" => flow.rate = field.read(|text| read_number(per_second(text)?))?,
@@ -372,20 +388,23 @@ impl<'a> Reader<'a> {
     }
 
     fn run(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        for field in self.fields(Place::Run, table, "key", &RUN)? {
-            match field.key {
-                "seconds" => self.design.run.seconds = field.read(read_seconds)?,
-                "network" => self.design.run.network = field.read(read_time)?,
-                "regions" => self.design.run.regions = names(field)?,
-                "distance" => self.design.run.distance = field.read(read_time)?,
-                "faults" => {
-                    for (at, fault) in field.items().into_iter().enumerate() {
-                        self.marks.push((Place::Fault(at), "", fault.offset));
-                        self.design.run.faults.push(fault.read(Fault::read)?);
-                    }
+        let fields = self.fields(Place::Run, table, "key", &RUN)?;
+        fields.into_iter().try_for_each(|field| self.run_field(field))
+    }
+
+    fn run_field(&mut self, field: Entry<'a>) -> Result<(), Mistake> {
+        match field.key {
+            "seconds" => self.design.run.seconds = field.read(read_seconds)?,
+            "network" => self.design.run.network = field.read(read_time)?,
+            "regions" => self.design.run.regions = names(field)?,
+            "distance" => self.design.run.distance = field.read(read_time)?,
+            "faults" => {
+                for (at, fault) in field.items().into_iter().enumerate() {
+                    self.marks.push((Place::Fault(at), "", fault.offset));
+                    self.design.run.faults.push(fault.read(Fault::read)?);
                 }
-                _ => self.goals(field)?,
             }
+            _ => self.goals(field)?,
         }
         Ok(())
     }
@@ -407,15 +426,6 @@ impl<'a> Reader<'a> {
             }
             self.design.case.push((field.key.to_owned(), texts));
         }
-        Ok(())
-    }
-
-    /// Its regions and round trips are those of `run`.
-    fn prevention(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        table.fields("key", &["seconds", "faults", "goals"])?;
-        let mut own = Reader::default();
-        own.run(table)?;
-        self.design.prevention = Some(own.design.run).filter(|it| *it != Run::default());
         Ok(())
     }
 

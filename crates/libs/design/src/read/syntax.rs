@@ -15,6 +15,8 @@ pub struct Entry<'a> {
     /// The byte at which it begins.
     pub offset: usize,
     value: &'a DeValue<'a>,
+    /// A table of the same file, whose entries replace or join those of this table.
+    overlay: Option<&'a DeValue<'a>>,
 }
 
 /// The table that a text is.
@@ -93,7 +95,19 @@ fn string_length(text: &[u8]) -> usize {
 
 impl<'a> Entry<'a> {
     pub fn root(source: &'a str, value: &'a DeValue<'a>) -> Entry<'a> {
-        Entry { source, key: "", offset: 0, value }
+        Entry { source, key: "", offset: 0, value, overlay: None }
+    }
+
+    /// This entry with another laid over it. Two tables are merged key by key, and any other value is replaced.
+    pub(super) fn overlaid(self, other: Entry<'a>) -> Entry<'a> {
+        match self.is_table() && other.is_table() {
+            true => Entry { overlay: Some(other.value), offset: other.offset, ..self },
+            false => other,
+        }
+    }
+
+    pub(crate) fn value(self) -> &'a DeValue<'a> {
+        self.value
     }
 
     pub fn mistake(self, message: String) -> Mistake {
@@ -124,8 +138,18 @@ impl<'a> Entry<'a> {
             key: key.get_ref(),
             offset: key.span().start,
             value: value.get_ref(),
+            overlay: None,
         });
-        Ok(kernel::order::sorted(entries.collect(), |entry| (entry.offset as u64, 0)))
+        let mut entries =
+            kernel::order::sorted(entries.collect(), |entry| (entry.offset as u64, 0));
+        let Some(overlay) = self.overlay else { return Ok(entries) };
+        for other in Entry::root(self.source, overlay).entries()? {
+            match entries.iter_mut().find(|own| own.key.eq_ignore_ascii_case(other.key)) {
+                Some(own) if own.overlay.is_none() => *own = own.overlaid(other),
+                _ => entries.push(other),
+            }
+        }
+        Ok(entries)
     }
 
     /// The entries of a table with fixed keys. Each has its key in the spelling of the format.

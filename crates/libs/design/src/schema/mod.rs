@@ -66,8 +66,16 @@ pub struct Design {
     pub notes: Vec<Note>,
     /// The table `case`: each key with its texts. They are no part of a run, and `design_sim::case` reads their meaning.
     pub case: Vec<(String, Vec<String>)>,
-    /// The table `prevent`: the run that a case's mended design must survive.
-    pub prevention: Option<Run>,
+    pub prevention: Option<Prevention>,
+}
+
+/// The table `prevent` of a case. [`Design::read_prevention`] reads its meaning.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Prevention {
+    /// The run that a solution must survive. Its regions and round trips are those of the design.
+    pub run: Run,
+    /// The name of each table of the design that it changes, with the lines of TOML that do so.
+    pub tables: Vec<(&'static str, Vec<String>)>,
 }
 
 /// Records with keys. A data set lives in one store, in blobs or at a provider, and caches hold copies.
@@ -195,6 +203,8 @@ pub struct Flow {
     pub timeout: Span,
     /// `deadline`: its timeout travels with each call, and work that is past it is dropped.
     pub has_deadline: bool,
+    /// `internal`: its clients are the operator's own programs, so a task leaves their retry policy open.
+    pub is_internal: bool,
     pub retries: u16,
     /// `backoff = "1s to 60s"`, as in [`Options`]. It also holds for users who connect again.
     pub backoff: Option<Span>,
@@ -228,6 +238,7 @@ impl Flow {
             to: None,
             via: None,
             has_deadline: false,
+            is_internal: false,
             answered: None,
             rate,
             arrivals: Arrivals::Poisson,

@@ -11,13 +11,20 @@ pub enum Need<Data = String> {
     Stored(Data),
     /// `work before connect`: the flow's work is a login.
     Work,
+    /// `write session before response`: the response depends on that write, so no queue may defer it.
+    Committed(Data),
 }
 
 impl Need {
+    /// Whether it orders two steps.
+    pub fn is_order(&self) -> bool {
+        !matches!(self, Need::Committed(_))
+    }
+
     pub(crate) fn names_mut(&mut self) -> Vec<&mut String> {
         match self {
             Need::Read { read, write } => vec![read, write],
-            Need::Stored(data) => vec![data],
+            Need::Stored(data) | Need::Committed(data) => vec![data],
             Need::Work => Vec::new(),
         }
     }
@@ -36,6 +43,7 @@ impl Design {
             }
         }
         needs.extend((flow.receives.is_some() && flow.work.as_micros() > 0).then_some(Need::Work));
+        needs.extend(flow.writes.iter().chain(&flow.adds).cloned().map(Need::Committed));
         needs
     }
 

@@ -263,6 +263,7 @@ impl Design {
                     Need::Stored(_) => {
                         "“writes” this data, which must be durable and have no new keys"
                     }
+                    Need::Committed(_) => "“writes” or “adds” this data",
                     Need::Work => "has “receives” and “work”",
                 };
                 return Err(place.flaw(

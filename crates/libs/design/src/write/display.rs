@@ -88,6 +88,7 @@ impl fmt::Display for Need {
         match self {
             Need::Read { read, write } => write!(out, "read {read} before write {write}"),
             Need::Stored(data) => write!(out, "write {data} before cache"),
+            Need::Committed(data) => write!(out, "write {data} before response"),
             Need::Work => out.write_str("work before connect"),
         }
     }

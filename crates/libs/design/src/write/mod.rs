@@ -2,6 +2,9 @@
 
 mod comments;
 mod display;
+mod prevention;
+
+pub(crate) use prevention::entry_lines;
 
 use crate::schema::{
     Arrivals, DataSet, Design, Endpoint, Flow, Keys, Note, Part, Places, Product, QUORUM, Run,
@@ -151,6 +154,7 @@ fn flow_line(flow: &Flow) -> String {
         ("coverage", (flow.coverage != Share::ALL).then(|| string(&share_text(flow.coverage)))),
         ("timeout", (flow.timeout != usual.timeout).then(|| time(flow.timeout))),
         ("deadline", switch(flow.has_deadline)),
+        ("internal", switch(flow.is_internal)),
         ("retries", (flow.retries > 0).then(|| flow.retries.to_string())),
         ("backoff", backoff(flow.backoff, flow.backoff_cap)),
         ("p99", flow.p99.map(time)),
@@ -239,7 +243,7 @@ impl Design {
             ),
             ("run", run_lines(&self.run)),
             ("case", self.case.iter().map(case_line).collect()),
-            ("prevent", self.prevention.as_ref().map(run_lines).unwrap_or_default()),
+            ("prevent", self.prevention.as_ref().map(prevention::lines).unwrap_or_default()),
             ("places", place_lines(&self.places)),
         ];
         let mut file = top.join("\n") + "\n";

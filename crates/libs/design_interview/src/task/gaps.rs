@@ -201,6 +201,7 @@ impl LightRun<'_> {
                 Lack::Promise(Promise::Read, self.name(data))
             }
             trace::Lack::Confirmation(data) => Lack::Promise(Promise::Write, self.name(data)),
+            trace::Lack::Commit(data) => Lack::Order(Some(Need::Committed(self.name(data)))),
             trace::Lack::Work => Lack::Work,
             trace::Lack::Order(step) => Lack::Order(step.need.map(|need| match need {
                 Need::Read { read, write } => {
@@ -208,6 +209,7 @@ impl LightRun<'_> {
                 }
                 Need::Stored(data) => Need::Stored(self.name(data)),
                 Need::Work => Need::Work,
+                Need::Committed(data) => Need::Committed(self.name(data)),
             })),
         })
     }

@@ -1,12 +1,16 @@
 //! The shifts that show whether a case is fair.
 
-use super::{Case, Move, SECOND, Shift};
+use super::{ActionId, Case, Move, SECOND, Shift, Verb};
+use crate::goals;
+use crate::plan::nanos;
 use crate::verdict::SEEDS;
+use kernel::rng;
 
 /// The seconds by which the solution may be late.
 pub const LATE: u32 = 20;
 /// In an order, the seconds from the alert or the end of an action to the next action.
 pub const PAUSE: u32 = 15;
+pub const RANDOM_PLAYS: usize = 200;
 
 /// A way to play, in words, and whether a fair case lets it win.
 pub struct Way {
@@ -15,28 +19,122 @@ pub struct Way {
     pub should_win: bool,
 }
 
-impl Case {
-    /// The number of seeds under which moves win.
-    pub fn wins(&self, moves: &[Move]) -> usize {
-        // The readings that call a system unwell look back for 5 s.
-        let hopeless = self.deadline().map_or(u64::MAX, |it| u64::from(it + 6) * SECOND);
-        let wins = |seed: &&u64| {
-            let mut shift = Shift::new(&self.model, moves, **seed);
-            while !shift.state.is_over() {
-                if shift.now() > hopeless && shift.state.gauges.0.recovery.is_unwell {
-                    return false;
-                }
+/// Plays many shifts of one case. Each goes on from the state at the alert, and ends once it is lost.
+pub struct Trials<'a> {
+    case: &'a Case,
+    /// One for each seed.
+    alerted: Vec<Shift>,
+}
+
+impl<'a> Trials<'a> {
+    pub fn new(case: &'a Case) -> Self {
+        let alerted = SEEDS.iter().map(|seed| {
+            let mut shift = Shift::new(&case.model, &[], *seed);
+            while !shift.has_reached(case.alert) {
                 shift.step();
             }
-            shift.ending().is_won
-        };
-        SEEDS.iter().filter(wins).count()
+            shift
+        });
+        Trials { case, alerted: alerted.collect() }
     }
 
-    fn actions(&self) -> std::ops::Range<u8> {
-        0..self.buttons.len() as u8
+    /// The number of seeds under which moves win.
+    pub fn wins(&self, moves: &[Move]) -> usize {
+        (0..SEEDS.len()).filter(|nth| self.is_won(moves, *nth)).count()
     }
 
+    /// Whether moves win under one of the seeds, which take turns.
+    pub fn is_won(&self, moves: &[Move], nth: usize) -> bool {
+        let mut shift = Shift { moves: moves.to_vec(), ..self.alerted[nth % SEEDS.len()].clone() };
+        while !shift.state.is_over() {
+            if shift.now().is_multiple_of(SECOND) && self.is_lost(&shift) {
+                return false;
+            }
+            shift.step();
+        }
+        shift.ending().is_won
+    }
+
+    fn is_lost(&self, shift: &Shift) -> bool {
+        let (plan, gauges) = (&shift.model.plan, &shift.state.gauges.0);
+        // A user who connects at last takes back the earlier failure.
+        let are_failures_final = plan.sources.iter().all(|source| source.sessions.is_none());
+        plan.goals.recovers.is_some_and(|most| gauges.recovery.time(plan) > nanos(most))
+            || plan
+                .goals
+                .duplicates
+                .is_some_and(|most| shift.state.system.observer.harm.duplicates > most)
+            || are_failures_final
+                && plan.goals.failed.is_some_and(|most| goals::failed(&gauges.total) > most)
+    }
+
+    /// The number of [`RANDOM_PLAYS`] that win.
+    pub fn random_wins(&self) -> usize {
+        (0..RANDOM_PLAYS).filter(|nth| self.is_won(&self.random_play(*nth), *nth)).count()
+    }
+
+    /// Three moves. Each takes any row of verbs or any rollback, and there any value but the present one.
+    pub fn random_play(&self, nth: usize) -> Vec<Move> {
+        let case = self.case;
+        let controls =
+            case.verbs.rows.iter().map(|row| case.control(row, &self.alerted[0].state.system));
+        let mut rows =
+            Vec::from_iter(controls.filter(|control| !control.choices.is_empty()).map(|control| {
+                Vec::from_iter(
+                    control.choices.iter().map(|choice| (choice.action, choice.is_current)),
+                )
+            }));
+        rows.extend(case.changes.iter().filter_map(|change| Some(vec![(change.rollback?, false)])));
+        let mut free = case.alert;
+        case.in_turn((0..3).map(|turn| {
+            let draw = |stream, count: usize| {
+                rng::below(rng::keyed(nth as u64, stream, turn, 0), count as u64) as usize
+            };
+            let row = draw(0, rows.len());
+            let row = &mut rows[row];
+            let others =
+                Vec::from_iter(row.iter().filter(|(_, is_current)| !is_current || row.len() == 1));
+            let (action, at) = (others[draw(1, others.len())].0, free + PAUSE);
+            row.iter_mut().for_each(|(own, is_current)| *is_current = *own == action);
+            free = at + case.duration(action);
+            Move { action, at }
+        }))
+    }
+}
+
+impl Case {
+    fn actions(&self) -> std::ops::Range<ActionId> {
+        0..self.verbs.first
+    }
+
+    /// The ways that use one verb on everything, and so need no diagnosis.
+    pub fn blanket_ways(&self) -> Vec<Way> {
+        // Each has the position of its value in a row, or else takes the last.
+        let blankets = [
+            ("restarting everything", Verb::Restart, 0),
+            ("scaling everything to its largest size", Verb::Scale, usize::MAX),
+            ("throttling everything to 15 %", Verb::Throttle, 1),
+            ("throttling everything to 60 %", Verb::Throttle, 3),
+            ("pausing everything", Verb::Pause, 0),
+            ("escalating everything", Verb::Escalate, 0),
+        ];
+        let mut ways = Vec::new();
+        for (name, verb, value) in blankets {
+            let rows = self.verbs.rows.iter().filter(|row| row.verb == verb);
+            let actions = rows.filter_map(|row| {
+                row.actions.clone().nth(value).or(row.actions.clone().next_back())
+            });
+            let mut moves = Vec::from_iter(actions.map(|action| Move { action, at: 0 }));
+            for end in ["first", "last"] {
+                let name = format!("{name}, from the {end}");
+                ways.push(Way { name, moves: self.in_turn(moves.clone()), should_win: false });
+                moves.reverse();
+            }
+        }
+        ways
+    }
+
+    /// The ways to play the file's own actions.
     pub fn ways(&self) -> Vec<Way> {
         let way = |name: &str, moves: &mut dyn Iterator<Item = Move>, should_win| Way {
             name: name.to_owned(),

@@ -1,26 +1,42 @@
 //! A case: a design whose run is an outage, with the words to play it. `docs/on-call.md` describes the file.
 
+mod causes;
+mod changes;
 pub mod fairness;
+mod figures;
+mod menu;
+mod pace;
+mod prevention;
 mod read;
 pub mod review;
 mod shift;
+mod verbs;
 
+pub use causes::{CAUSES, Cause};
+pub use changes::Change;
+pub use figures::Figure;
+pub use menu::{Choice, Control};
+pub use prevention::Grafted;
 pub use shift::{Ending, Shift};
+pub use verbs::Verb;
 
 use crate::gauges::recovery;
 use crate::gauges::timeline::Quantity;
-use crate::plan::{FlowId, PartId, nanos};
+use crate::plan::{FlowId, Operation, PartId, nanos};
 use crate::simulation::Simulation;
 use design::Command;
 
 pub const SECOND: u64 = 1_000_000_000;
-/// Each move of a shift costs its review one run.
+/// Each move of a shift costs its review up to two runs.
 pub const MOVES_MAX: usize = 24;
+
+/// One of the file's actions, or after those a verb.
+pub type ActionId = u16;
 
 /// An action, and the second at which an operator begins it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Move {
-    pub action: u8,
+    pub action: ActionId,
     pub at: u32,
 }
 
@@ -39,11 +55,21 @@ pub struct Case {
     pub after: String,
     /// The second at which a shift begins.
     pub alert: u32,
-    /// The label of each action.
+    /// The label of each action of the file.
     pub buttons: Vec<String>,
     /// Each chart with its title.
     pub charts: Vec<(String, Quantity)>,
     pub hint: String,
+    /// From the vaguest on. The last is `hint`.
+    pub hints: Vec<String>,
+    /// In the order of their times.
+    pub changes: Vec<Change>,
+    /// Each cause that is right, from the main one on, and the charts that show it.
+    pub causes: Vec<&'static Cause>,
+    pub evidence: String,
+    /// The usual name of such an outage.
+    pub pattern: String,
+    verbs: verbs::Verbs,
     pub solution: Vec<Move>,
     pub operators: Vec<Move>,
     /// What keeps the system down: a sentence at each stop of the way round.
@@ -73,11 +99,23 @@ impl Case {
     }
 
     /// The seconds for which an action occupies the operator, who does one at a time.
-    pub fn duration(&self, action: u8) -> u32 {
-        let (plan, order) = (&self.model.plan, &self.model.plan.orders[usize::from(action)]);
-        let starts = matches!(order.command, Command::Restart | Command::Machines(_));
-        let start_up = if starts { plan.site(order.part).start_up } else { 0 };
-        (order.takes + start_up).div_ceil(SECOND).max(1) as u32
+    pub fn duration(&self, action: ActionId) -> u32 {
+        let plan = &self.model.plan;
+        let (takes, started) = match self.verbs.entry(action) {
+            Some(entry) => (
+                u64::from(entry.takes) * SECOND,
+                match entry.operation {
+                    Operation::Restart(part) | Operation::Instances(part, _) => Some(part),
+                    _ => None,
+                },
+            ),
+            None => {
+                let order = &plan.orders[usize::from(action)];
+                let starts = matches!(order.command, Command::Restart | Command::Machines(_));
+                (order.takes, starts.then_some(order.part))
+            }
+        };
+        (takes + started.map_or(0, |part| plan.site(part).start_up)).div_ceil(SECOND).max(1) as u32
     }
 
     /// Moves as an operator can make them: after the alert, one after the other, and before the end.
@@ -91,11 +129,14 @@ impl Case {
         moves.into_iter().map_while(next).take(MOVES_MAX).collect()
     }
 
-    pub fn button(&self, action: u8) -> &str {
-        &self.buttons[usize::from(action)]
+    pub fn button(&self, action: ActionId) -> &str {
+        self.verbs
+            .entry(action)
+            .map_or_else(|| &self.buttons[usize::from(action)], |entry| &entry.label)
     }
 
-    pub fn action_name(&self, action: u8) -> &str {
-        &self.model.design.actions[usize::from(action)].name
+    pub fn action_name(&self, action: ActionId) -> &str {
+        let of_file = || &self.model.design.actions[usize::from(action)].name;
+        self.verbs.entry(action).map_or_else(of_file, |entry| &entry.name)
     }
 }

@@ -1,13 +1,20 @@
 //! The meaning of the table `case`.
 
-use super::{Case, Move, Stop};
+use super::pace::Pace;
+use super::verbs::Verbs;
+use super::{ActionId, CAUSES, Case, Cause, Change, Move, Stop, changes};
 use crate::gauges::timeline::Quantity;
+use crate::plan::Plan;
 use crate::simulation::Simulation;
 use crate::system::events::Wrong;
 use design::values::read_time;
-use design::{Design, Mistake, Run, choose};
+use design::{Design, Mistake, choose};
+use std::rc::Rc;
 
 const CHARTS_MAX: usize = 3;
+const CHANGES_MAX: usize = 8;
+const HINTS_MAX: usize = 4;
+const CAUSES_MAX: usize = 4;
 const STOPS_MAX: usize = 6;
 
 fn texts<'a>(design: &'a Design, key: &str) -> &'a [String] {
@@ -58,14 +65,59 @@ fn second(design: &Design, text: &str) -> Result<u32, String> {
         .ok_or("The run has ended by then.".into())
 }
 
-fn a_move(design: &Design, text: &str) -> Result<Move, String> {
+/// An action of the file, or a verb. Only the name of a verb has a dot.
+fn action_or_verb(case: &Case, name: &str) -> Result<ActionId, String> {
+    let name = name.trim();
+    let Some((subject, _)) = name.rsplit_once('.') else {
+        return action(&case.model.design, name).map(ActionId::from);
+    };
+    let (prefix, all) = (subject.to_lowercase() + ".", case.verbs.first..);
+    let (ids, names): (Vec<_>, Vec<_>) = all
+        .zip(case.verbs.entries.iter().map(|entry| &entry.name))
+        .filter(|(_, name)| name.to_lowercase().starts_with(&prefix))
+        .unzip();
+    if ids.is_empty() {
+        part_or_flow(&case.model.design, subject)?;
+    }
+    find("action", name, names.into_iter()).map(|at| ids[usize::from(at)])
+}
+
+fn change(design: &Design, text: &str) -> Result<Change, String> {
+    let (head, words) = named(text)
+        .map_err(|_| "Write a change like “web at 20s: Deploy of web”, or “20s: A sale begins”.")?;
+    let head = head.to_lowercase();
+    let (part, time) = match head.rsplit_once(" at ") {
+        Some((name, time)) => {
+            (Some(find("part", name, design.parts.iter().map(|part| &part.name))?), time)
+        }
+        None => (None, &*head),
+    };
+    Ok(Change { at: second(design, time)?, text: words.to_owned(), part, rollback: None })
+}
+
+fn cause(text: &str) -> Result<&'static Cause, String> {
+    choose("cause", text, &CAUSES.each_ref().map(|cause| cause.key)).map(|at| &CAUSES[at])
+}
+
+/// Gives a model the plan in which verbs can act, and each change its rollback.
+fn add_verbs(model: &mut Simulation, changes: &mut [Change]) -> Verbs {
+    let pace = Pace::of(&model.plan);
+    let mut plan = Plan::with_reserve(&model.design, pace.growth);
+    let mut verbs = Verbs::new(&model.design, &plan, pace);
+    changes::add_rollbacks(model, pace, changes, &mut verbs);
+    plan.verbs = verbs.entries.iter().map(|entry| (entry.operation, entry.takes)).collect();
+    model.plan = Rc::new(plan);
+    verbs
+}
+
+fn a_move(case: &Case, text: &str) -> Result<Move, String> {
     let text = text.to_lowercase();
     let (name, time) = text
         .rsplit_once(" at ")
         .ok_or("Each text is an action and its time, such as “throttle at 40s”.")?;
     Ok(Move {
-        action: action(design, name.strip_prefix("do ").unwrap_or(name))?,
-        at: second(design, time)?,
+        action: action_or_verb(case, name.strip_prefix("do ").unwrap_or(name))?,
+        at: second(&case.model.design, time)?,
     })
 }
 
@@ -99,15 +151,19 @@ fn chart(design: &Design, text: &str) -> Result<(String, Quantity), String> {
     Ok((format!("{}: {}", design.parts[usize::from(part)].name, all[at].name()), all[at]))
 }
 
+fn part_or_flow(design: &Design, name: &str) -> Result<Stop, String> {
+    let names = design
+        .parts
+        .iter()
+        .map(|part| &part.name)
+        .chain(design.flows.iter().map(|flow| &flow.name));
+    let at = find("part or flow", name, names)?;
+    Ok(at.checked_sub(design.parts.len() as u8).map_or(Stop::Part(at), Stop::Flow))
+}
+
 fn stop(design: &Design, text: &str) -> Result<(Stop, String), String> {
     let (name, words) = named(text)?;
-    let names =
-        design.parts.iter().map(|it| &it.name).chain(design.flows.iter().map(|it| &it.name));
-    let at = find("part or flow", name, names)?;
-    Ok((
-        at.checked_sub(design.parts.len() as u8).map_or(Stop::Part(at), Stop::Flow),
-        words.to_owned(),
-    ))
+    Ok((part_or_flow(design, name)?, words.to_owned()))
 }
 
 /// The page makes a link of it, so it must lead to no script.
@@ -116,29 +172,9 @@ fn source(text: &str) -> Result<String, String> {
     is_web.then(|| text.to_owned()).ok_or("It must begin with https:// or http://.".into())
 }
 
-fn prevention(file: &str, design: &Design, own: &Run) -> Result<Simulation, String> {
-    let task = Design {
-        title: "Prevent the outage".to_owned(),
-        about: texts(design, "prevent").join(" "),
-        run: Run {
-            seconds: own.seconds,
-            faults: own.faults.clone(),
-            goals: own.goals,
-            ..design.run.clone()
-        },
-        case: Vec::new(),
-        prevention: None,
-        ..design.clone()
-    };
-    let text = task.write();
-    let task = Design::read(&text)
-        .map_err(|why| located(file, &["prevent"], 0, format!("[prevent]: {}", why.message)))?;
-    Simulation::of_design(&text, task, false, 1.0, None)
-}
-
 impl Case {
     pub fn read(text: &str) -> Result<Case, String> {
-        let model = Simulation::of_text(text)?;
+        let mut model = Simulation::of_text(text)?;
         let design = &*model.design.clone();
         if design.actions.is_empty() || design.flows.is_empty() || !crate::goals::has_any(design) {
             return Err("A case needs [flows], [actions], and “goals” in [run].".into());
@@ -151,7 +187,26 @@ impl Case {
             buttons[usize::from(action)] = label;
         }
         let words = |key| texts(design, key).join(" ");
+        let mut changes = list(text, design, "changes", CHANGES_MAX, |text| change(design, text))?;
+        if changes.is_empty() {
+            changes = changes::derived(&model, &buttons);
+        }
+        let mut changes = kernel::order::sorted(changes, |change| (change.at.into(), 0));
+        let mut hints = list(text, design, "hints", HINTS_MAX, |hint| Ok(hint.to_owned()))?;
+        hints.push(words("hint"));
+        hints.retain(|hint| !hint.is_empty());
+        let causes = list(text, design, "cause", CAUSES_MAX, cause)?;
+        let pattern = match (words("pattern"), causes.first()) {
+            (pattern, Some(main)) if pattern.is_empty() => main.name.to_owned(),
+            (pattern, _) => pattern,
+        };
         let case = Case {
+            verbs: add_verbs(&mut model, &mut changes),
+            changes,
+            hints,
+            causes,
+            pattern,
+            evidence: words("evidence"),
             model,
             after: words("after"),
             alert: list(text, design, "alert", 1, |it| second(design, it))?.pop().unwrap_or(0),
@@ -168,17 +223,17 @@ impl Case {
             prevention: design
                 .prevention
                 .as_ref()
-                .map(|it| prevention(text, design, it))
+                .map(|_| super::prevention::task(text, design, words("prevent")))
                 .transpose()?,
         };
         let moves = |key| {
-            list(text, design, key, super::MOVES_MAX, |it| a_move(design, it))
+            list(text, design, key, super::MOVES_MAX, |it| a_move(&case, it))
                 .map(|it| case.in_turn(it))
         };
         Ok(Case { solution: moves("solution")?, operators: moves("operators")?, ..case })
     }
 
-    /// Moves as a link has them: `restart:35,calm:62`.
+    /// Moves as a link has them: `web.restart:35,calm:62`.
     pub fn write_moves(&self, moves: &[Move]) -> String {
         Vec::from_iter(moves.iter().map(|it| format!("{}:{}", self.action_name(it.action), it.at)))
             .join(",")
@@ -189,7 +244,7 @@ impl Case {
             let pair = text.split_once(':').and_then(|(name, at)| Some((name, at.parse().ok()?)));
             let (name, at) =
                 pair.ok_or("An action in this link has no time. Copy the whole link again.")?;
-            Ok(Move { action: action(&self.model.design, name)?, at })
+            Ok(Move { action: action_or_verb(self, name)?, at })
         };
         text.split_terminator(',')
             .map(one)

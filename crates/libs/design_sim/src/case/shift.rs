@@ -40,13 +40,25 @@ impl Shift {
         self.state.calendar.as_ref().map_or(0, |it| it.now)
     }
 
-    /// Begins the move of this instant, and simulates a slice.
+    /// Lets the verb of this instant take effect, begins its action, and simulates a slice.
     pub fn step(&mut self) {
-        let now = self.now();
-        if let Some(due) = self.moves.iter().find(|it| u64::from(it.at) * SECOND == now) {
-            Engine::operate(&self.model.plan, &mut self.state, due.action);
+        let (plan, now) = (&self.model.plan, self.now());
+        let is_now = |second: u32| u64::from(second) * SECOND == now;
+        for &Move { action, at } in &self.moves {
+            match usize::from(action).checked_sub(plan.orders.len()).map(|nth| plan.verbs[nth]) {
+                Some((operation, takes)) if is_now(at + takes) => {
+                    Engine::intervene(plan, &mut self.state, operation)
+                }
+                None if is_now(at) => Engine::operate(plan, &mut self.state, action as u8),
+                _ => {}
+            }
         }
         Engine::simulate(&self.model.plan, &mut self.state);
+    }
+
+    /// Whether it has come to a second, or has ended before.
+    pub(super) fn has_reached(&self, second: u32) -> bool {
+        self.now() >= u64::from(second) * SECOND || self.state.is_over()
     }
 
     pub fn is_overrun(&self) -> bool {

@@ -116,12 +116,25 @@ impl Case<'_> {
             Some(Need::Work) => {
                 format!("The step {step} began before the work of the login was done.")
             }
-            None => format!(
+            Some(Need::Committed(_)) | None => format!(
                 "The step {step} came before {} had that record, so there was nothing to read.",
                 self.part(op)
             ),
         };
         (Some(op), why)
+    }
+
+    /// A response came without a write that it must wait for.
+    pub(super) fn uncommitted(&self, data: DataId, trace: &Trace) -> Reason {
+        let (model, plan) = (self.model, &self.model.plan);
+        let queued = trace.bars.iter().map(|bar| bar.op).find(|op| {
+            matches!(plan.op(*op).action, Action::Send { .. }) && plan.op(*op).confirms.has(data)
+        });
+        let how = queued.map_or("No step had confirmed that write.".to_owned(), |op| {
+            format!("That write was only queued in {}, so its result was unknown.", self.part(op))
+        });
+        let (flow, data) = (model.flow_name(trace.flow), model.data_name(data));
+        (queued, format!("The flow “{flow}” must write {data} before its response. {how}"))
     }
 
     pub(super) fn lost(&self, data: DataId, trace: &Trace) -> Reason {

@@ -1,10 +1,12 @@
 //! How a call or a request failed, as its trace shows it.
 
 use super::{Case, Reason, time};
+use crate::engine::trip;
 use crate::plan::{Action, Caller, Plan};
 use crate::system::call::Outcome;
 use crate::system::timing::{Barrier, Waited};
 use crate::system::trace::{Bar, Lack, Trace};
+use design::values::time_text;
 use number_words::percentage;
 
 /// Whether the caller of a call got an error, or gave up.
@@ -50,9 +52,10 @@ impl Case<'_> {
                     format!("The step {step} was past its deadline, so {part} dropped it.")
                 }
                 Barrier::Action => format!("An operator’s load shedding rejected {step}."),
-                Barrier::Breaker => {
-                    format!("The circuit breaker of {step} was open, after failures at {part}.")
-                }
+                Barrier::Breaker => format!(
+                    "The circuit breaker of {step} was open for {}, after failures at {part}.",
+                    time_text(trip(&op.options).open_for)
+                ),
                 Barrier::Probe => {
                     format!("No instance of {part} passed its health check, so none got calls.")
                 }
@@ -108,6 +111,7 @@ impl Case<'_> {
         let reason = match (outcome, trace.lack, origin) {
             (Outcome::Nowhere, ..) => (None, format!("The flow “{name}” leads to no endpoint.")),
             (_, Some(Lack::Order(step)), _) => self.premature(step),
+            (_, Some(Lack::Commit(data)), _) => self.uncommitted(data, trace),
             (_, Some(Lack::Work), _) => {
                 let work = time(plan.source(flow).work);
                 (

@@ -27,6 +27,8 @@ pub enum Change {
     Work(StepId, Span),
     NoLimit(StepId),
     NoFault(Fault),
+    /// The run lasts so many seconds, and has no fault.
+    Calm(u32),
     NoFlow(FlowId),
     NoProbe(PartId),
     /// A queue delivers failed jobs again after the usual pause.
@@ -72,6 +74,9 @@ impl Change {
                 *rate = LIMIT_MAX;
             }
             Change::NoFault(ref fault) => design.run.faults.retain(|other| other != fault),
+            Change::Calm(seconds) => {
+                (design.run.seconds, design.run.faults) = (seconds, Vec::new())
+            }
             Change::NoFlow(flow) => {
                 let flow = &mut design.flows[usize::from(flow)];
                 (flow.rate, flow.arrivals) = (SILENT_RATE, Arrivals::Steady);
@@ -104,6 +109,7 @@ impl Change {
         matches!(
             self,
             Change::NoFault(_)
+                | Change::Calm(_)
                 | Change::NoFlow(_)
                 | Change::NoProbe(_)
                 | Change::NoDistance

@@ -8,7 +8,7 @@ use crate::goals::Goal;
 use crate::plan::{Action, Caller, Op, OpId, PartId, Plan, Trouble};
 use crate::simulation::Simulation;
 use crate::system::timing::Waited;
-use crate::system::trace::Bar;
+use crate::system::trace::{Bar, Lack};
 use design::{Setting, StepOption};
 use number_words::{count, share};
 
@@ -69,7 +69,8 @@ impl<'a> Shortlist<'a> {
         let job = trace.dead_letter.or(trace.longest_job(plan).map(|bar| bar.op));
         let first = job.filter(|_| scene.is_job).or(plan.source(trace.flow).op)?;
         // A step that is missing needs no experiment.
-        let has_trouble = trace.bars.iter().any(|bar| bar.outcome.is_failure() || bar.is_late());
+        let has_trouble = !matches!(trace.lack, Some(Lack::Commit(_)))
+            && trace.bars.iter().any(|bar| bar.outcome.is_failure() || bar.is_late());
         (trace.lack.is_none() || has_trouble).then(|| Shortlist {
             model,
             plan,

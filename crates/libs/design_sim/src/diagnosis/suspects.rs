@@ -64,8 +64,9 @@ fn protections(shortlist: &mut Shortlist<'_>, id: OpId) {
             )),
             option(op, StepOption::Breaker, None),
             format!(
-                "the circuit breaker of {} rejects calls that would succeed",
-                model.op_name(id)
+                "the circuit breaker of {} stays open for {}, and rejects calls that would succeed",
+                model.op_name(id),
+                design::values::time_text(crate::engine::trip(&op.options).open_for)
             ),
             "without the breaker".into(),
         );

@@ -53,7 +53,8 @@ impl Calendar {
             order.schedule.iter().for_each(|at| calendar.book(*at, Event::Order(nth)));
         }
         for (part, site) in (0..).zip(&plan.sites) {
-            for machine in site.machines.clone().filter(|_| site.probe.is_some()) {
+            let known = site.machines.start..site.machines.end - site.reserve;
+            for machine in known.filter(|_| site.probe.is_some()) {
                 let first = rng::below(calendar.luck.bits(), nanos(PROBE_PERIOD));
                 calendar.book(first, Event::Probe(machine));
             }

@@ -125,7 +125,7 @@ impl Engine<'_> {
         let has_spare = match site.kind {
             Kind::Cache => false,
             Kind::Store => site.machines.len() > 1,
-            _ => site.near(0).len() > 1,
+            _ => self.system.known_machines(self.plan, part) > 1,
         };
         let is_primary =
             site.kind == Kind::Store && self.system.shards[self.shard_of(id)].primary == id;

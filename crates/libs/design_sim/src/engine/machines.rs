@@ -306,7 +306,8 @@ impl Engine<'_> {
         self.tell_of_call(id, |request| Fact::Did(request, at, outcome));
         if matches!(outcome, Outcome::Done | Outcome::Repeated) {
             let confirms = op.confirms.0;
-            self.system.calls[id].got.confirmed.0 |= confirms;
+            let deferred = if self.plan.has_needs { self.wrongly_queued(id).0 } else { 0 };
+            self.system.calls[id].got.confirmed.0 |= confirms & !deferred;
             self.note_success(id, |history| history.stored.0 |= confirms);
         }
         if site.kind == Kind::Cache {

@@ -50,8 +50,10 @@ mod sessions;
 mod state;
 mod transfers;
 mod updates;
+mod verbs;
 mod work_queues;
 
+pub(crate) use protections::trip;
 pub use state::State;
 
 use crate::gauges::timeline::Timeline;

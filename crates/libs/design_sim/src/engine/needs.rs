@@ -1,9 +1,10 @@
 //! The needs of flows. The observer notes what has succeeded, and compares that with each step that begins.
 
 use super::Engine;
-use crate::plan::OpId;
+use crate::plan::{DataSets, OpId};
 use crate::system::call::{Batch, CallId};
 use crate::system::history::{History, Premature};
+use design::Need;
 
 impl Engine<'_> {
     /// Notes a success in the history of a call's requests, if their flow has needs.
@@ -21,6 +22,21 @@ impl Engine<'_> {
                 history.work = history.work.min(source.work);
             }
         }
+    }
+
+    /// The writes that a call cannot confirm by queueing them, because they must come before the response.
+    pub(super) fn wrongly_queued(&self, call: CallId) -> DataSets {
+        let (call, mut queued) = (&self.system.calls[call], DataSets::default());
+        for id in call.batch.requests() {
+            for need in &self.plan.source(self.system.observer.requests[*id].flow).needs {
+                if let Need::Committed(data) = *need
+                    && self.plan.op(call.op).action.data() != Some(data)
+                {
+                    queued.insert(data);
+                }
+            }
+        }
+        queued
     }
 
     /// A step begins.

@@ -16,7 +16,10 @@ impl Engine<'_> {
             Trouble::Death(part) if is_on => self.kill_all(part, outage.lasts),
             Trouble::Death(part) => self.revive(part),
             Trouble::Slowdown(part, factor) => self.slow_all(part, is_on.then_some(factor)),
-            Trouble::Pause(part) => self.pause(part, is_on),
+            Trouble::Pause(part) => {
+                let is_paused = self.system.controls.0.pause_by_fault(part, is_on);
+                self.pause(part, is_paused);
+            }
             Trouble::Surge(flow, factor) => {
                 self.system.controls.0.surges.insert(flow, if is_on { factor } else { 1 });
                 self.facts.push(Fact::Surged(flow, is_on.then_some(factor)));
@@ -71,7 +74,7 @@ impl Engine<'_> {
         });
     }
 
-    fn pause(&mut self, part: PartId, is_on: bool) {
+    pub(super) fn pause(&mut self, part: PartId, is_on: bool) {
         if self.system.controls.0.is_paused(part) == is_on {
             return;
         }
@@ -121,31 +124,50 @@ impl Engine<'_> {
     }
 
     pub(super) fn execute(&mut self, nth: u8) {
-        let (plan, order) = (self.plan, &self.plan.orders[usize::from(nth)]);
+        let order = &self.plan.orders[usize::from(nth)];
         let part = order.part;
         self.facts.push(Fact::Executed(nth));
         match order.command {
-            Command::Restart => {
-                self.kill_all(part, Some(plan.site(part).start_up));
-                self.cancel_where(&|event| *event == Event::Revive(part));
-                self.after(plan.site(part).start_up, Event::Revive(part));
-            }
+            Command::Restart => self.restart_all(part),
             Command::Mend => {
-                self.slow_all(part, None);
-                self.pause(part, false);
-                self.hang(part, false);
-                self.after(plan.site(part).start_up, Event::Revive(part));
+                self.system.controls.0.pause_by_fault(part, false);
+                self.system.controls.0.pause_by_verb(part, false);
+                self.end_faults(part, false);
             }
             Command::Pause => self.pause(part, true),
             Command::Machines(count) => self.scale(part, count as u16),
             Command::Cores(count) => self.resize(part, count as usize),
             Command::ProbeOff => self.stop_probes(part),
-            Command::AutoscaleOff => {
-                self.cancel_where(&|event| *event == Event::Autoscale(part));
-                self.system.controls.0.unscaled |= 1 << part;
-                self.note_wish(part, None);
-            }
+            Command::AutoscaleOff => self.stop_autoscaler(part),
             command => order.ops.iter().for_each(|op| self.set(*op, command, order.ops[0])),
+        }
+    }
+
+    pub(super) fn restart_all(&mut self, part: PartId) {
+        let start_up = self.plan.site(part).start_up;
+        self.kill_all(part, Some(start_up));
+        self.cancel_where(&|event| *event == Event::Revive(part));
+        self.after(start_up, Event::Revive(part));
+    }
+
+    pub(super) fn end_faults(&mut self, part: PartId, stays_paused: bool) {
+        self.slow_all(part, None);
+        self.pause(part, stays_paused);
+        self.hang(part, false);
+        self.after(self.plan.site(part).start_up, Event::Revive(part));
+    }
+
+    pub(super) fn stop_autoscaler(&mut self, part: PartId) {
+        self.cancel_where(&|event| *event == Event::Autoscale(part));
+        self.system.controls.0.unscaled |= 1 << part;
+        self.note_wish(part, None);
+    }
+
+    /// Without a time, the op has that of the file again.
+    pub(super) fn set_timeout(&mut self, op: OpId, time: Option<u64>) {
+        self.system.controls.0.overrides.entry(op).or_default().timeout = time;
+        if let Some(time) = time.or(self.plan.op(op).timeout) {
+            self.hasten_deadlines(op, self.now + time);
         }
     }
 
@@ -155,10 +177,7 @@ impl Engine<'_> {
             Command::Admit(share) => own.refused = Share::ALL.0.saturating_sub(share.0),
             Command::Retries(count) => own.retries = Some(count as u16),
             Command::Limit(rate) => own.limit = Some((rate, first)),
-            Command::Timeout(time) => {
-                own.timeout = Some(nanos(time));
-                self.hasten_deadlines(op, self.now + nanos(time));
-            }
+            Command::Timeout(time) => self.set_timeout(op, Some(nanos(time))),
             _ => {}
         }
     }
@@ -178,7 +197,7 @@ impl Engine<'_> {
     }
 
     /// Work under way keeps its core.
-    fn resize(&mut self, part: PartId, cores: usize) {
+    pub(super) fn resize(&mut self, part: PartId, cores: usize) {
         self.system.controls.0.cores.insert(part, cores);
         for id in self.plan.site(part).machines.clone() {
             self.count_busy(id);

@@ -1,7 +1,7 @@
 //! What keeps tries from a part: back-off, a retry budget, a circuit breaker, single flight, and an operator's rules.
 
 use super::Engine;
-use crate::plan::{DataId, Op, OpId, nanos, token_bucket};
+use crate::plan::{Caller, DataId, Op, OpId, nanos, token_bucket};
 use crate::system::added::Added;
 use crate::system::breaker::RateBreaker;
 use crate::system::call::{Flight, Got, Outcome, Parent, Wait, WaitId};
@@ -9,7 +9,7 @@ use crate::system::controls::Guard;
 use crate::system::events::Event;
 use crate::system::timing::Barrier;
 use crate::system::versions::Version;
-use design::{Options, Share};
+use design::{Kind, Options, Share};
 use kernel::{Span, Time};
 use traffic_policies::limits::{Algorithm, Decision};
 use traffic_policies::retries::{Backoff, Breaker, RetryBudget, Trip};
@@ -23,7 +23,7 @@ const TRIP: Trip = Trip { failures: 6, open_for: Span::secs(60) };
 /// The retries that a full budget has.
 const RESERVE: u8 = 10;
 
-fn trip(options: &Options) -> Trip {
+pub(crate) fn trip(options: &Options) -> Trip {
     Trip { open_for: options.breaker_time.unwrap_or(TRIP.open_for), ..TRIP }
 }
 
@@ -60,6 +60,7 @@ impl Engine<'_> {
         op.options.has_budget
             || op.options.has_breaker
             || !self.system.controls.0.overrides.is_empty()
+            || !self.system.controls.0.throttles.0.is_empty()
     }
 
     /// What fails a try at once, if anything does. A hedge has the permit of its try.
@@ -82,11 +83,24 @@ impl Engine<'_> {
             }
         }
         let is_refused = self.chance(Share(set.refused))
+            || self.meets_throttle(self.plan.op(op))
             || set.limit.is_some_and(|(rate, bucket)| {
                 self.admit_by(Algorithm::TokenBucket, (bucket, Added(None)), &token_bucket(rate))
                     == Decision::Refuse
             });
         is_refused.then_some(Barrier::Action)
+    }
+
+    /// Whether a verb's throttle refuses a try. That of a queue holds for its deliveries, so it still takes all jobs.
+    fn meets_throttle(&mut self, op: &Op) -> bool {
+        let controls = &self.system.controls.0;
+        let is_queue = |part| self.plan.site(part).kind == Kind::Queue;
+        let incoming = if is_queue(op.part) { 0 } else { controls.throttled(op.part) };
+        let outgoing = match op.caller {
+            Caller::Part(queue) if is_queue(queue) => controls.throttled(queue),
+            _ => 0,
+        };
+        self.chance(Share(incoming)) || self.chance(Share(outgoing))
     }
 
     /// Tells the breaker how a try has ended. Returns whether it had let that try pass.

@@ -43,6 +43,7 @@ impl Engine<'_> {
         let (first, near) = (site.machines.start, site.near(route.origin));
         match &self.system.roles[usize::from(op.part)] {
             _ if site.machines.len() == 1 => first,
+            _ if site.reserve > 0 && self.system.known_machines(self.plan, op.part) == 1 => first,
             Role::Service(..) => {
                 let tried = route.tried.filter(|id| near.contains(id));
                 self.balance(near, Route { tried, ..route })

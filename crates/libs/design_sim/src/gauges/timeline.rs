@@ -3,7 +3,7 @@
 //! Tries and answers end with the last request. They would fall to zero, which looks like an outage.
 
 use super::tally::{FlowTally, Tally};
-use crate::plan::{Action, FlowId, Op, PartId, Plan, nanos};
+use crate::plan::{Action, Caller, FlowId, Op, PartId, Plan, nanos};
 use crate::system::controls::Duty;
 use crate::system::events::{Fact, Wrong};
 use crate::system::trace::Trace;
@@ -40,11 +40,19 @@ pub struct Sample {
     answers: f64,
     failures: f64,
     p99: f64,
-    flow_p99s: Vec<f64>,
+    flows: Vec<FlowSample>,
     oldest_job: f64,
     /// The counts since the start, by [`Wrong`].
     cases: [u32; 9],
     parts: Vec<PartSample>,
+}
+
+#[derive(Debug)]
+struct FlowSample {
+    tries: f64,
+    answers: f64,
+    failures: f64,
+    p99: f64,
 }
 
 #[derive(Debug)]
@@ -57,6 +65,11 @@ struct PartSample {
     machines: f64,
     wanted: f64,
     connections: f64,
+    calls_out: f64,
+    errors: f64,
+    latency: f64,
+    threads: f64,
+    in_flight: f64,
 }
 
 /// What a chart can show. Rates are per second, and times in milliseconds.
@@ -85,18 +98,33 @@ pub enum Quantity {
     /// The calls that a part has done after their time-out.
     TooLate(PartId),
     Connections(PartId),
+    /// The share of the ended requests that have failed, of one flow or of all.
+    ErrorRate(Option<FlowId>),
+    FlowTries(FlowId),
+    FlowAnswers(FlowId),
+    /// What a part sends to others, with retries.
+    CallsOut(PartId),
+    /// The share of the calls to a part that have failed or timed out.
+    CallErrors(PartId),
+    /// The mean time of the calls that a part has ended, with their waiting.
+    Latency(PartId),
+    /// The share of a service's threads that are in use.
+    Threads(PartId),
+    /// The calls to a part that have not ended.
+    InFlight(PartId),
 }
 
 impl Quantity {
     pub fn of(self, sample: &Sample) -> f64 {
         let part = |id: PartId| &sample.parts[usize::from(id)];
+        let flow = |id: FlowId| &sample.flows[usize::from(id)];
         match self {
             Quantity::Tries => sample.tries,
             Quantity::Answers => sample.answers,
             Quantity::Failures => sample.failures,
             Quantity::Answered if sample.answers == 0.0 && sample.tries > 0.0 => 0.0,
             Quantity::Answered => sample.answers / (sample.answers + sample.failures),
-            Quantity::P99(flow) => flow.map_or(sample.p99, |it| sample.flow_p99s[usize::from(it)]),
+            Quantity::P99(id) => id.map_or(sample.p99, |id| flow(id).p99),
             Quantity::OldestJob => sample.oldest_job,
             Quantity::Cases(wrong) => sample.cases[wrong as usize].into(),
             Quantity::Waiting(None) => sample.parts.iter().map(|it| it.waiting).sum(),
@@ -108,6 +136,17 @@ impl Quantity {
             Quantity::Wanted(id) => part(id).wanted,
             Quantity::TooLate(id) => part(id).too_late,
             Quantity::Connections(id) => part(id).connections,
+            Quantity::ErrorRate(None) => sample.failures / (sample.answers + sample.failures),
+            Quantity::ErrorRate(Some(id)) => {
+                flow(id).failures / (flow(id).answers + flow(id).failures)
+            }
+            Quantity::FlowTries(id) => flow(id).tries,
+            Quantity::FlowAnswers(id) => flow(id).answers,
+            Quantity::CallsOut(id) => part(id).calls_out,
+            Quantity::CallErrors(id) => part(id).errors,
+            Quantity::Latency(id) => part(id).latency,
+            Quantity::Threads(id) => part(id).threads,
+            Quantity::InFlight(id) => part(id).in_flight,
         }
     }
 
@@ -121,6 +160,11 @@ impl Quantity {
             | Quantity::Machines(part)
             | Quantity::Wanted(part)
             | Quantity::TooLate(part)
+            | Quantity::CallsOut(part)
+            | Quantity::CallErrors(part)
+            | Quantity::Latency(part)
+            | Quantity::Threads(part)
+            | Quantity::InFlight(part)
             | Quantity::Connections(part) => Some(part),
             _ => None,
         }
@@ -128,8 +172,8 @@ impl Quantity {
 
     pub fn name(self) -> &'static str {
         match self {
-            Quantity::Tries => "attempts",
-            Quantity::Answers => "throughput",
+            Quantity::Tries | Quantity::FlowTries(_) => "attempts",
+            Quantity::Answers | Quantity::FlowAnswers(_) => "throughput",
             Quantity::Failures => "failed requests",
             Quantity::Answered => "availability",
             Quantity::P99(_) => "p99 latency",
@@ -150,6 +194,11 @@ impl Quantity {
             Quantity::Wanted(_) => "autoscaler’s target",
             Quantity::TooLate(_) => "deadline exceeded",
             Quantity::Connections(_) => "connected",
+            Quantity::ErrorRate(_) | Quantity::CallErrors(_) => "error rate",
+            Quantity::CallsOut(_) => "calls out",
+            Quantity::Latency(_) => "mean latency",
+            Quantity::Threads(_) => "threads in use",
+            Quantity::InFlight(_) => "calls in flight",
         }
     }
 
@@ -161,18 +210,31 @@ impl Quantity {
             | Quantity::Answers
             | Quantity::Failures
             | Quantity::Calls(_)
+            | Quantity::FlowTries(_)
+            | Quantity::FlowAnswers(_)
+            | Quantity::CallsOut(_)
             | Quantity::TooLate(_) => amount(value) + "/s",
-            Quantity::P99(_) | Quantity::OldestJob => duration(value / 1e3),
+            Quantity::P99(_) | Quantity::Latency(_) | Quantity::OldestJob => duration(value / 1e3),
             Quantity::Cases(_)
             | Quantity::Waiting(_)
             | Quantity::Machines(_)
             | Quantity::Wanted(_)
+            | Quantity::InFlight(_)
             | Quantity::Connections(_) => amount(value),
-            Quantity::Busy(_) | Quantity::HitRatio(_) | Quantity::Answered => {
-                percentage((value * 100.0).round() / 100.0)
-            }
+            Quantity::Busy(_)
+            | Quantity::HitRatio(_)
+            | Quantity::ErrorRate(_)
+            | Quantity::CallErrors(_)
+            | Quantity::Threads(_)
+            | Quantity::Answered => percentage((value * 100.0).round() / 100.0),
         }
     }
+}
+
+/// Whether a part makes a call to another.
+fn is_sent_by(op: &Op, part: PartId) -> bool {
+    op.part != part
+        && matches!(op.caller, Caller::Step { service: caller, .. } | Caller::Part(caller) | Caller::Balancer(caller) if caller == part)
 }
 
 fn is_mark(fact: Fact) -> bool {
@@ -308,6 +370,22 @@ impl Timeline {
             return;
         }
         let tally = std::mem::replace(&mut self.open, Rc::new(Tally::new(plan)));
+        let sample = self.sample(plan, system, &tally, now, cases);
+        self.samples.push(Rc::new(sample));
+        if now <= plan.last_request {
+            self.latest = tally;
+        }
+    }
+
+    /// The figures of an interval that ends now.
+    fn sample(
+        &mut self,
+        plan: &Plan,
+        system: &System,
+        tally: &Tally,
+        now: u64,
+        cases: [u32; 9],
+    ) -> Sample {
         let all = tally.all_flows();
         let rate = |count: u64| count as f64 * 1e9 / tally.length as f64;
         let under_load = |count| if now > plan.last_request { f64::NAN } else { rate(count) };
@@ -317,6 +395,12 @@ impl Timeline {
         let sources = plan.sources.iter().zip(&tally.flows);
         let tries = sources.map(|(source, flow)| {
             source.op.map_or(flow.ended(), |op| tally.ops[usize::from(op)].sent)
+        });
+        let flows = tally.flows.iter().zip(tries.clone()).map(|(flow, tries)| FlowSample {
+            tries: under_load(tries),
+            answers: under_load(flow.answered()),
+            failures: rate(flow.ended() - flow.answered()),
+            p99: p99(flow),
         });
         let mut connected = vec![0_u32; plan.sites.len()];
         let sessions = system.users.0.iter().flat_map(|users| users.online());
@@ -331,7 +415,20 @@ impl Timeline {
             let calls = tally.of_ops(|op| is_call(plan.op(op)));
             let machines = plan.site(id).machines.clone().map(|id| system.machine(id));
             let serves = |it: &&Machine| !it.is_dead && !it.is_out && it.duty.0 == Duty::Running;
+            let sent = tally.of_ops(|op| is_sent_by(plan.op(op), id));
+            let running = machines.clone().filter(|machine| machine.runs());
+            let pool = running.clone().count() as f64 * plan.site(id).threads.machines as f64;
+            let in_flight = self.samples.last().map_or(0.0, |last| Quantity::InFlight(id).of(last));
             PartSample {
+                calls_out: under_load(sent.sent),
+                errors: calls.failed as f64 / calls.ended as f64,
+                latency: match calls.ended - calls.barred {
+                    0 => f64::NAN,
+                    ended => calls.time as f64 / 1e6 / ended as f64,
+                },
+                threads: running.map(|machine| machine.threads.serving.len() as f64).sum::<f64>()
+                    / pool,
+                in_flight: in_flight + calls.sent as f64 - calls.ended as f64,
                 waiting: std::mem::take(waiting) as f64,
                 busy: if plan.site(id).kind.is_managed() {
                     f64::NAN
@@ -346,19 +443,16 @@ impl Timeline {
                 connections: connected[usize::from(id)].into(),
             }
         };
-        self.samples.push(Rc::new(Sample {
+        Sample {
             end: now,
             tries: under_load(tries.sum()),
             answers: under_load(all.answered()),
             failures: rate(all.ended() - all.answered()),
             p99: p99(&all),
-            flow_p99s: tally.flows.iter().map(p99).collect(),
+            flows: flows.collect(),
             oldest_job: system.oldest_job(now) as f64 / 1e6,
             cases,
             parts: (0..).zip(&mut self.waiting).map(part).collect(),
-        }));
-        if now <= plan.last_request {
-            self.latest = tally;
         }
     }
 }

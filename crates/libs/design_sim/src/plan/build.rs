@@ -10,6 +10,21 @@ use traffic_policies::limits::Rule;
 impl Plan {
     /// `load` multiplies all rates. `fault_at` moves the first fault there, and the others with it.
     pub fn new(design: &Design, is_manual: bool, load: f64, fault_at: Option<Span>) -> Plan {
+        Plan::build(design, is_manual, load, fault_at, 1)
+    }
+
+    /// The plan under load in which verbs can scale each service to so many times its instances.
+    pub(crate) fn with_reserve(design: &Design, growth: u16) -> Plan {
+        Plan::build(design, false, 1.0, None, growth)
+    }
+
+    fn build(
+        design: &Design,
+        is_manual: bool,
+        load: f64,
+        fault_at: Option<Span>,
+        growth: u16,
+    ) -> Plan {
         let last_request = nanos(Span::secs(design.run.seconds.into()));
         let delay = design.steps().filter_map(|step| step.options.delay).max();
         // The end of the run is the only deadline for the pages of a busy host.
@@ -24,6 +39,7 @@ impl Plan {
             regions: Vec::new(),
             outages: Vec::new(),
             orders: Vec::new(),
+            verbs: Vec::new(),
             lag_goal: design.run.goals.lag.map(nanos),
             hop: nanos(design.run.network) / 2,
             far_hop: nanos(design.run.distance) / 2,
@@ -44,7 +60,7 @@ impl Plan {
             has_needs: design.flows.iter().any(|flow| !flow.needs.is_empty()),
         };
         let mut builder = Builder { design, plan };
-        design.parts.iter().for_each(|part| builder.add_part(part));
+        design.parts.iter().for_each(|part| builder.add_part(part, growth));
         design.data.iter().for_each(|data| builder.add_data(data));
         for flow in &design.flows {
             for data in builder.updates(flow).iter() {

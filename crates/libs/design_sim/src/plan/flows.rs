@@ -77,6 +77,7 @@ impl Builder<'_> {
             }
             Need::Stored(data) => Need::Stored(self.data(data)),
             Need::Work => Need::Work,
+            Need::Committed(data) => Need::Committed(self.data(data)),
         };
         let needs = flow.needs.iter().map(need).collect();
         let cache_only = self.rely_on_caches(&reached, reads);

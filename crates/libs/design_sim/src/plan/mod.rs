@@ -13,11 +13,13 @@ mod popularity;
 mod queues;
 mod steps;
 mod transactions;
+mod verbs;
 
 pub use build::token_bucket;
 pub use op::{Action, Caller, Change, Limit, Op};
 pub use operations::{Order, Outage, Trouble};
 pub use popularity::Popularity;
+pub use verbs::{Calls, Operation};
 
 use balance::Policy;
 use design::{Arrivals, Each, Goals, Kind, Need, Share};
@@ -47,6 +49,8 @@ pub const PROBE_PERIOD: Span = Span::secs(10);
 /// The jobs that one queue holds for each subscriber.
 pub const QUEUE_ROOM: u32 = 50_000;
 
+/// The most instances of a service.
+pub const INSTANCES_MAX: u16 = 200;
 /// The most retries of a step with manual traffic.
 pub const SEARCHED_RETRIES: u16 = 10;
 /// The most links that one record has.
@@ -101,6 +105,8 @@ pub struct Plan {
     pub outages: Vec<Outage>,
     /// The actions of the design. Manual traffic has none.
     pub orders: Vec<Order>,
+    /// The verbs of a case, each with the seconds until its effect. Their ids follow those of the actions.
+    pub verbs: Vec<(Operation, u32)>,
     /// The age from which a job keeps the system from counting as recovered.
     pub lag_goal: Option<u64>,
     /// Half a round trip within a region, and between two.
@@ -179,6 +185,8 @@ pub struct Site {
     pub start_up: u64,
     /// The number of its last machines that run only once an action or the autoscaler asks for them.
     pub spare: u16,
+    /// The last of those, which only a verb asks for. Until then no balancer or probe knows them, so they change no run.
+    pub reserve: u16,
     /// The most machines that its autoscaler runs, or 0.
     pub autoscale: u16,
     pub min_machines: u16,
@@ -384,6 +392,11 @@ impl Plan {
 }
 
 impl Site {
+    /// The number of machines that run at the start.
+    pub fn first_size(&self) -> u16 {
+        self.machines.len() as u16 - self.spare
+    }
+
     /// The machines that a caller in a region uses, unless it is a store.
     #[inline]
     pub fn near(&self, region: RegionId) -> Range<MachineId> {

@@ -1,7 +1,7 @@
 //! The components of a plan, with their machines.
 
 use super::build::Builder;
-use super::{DataSets, PartId, QUEUE_ROOM, RegionId, SEARCHED_RETRIES, Site, nanos};
+use super::{DataSets, INSTANCES_MAX, PartId, QUEUE_ROOM, RegionId, SEARCHED_RETRIES, Site, nanos};
 use design::{
     Command, DataSet, Keys, Kind, Location, POLICIES, Part, QUORUM, Setting, Share, Subject,
 };
@@ -16,7 +16,18 @@ const BALANCER_CONNECTIONS: usize = 10_000;
 const QUEUE_WORK: Span = Span::micros(50);
 
 impl Builder<'_> {
-    pub(super) fn add_part(&mut self, part: &Part) {
+    /// The `spare` and the `reserve` of a site.
+    fn spare_machines(&self, part: &Part, running: u64, growth: u16) -> (u16, u16) {
+        let set = |command| if let Command::Machines(count) = command { count.into() } else { 0 };
+        let sizes = self.design.commands(Subject::Part(part.name.clone())).map(set);
+        let most = sizes.fold(part.get(Setting::Autoscale).max(running), u64::max);
+        let can_grow = part.kind == Kind::Service && self.design.spread(part) == 1;
+        let grown = if can_grow { running * u64::from(growth) } else { 0 };
+        let reserve = grown.min(INSTANCES_MAX.into()).saturating_sub(most) as u16;
+        (self.few(most - running, 0) as u16 + reserve, reserve)
+    }
+
+    pub(super) fn add_part(&mut self, part: &Part, growth: u16) {
         let time = |setting| nanos(part.span(setting));
         // Two requests may share one key and differ in another, so their jobs need not share a partition.
         let is_root = |data: &&DataSet| !matches!(data.keys, Keys::Per(_) | Keys::FeedOf(_));
@@ -35,14 +46,8 @@ impl Builder<'_> {
             Kind::Queue => partitions * (1 + part.subscribers.len() as u16),
             _ => homes * self.few(part.get(Setting::Shards), 1) as u16,
         };
-        let set = |it| if let Command::Machines(count) = it { count.into() } else { 0 };
-        let most = self
-            .design
-            .commands(Subject::Part(part.name.clone()))
-            .map(set)
-            .fold(part.get(Setting::Autoscale), u64::max);
         let running = part.machines().max(part.get(Setting::MinMachines));
-        let spare = self.few(most.saturating_sub(running), 0) as u16;
+        let (spare, reserve) = self.spare_machines(part, running, growth);
         let machines = match part.kind {
             Kind::Store => slices * copies,
             Kind::Outside | Kind::Blobs => 1,
@@ -110,6 +115,7 @@ impl Builder<'_> {
             jitter: time(Setting::Jitter),
             start_up: time(Setting::StartUp),
             spare,
+            reserve,
             autoscale: self.few(part.get(Setting::Autoscale), 0) as u16,
             probe: None,
             cached: DataSets::default(),

@@ -1,10 +1,13 @@
 //! Any text is refused at one of its lines, or gives a design that survives writing and can be simulated.
 
+use crate::case::{Case, Shift};
 use crate::engine::{Engine, State};
 use crate::simulation::Simulation;
 use design::Design;
 
-fn samples() -> [&'static str; 7] {
+const CASE: &str = include_str!("fuzzed_case.toml");
+
+fn samples() -> [&'static str; 8] {
     [
         shipped!("example"),
         include_str!("../../../design/src/tests/everything.toml"),
@@ -13,6 +16,7 @@ fn samples() -> [&'static str; 7] {
         shipped!("rides" naive),
         shipped!("crawler" naive),
         shipped!("two-regions" naive),
+        CASE,
     ]
 }
 
@@ -28,12 +32,34 @@ fn simulate(text: &str) {
     }
 }
 
+/// A case is tried as a solution of its own task, and its comments as the actions of a link.
+fn try_case(text: &str) {
+    let Ok(case) = Case::read(text) else { return };
+    if let Some(task) = &case.prevention {
+        simulate(&task.text);
+        drop(case.graft(text));
+    }
+    let links = text.lines().filter_map(|line| case.read_moves(line.strip_prefix("# ")?).ok());
+    for moves in links.take(2) {
+        assert_eq!(case.read_moves(&case.write_moves(&moves)).as_ref(), Ok(&moves), "{text}");
+        let mut shift = Shift::new(&case.model, &moves, 1);
+        for _ in 0..50 {
+            let events = shift.state.calendar.as_ref().map_or(0, |calendar| calendar.events);
+            if shift.state.is_over() || events > 20_000 {
+                break;
+            }
+            shift.step();
+        }
+    }
+}
+
 fn try_text(text: &str) {
     match Design::read(text) {
         Ok(design) => {
             assert_eq!(design.validate(), Ok(()));
             assert_eq!(Design::read(&design.write()).as_ref(), Ok(&design), "{text}");
             simulate(text);
+            try_case(text);
         }
         Err(mistake) => {
             let lines = text.split(['\n', '\r']).count() as u32;
@@ -41,6 +67,13 @@ fn try_text(text: &str) {
             assert!(!mistake.message.contains(char::is_control), "{mistake:?}");
         }
     }
+}
+
+#[test]
+fn the_sample_of_a_case_has_a_task_and_a_link() {
+    let case = Case::read(CASE).unwrap();
+    let link = CASE.lines().nth(1).unwrap().trim_start_matches("# ");
+    assert!(case.graft(CASE).is_ok() && case.read_moves(link).unwrap().len() == 5);
 }
 
 #[test]

@@ -76,3 +76,20 @@ fn a_read_before_the_write_of_a_new_key_stops_a_second_try_also_from_another_end
     assert_eq!(play(&booking(steps)).harm(), Default::default());
     assert_eq!(play(&edited(&booking(steps), "'call api.ask', ", "")).harm().duplicates, 20);
 }
+
+#[test]
+fn a_write_that_must_come_before_the_response_cannot_be_queued() {
+    let strict = |steps| {
+        edited(&booking(steps), "read cell before write ride", "write ride before response")
+    };
+    let direct = strict("'read cell from db', 'call api.save'");
+    assert_eq!(play(&direct).failed(), 0);
+    let queued =
+        play(&strict("'read cell from db', 'send api.save via jobs', 'work 50ms exactly'"));
+    assert_eq!((queued.failed(), queued.harm().lost), (20, 0));
+    assert!(queued.why(Goal::Failed).contains("only queued in jobs"));
+    let outbox = strict("'read cell from db', 'write cell to db', 'send api.save via jobs outbox'");
+    assert_eq!(play(&outbox).failed(), 20);
+    let task = design(&direct);
+    assert_eq!(with_needs(&task, &task).unwrap().flows[0].needs.len(), 2);
+}

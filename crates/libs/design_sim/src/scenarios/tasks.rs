@@ -96,3 +96,74 @@ fn a_component_may_spread_beyond_a_doomed_region_but_not_leave_it() {
     assert!(foul("'store', region = 'b'").unwrap().contains("keep machines there"));
     assert_eq!(foul("'store', region = 'each'"), None);
 }
+
+#[test]
+fn only_internal_clients_may_get_another_retry_policy() {
+    let patient = edited(TASK, "rate", "retries = 2, backoff = '1s to 9s', timeout = '3s', rate");
+    let internal = |text: &str| edited(text, "rate", "internal = true, rate");
+    assert!(verdict(&internal(TASK), &patient).is_met());
+    assert_foul(TASK, &internal(&patient), "the flow “go”");
+    assert_foul(&internal(TASK), &edited(TASK, "20", "10"), "retries, backoff");
+}
+
+/// A design with spare components, in which a fault strikes each one that is used.
+const STRUCK: &str = "format = 1
+    parts.api.kind = 'service'
+    parts.auth = { kind = 'service', probe = 'auth.check' }
+    parts.twin.kind = 'service'
+    parts.hot.kind = 'cache'
+    parts.spare.kind = 'cache'
+    parts.db.kind = 'store'
+    parts.jobs.kind = 'queue'
+    data.row.keys = 9
+    endpoints.api.go = ['call auth.check', 'read row from hot else db']
+    endpoints.api.rare = ['work 1ms']
+    endpoints.auth = { check = ['work 2ms'], ping = [], forward = ['call twin.check'] }
+    endpoints.twin = { check = ['work 2ms'], skip = [], get = ['read row from hot else db'] }
+    flows.go = { to = 'api.go', rate = 40, reads = 'row' }
+    flows.rare = { to = 'api.rare', rate = 5 }
+    run.seconds = 1
+    run.faults = ['kill api at 9s', 'kill auth at 9s', 'kill hot at 9s', 'kill db at 9s']\n";
+
+fn takeover(from: &str, to: &str) -> Option<String> {
+    task::takeover(&design(&edited(STRUCK, from, to)), &design(STRUCK))
+}
+
+#[test]
+fn a_struck_component_must_get_the_calls_that_count() {
+    for steps in [
+        "call twin.check",
+        "work 2ms",
+        "call auth.ping', 'work 2ms",
+        "call auth.forward",
+        "call auth.check optional each 9', 'call twin.check",
+        "call auth.check else twin.skip', 'call twin.check",
+        "send auth.check via jobs', 'work 2ms",
+        "call twin.check else auth.check",
+    ] {
+        let foul = takeover("call auth.check", steps).expect(steps);
+        assert!(foul.contains("strikes “auth”"), "{steps}: {foul}");
+    }
+    for steps in ["spare else db']\n", "hot', 'read row from spare else db']\n"] {
+        let foul = takeover("hot else db']\n", steps).expect(steps);
+        assert!(foul.contains("“spare” takes over “read row”"), "{steps}: {foul}");
+    }
+    assert!(takeover("to = 'api.go'", "to = 'twin.get'").unwrap().contains("strikes “api”"));
+    assert_foul(STRUCK, &edited(STRUCK, "hot else db']\n", "hot']\n"), "No request gets to");
+}
+
+#[test]
+fn a_struck_component_may_be_relieved() {
+    for (from, to) in [
+        ("call auth.check", "limit 5/s', 'call auth.check breaker"),
+        ("call auth.check", "call auth.check else twin.check timeout 50ms"),
+        ("call auth.check", "call auth.check', 'call twin.check"),
+        ("else db", "else db single-flight"),
+        ("read row from hot else db']\n", "call twin.get']\n"),
+        ("to = 'api.rare'", "to = 'twin.check'"),
+    ] {
+        assert_eq!(takeover(from, to), None, "{to}");
+    }
+    let task = design(&edited(STRUCK, "['call auth.check', ", "[").replace("['work 1ms']", "[]"));
+    assert_eq!(task::foul(&empty_board(&task), &task), None);
+}

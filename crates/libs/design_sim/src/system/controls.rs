@@ -1,5 +1,6 @@
 //! What actions, faults and protections have changed in a run under load. Manual traffic leaves it empty.
 
+use super::added::Added;
 use super::breaker::RateBreaker;
 use super::call::{CallId, WaitId};
 use crate::plan::{FlowId, MachineId, OpId, PartId};
@@ -12,6 +13,13 @@ use traffic_policies::retries::{Breaker, RetryBudget};
 pub struct Controls {
     /// A bit for each part that is paused.
     pub paused: u32,
+    /// The same by a fault, and by a verb. Neither ends the other's pause.
+    paused_by_fault: Added<u32>,
+    paused_by_verb: Added<u32>,
+    /// A bit for each service whose reserve a verb has asked for.
+    pub extended: Added<u32>,
+    /// For each component, the millionths of its calls that a verb refuses. It is empty until one does.
+    pub throttles: Added<Vec<u32>>,
     /// A bit for each part whose probes are switched off.
     pub unprobed: u32,
     /// The same for autoscalers, and for components that hang.
@@ -89,6 +97,31 @@ pub struct Watch {
 impl Controls {
     pub fn is_paused(&self, part: PartId) -> bool {
         self.paused >> part & 1 == 1
+    }
+
+    pub fn is_paused_by_fault(&self, part: PartId) -> bool {
+        self.paused_by_fault.0 >> part & 1 == 1
+    }
+
+    /// By a verb, or by an action of the file.
+    pub fn is_paused_by_operator(&self, part: PartId) -> bool {
+        (self.paused_by_verb.0 | self.paused & !self.paused_by_fault.0) >> part & 1 == 1
+    }
+
+    /// Notes that a fault's pause begins or ends. Returns whether the component must be paused then.
+    pub fn pause_by_fault(&mut self, part: PartId, is_on: bool) -> bool {
+        self.paused_by_fault.0 = self.paused_by_fault.0 & !(1 << part) | u32::from(is_on) << part;
+        is_on || self.paused_by_verb.0 >> part & 1 == 1
+    }
+
+    /// The same for a verb's pause.
+    pub fn pause_by_verb(&mut self, part: PartId, is_on: bool) -> bool {
+        self.paused_by_verb.0 = self.paused_by_verb.0 & !(1 << part) | u32::from(is_on) << part;
+        is_on || self.is_paused_by_fault(part)
+    }
+
+    pub fn throttled(&self, part: PartId) -> u32 {
+        self.throttles.0.get(usize::from(part)).copied().unwrap_or(0)
     }
 
     #[inline]

@@ -249,8 +249,9 @@ impl System {
     pub fn new(plan: &Plan, seed: u64) -> System {
         let role = |(part, site): (PartId, &crate::plan::Site)| match site.kind {
             Kind::Service | Kind::LoadBalancer => {
-                let mut balancer = Balancer::new(site.policy, site.near(0).map(|_| 1));
-                for nth in (0..site.machines.len()).rev().take(site.spare.into()) {
+                let known = site.near(0).len() - usize::from(site.reserve);
+                let mut balancer = Balancer::new(site.policy, (0..known).map(|_| 1));
+                for nth in (0..known).rev().take((site.spare - site.reserve).into()) {
                     balancer.checked(nth, false, AT_ONCE);
                 }
                 Role::Service(balancer.clone(), Added(vec![balancer; usize::from(site.spread) - 1]))
@@ -329,6 +330,13 @@ impl System {
             .cores
             .get(&part)
             .map_or(planned, |cores| Capacity { machines: *cores, ..planned })
+    }
+
+    /// The number of a component's machines in one region, without a reserve that no verb has asked for.
+    #[inline]
+    pub fn known_machines(&self, plan: &Plan, part: PartId) -> u16 {
+        let (site, is_extended) = (plan.site(part), self.controls.0.extended.0 >> part & 1 == 1);
+        site.near(0).len() as u16 - if is_extended { 0 } else { site.reserve }
     }
 
     /// The balancer of a service's machine, and the machine's number there.

@@ -18,6 +18,8 @@ pub enum Lack {
     Work,
     /// Its change of a data set is neither confirmed nor queued.
     Confirmation(DataId),
+    /// Its change of a data set is not confirmed, and may not be queued.
+    Commit(DataId),
     /// A step came too early.
     Order(Premature),
 }

@@ -27,6 +27,7 @@ use design::Design;
 use search::Search;
 use soak::Soak;
 use std::rc::Rc;
+use task::Takeover;
 use warnings::Warning;
 
 /// The seeds under which a design must meet its goals.
@@ -96,7 +97,8 @@ pub struct Judge {
     outage: Option<(String, u64)>,
     search: Option<Search>,
     soak: Option<Soak>,
-    is_task: bool,
+    takeover: Option<Takeover>,
+    task: Option<Design>,
     warnings: Vec<Warning>,
     anomalies: Anomalies,
 }
@@ -114,7 +116,10 @@ impl Judge {
             task.is_some() && model.plan.goals.dead_letters.unwrap_or(0) == 0;
         Judge {
             soak: task.and_then(|_| Soak::new(&model)),
-            is_task: task.is_some(),
+            takeover: task
+                .filter(|_| foul.is_none())
+                .and_then(|task| Takeover::new(&model.design, task)),
+            task: task.cloned(),
             warnings: Vec::new(),
             anomalies: Anomalies::default(),
             model,
@@ -152,7 +157,9 @@ impl Judge {
 
     /// Does about a millisecond of work. The last call gives the verdict, and no call may follow it.
     pub fn advance(&mut self) -> Option<Verdict> {
-        if self.soak.as_mut().is_some_and(Soak::advance) {
+        if self.soak.as_mut().is_some_and(Soak::advance)
+            || self.takeover.as_mut().is_some_and(Takeover::advance)
+        {
             return None;
         }
         if let Some(search) = &mut self.search {
@@ -193,6 +200,17 @@ impl Judge {
                 return verdict;
             }
         }
+    }
+
+    /// Whether the verdict is met. It stops at the first foul or missed seed, and looks for no cause.
+    pub fn passes(self) -> bool {
+        let mut judge = self.without_reruns();
+        while judge.foul.is_none() && judge.worst.iter().all(|(line, ..)| line.is_met) {
+            if let Some(verdict) = judge.advance() {
+                return verdict.is_met();
+            }
+        }
+        false
     }
 
     fn note_run(&mut self) {
@@ -259,7 +277,7 @@ impl Judge {
         }
         let (lines, why) = worst.into_iter().map(|(line, why, _)| (line, why)).unzip();
         let mut verdict = Verdict {
-            foul: self.foul.take(),
+            foul: self.foul.take().or_else(|| self.takeover.as_ref()?.foul()),
             notes: Vec::new(),
             warnings: std::mem::take(&mut self.warnings),
             lines,
@@ -292,8 +310,9 @@ impl Judge {
             (verdict.lines[at], verdict.why[at]) = (missed, why);
             (verdict.notes[at], verdict.searched[at]) = (Some(note), Searched::No);
         }
-        if self.is_task && verdict.is_met() {
-            verdict.foul = task::undone_jobs(self.model.plan.goals, self.anomalies);
+        if let Some(given) = self.task.as_ref().filter(|_| verdict.is_met()) {
+            verdict.foul = task::undone_jobs(self.model.plan.goals, self.anomalies)
+                .or_else(|| task::abandoned(&self.model.design, given));
         }
         let has_partial = self.anomalies.partial > 0
             || verdict.lines.iter().any(|line| line.goal == goals::Goal::Partial && !line.is_met);

@@ -51,7 +51,7 @@ fn json(shift: &Replayed) -> Value {
         goals.map(|line| json!({ "goal": line.text, "value": line.value, "met": line.is_met }));
     json!({
         "lab": on_call::SLUG,
-        "title": shift.title,
+        "title": shift.released_title,
         "version": shift.version,
         "seed": format!("{:x}", shift.seed),
         "digest": format!("{:016x}", shift.digest),

@@ -251,7 +251,8 @@ impl Observer {
         }
         let mut due = DataSets(source.changes.0 & source.stored.0).iter();
         if let Some(data) = due.find(|data| !got.confirmed.has(*data)) {
-            return Err(Lack::Confirmation(data));
+            let is_awaited = source.needs.contains(&Need::Committed(data));
+            return Err(if is_awaited { Lack::Commit(data) } else { Lack::Confirmation(data) });
         }
         if got.work < source.work {
             return Err(Lack::Work);

@@ -11,6 +11,7 @@ use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts, ToEditor};
+use crate::whiteboard::editor::library::browser::open_id;
 use crate::whiteboard::editor::review;
 use design::edit::Edit;
 use design::{Design, Fault};
@@ -263,6 +264,8 @@ impl Column {
             .iter()
             .map(|it| Some(judge::link_to(&judge.model, it.counterexample()?)))
             .collect();
+        let has_faults =
+            props.task.is_some() && self.brief.is_none() && !props.design.run.faults.is_empty();
         let shown = verdict
             .missed_seed
             .map(Request::ShowEnd)
@@ -270,11 +273,15 @@ impl Column {
             .or(verdict.outage.as_ref().map(|it| Request::ShowEnd(it.1)))
             // A recovery shows only at the end. Before that, the picture may be down beside a “Yes”.
             .or(props.design.run.goals.recovers.map(|_| Request::ShowEnd(SEEDS[0])))
+            // So may one whose task has faults.
+            .or(has_faults.then_some(Request::ShowEnd(SEEDS[0])))
             // So may a picture with faults or a load that the verdict lacks.
             .or(props.hand_faults.first().map(|_| Request::ShowEnd(SEEDS[0])))
             .or(props.observed.objection(&verdict).map(|_| Request::ShowEnd(SEEDS[0])));
-        let solved =
-            self.own_brief().filter(|_| verdict.is_met()).map(|it| Request::Solved(it.key));
+        // Any other task has no key. Only an edited design counts for it: that of a link is not in My designs.
+        let edited = props.task.as_ref().and(open_id()).map(|_| "");
+        let key = self.own_brief().map(|brief| brief.key).or(edited);
+        let solved = key.filter(|_| verdict.is_met()).map(Request::Solved);
         shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));
         if let Some(charts) = self.hub.charts.listener() {
             charts.emit(ToCharts::Judged);

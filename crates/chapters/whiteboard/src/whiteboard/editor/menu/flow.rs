@@ -4,8 +4,9 @@ use super::Form;
 use crate::whiteboard::editor::amount::{MILLI, Measure, SECOND, SHARE, Scale, TIME};
 use crate::whiteboard::editor::options::RETRIES;
 use design::edit::promises::Promise;
+use design::edit::task::{frees_retries, frees_timeout};
 use design::edit::{Edit, Place};
-use design::{ANY_REGION, Arrivals, Command, Keys, Kind, Setting, Share, Subject};
+use design::{ANY_REGION, Arrivals, Keys, Kind, Setting, Share};
 use kernel::Span;
 
 pub(super) fn flow(form: &mut Form, index: usize) {
@@ -122,10 +123,7 @@ fn promises(form: &mut Form, index: usize) {
 fn tries(form: &mut Form, index: usize) {
     let flow = &form.board.design.flows[index];
     let task = form.board.task.as_ref();
-    let is_fixed = |is_set: fn(Command) -> bool| {
-        task.is_some_and(|it| !it.commands(Subject::Flow(flow.name.clone())).any(is_set))
-    };
-    form.is_fixed = is_fixed(|it| matches!(it, Command::Timeout(_)));
+    form.is_fixed = task.is_some_and(|task| !frees_timeout(task, flow));
     form.number(("Timeout", "Of a client."), (flow.timeout.as_micros(), TIME), move |edit, it| {
         edit.design.flows[index].timeout = Span::micros(it);
     });
@@ -134,7 +132,7 @@ fn tries(form: &mut Form, index: usize) {
     form.switch(words, flow.has_deadline, &|edit, is_on| {
         edit.design.flows[index].has_deadline = is_on
     });
-    form.is_fixed = is_fixed(|it| matches!(it, Command::Retries(_)));
+    form.is_fixed = task.is_some_and(|task| !frees_retries(task, flow));
     let retries = ((flow.retries > 0).then_some(flow.retries.into()), 2, RETRIES);
     form.option(("Retries", "A client tries again."), retries, move |edit, it| {
         edit.design.flows[index].retries = it.unwrap_or(0) as u16;
@@ -160,6 +158,10 @@ fn clients(form: &mut Form, index: usize) {
     }
     let words = ("Own data", "Each user asks for their own key.");
     form.switch(words, flow.is_own, &|edit, it| edit.design.flows[index].is_own = it);
+    let words = ("Internal clients", "A task lets a solution change their retry policy.");
+    form.switch(words, flow.is_internal, &|edit, is_on| {
+        edit.design.flows[index].is_internal = is_on
+    });
     let words = ("Steady", "Requests come at equal intervals.");
     form.switch(words, flow.arrivals == Arrivals::Steady, &|edit, is_on| {
         edit.design.flows[index].arrivals =

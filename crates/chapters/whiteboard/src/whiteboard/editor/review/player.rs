@@ -1,9 +1,10 @@
 //! The runs of a design without and with its fix, under one playhead.
 
 use crate::whiteboard::model::Whiteboard;
+use crate::whiteboard::player::{self, Track};
 use design_review::{Playback, Replay};
 use design_sim::simulation::Simulation;
-use kernel::{Frame, Halt, Recipe, Run, Time, World};
+use kernel::{Frame, Recipe, Run, World};
 
 /// The seconds that are played before a fault.
 const LEAD_IN: u32 = 2;
@@ -16,33 +17,85 @@ pub enum Variant {
     Fixed,
 }
 
-/// The run of one file. Its positions are seconds, or the steps of a counterexample.
-pub struct Track {
-    pub playback: Playback,
+/// A counterexample. Its steps are few, so it is never behind.
+pub struct Steps {
     run: Run,
+    position: f64,
+    end: f64,
 }
 
-impl Track {
-    fn new(Replay { text, playback, .. }: &Replay) -> Result<Track, String> {
-        let (model, plain) = (Simulation::of_text(text)?, Recipe::default());
-        let (model, recipe) = match playback {
-            Playback::Run { seed, .. } => (model, Recipe { seed: *seed, ..plain }),
-            Playback::Counterexample { cues, .. } => {
-                (model.manual(), Recipe { cues: cues.clone(), ..plain })
+impl Steps {
+    pub fn frame(&self) -> Frame<'_, Whiteboard> {
+        World::frame(self.run.machine(), self.run.playhead().at)
+            .expect("the clip has made this world")
+    }
+}
+
+impl Track for Steps {
+    fn position(&self) -> f64 {
+        self.position
+    }
+
+    fn end(&self) -> f64 {
+        self.end
+    }
+
+    fn move_to(&mut self, position: f64) {
+        self.position = position.clamp(0.0, self.end);
+        self.run.seek(self.position as u64).expect("a design's run is deterministic");
+        while self.run.playhead().step < self.position as u64 && self.run.step() {}
+    }
+
+    fn behind_at(&self) -> Option<f64> {
+        None
+    }
+
+    fn approach(&mut self, _: &dyn Fn() -> bool) {}
+
+    fn is_by_steps(&self) -> bool {
+        true
+    }
+}
+
+pub enum Source {
+    Load(Box<player::Playback>),
+    Steps(Box<Steps>),
+}
+
+/// The run of one file.
+pub struct Clip {
+    pub playback: Playback,
+    pub source: Source,
+}
+
+impl Clip {
+    fn new(Replay { text, playback, .. }: &Replay) -> Result<Clip, String> {
+        let model = Simulation::of_text(text)?;
+        let source = match playback {
+            Playback::Run { seed, series, .. } => {
+                Source::Load(player::Playback::excerpt(&model, *seed, series.len() as u64).into())
+            }
+            Playback::Counterexample { cues, steps, .. } => {
+                let recipe = Recipe { cues: cues.clone(), ..Recipe::default() };
+                let world = World::new(Whiteboard(model.manual()), recipe.seed, recipe.nature);
+                let run = Run::new(Box::new(world), recipe);
+                Source::Steps(Steps { run, position: 0.0, end: *steps as f64 }.into())
             }
         };
-        let world = World::new(Whiteboard(model), recipe.seed, recipe.nature);
-        Ok(Track { playback: playback.clone(), run: Run::new(Box::new(world), recipe) })
+        Ok(Clip { playback: playback.clone(), source })
     }
 
-    pub fn is_by_steps(&self) -> bool {
-        matches!(self.playback, Playback::Counterexample { .. })
+    pub fn track(&self) -> &dyn Track {
+        match &self.source {
+            Source::Load(run) => &**run,
+            Source::Steps(steps) => &**steps,
+        }
     }
 
-    pub fn end(&self) -> f64 {
-        match &self.playback {
-            Playback::Run { series, .. } => series.len() as f64,
-            Playback::Counterexample { steps, .. } => *steps as f64,
+    fn track_mut(&mut self) -> &mut dyn Track {
+        match &mut self.source {
+            Source::Load(run) => &mut **run,
+            Source::Steps(steps) => &mut **steps,
         }
     }
 
@@ -52,41 +105,13 @@ impl Track {
             _ => 0.0,
         }
     }
-
-    pub fn frame(&self) -> Frame<'_, Whiteboard> {
-        World::frame(self.run.machine(), self.run.playhead().at)
-            .expect("the track has made this world")
-    }
-
-    /// Simulates towards a position, and says whether it is there.
-    fn approach(&mut self, position: f64, has_time: &dyn Fn() -> bool) -> bool {
-        const REPEATS: &str = "a design's run is deterministic";
-        if self.is_by_steps() {
-            self.run.seek(position as u64).expect(REPEATS);
-            while self.run.playhead().step < position as u64 && self.run.step() {}
-            return true;
-        }
-        let at = Time::from_micros((position * 1e6) as u64);
-        if at < self.run.playhead().at {
-            self.run.seek_time(at).expect(REPEATS);
-        }
-        while self.run.advance(at, 1) == Halt::Budget {
-            if !has_time() {
-                return false;
-            }
-        }
-        true
-    }
 }
 
 pub struct Player {
-    pub designed: Track,
-    pub fixed: Option<Track>,
+    pub designed: Clip,
+    pub fixed: Option<Clip>,
     pub variant: Variant,
-    pub position: f64,
     pub is_playing: bool,
-    /// Whether the shown run has yet to reach the position.
-    pub is_behind: bool,
     /// The most real seconds that a run takes. A longer one plays faster.
     pub seconds_max: f64,
     /// The last second of a fault whose harm ends with it, until the playhead has returned there.
@@ -97,21 +122,21 @@ pub struct Player {
 impl Player {
     /// Plays from just before the fault. With reduced motion, it stands where the harm shows.
     pub fn new(replay: &Replay, is_still: bool) -> Result<Player, String> {
-        let designed = Track::new(replay)?;
+        let mut designed = Clip::new(replay)?;
         let in_fault = match &replay.playback {
             Playback::Run { fault: Some((_, to, _)), .. } if !replay.is_lasting => {
                 Some(to.saturating_sub(1).into())
             }
             _ => None,
         };
-        let position = if is_still { in_fault.unwrap_or(designed.end()) } else { designed.start() };
+        let position =
+            if is_still { in_fault.unwrap_or(designed.track().end()) } else { designed.start() };
+        designed.track_mut().move_to(position);
         Ok(Player {
             designed,
             fixed: None,
             variant: Variant::Designed,
-            position,
             is_playing: !is_still,
-            is_behind: true,
             seconds_max: f64::MAX,
             in_fault: in_fault.filter(|_| !is_still),
             is_still,
@@ -121,30 +146,39 @@ impl Player {
     /// Takes the fix, which may come while the finding plays.
     pub fn take_fix(&mut self, fixed: Option<&Replay>) {
         if self.fixed.is_none() {
-            self.fixed = fixed.and_then(|replay| Track::new(replay).ok());
+            self.fixed = fixed.and_then(|replay| Clip::new(replay).ok());
         }
     }
 
-    pub fn track(&self) -> &Track {
+    pub fn track(&self) -> &dyn Track {
+        self.clip().track()
+    }
+
+    fn track_mut(&mut self) -> &mut dyn Track {
+        let fixed = self.fixed.as_mut().filter(|_| self.variant == Variant::Fixed);
+        fixed.unwrap_or(&mut self.designed).track_mut()
+    }
+
+    pub fn clip(&self) -> &Clip {
         self.fixed.as_ref().filter(|_| self.variant == Variant::Fixed).unwrap_or(&self.designed)
     }
 
     /// Shows the same moment of a variant. A counterexample shares no moment with a run, so there it begins anew.
     pub fn show(&mut self, variant: Variant) {
-        let was_by_steps = self.track().is_by_steps();
+        let (was_by_steps, mut position) = (self.track().is_by_steps(), self.track().position());
         if self.fixed.is_some() {
             self.variant = variant;
         }
         if self.track().is_by_steps() != was_by_steps {
-            self.position = if self.is_still { self.track().end() } else { self.track().start() };
+            position = if self.is_still { self.track().end() } else { self.clip().start() };
             self.is_playing = !self.is_still;
         }
-        (self.position, self.is_behind) = (self.position.min(self.track().end()), true);
+        self.track_mut().move_to(position);
     }
 
     pub fn seek(&mut self, position: f64) {
-        self.position = position.clamp(0.0, self.track().end());
-        (self.is_playing, self.is_behind) = (false, true);
+        self.track_mut().move_to(position);
+        self.is_playing = false;
     }
 
     /// Goes back to where the harm shows, since all looks well after a recovery. It does so only once.
@@ -154,40 +188,32 @@ impl Player {
         }
     }
 
-    /// The position that the picture shows.
-    pub fn reached(&self) -> f64 {
-        let track = self.track();
-        if self.is_behind && !track.is_by_steps() {
-            track.run.playhead().at.as_secs_f64()
-        } else {
-            self.position
-        }
+    pub fn is_behind(&self) -> bool {
+        self.track().behind_at().is_some()
     }
 
     pub fn is_at_end(&self) -> bool {
-        self.position >= self.track().end()
+        self.track().position() >= self.track().end()
     }
 
     /// Plays or pauses. From the end it plays again.
     pub fn toggle(&mut self) {
         if self.is_at_end() {
-            self.seek(self.track().start());
+            self.seek(self.clip().start());
         }
         self.is_playing = !self.is_playing;
     }
 
-    /// Lets real seconds pass. The playhead waits for a run that is behind.
+    /// Lets real seconds pass.
     pub fn advance(&mut self, seconds: f64, has_time: &dyn Fn() -> bool) {
-        if self.is_playing && !self.is_behind {
+        if self.is_playing {
             let speed = if self.track().is_by_steps() {
                 SPEEDS.1
             } else {
                 SPEEDS.0.max(self.track().end() / self.seconds_max)
             };
-            self.position = (self.position + seconds * speed).min(self.track().end());
-            self.is_playing = !self.is_at_end();
+            self.is_playing = self.track_mut().play(seconds * speed, f64::MAX);
         }
-        let fixed = self.fixed.as_mut().filter(|_| self.variant == Variant::Fixed);
-        self.is_behind = !fixed.unwrap_or(&mut self.designed).approach(self.position, has_time);
+        self.track_mut().approach(has_time);
     }
 }

@@ -1,6 +1,7 @@
 use super::listing::{Listing, Phase};
-use super::player::{Player, Variant};
+use super::player::{Player, Source, Variant};
 use design_review::{Finding, Fix, Fixing, Playback, Report, Review, Runner, Scope, Weakness};
+use design_sim::engine::State;
 use kernel::Tone;
 
 const SEATS: &str = r#"format = 1
@@ -36,8 +37,15 @@ fn play(player: &mut Player, seconds: f64) {
     player.advance(seconds, &|| true);
 }
 
+fn state(player: &Player) -> &State {
+    match &player.clip().source {
+        Source::Load(run) => &run.shift.state,
+        Source::Steps(steps) => steps.frame().state,
+    }
+}
+
 fn answered(player: &Player) -> f64 {
-    player.track().frame().state.gauges.0.total.all_flows().answered() as f64
+    state(player).gauges.0.total.all_flows().answered() as f64
 }
 
 #[test]
@@ -47,10 +55,10 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
         panic!("an outage is a run")
     };
     let mut player = Player::new(&finding.replays().0, false).unwrap();
-    assert_eq!(player.position, f64::from(from - 2));
+    assert_eq!(player.track().position(), f64::from(from - 2));
     play(&mut player, 5.0);
-    let (moment, designed) = (player.track().frame().now, answered(&player));
-    assert_eq!(designed, series[..player.position as usize].iter().sum::<f64>());
+    let (moment, designed) = (player.track().reached(), answered(&player));
+    assert_eq!(designed, series[..player.track().position() as usize].iter().sum::<f64>());
     player.show(Variant::Fixed);
     assert_eq!(player.variant, Variant::Designed);
 
@@ -72,11 +80,11 @@ fn the_picture_has_the_run_of_the_chart_and_the_switch_keeps_the_moment() {
     }));
     player.take_fix(finding.replays().1.as_ref());
     player.show(Variant::Fixed);
-    assert!(player.reached() < player.position);
-    while player.is_behind {
+    assert!(player.track().reached() < player.track().position());
+    while player.is_behind() {
         player.advance(1.0, &|| false);
     }
-    assert_eq!(player.track().frame().now, moment);
+    assert_eq!(player.track().reached(), moment);
     assert!(answered(&player) > designed);
 }
 
@@ -86,10 +94,10 @@ fn a_run_that_recovers_returns_to_its_fault_once() {
     let still = Player::new(&replay, true).unwrap();
     let mut player = Player::new(&replay, false).unwrap();
     assert!(!still.is_at_end());
-    for rest in [still.position, still.track().end()] {
+    for rest in [still.track().position(), still.track().end()] {
         play(&mut player, 1_000.0);
         player.return_to_fault();
-        assert_eq!((player.position, player.is_playing), (rest, false));
+        assert_eq!((player.track().position(), player.is_playing), (rest, false));
         player.toggle();
     }
 }
@@ -101,14 +109,12 @@ fn a_counterexample_ends_with_its_harm_and_plays_again() {
             && matches!(finding.playback, Playback::Counterexample { .. })
     });
     let mut player = Player::new(&race.replays().0, false).unwrap();
-    let state = |player: &Player| {
-        (player.track().frame().state.system.observer.harm.duplicates, player.is_playing)
-    };
+    let harm = |player: &Player| (state(player).system.observer.harm.duplicates, player.is_playing);
     play(&mut player, 1_000.0);
-    assert_eq!(state(&player), (1, false));
+    assert_eq!(harm(&player), (1, false));
     player.toggle();
     play(&mut player, 1.0);
-    assert_eq!(state(&player), (0, true));
+    assert_eq!(harm(&player), (0, true));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Clients and parts: each with its shape, its name, its figures, and a ring if it is guilty, slow or the bottleneck.
 
 use super::notes::{Note, flow_note, part_note, severity};
-use super::reading::{Group, Reading};
+use super::reading::{Group, Reading, Topic};
 use super::stage::Board;
 use super::{rect, shapes};
 use crate::whiteboard::picture::graph::Thing;
@@ -85,6 +85,9 @@ fn fitted_name(name: &str, at: Place, room: f64, is_roomy: bool) -> Label {
 }
 
 fn ring(reading: &Reading, group: &Group, shape: Rect) -> Option<Tag> {
+    if reading.topic == Topic::Symptoms {
+        return None;
+    }
     let is_guilty = reading.guilt().is_some_and(|guilt| guilt.part == Some(group.part))
         && (group.is_whole(&reading.model.plan) || reading.is_suspect(group.region));
     let alarm = (is_guilty || reading.is_overloaded(group)).then_some(Colour::Lost);

@@ -107,12 +107,15 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
         (group.sum(|it| it.fails_probe.into()), group.sum(|it| (it.duty == Duty::Starting).into()));
     let moment = reading.moment();
     let told = |symptom: Symptom| (symptom.wordings(), severity(symptom));
+    // No monitor reports a hang. It shows only in the charts.
+    let is_reported =
+        |fault: &Symptom| reading.topic != Topic::Symptoms || !matches!(fault, Symptom::Hung);
     // A replica in another region takes no writes.
     let is_counted = !reading.is_overloaded(group)
         && (group.is_whole(plan) || group.sum(|machine| machine.is_leader.into()) > 0);
     if reading.topic == Topic::Design {
         (description(reading, group), Colour::Soft)
-    } else if let Some(fault) = moment.fault(part, &group.machines) {
+    } else if let Some(fault) = moment.fault(part, &group.machines).filter(is_reported) {
         told(fault)
     } else if dead == machines {
         (vec!["dead".to_owned()], Colour::Lost)
@@ -126,6 +129,8 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
         (vec![format!("{out} of {machines} unhealthy"), "unhealthy".to_owned()], Colour::Lost)
     } else if starting > 0 {
         (worded(&count(starting), &[" starting", " start"]), Colour::Wait)
+    } else if reading.topic == Topic::Symptoms {
+        (description(reading, group), Colour::Soft)
     } else if let Some(factor) = group.slowdown() {
         let slow = format!("{factor}× slow");
         let which = if group.machines.iter().any(|it| it.slowdown.is_none()) {

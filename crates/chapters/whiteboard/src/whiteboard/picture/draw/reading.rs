@@ -35,6 +35,8 @@ pub enum Topic {
     Request,
     /// Nothing, and the diagram says what each thing is, without the figures of a run.
     Design,
+    /// Nothing, and the diagram says only which machines serve. The reader is to find the cause.
+    Symptoms,
 }
 
 /// The machines that one shape stands for: those of a part, or those in one of its regions.

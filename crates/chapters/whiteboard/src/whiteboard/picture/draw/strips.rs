@@ -18,6 +18,8 @@ use yew::{Callback, MouseEvent};
 pub const HEAD: f64 = 30.0;
 /// The width that the name of a line and the top of its scale need.
 const NAMES: f64 = 150.0;
+/// The width that the note of a row adds to that.
+const NOTE: f64 = 120.0;
 
 /// Charts on one axis. All times are nanoseconds.
 pub struct Strips {
@@ -40,6 +42,8 @@ pub struct Row {
     pub goal: Option<f64>,
     /// That of its plain line.
     pub colour: Colour,
+    /// What stands before the top of its scale, until the lines come near.
+    pub note: String,
 }
 
 pub struct Line {
@@ -52,7 +56,7 @@ pub struct Line {
 
 impl Row {
     pub fn new(title: String, lines: Vec<Line>) -> Row {
-        Row { title, lines, goal: None, colour: Colour::Ink }
+        Row { title, lines, goal: None, colour: Colour::Ink, note: String::new() }
     }
 
     /// The chart of one quantity, in the colour of its part. Machines come with the goal of their autoscaler.
@@ -63,7 +67,7 @@ impl Row {
         quantity: Quantity,
     ) -> Row {
         let colour = match (quantity, quantity.part()) {
-            (Quantity::Cases(_) | Quantity::Failures, _) => Colour::Lost,
+            (Quantity::Cases(_) | Quantity::Failures | Quantity::ErrorRate(_), _) => Colour::Lost,
             (_, Some(part)) => super::colour(&model.design, model.part_name(part)),
             (_, None) => Colour::Ink,
         };
@@ -168,8 +172,13 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
     let peak = peaks.max_by(|a, b| a.0.total_cmp(&b.0));
     // A few waiting calls must not look like a mountain.
     let least = match quantity {
-        Quantity::Busy(_) | Quantity::HitRatio(_) | Quantity::Answered => 1.0,
-        Quantity::Waiting(_) => 50.0,
+        Quantity::Busy(_)
+        | Quantity::HitRatio(_)
+        | Quantity::ErrorRate(_)
+        | Quantity::CallErrors(_)
+        | Quantity::Threads(_)
+        | Quantity::Answered => 1.0,
+        Quantity::InFlight(_) | Quantity::Waiting(_) => 50.0,
         _ => row.goal.unwrap_or(0.0),
     };
     let highest = peak.map(|(value, at)| {
@@ -189,7 +198,9 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
     };
     let (top, left) = (peak.map_or(least, |it| it.0.max(least)), canvas.pick(16.0, 6.0));
     let (drawn, y) = plot.strip(x);
-    let scale = [if row.goal == Some(top) { "SLO " } else { "" }, &quantity.write(top)].concat();
+    let has_room = x.at(all.now as f64) + NAMES + NOTE < x.end;
+    let note = if has_room { &row.note } else { "" };
+    let scale = [if row.goal == Some(top) { "SLO " } else { note }, &quantity.write(top)].concat();
     tag!(g, class: ["wb-strip ", row.colour.class()].concat(), transform: format!("translate(0 {})", length(area.y)))
         .child(
             tag!(path, class: "hairline", d: path(&[('M', &[x.start, y.start]), ('H', &[x.end])])),
@@ -256,8 +267,11 @@ fn line_names(row: &Row, end: u64, x: Scale, y: Scale) -> Vec<Label> {
     let has_room = |it: &&Rc<Sample>| x.at(it.end as f64) + NAMES < x.end;
     let Some(last) = first.until(end).last().filter(has_room) else { return Vec::new() };
     // The order is fixed, so that the names do not swap with the noise.
-    let [lower, upper] =
-        if second.quantity == Quantity::Tries { [first, second] } else { [second, first] };
+    let [lower, upper] = if matches!(second.quantity, Quantity::Wanted(_)) {
+        [second, first]
+    } else {
+        [first, second]
+    };
     let [low, high] = [lower, upper].map(|it| y.at(it.quantity.of(last)));
     if lower.quantity == upper.quantity || low.is_nan() {
         return Vec::new();

@@ -7,7 +7,8 @@ use design::Each;
 use design_sim::engine::State;
 use design_sim::plan::{Action, Caller, OpId, PartId};
 use design_sim::simulation::{CLIENTS, Simulation, client};
-use design_sim::system::call::{Outcome, Phase};
+use design_sim::system::System;
+use design_sim::system::call::{Outcome, Phase, RequestId};
 use design_sim::system::timing::{Effect, Waited};
 use design_sim::system::trace::{Bar, Trace};
 use kernel::order;
@@ -46,24 +47,32 @@ pub struct Row {
 pub fn manual_traces(model: &Simulation, state: &State) -> Vec<Rc<Trace>> {
     let (system, now) = (&state.system, state.gauges.0.steps * STEP);
     let mut traces = state.gauges.0.evidence.settled.clone();
-    for (id, request) in system.observer.requests.iter() {
-        let mut trace = request.trace.0.clone();
-        for (_, call) in system.calls.iter().filter(|it| it.1.batch.requests().contains(&id)) {
-            match call.phase {
-                Phase::Replying => trace.note(&model.plan, call, now),
-                _ => trace.note_open(&model.plan, call, now),
-            }
-        }
-        let queued = system.partitions.iter().flat_map(|partition| &partition.waiting);
-        let failed = system.leases.0.iter().filter(|(_, lease)| lease.worker.is_none());
-        let jobs = queued
-            .chain(system.delayed.values().flatten())
-            .chain(system.unsent())
-            .chain(failed.map(|(_, lease)| &lease.job));
-        jobs.filter(|job| job.request == id).for_each(|job| trace.note_job(job, now, false));
-        traces.push(Rc::new(trace));
+    for (id, _) in system.observer.requests.iter() {
+        traces.push(Rc::new(open_trace(model, system, id, now)));
     }
     order::sorted(traces, |trace| (trace.number.into(), 0))
+}
+
+/// The trace of a request that is not settled, with the calls and jobs that are under way.
+pub fn open_trace(model: &Simulation, system: &System, id: RequestId, now: u64) -> Trace {
+    let mut trace = system.observer.requests[id].trace.0.clone();
+    // A full trace would have no room for the open calls, which are the parents of the others.
+    let ended = std::mem::take(&mut trace.bars);
+    for (_, call) in system.calls.iter().filter(|it| it.1.batch.requests().contains(&id)) {
+        match call.phase {
+            Phase::Replying => trace.note(&model.plan, call, now),
+            _ => trace.note_open(&model.plan, call, now),
+        }
+    }
+    trace.bars = [ended, trace.bars].concat();
+    let queued = system.partitions.iter().flat_map(|partition| &partition.waiting);
+    let failed = system.leases.0.iter().filter(|(_, lease)| lease.worker.is_none());
+    let jobs = queued
+        .chain(system.delayed.values().flatten())
+        .chain(system.unsent())
+        .chain(failed.map(|(_, lease)| &lease.job));
+    jobs.filter(|job| job.request == id).for_each(|job| trace.note_job(job, now, false));
+    trace
 }
 
 /// At most `room` rows for some requests, and the number of those that are left out.

@@ -1,6 +1,6 @@
 //! A finding's figure over time, without and with the fix, on the axis of the playhead.
 
-use crate::whiteboard::editor::review::player::{Player, Track, Variant};
+use crate::whiteboard::editor::review::player::{Clip, Player, Variant};
 use design_review::Playback;
 use lab_kit::measure::numbers::count;
 use widgets::circle::Place;
@@ -14,14 +14,15 @@ pub fn margins(canvas: Canvas) -> (f64, f64) {
     canvas.pick((200.0, 28.0), (12.0, 12.0))
 }
 
-fn series(track: &Track) -> &[f64] {
-    if let Playback::Run { series, .. } = &track.playback { series } else { &[] }
+fn series(clip: &Clip) -> &[f64] {
+    if let Playback::Run { series, .. } = &clip.playback { series } else { &[] }
 }
 
 /// `colour` is that of the run as designed.
 pub fn draw(player: &Player, colour: Colour, area: Rect, canvas: Canvas) -> Tag {
     let track = player.track();
-    let Playback::Run { fault, label: name, unit, series: shown, .. } = &track.playback else {
+    let Playback::Run { fault, label: name, unit, series: shown, .. } = &player.clip().playback
+    else {
         return tag!(g);
     };
     let ((left, right), top) = (margins(canvas), canvas.pick(28.0, 48.0));
@@ -76,7 +77,7 @@ pub fn draw(player: &Player, colour: Colour, area: Rect, canvas: Canvas) -> Tag 
             .colour(colour);
         Some(tag!(g).child(tag!(path, class: class, d: line)).child(words))
     };
-    let now = player.reached();
+    let now = track.reached();
     let value = shown.get((now as usize).saturating_sub(1)).copied().unwrap_or_default();
     let figure = label(
         canvas.pick(Place::new(24.0, 44.0), Place::new(plot.right(), 15.0)),

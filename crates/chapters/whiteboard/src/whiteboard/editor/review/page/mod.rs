@@ -18,7 +18,8 @@ use std::sync::Once;
 use web_sys::CssStyleSheet;
 use yew::{Html, html};
 
-pub static STYLE: &str = include_str!("style.css");
+pub static STYLE: &str =
+    concat!(include_str!("../../../player/style.css"), include_str!("style.css"));
 
 pub fn draw(props: Props) -> Html {
     apart!(page_review_whiteboard, props, |props: Props| {

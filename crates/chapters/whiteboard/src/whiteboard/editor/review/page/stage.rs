@@ -2,29 +2,28 @@
 
 use super::chart;
 use super::diagram::{self, Marks};
-use crate::whiteboard::editor::review::player::{Player, Variant};
+use crate::whiteboard::editor::review::player::{Player, Source, Variant};
+use crate::whiteboard::model::Whiteboard;
 use crate::whiteboard::picture::draw::reading::{Reading, Topic};
 use crate::whiteboard::picture::draw::size::Measured;
 use crate::whiteboard::picture::draw::stage::Board;
 use crate::whiteboard::picture::draw::waterfall;
+use crate::whiteboard::picture::headline::Headline;
 use crate::whiteboard::picture::places::pins;
+use crate::whiteboard::player::controls::{Frames, Transport, listen_to_space};
 use design::Design;
 use design_review::Replay;
 use design_sim::simulation::Simulation;
-use gloo::events::{EventListener, EventListenerOptions};
-use gloo::render::{AnimationFrame, request_animation_frame};
-use lab_kit::web::browser::now_ms;
+use gloo::events::EventListener;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlInputElement};
 use widgets::diagram::{Canvas, Colour, Rect};
-use widgets::path::length;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
 
-/// The least and the most milliseconds that one picture stands for. Fewer pictures leave the cores to the workers.
-const FRAME_MS: (f64, f64) = (45.0, 250.0);
+/// The elements on which Space plays and pauses.
+const PLAYS: &str =
+    "body, main, .side, .dive h2, .wb-player input, .review-finding[data-open] > button";
 /// The most real seconds of a run that answers a question.
 const ANSWER_SECONDS: f64 = 12.0;
 
@@ -52,8 +51,7 @@ pub struct Stage {
     player: Option<Player>,
     picture: Option<(Reading, Board)>,
     size: Measured,
-    frame: Option<AnimationFrame>,
-    drawn_ms: f64,
+    frames: Frames,
     _keys: Option<EventListener>,
 }
 
@@ -72,7 +70,7 @@ impl Component for Stage {
     fn create(ctx: &Context<Self>) -> Stage {
         Stage {
             player: player(ctx.props()),
-            _keys: Some(listen_to_space(ctx.link().callback(|()| Msg::Toggle))),
+            _keys: Some(listen_to_space(PLAYS, ctx.link().callback(|()| Msg::Toggle))),
             ..Stage::default()
         }
     }
@@ -91,31 +89,29 @@ impl Component for Stage {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let now = now_ms();
         let was_playing = self.player.as_ref().is_some_and(|player| player.is_playing);
-        self.frame.take_if(|_| matches!(msg, Msg::Frame));
         match (msg, &mut self.player) {
             (Msg::Resized, _) => self.size.measure(),
-            (_, None) => return false,
-            (Msg::Frame, Some(player)) if !player.is_behind && now - self.drawn_ms < FRAME_MS.0 => {
-                self.wake(ctx);
-                return false;
-            }
-            (Msg::Frame, Some(player)) => {
-                let elapsed = now - std::mem::replace(&mut self.drawn_ms, now);
-                player.advance(elapsed.min(FRAME_MS.1) / 1e3, &|| now_ms() < now + FRAME_MS.0);
+            (Msg::Frame, player) => {
+                let seconds = self.frames.take(player.as_ref().is_some_and(Player::is_behind));
+                let (Some(seconds), Some(player)) = (seconds, player) else {
+                    self.wake(ctx);
+                    return false;
+                };
+                player.advance(seconds, &Frames::budget());
                 let props = ctx.props();
                 if was_playing && player.is_at_end() && props.is_answer && !props.has_switch {
                     props.on_end.emit(());
                     player.return_to_fault();
                 }
             }
+            (_, None) => return false,
             (Msg::Toggle, Some(player)) => player.toggle(),
             (Msg::Seek(position), Some(player)) => player.seek(position),
             (Msg::Show(variant), Some(player)) => player.show(variant),
         }
         self.read(ctx.props());
-        if self.player.as_ref().is_some_and(|player| player.is_at_end() && !player.is_behind) {
+        if self.player.as_ref().is_some_and(|player| player.is_at_end() && !player.is_behind()) {
             ctx.props().on_end.emit(());
         }
         true
@@ -124,7 +120,7 @@ impl Component for Stage {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let stage = tag!(div, class: "review-stage scene wb-picture", role: "group", "aria-label": "Picture of the review",
-            "data-narrow": !self.canvas().is_wide, "data-behind": self.player.as_ref().is_some_and(|player| player.is_behind))
+            "data-narrow": !self.canvas().is_wide, "data-behind": self.player.as_ref().is_some_and(Player::is_behind))
             .node_ref(self.size.node.clone());
         let Some((reading, board)) = &self.picture else { return stage.into() };
         let diagram = diagram::draw(reading, board, &props.marks);
@@ -132,13 +128,14 @@ impl Component for Stage {
         let Some(player) = &self.player else {
             return stage.child(caption.text(props.caption.clone())).child(diagram).into();
         };
-        let words = player.designed.is_by_steps().then(|| match player.track().is_by_steps() {
-            true => reading.headline.text.clone(),
-            false => {
-                "The model checker finds no such order of events now. This is a run under load."
-                    .to_owned()
-            }
-        });
+        let words =
+            player.designed.track().is_by_steps().then(|| match player.track().is_by_steps() {
+                true => reading.headline.text.clone(),
+                false => {
+                    "The model checker finds no such order of events now. This is a run under load."
+                        .to_owned()
+                }
+            });
         let words = words.or((!props.caption.is_empty()).then(|| props.caption.to_string()));
         let colour = if props.is_answer && !props.has_switch { Colour::Ink } else { Colour::Lost };
         stage
@@ -164,18 +161,15 @@ impl Stage {
     }
 
     fn wake(&mut self, ctx: &Context<Self>) {
-        if self.frame.is_none()
-            && self.player.as_ref().is_some_and(|player| player.is_playing || player.is_behind)
-        {
-            let link = ctx.link().clone();
-            self.frame = Some(request_animation_frame(move |_| link.send_message(Msg::Frame)));
+        if self.player.as_ref().is_some_and(|player| player.is_playing || player.is_behind()) {
+            self.frames.request(ctx.link().callback(|()| Msg::Frame));
         }
     }
 
     /// Reads the moment that is shown. The layout stays for as long as it fits.
     fn read(&mut self, props: &Props) {
         let reading = match &self.player {
-            Some(player) => Some(Reading::of(&player.track().frame(), Topic::Run)),
+            Some(player) => Some(reading(player)),
             None => Simulation::of_text(&props.text).ok().map(Reading::at_rest),
         };
         let (canvas, before) = (self.canvas(), self.picture.take());
@@ -199,7 +193,8 @@ impl Stage {
     /// The chart of a run, or the requests of a counterexample.
     fn evidence(&self, player: &Player, reading: &Reading, colour: Colour) -> Tag {
         let (canvas, is_by_steps) = (self.canvas(), player.track().is_by_steps());
-        let height = if player.designed.is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
+        let height =
+            if player.designed.track().is_by_steps() { 240.0 } else { canvas.pick(190.0, 150.0) };
         let area = Rect { height, ..self.size.area };
         tag!(svg, class: "picture review-evidence", role: "group", "aria-label": if is_by_steps { "Trace" } else { "Chart" }, height: height)
             .maybe(area.is_seen().then(|| match is_by_steps {
@@ -209,37 +204,30 @@ impl Stage {
     }
 
     fn transport(&self, ctx: &Context<Self>, player: &Player) -> Tag {
-        let (name, shape) = match player.is_playing {
-            true => ("Pause", "M4.5 3h2v10h-2zM9.5 3h2v10h-2z"),
-            false => (if player.is_at_end() { "Play again" } else { "Play" }, "M5 3l8 5-8 5z"),
-        };
-        let button = tag!(button, class: "icon", "aria-label": name, title: name)
-            .child(
-                tag!(svg, class: "icon-shape", viewBox: "0 0 16 16", "aria-hidden": "true")
-                    .child(tag!(path, d: shape)),
+        Transport {
+            track: player.track(),
+            is_playing: player.is_playing,
+            margins: chart::margins(self.canvas()),
+            step: if player.track().is_by_steps() { 1.0 } else { 0.25 },
+            on_toggle: ctx.link().callback(|()| Msg::Toggle),
+            on_seek: ctx.link().callback(Msg::Seek),
+        }
+        .draw()
+    }
+}
+
+fn reading(player: &Player) -> Reading {
+    match &player.clip().source {
+        Source::Steps(steps) => Reading::of(&steps.frame(), Topic::Run),
+        Source::Load(run) => {
+            let (model, state) = (Whiteboard(run.shift.model.clone()), &run.shift.state);
+            Reading::of_state(
+                &model,
+                state,
+                Headline::of(&model, state, None),
+                player.track().reached(),
             )
-            .clicked(ctx.link().callback(|_| Msg::Toggle));
-        let (whole, end) = (player.position as u32, player.track().end());
-        let (clock, position, step) = match player.track().is_by_steps() {
-            true => (format!("step {whole} of {}", end as u32), whole.into(), "1"),
-            false => (format!("{}:{:02}", whole / 60, whole % 60), player.position, "0.25"),
-        };
-        let seek = |event: InputEvent| {
-            Msg::Seek(event.target_unchecked_into::<HtmlInputElement>().value_as_number())
-        };
-        let ruler = tag!(input, "type": "range", "aria-label": "Moment", "aria-valuetext": clock.clone(), max: end, step: step,
-            style: format!("--share:{}%", length(100.0 * position / end.max(1.0))))
-            .value(kernel::decimal::fixed(position, 2).into())
-            .typed(ctx.link().callback(seek));
-        let clock = if player.position - player.reached() > 1.0 {
-            "Simulating…".to_owned()
-        } else {
-            clock
-        };
-        let (left, right) = chart::margins(self.canvas());
-        tag!(div, class: "review-transport", style: format!("--left:{}px;--right:{}px", length(left), length(right)))
-            .child(tag!(div).child(button).child(tag!(b).text(clock)))
-            .child(ruler)
+        }
     }
 }
 
@@ -264,26 +252,4 @@ fn switch(ctx: &Context<Stage>, player: &Player) -> Tag {
     tag!(div, class: "review-switch", role: "group", "aria-label": "Variant", hidden: !ctx.props().has_switch)
         .child(button(Variant::Designed, "As designed", false))
         .child(button(Variant::Fixed, "With the fix", player.fixed.is_none()))
-}
-
-/// Space plays and pauses, also on the open finding. Other controls keep their own use of it.
-fn listen_to_space(on_space: Callback<()>) -> EventListener {
-    const PLAYS: &str =
-        "body, main, .side, .dive h2, .review-transport input, .review-finding[data-open] > button";
-    EventListener::new_with_options(
-        &gloo::utils::document(),
-        "keydown",
-        EventListenerOptions::enable_prevent_default(),
-        move |event| {
-            let is_space = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == " ");
-            if is_space
-                && event
-                    .target_dyn_into::<Element>()
-                    .is_some_and(|target| target.matches(PLAYS) == Ok(true))
-            {
-                event.prevent_default();
-                on_space.emit(());
-            }
-        },
-    )
 }

@@ -1,5 +1,6 @@
-//! A shift with a playhead that can go back. It keeps a few checkpoints, so its memory is bounded.
+//! A run under load with a playhead that can go back. It keeps a few checkpoints, so its memory is bounded.
 
+use super::Track;
 use design_sim::case::{Ending, Move, SECOND, Shift};
 use design_sim::engine::SLICE;
 use design_sim::plan::nanos;
@@ -13,6 +14,9 @@ pub struct Playback {
     /// The playhead, in nanoseconds. The shift follows it by [`Playback::step`].
     pub target: u64,
     pub ending: Option<Ending>,
+    /// The last instant of the playhead, and whether the run goes on from there to its ending.
+    end: u64,
+    is_judged: bool,
     checkpoints: Vec<Shift>,
     /// The fingerprint of the state at each whole second so far.
     fingerprints: Vec<u64>,
@@ -30,8 +34,15 @@ impl Playback {
             shift,
             target,
             ending: None,
+            end: model.plan.last_request,
+            is_judged: true,
             rest: None,
         }
+    }
+
+    /// The first seconds of a run, without an operator.
+    pub fn excerpt(model: &Simulation, seed: u64, seconds: u64) -> Playback {
+        Playback { end: seconds * SECOND, is_judged: false, ..Playback::new(model, &[], seed, 0) }
     }
 
     /// The fingerprint of the state at a second, once the shift has come that far or has ended.
@@ -53,13 +64,13 @@ impl Playback {
     }
 
     pub fn is_at_end(&self) -> bool {
-        self.target == self.shift.model.plan.last_request || self.ending.is_some()
+        self.target == self.end || self.ending.is_some()
     }
 
     pub fn seek(&mut self, target: u64) {
-        self.target = target.min(self.shift.model.plan.last_request);
+        self.target = target.min(self.end);
         if self.target < self.shift.now() {
-            self.checkpoints.retain(|it| it.now() <= target);
+            self.checkpoints.retain(|checkpoint| checkpoint.now() <= target);
             self.shift.state.clone_from(&self.checkpoints.last().expect("the first is at 0").state);
             self.fingerprints.truncate((self.shift.now() / SECOND) as usize + 1);
             (self.rest, self.ending) = (None, None);
@@ -68,12 +79,13 @@ impl Playback {
 
     pub fn has_work(&self) -> bool {
         self.ending.is_none()
-            && (self.shift.now() + nanos(SLICE) <= self.target || self.is_at_end())
+            && (self.shift.now() + nanos(SLICE) <= self.target
+                || self.is_judged && self.is_at_end())
     }
 
     /// Simulates a slice of the work.
     pub fn step(&mut self) {
-        let end = self.shift.model.plan.last_request;
+        let end = self.end;
         let shift = if self.shift.now() < end {
             &mut self.shift
         } else {
@@ -87,6 +99,33 @@ impl Playback {
             self.ending = Some(shift.ending());
         } else if (end / CHECKPOINTS * self.checkpoints.len() as u64..end).contains(&shift.now()) {
             self.checkpoints.push(shift.clone());
+        }
+    }
+}
+
+impl Track for Playback {
+    fn position(&self) -> f64 {
+        self.target as f64 / 1e9
+    }
+
+    fn end(&self) -> f64 {
+        self.end as f64 / 1e9
+    }
+
+    fn move_to(&mut self, position: f64) {
+        self.seek((position * 1e9).round() as u64);
+    }
+
+    fn behind_at(&self) -> Option<f64> {
+        self.has_work().then(|| self.shift.now() as f64 / 1e9)
+    }
+
+    fn approach(&mut self, has_time: &dyn Fn() -> bool) {
+        while self.has_work() {
+            self.step();
+            if !has_time() {
+                break;
+            }
         }
     }
 }

@@ -3,33 +3,38 @@
 //! The world is the flows, the data, the run with its faults and goals, the outside providers, and the times that no
 //! designer chooses. The observer does the rest: a missing or early step shows as a lost write or an incomplete answer.
 
+mod faults;
+mod takeover;
+
+pub(super) use faults::abandoned;
+pub(super) use takeover::Takeover;
+
 use crate::engine::Engine;
 use crate::plan::{Action, Plan};
 use crate::system::observer::Anomalies;
-use design::edit::task::new_part;
+use design::edit::task::{frees_retries, frees_timeout, new_part};
 use design::values::setting_text;
 use design::{
-    Arrivals, Command, Design, Effect, Fault, Flow, Goals, Kind, Location, Part, Setting, Spread,
-    Step, Subject, Verb, Victim,
+    Arrivals, Design, Flow, Goals, Kind, Need, Part, Setting, Spread, Step, Verb, Victim,
 };
-use kernel::Span;
 use number_words::counted;
 
-/// A solution with the needs of its task, if it lacks any. A task that states none has those that its own steps keep.
+/// A solution with the needs of its task, if it lacks any. A task that states no order has those that its own steps keep.
 pub fn with_needs(solution: &Design, task: &Design) -> Option<Design> {
     let (mut solution, mut task) = (solution.clone(), task.clone());
-    if task.flows.iter().all(|flow| flow.needs.is_empty()) {
+    if !task.flows.iter().flat_map(|flow| &flow.needs).any(Need::is_order) {
         observe_needs(&mut task);
     }
     solution.adopt_needs(&task).then_some(solution)
 }
 
-/// Sends a few requests of each flow, and gives it all needs that none of them breaks.
+/// Sends a few requests of each flow, and gives it each order that none of them breaks.
 fn observe_needs(task: &mut Design) {
     (task.run.seconds, task.run.faults) = (1, Vec::new());
     for at in 0..task.flows.len() {
-        let needs = task.possible_needs(&task.flows[at]);
+        let mut needs = task.possible_needs(&task.flows[at]);
         let flow = &mut task.flows[at];
+        needs.retain(|need| need.is_order() || flow.needs.contains(need));
         (flow.needs, flow.rate, flow.arrivals) =
             (needs, flow.rate.clamp(1.0, 20.0), Arrivals::Steady);
     }
@@ -40,33 +45,11 @@ fn observe_needs(task: &mut Design) {
     }
 }
 
-/// The first rule of a task that a solution breaks, as a sentence.
+/// The first rule of a task that a solution breaks, as a sentence. It needs no run, so an editor can ask at each edit.
 pub fn foul(solution: &Design, task: &Design) -> Option<String> {
     let fixed = |what: &str| Some(format!("The task fixes {what}."));
-    let anywhere = |flow: &Flow| {
-        let mut flow =
-            Flow { to: None, via: None, has_deadline: false, needs: Vec::new(), ..flow.clone() };
-        // What an operator may set for a while, a solution may set for good.
-        for command in task.commands(Subject::Flow(flow.name.clone())) {
-            match command {
-                Command::Retries(_) => {
-                    (flow.retries, flow.backoff, flow.backoff_cap) = (0, None, None)
-                }
-                Command::Timeout(_) => flow.timeout = Span::ZERO,
-                _ => {}
-            }
-        }
-        flow
-    };
-    if let Some(flow) = task
-        .flows
-        .iter()
-        .find(|flow| !solution.flows.iter().any(|it| anywhere(it) == anywhere(flow)))
-    {
-        return fixed(&format!(
-            "the flow “{}”: only its endpoint, load balancer and deadline may change",
-            flow.name
-        ));
+    if let Some(foul) = task.flows.iter().find_map(|flow| flow_foul(solution, task, flow)) {
+        return Some(foul);
     }
     if !solution.flows.iter().map(|it| &it.name).eq(task.flows.iter().map(|it| &it.name)) {
         return fixed("the flows and their order");
@@ -105,7 +88,38 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| takes_foul(solution, task))
         .or_else(|| connections_foul(solution, task))
         .or_else(|| path_foul(solution, task))
-        .or_else(|| task.run.faults.iter().find_map(|fault| fault_foul(solution, task, fault)))
+        .or_else(|| faults::moved(solution, task))
+}
+
+/// The rule that only the calls of a solution show it to break. It must have no [`foul`].
+pub fn takeover(solution: &Design, task: &Design) -> Option<String> {
+    let mut runs = Takeover::new(solution, task)?;
+    while runs.advance() {}
+    runs.foul()
+}
+
+fn flow_foul(solution: &Design, task: &Design, given: &Flow) -> Option<String> {
+    let (has_retries, has_timeout) = (frees_retries(task, given), frees_timeout(task, given));
+    let is_kept = |own: &Flow| {
+        let Flow { to, via, has_deadline, is_internal, needs, .. } = given.clone();
+        let mut own = Flow { to, via, has_deadline, is_internal, needs, ..own.clone() };
+        if has_retries {
+            (own.retries, own.backoff, own.backoff_cap) =
+                (given.retries, given.backoff, given.backoff_cap);
+        }
+        if has_timeout {
+            own.timeout = given.timeout;
+        }
+        own == *given
+    };
+    (!solution.flows.iter().any(is_kept)).then(|| {
+        format!(
+            "The task fixes the flow “{}”: only its endpoint, load balancer{}{} and deadline may change.",
+            given.name,
+            if has_timeout { ", timeout" } else { "" },
+            if has_retries { ", retries, backoff" } else { "" },
+        )
+    })
 }
 
 /// The rule that a solution breaks by giving jobs up, or by never getting to their writes.
@@ -294,76 +308,4 @@ fn duties(design: &Design) -> Vec<(u64, Vec<(&str, bool)>)> {
         (work, data)
     };
     plan.sources.iter().map(|source| duty(source.op)).collect()
-}
-
-/// A part that a fault names must go on doing its job, or a copy under another name would dodge the fault.
-fn fault_foul(solution: &Design, task: &Design, fault: &Fault) -> Option<String> {
-    let name = match &fault.victim {
-        Victim::Part(name) => name,
-        Victim::Region(region) if fault.effect == Effect::Kill => {
-            return region_foul(solution, task, region);
-        }
-        _ => return None,
-    };
-    let is_there = |flow: &Flow| {
-        flow.via.as_ref() == Some(name) || flow.to.as_ref().is_some_and(|to| to.service == *name)
-    };
-    let lives_there =
-        |design: &Design, data: &str| design.home(data).is_some_and(|it| it.name == *name);
-    let flows =
-        task.flows.iter().zip(&solution.flows).all(|(was, is)| !is_there(was) || is_there(is));
-    let kind = task.part(name)?.kind;
-    // A third party's data cannot move, and a missing write of it is lost. So an unfinished design is no foul.
-    let is_observed = |data: &String| {
-        kind == Kind::Outside
-            && task.run.goals.lost == Some(0)
-            && task.flows.iter().any(|flow| flow.writes.contains(data))
-    };
-    let data =
-        task.data.iter().map(|data| &data.name).all(|data| {
-            !lives_there(task, data) || lives_there(solution, data) || is_observed(data)
-        });
-    let is_used = |design: &Design| {
-        design.steps().any(|step| {
-            step.verb.parts().any(|part| part == name)
-                || design.targets(&step.verb).any(|to| to.service == *name)
-        })
-    };
-    let is_demoted = is_used(&one_path(task, false)) && !is_used(&one_path(solution, false));
-    let is_replaced = (!is_used(solution) || is_demoted)
-        && !solution.flows.iter().any(is_there)
-        && solution.parts.iter().any(|it| it.kind == kind && task.part(&it.name).is_none());
-    (!flows || !data || is_replaced).then(|| {
-        format!("A fault of the task strikes “{name}”, so that component must keep its job.")
-    })
-}
-
-/// What dies with a region may spread to others. It must not move away, because nobody knows which region will die.
-fn region_foul(solution: &Design, task: &Design, region: &str) -> Option<String> {
-    fn entry<'a>(design: &'a Design, flow: &Flow) -> Option<&'a Part> {
-        design.part(&flow.to.as_ref()?.service)
-    }
-    let is_there = |part: &Part| match &part.location {
-        _ if part.kind.is_managed() => false,
-        Location::Each => true,
-        Location::First => task.region(Some(region)) == 0,
-        Location::Region(own) => own == region,
-    };
-    let entries = task
-        .flows
-        .iter()
-        .zip(&solution.flows)
-        .map(|(was, is)| entry(task, was).zip(entry(solution, is)));
-    let homes = task.data.iter().map(|data| task.home(&data.name).zip(solution.home(&data.name)));
-    let spreadable = task.parts.iter().filter(|part| part.kind.can_spread());
-    let namesakes = spreadable.map(|part| Some(part).zip(solution.part(&part.name)));
-    let (_, moved) = entries
-        .chain(homes)
-        .chain(namesakes)
-        .flatten()
-        .find(|(was, is)| is_there(was) && !is_there(is))?;
-    Some(format!(
-        "A fault of the task strikes the region “{region}”, so “{}” must keep machines there.",
-        moved.name
-    ))
 }

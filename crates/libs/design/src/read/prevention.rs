@@ -1,0 +1,64 @@
+//! The table `prevent`: how the third act of a case differs from its design.
+
+use super::syntax::{self, Entry};
+use super::{Reader, find, normalized};
+use crate::mistake::{Mistake, Place};
+use crate::schema::{Design, Prevention, Run};
+use crate::write::entry_lines;
+
+const KEYS: [&str; 7] = ["seconds", "faults", "goals", "parts", "data", "endpoints", "flows"];
+
+/// The name of the design's table that a key changes.
+fn changed_table(key: &str) -> Option<&'static str> {
+    KEYS[3..].iter().copied().find(|table| *table == key)
+}
+
+impl<'a> Reader<'a> {
+    /// Names are not checked here, so that a design stays valid while it is edited.
+    pub(super) fn prevention(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
+        let (mut own, mut tables) = (Reader::default(), Vec::new());
+        for field in table.fields("key", &KEYS)? {
+            match changed_table(field.key) {
+                Some(name) => tables.push((name, entry_lines(field)?)),
+                None => own.run_field(field)?,
+            }
+        }
+        let prevention = Prevention { run: own.design.run, tables };
+        self.design.prevention = (prevention != Prevention::default()).then_some(prevention);
+        Ok(())
+    }
+}
+
+impl Design {
+    /// The valid design that results from laying the table `prevent` over this one. `text` is this design's file.
+    pub fn read_prevention(&self, text: &str) -> Result<Design, Mistake> {
+        let text = normalized(text);
+        let root = syntax::parse(&text)?;
+        let root = Entry::root(&text, &root);
+        let Some(table) = find(root, "prevent")? else { return Ok(self.clone()) };
+        let Run { network, regions, distance, .. } = self.run.clone();
+        let design = Design {
+            parts: Vec::new(),
+            data: Vec::new(),
+            endpoints: Vec::new(),
+            flows: Vec::new(),
+            run: Run { network, regions, distance, ..Run::default() },
+            case: Vec::new(),
+            prevention: None,
+            ..self.clone()
+        };
+        let mut reader = Reader { design, marks: Vec::new() };
+        for key in KEYS {
+            let Some(mut field) = find(root.overlaid(table), key)? else { continue };
+            field.key = key;
+            match changed_table(key) {
+                Some(_) => reader.top_field(field)?,
+                None => {
+                    reader.marks.push((Place::Run, key, field.offset));
+                    reader.run_field(field)?;
+                }
+            }
+        }
+        reader.finish(&text)
+    }
+}

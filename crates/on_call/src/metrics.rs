@@ -1,0 +1,125 @@
+//! What monitoring measures: the pager's charts, those of each kind of component, and the alert.
+
+use design::Kind;
+use design_sim::case::{SECOND, Shift, Stop};
+use design_sim::gauges::timeline::Quantity::{self, *};
+use design_sim::plan::Plan;
+use design_sim::system::events::Wrong;
+use lab_kit::measure::numbers::counted;
+use std::ops::Range;
+
+/// The time over which an alert is measured.
+const ALERT_WINDOW: u64 = 5 * SECOND;
+
+/// The quantity of an SLO that neither errors nor latency show.
+fn of_slo(plan: &Plan) -> Option<Quantity> {
+    let goals = &plan.goals;
+    goals
+        .duplicates
+        .map(|_| Cases(Wrong::Duplicate))
+        .or(goals.lag.map(|_| OldestJob))
+        .or(goals.stale.map(|_| Cases(Wrong::Stale)))
+}
+
+pub fn of_pager(plan: &Plan) -> Vec<Quantity> {
+    [ErrorRate(None), P99(None)].into_iter().chain(of_slo(plan)).collect()
+}
+
+/// Only the kind chooses them, so the choice gives no cause away.
+pub fn of_stop(plan: &Plan, stop: Stop) -> Vec<Quantity> {
+    let id = match stop {
+        Stop::Flow(id) => return vec![FlowAnswers(id), ErrorRate(Some(id)), P99(Some(id))],
+        Stop::Part(id) => id,
+    };
+    let waiting = Waiting(Some(id));
+    let saturation: &[Quantity] = match plan.site(id).kind {
+        Kind::Service | Kind::LoadBalancer => &[Busy(id), Threads(id), waiting, Machines(id)],
+        Kind::Store => &[Busy(id), waiting, TooLate(id), Machines(id)],
+        Kind::Cache => &[HitRatio(id), Machines(id)],
+        Kind::Queue => &[waiting, OldestJob],
+        Kind::Gateway => &[Connections(id), Machines(id)],
+        Kind::Outside | Kind::Blobs => &[InFlight(id)],
+    };
+    [&[Calls(id), CallErrors(id), Latency(id)], saturation].concat()
+}
+
+/// The mean of the samples so far that lie within a time.
+pub fn mean(shift: &Shift, quantity: Quantity, time: Range<u64>) -> Option<f64> {
+    let samples = shift.state.gauges.0.timeline.samples.iter();
+    let within = samples.filter(|sample| time.contains(&(sample.end - 1)));
+    let values = within.map(|sample| quantity.of(sample)).filter(|value| !value.is_nan());
+    let (sum, count) = values.fold((0.0, 0.0), |(sum, count), value| (sum + value, count + 1.0));
+    (count > 0.0).then(|| sum / count)
+}
+
+/// The level before the first fault. A case without a fault was never normal.
+pub fn normal(shift: &Shift, quantity: Quantity) -> Option<f64> {
+    let first = shift.model.plan.outages.iter().map(|fault| fault.at).min()?;
+    // A run begins with a warm-up, and a fault shows in the sample that ends with its start.
+    let level = mean(shift, quantity, first / 3..first.saturating_sub(1))?;
+    let is_count = matches!(quantity, Waiting(_) | InFlight(_) | Connections(_) | Machines(_));
+    Some(if is_count { level.round() } else { level })
+}
+
+/// What the alert at a second says, once the shift has come that far.
+pub fn alert(shift: &Shift, second: u32) -> Option<String> {
+    let at = Some(u64::from(second) * SECOND).filter(|at| *at <= shift.now())?;
+    let level = |quantity| mean(shift, quantity, at.saturating_sub(ALERT_WINDOW)..at);
+    let (Some(failures), Some(answers)) = (level(Failures), level(Answers)) else {
+        return Some("Nothing is measured yet".to_owned());
+    };
+    let errors = match failures + answers {
+        0.0 => "No request gets a response".to_owned(),
+        ended => {
+            let (rate, seconds) = (ErrorRate(None).write(failures / ended), ALERT_WINDOW / SECOND);
+            format!("Error rate {rate} over {seconds}\u{a0}s")
+        }
+    };
+    let sample = shift.state.gauges.0.timeline.at(at)?;
+    let other = of_slo(&shift.model.plan).filter(|quantity| quantity.of(sample) > 0.0);
+    Some(match other.or((failures == 0.0 && answers > 0.0).then_some(P99(None))) {
+        Some(twice @ Cases(Wrong::Duplicate)) => {
+            format!("{errors}, {}", counted(twice.of(sample) as u64, "duplicate"))
+        }
+        Some(other) => format!("{errors}, {} {}", other.name(), other.write(other.of(sample))),
+        None => errors,
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::cases;
+    use labs_whiteboard::for_on_call::Playback;
+
+    #[test]
+    fn each_cause_shows_in_a_chart_of_a_component_by_the_alert() {
+        let telling = [
+            ("redis", "calls"),
+            ("cache", "hit ratio"),
+            ("posts", "mean latency"),
+            ("cards", "calls"),
+            ("db", "calls"),
+            ("tables", "queue depth"),
+            ("gateway", "in service"),
+            ("network", "mean latency"),
+        ];
+        for ((key, case), (name, chart)) in cases().zip(telling) {
+            let mut playback = Playback::new(&case.model, &[], 1, case.alert);
+            playback.catch_up();
+            let (shift, now) = (&playback.shift, playback.target);
+            let part = (0..).find(|part| case.model.part_name(*part) == name).unwrap();
+            let charts = of_stop(&case.model.plan, Stop::Part(part));
+            let quantity = charts.into_iter().find(|quantity| quantity.name() == chart).unwrap();
+            let ratio = mean(shift, quantity, now - ALERT_WINDOW..now).unwrap()
+                / normal(shift, quantity).unwrap();
+            assert!(ratio.max(1.0 / ratio) > 2.0, "{key}: {ratio}");
+            let alert = alert(shift, case.alert).unwrap();
+            assert!(
+                alert.starts_with("Error rate ") && !alert.contains("rate 0"),
+                "{key}: {alert}"
+            );
+            assert_eq!(alert.contains("duplicates"), key == "twilio-2013");
+        }
+    }
+}

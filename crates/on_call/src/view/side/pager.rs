@@ -1,0 +1,83 @@
+//! The side during an incident: what a pager shows, the player's actions, and the hints.
+
+use super::{Side, disclaimer, paragraph};
+use crate::metrics;
+use crate::view::inspector::action;
+use crate::view::session::Press;
+use design_sim::case::{ActionId, Change, clock};
+use widgets::tag;
+use widgets::tag::Tag;
+
+/// A line of a log.
+fn entry(second: u32, text: &str) -> Tag {
+    tag!(li)
+        .child(tag!(span, class: "empty").text(clock(second)))
+        .child(tag!(span).text(text.to_owned()))
+}
+
+fn log(name: &'static str, entries: Vec<Tag>) -> Tag {
+    tag!(section, hidden: entries.is_empty())
+        .child(tag!(h2).text(name))
+        .child(tag!(ul, class: "oc-log").children(entries))
+}
+
+impl Side<'_> {
+    pub(super) fn pager(&self) -> Tag {
+        let (session, case) = (self.session, self.session.case());
+        let design = &case.model.design;
+        let alert = metrics::alert(&session.playback.shift, case.alert);
+        let alert = tag!(p, class: "oc-alert")
+            .child(tag!(b).text(format!("Alert at {}", clock(case.alert))))
+            .text(format!(" {}", alert.as_deref().unwrap_or("")));
+        let head = self
+            .head("", if design.title.is_empty() { "An outage" } else { &design.title })
+            .child(alert)
+            .maybe(paragraph(None, &design.about));
+        let changes =
+            case.changes.iter().filter(|change| change.at <= session.address.at.max(case.alert));
+        let moves =
+            session.address.moves.iter().map(|made| entry(made.at, case.button(made.action)));
+        let again = self.button("plain", "Start again", Press::Again);
+        let body = tag!(div, class: "oc-body")
+            .child(self.slos())
+            .child(log("Recent changes", changes.map(|change| self.change(change)).collect()))
+            .child(log("Actions", moves.collect()).child(tag!(p).child(again)))
+            .child(self.hints())
+            .maybe(disclaimer(case));
+        self.column("pager", head, body)
+    }
+
+    fn change(&self, change: &Change) -> Tag {
+        let case = self.session.case();
+        entry(change.at, &change.text).maybe(change.rollback.map(|rollback| {
+            let name = format!("{}: takes {} s", case.button(rollback), case.duration(rollback));
+            action(self.session, self.send, rollback, Some(name), false).text("Roll back")
+        }))
+    }
+
+    /// The last hint is the file's own actions.
+    fn hints(&self) -> Tag {
+        let (session, case) = (self.session, self.session.case());
+        let given = case.hints.iter().take(session.hints).map(|hint| tag!(li).text(hint.clone()));
+        let candidate = |id: ActionId| {
+            action(session, self.send, id, None, false)
+                .text(format!("{} ", case.button(id)))
+                .child(tag!(small).text(format!("takes {} s", case.duration(id))))
+        };
+        let shortlist = session.has_shortlist().then(|| {
+            tag!(div, class: "oc-choices")
+                .children((0..case.buttons.len() as ActionId).map(candidate))
+        });
+        let more = match session.hints {
+            asked if asked == case.hints.len() => "Last hint: a short list of actions",
+            0 => "Get a hint",
+            _ => "Get another hint",
+        };
+        tag!(section)
+            .child(
+                tag!(ol, class: "oc-effects", "aria-label": "Hints", "aria-live": "polite")
+                    .children(given),
+            )
+            .child(shortlist.unwrap_or_else(|| tag!(p).child(self.button("", more, Press::Hint))))
+    }
+}
