@@ -74,13 +74,16 @@ fn first_effect(key: &str, link: &str) -> String {
 }
 
 #[test]
-fn verbs_alone_win_each_case_but_no_verb_used_on_everything() {
+fn verbs_alone_win_each_case_but_scaling_or_throttling_everything_does_not() {
     for ((key, case), (pinned, link)) in cases().zip(WINS) {
         assert_eq!(key, pinned);
         assert!(link.split(',').all(|name| name.contains('.')), "{link}");
         let trials = Trials::new(&case);
         assert!(trials.is_won(&case.read_moves(link).unwrap(), 0), "#/lab/on-call/{key}?do={link}");
-        for Way { name, moves, .. } in case.blanket_ways() {
+        // `faultline design judge` also tries the other verbs, and all seeds.
+        let is_tried =
+            |way: &Way| ["scaling", "throttling"].iter().any(|verb| way.name.starts_with(verb));
+        for Way { name, moves, .. } in case.blanket_ways().into_iter().filter(is_tried) {
             let link = case.write_moves(&moves);
             assert!(!trials.is_won(&moves, 0), "{name}: #/lab/on-call/{key}?do={link}");
         }
