@@ -8,9 +8,6 @@ use design_sim::system::events::Wrong;
 use lab_kit::measure::numbers::counted;
 use std::ops::Range;
 
-/// The time over which an alert is measured.
-const ALERT_WINDOW: u64 = 5 * SECOND;
-
 /// The quantity of an SLO that neither errors nor latency show.
 fn of_slo(plan: &Plan) -> Option<Quantity> {
     let goals = &plan.goals;
@@ -44,7 +41,7 @@ pub fn of_stop(plan: &Plan, stop: Stop) -> Vec<Quantity> {
 }
 
 /// The mean of the samples so far that lie within a time.
-pub fn mean(shift: &Shift, quantity: Quantity, time: Range<u64>) -> Option<f64> {
+fn mean(shift: &Shift, quantity: Quantity, time: Range<u64>) -> Option<f64> {
     let samples = shift.state.gauges.0.timeline.samples.iter();
     let within = samples.filter(|sample| time.contains(&(sample.end - 1)));
     let values = within.map(|sample| quantity.of(sample)).filter(|value| !value.is_nan());
@@ -64,18 +61,14 @@ pub fn normal(shift: &Shift, quantity: Quantity) -> Option<f64> {
 /// What the alert at a second says, once the shift has come that far.
 pub fn alert(shift: &Shift, second: u32) -> Option<String> {
     let at = Some(u64::from(second) * SECOND).filter(|at| *at <= shift.now())?;
-    let level = |quantity| mean(shift, quantity, at.saturating_sub(ALERT_WINDOW)..at);
-    let (Some(failures), Some(answers)) = (level(Failures), level(Answers)) else {
+    let Some(sample) = shift.state.gauges.0.timeline.at(at) else {
         return Some("Nothing is measured yet".to_owned());
     };
+    let (failures, answers) = (Failures.of(sample), Answers.of(sample));
     let errors = match failures + answers {
         0.0 => "No request gets a response".to_owned(),
-        ended => {
-            let (rate, seconds) = (ErrorRate(None).write(failures / ended), ALERT_WINDOW / SECOND);
-            format!("Error rate {rate} over {seconds}\u{a0}s")
-        }
+        ended => format!("Error rate {}", ErrorRate(None).write(failures / ended)),
     };
-    let sample = shift.state.gauges.0.timeline.at(at)?;
     let other = of_slo(&shift.model.plan).filter(|quantity| quantity.of(sample) > 0.0);
     Some(match other.or((failures == 0.0 && answers > 0.0).then_some(P99(None))) {
         Some(twice @ Cases(Wrong::Duplicate)) => {
@@ -111,7 +104,7 @@ mod tests {
             let part = (0..).find(|part| case.model.part_name(*part) == name).unwrap();
             let charts = of_stop(&case.model.plan, Stop::Part(part));
             let quantity = charts.into_iter().find(|quantity| quantity.name() == chart).unwrap();
-            let ratio = mean(shift, quantity, now - ALERT_WINDOW..now).unwrap()
+            let ratio = mean(shift, quantity, now - 5 * SECOND..now).unwrap()
                 / normal(shift, quantity).unwrap();
             assert!(ratio.max(1.0 / ratio) > 2.0, "{key}: {ratio}");
             let alert = alert(shift, case.alert).unwrap();

@@ -207,3 +207,12 @@ fn jobs_that_are_held_back_for_ever_win_no_incident() {
     assert_eq!(missed, ["No write is left in a queue"]);
     assert!(!ending.is_won && ending.harm.lost == 0);
 }
+
+#[test]
+fn an_owner_finds_a_defect_once_and_only_where_a_fault_lasts() {
+    let (_, case) = cases().find(|(key, _)| *key == "slack-2021").unwrap();
+    let moves = "network.escalate:0,web.throttle-60:0,network.escalate:0,web.escalate:0";
+    let moves = case.read_moves(moves).unwrap();
+    let found = [0, 1, 2, 3].map(|nth| case.finds_defect(&moves, nth));
+    assert_eq!(found, [Some(true), None, Some(false), Some(false)]);
+}

@@ -3,7 +3,7 @@
 use super::session::{Panel, Session};
 use crate::address::Act;
 use crate::metrics;
-use design_sim::case::{Case, Change, SECOND, Shift, Stop, clock};
+use design_sim::case::{Case, Change, Move, SECOND, Shift, Stop, clock};
 use design_sim::gauges::timeline::{Quantity, Timeline};
 use design_sim::plan::Caller;
 use kernel::Tone;
@@ -126,12 +126,21 @@ fn compared(
     charts.filter(|_| !runs.is_empty()).map(row).collect()
 }
 
-/// Changes lie close together, so a long text stands only in the side.
-fn change_label(case: &Case, change: &Change) -> String {
+/// Marks lie close together, so a long text stands only in the side. Actions need the room more than changes do.
+fn change_label(session: &Session, change: &Change) -> String {
     match change.part {
+        _ if !session.address.moves.is_empty() => "change".to_owned(),
         _ if change.text.chars().count() <= LABEL_MAX => change.text.clone(),
-        Some(part) => format!("{} changed", case.model.part_name(part)),
+        Some(part) => format!("{} changed", session.case().model.part_name(part)),
         None => "change".to_owned(),
+    }
+}
+
+/// Such as “auth: retries 1”.
+fn move_label(case: &Case, made: Move) -> String {
+    match case.action_name(made.action).rsplit_once('.') {
+        Some((subject, verb)) => format!("{subject}: {}", verb.replace('-', " ")),
+        None => case.action_name(made.action).to_owned(),
     }
 }
 
@@ -153,9 +162,9 @@ fn marks(session: &Session) -> Vec<(u64, Tone, String)> {
     let moves = session.address.moves.iter();
     let deadline = case.deadline().filter(|second| *second <= case.seconds());
     changes
-        .map(|change| (change.at, Tone::Lock, change_label(case, change)))
+        .map(|change| (change.at, Tone::Lock, change_label(session, change)))
         .chain([(case.alert, Tone::Wait, "alert".to_owned())])
-        .chain(moves.map(|made| (made.at, Tone::Plain, case.button(made.action).to_owned())))
+        .chain(moves.map(|made| (made.at, Tone::Plain, move_label(case, *made))))
         .chain(deadline.map(|second| (second, Tone::Lost, "deadline".to_owned())))
         .map(|(second, tone, text)| (u64::from(second) * SECOND, tone, text))
         .collect()

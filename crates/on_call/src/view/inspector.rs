@@ -2,7 +2,7 @@
 
 use super::board;
 use super::session::{Press, Session};
-use design_sim::case::{ActionId, Choice, Control, Stop};
+use design_sim::case::{ActionId, Choice, Control, Stop, clock};
 use design_sim::plan::{FlowId, PartId};
 use design_sim::simulation::kind_label;
 use widgets::tag;
@@ -54,7 +54,9 @@ fn status(session: &Session) -> Tag {
     let words = match under_way {
         Some((made, left)) => format!("{}: {left}\u{a0}s to go", case.button(made.action)),
         None if session.address.at < case.alert => "The alert has not come yet.".to_owned(),
-        None if session.is_playing => "You do one thing at a time.".to_owned(),
+        None if session.is_playing => {
+            format!("{} · You do one thing at a time.", clock(session.address.at))
+        }
         None => "The clock stands until you act or press Play.".to_owned(),
     };
     let done = under_way.map(|(made, left)| 100 - 100 * left / case.duration(made.action));

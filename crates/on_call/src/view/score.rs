@@ -1,6 +1,8 @@
 //! The figures of a win, before and after.
 
 use super::session::Session;
+use design_sim::case::SECOND;
+use design_sim::gauges::timeline::Quantity;
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -13,15 +15,29 @@ fn figure(label: &str, before: Option<&str>, after: &str) -> Tag {
         .child(tag!(dd).maybe(before).child(tag!(b).text(after.to_owned())))
 }
 
-/// At the alert, and at the end.
+/// The charts at the alert and at the end. A figure is left out if it is the same, or missing once.
 fn of_incident(session: &Session) -> Option<Vec<Tag>> {
     let (case, ending) = (session.case(), session.ending().filter(|ending| ending.is_won)?);
-    let time = case
-        .time_to_recover(ending)
-        .map(|time| figure("Time to recover", None, &format!("{time} s")));
-    let changes = case.before_and_after(ending);
-    let changes = changes.iter().map(|each| figure(each.label, Some(&each.before), &each.after));
-    Some(time.into_iter().chain(changes).collect())
+    let time = ending.well_at.map(|at| format!("{} s", at.saturating_sub(case.alert)));
+    let time = time.map(|time| figure("Time to recover, from the alert", None, &time));
+    let change = |(label, quantity): (&str, Quantity)| {
+        let [before, after] = [case.alert, case.seconds()].map(|second| {
+            let sample = ending.timeline.at(u64::from(second) * SECOND);
+            sample.map(|sample| quantity.of(sample)).filter(|value| !value.is_nan())
+        });
+        let (before, after) = before.zip(after)?;
+        // Only responses have a latency, so the few quick ones of an outage can look better than all.
+        let misleads = quantity == Quantity::P99(None) && before < after;
+        let [before, after] = [before, after].map(|value| quantity.write(value));
+        (before != after && !misleads).then(|| figure(label, Some(&before), &after))
+    };
+    let charts = [
+        ("Error rate", Quantity::ErrorRate(None)),
+        ("Throughput", Quantity::Answers),
+        ("Consumer lag", Quantity::OldestJob),
+        ("p99 latency", Quantity::P99(None)),
+    ];
+    Some(time.into_iter().chain(charts.into_iter().filter_map(change)).collect())
 }
 
 /// Each SLO that the task misses, and the solution's figure under the same seed.

@@ -6,7 +6,7 @@ use design_sim::plan::{Action, Caller, FlowId, OpId, PartId};
 use design_sim::simulation::machine_label;
 use design_sim::system::controls::Duty;
 use kernel::Span;
-use lab_kit::measure::numbers::{amount, count, counted, seconds};
+use lab_kit::measure::numbers::{amount, count, counted, duration, seconds};
 use labs_whiteboard::for_on_call::sentence;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -111,7 +111,8 @@ fn of_part(shift: &Shift, id: PartId) -> Settings {
         "Size",
         format!("{machines} of {}", counted(system.cores(plan, id).machines as u64, "core")),
     );
-    let work = ("Usual time of a call", seconds(part.span(Setting::Work)));
+    let work =
+        ("Usual time of a call", duration(part.span(Setting::Work).as_micros() as f64 / 1e6));
     let number = |label, setting| (label, count(part.get(setting)));
     let switch = |label, stopped: u32, words: Option<String>| {
         (label, words.filter(|_| stopped >> id & 1 == 0).unwrap_or_else(|| "off".to_owned()))

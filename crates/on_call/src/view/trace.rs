@@ -81,9 +81,16 @@ fn subject(shift: &Shift, stop: Stop) -> (String, Vec<Rc<Trace>>) {
         Some((_, took)) => format!("Its response takes {}.", time(took)),
         None => "It has no response yet.".to_owned(),
     };
+    let rest =
+        (end(&trace) - trace.sent).saturating_sub(trace.answer.map_or(u64::MAX, |(_, took)| took));
+    let rest = if rest > SECOND {
+        format!(" Work for it goes on for {}.", time(rest))
+    } else {
+        String::new()
+    };
     let (flow, sent) = (model.flow_name(trace.flow), clock((trace.sent / SECOND) as u32));
     (
-        format!("One of the worst requests at {name}: “{flow}”, sent at {sent}. {result}"),
+        format!("One of the worst requests at {name}: “{flow}”, sent at {sent}. {result}{rest}"),
         vec![trace],
     )
 }

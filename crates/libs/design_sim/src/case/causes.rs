@@ -35,7 +35,7 @@ pub static CAUSES: [Cause; 13] = [
     cause(
         "missing-idempotency",
         "Missing idempotency",
-        "A retry repeats a step that has already taken effect.",
+        "A step is not safe to repeat, and nothing detects a retry of it.",
     ),
     cause(
         "network-partition",

@@ -3,7 +3,6 @@
 mod causes;
 mod changes;
 pub mod fairness;
-mod figures;
 mod menu;
 mod pace;
 mod prevention;
@@ -14,7 +13,6 @@ mod verbs;
 
 pub use causes::{CAUSES, Cause};
 pub use changes::Change;
-pub use figures::Figure;
 pub use menu::{Choice, Control};
 pub use prevention::Grafted;
 pub use shift::{Ending, Shift};
@@ -127,6 +125,22 @@ impl Case {
             Some(Move { action, at })
         };
         moves.into_iter().map_while(next).take(MOVES_MAX).collect()
+    }
+
+    /// If a move is an escalation, whether the owner finds a fault that no earlier escalation has ended.
+    pub fn finds_defect(&self, moves: &[Move], nth: usize) -> Option<bool> {
+        let repair = |made: &Move| {
+            let entry = self.verbs.entry(made.action)?;
+            let Operation::Repair(part) = entry.operation else { return None };
+            Some((part, u64::from(made.at + entry.takes) * SECOND))
+        };
+        let (part, now) = repair(&moves[nth])?;
+        let earlier = moves[..nth].iter().filter_map(repair).rfind(|(other, _)| *other == part);
+        Some(self.model.plan.outages.iter().any(|fault| {
+            pace::struck(fault.trouble) == Some(part)
+                && (earlier.map_or(0, |(_, at)| at)..=now).contains(&fault.at)
+                && fault.lasts.is_none_or(|lasts| fault.at + lasts > now)
+        }))
     }
 
     pub fn button(&self, action: ActionId) -> &str {

@@ -1,7 +1,7 @@
 //! What would have happened otherwise: runs of one seed with other moves.
 
 use super::fairness::PAUSE;
-use super::{ActionId, Case, Ending, Move, Shift, clock};
+use super::{ActionId, Case, Ending, Move, SECOND, Shift, clock};
 use crate::gauges::timeline::Quantity;
 use crate::plan::{OpId, Operation, PartId};
 use design::{Command, Share};
@@ -11,6 +11,8 @@ use number_words::count;
 const NOISE: (u32, f64) = (3, 0.05);
 /// A queue of up to so many calls is no overload.
 const SHORT_QUEUE: u32 = 10;
+/// The seconds over which its depth is averaged.
+const STRETCH: u32 = 6;
 
 /// The runs of a review, which are simulated one after the other.
 pub struct Review {
@@ -141,6 +143,20 @@ impl Review {
             count(own),
             count(other)
         ))
+    }
+}
+
+impl Ending {
+    /// The mean of a chart just before a second. It is NaN where the chart has a gap.
+    fn mean(&self, quantity: Quantity, second: u32) -> f64 {
+        let end = u64::from(second) * SECOND;
+        let samples = self.timeline.samples.iter().rev().filter(|sample| sample.end <= end);
+        let count = (u64::from(STRETCH) * SECOND).div_ceil(self.timeline.interval) as usize;
+        let values =
+            samples.take(count).map(|sample| quantity.of(sample)).filter(|value| !value.is_nan());
+        let (sum, count) =
+            values.fold((0.0, 0.0), |(sum, count), value| (sum + value, count + 1.0));
+        sum / count
     }
 }
 

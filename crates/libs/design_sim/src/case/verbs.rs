@@ -108,8 +108,8 @@ impl Builder<'_> {
     fn component(&mut self, part: PartId) {
         let (site, name) = (self.plan.site(part), self.name);
         if site.kind.is_managed() {
-            self.row(Verb::Restart, "Another company runs it, so you cannot restart it.");
-            self.row(Verb::Scale, "Another company runs it, so you cannot scale it.");
+            self.row(Verb::Restart, "Only its owner can.");
+            self.row(Verb::Scale, "Only its owner can.");
         } else {
             self.row(
                 Verb::Restart,

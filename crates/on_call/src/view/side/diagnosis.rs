@@ -38,12 +38,15 @@ impl Side<'_> {
     pub(super) fn pattern(&self) -> Option<Tag> {
         let (case, named) = (self.session.case(), self.session.address.cause);
         let verdict = named.zip(case.causes.first()).map(|(named, main)| {
-            let (tone, words) = match case.causes.contains(&named) {
-                true => ("tone-ok", format!("✓ The diagnosis is right: {}.", named.name)),
-                false => (
-                    "tone-lost",
-                    format!("✕ The diagnosis is wrong: {}. The cause: {}.", named.name, main.name),
-                ),
+            let (own, right) = (named.name, main.name);
+            let (tone, words) = match case.causes.iter().position(|cause| *cause == named) {
+                Some(0) => ("tone-ok", format!("✓ The diagnosis is right: {own}.")),
+                Some(_) => {
+                    ("tone-ok", format!("✓ {own} is a part of it. The main cause: {right}."))
+                }
+                None => {
+                    ("tone-lost", format!("✕ The diagnosis is wrong: {own}. The cause: {right}."))
+                }
             };
             tag!(p, class: tone).text(words)
         });

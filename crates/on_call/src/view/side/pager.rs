@@ -1,10 +1,11 @@
 //! The side during an incident: what a pager shows, the player's actions, and the hints.
 
 use super::{Side, disclaimer, paragraph};
+use crate::address::Address;
 use crate::metrics;
 use crate::view::inspector::action;
 use crate::view::session::Press;
-use design_sim::case::{ActionId, Change, clock};
+use design_sim::case::{ActionId, Change, Move, clock};
 use widgets::tag;
 use widgets::tag::Tag;
 
@@ -32,19 +33,32 @@ impl Side<'_> {
         let head = self
             .head("", if design.title.is_empty() { "An outage" } else { &design.title })
             .child(alert)
-            .maybe(paragraph(None, &design.about));
+            .maybe(paragraph(None, &design.about))
+            .child(self.slos());
         let changes =
             case.changes.iter().filter(|change| change.at <= session.address.at.max(case.alert));
-        let moves =
-            session.address.moves.iter().map(|made| entry(made.at, case.button(made.action)));
         let again = self.button("plain", "Start again", Press::Again);
         let body = tag!(div, class: "oc-body")
-            .child(self.slos())
             .child(log("Recent changes", changes.map(|change| self.change(change)).collect()))
-            .child(log("Actions", moves.collect()).child(tag!(p).child(again)))
+            .child(log("Actions", self.actions()).child(tag!(p).child(again)))
             .child(self.hints())
             .maybe(disclaimer(case));
         self.column("pager", head, body)
+    }
+
+    /// An escalation gets its owner's reply.
+    fn actions(&self) -> Vec<Tag> {
+        let (case, Address { moves, at: now, .. }) = (self.session.case(), &self.session.address);
+        let line = |(nth, made): (usize, &Move)| {
+            let is_done = made.at + case.duration(made.action) <= *now;
+            let reply = match case.finds_defect(moves, nth).filter(|_| is_done) {
+                Some(true) => ". The owner has repaired a defect.",
+                Some(false) => ". The owner has found no defect.",
+                None => "",
+            };
+            entry(made.at, &[case.button(made.action), reply].concat())
+        };
+        moves.iter().enumerate().map(line).collect()
     }
 
     fn change(&self, change: &Change) -> Tag {

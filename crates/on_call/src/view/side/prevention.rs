@@ -36,8 +36,8 @@ impl Side<'_> {
         let Some(own) = &session.solution else {
             let head = self.head("", &task.design.title).maybe(paragraph(None, &task.design.about));
             let body = body
-                .child(slos("The design as it is"))
                 .child(open("go", "Fix it on the whiteboard".to_owned(), None))
+                .child(slos("The design as it is"))
                 .maybe(solutions)
                 .child(tag!(p).child(self.next_case()));
             return self.column("task", head, body.maybe(disclaimer(case)));

@@ -53,7 +53,10 @@ impl Side<'_> {
                 .child(tag!(b).text(value))
                 .child(tag!(span, class: "unseen").text(state))
         };
+        // At the end the misses come first. Until then no row moves.
+        let (missed, others): (Vec<_>, Vec<_>) =
+            ending.lines.iter().rev().partition(|line| is_over && !line.is_met);
         tag!(ul, class: "oc-goals", "aria-label": "SLOs")
-            .children(ending.lines.iter().rev().map(row))
+            .children(missed.into_iter().chain(others).map(row))
     }
 }
