@@ -94,7 +94,7 @@ mod tests {
             ("cards", "calls"),
             ("db", "calls"),
             ("tables", "queue depth"),
-            ("gateway", "in service"),
+            ("gateway", "calls"),
             ("network", "mean latency"),
         ];
         for ((key, case), (name, chart)) in cases().zip(telling) {

@@ -38,7 +38,7 @@ web.quote = ["read price from api takes 2s spread 1ms timeout 100ms retries 1"]
 worker.run = ["work 50ms"]
 [flows]
 open = { to = "web.open", rate = 20, arrivals = "steady", reads = "item" }
-doomed = { to = "web.quote", rate = 10, arrivals = "steady", reads = "price" }
+doomed = { to = "web.quote", rate = 10, arrivals = "steady", reads = "price", internal = true }
 [actions]
 calm = "set open retries 0 takes 1s"
 grow = "set db cores 2 takes 1s"
@@ -252,4 +252,11 @@ fn a_rollback_that_delays_the_fix_has_cost_time() {
 fn a_block_gets_its_credit_though_a_later_throttle_would_do() {
     let effect = first_effect("canva-2024", "block:55,trickle:97,reopen:133");
     assert!(effect.starts_with("It works") && !effect.contains("the same"), "{effect}");
+}
+
+#[test]
+fn no_operator_sets_the_retries_of_users() {
+    let (_, case) = cases().find(|(key, _)| *key == "canva-2024").unwrap();
+    assert!(case.read_moves("load.throttle-5:60").is_ok());
+    assert!(case.read_moves("load.retries-0:60").unwrap_err().contains("no action"));
 }

@@ -3,6 +3,7 @@
 use super::pace::Pace;
 use super::{ActionId, Stop};
 use crate::plan::{Calls, FlowId, INSTANCES_MAX, Operation, PartId, Plan, nanos};
+use design::edit::task::{frees_retries, frees_timeout};
 use design::values::time_text;
 use design::{Design, Kind, Share};
 use kernel::Span;
@@ -79,7 +80,8 @@ impl Verbs {
             let is_taken =
                 design.parts.iter().any(|part| part.name.to_lowercase() == name.to_lowercase());
             let prefix = if is_taken { "flow." } else { "" };
-            Builder { verbs: &mut verbs, plan, pace, stop, name, prefix }.flow(id);
+            let is_own = frees_retries(design, flow) || frees_timeout(design, flow);
+            Builder { verbs: &mut verbs, plan, pace, stop, name, prefix }.flow(id, is_own);
         }
         verbs
     }
@@ -156,11 +158,17 @@ impl Builder<'_> {
         );
     }
 
-    fn flow(&mut self, flow: FlowId) {
+    /// An operator can configure only clients that are the company’s own programs.
+    fn flow(&mut self, flow: FlowId, is_own: bool) {
         let admit = |share| Operation::Admit(flow, share);
         self.throttle("This share of the attempts gets in. The others fail at once.", &admit);
         self.pause("No attempt gets in. They all fail at once.", [Share(0), Share::ALL].map(admit));
-        self.call_settings(Calls::Of(flow));
+        if is_own {
+            self.call_settings(Calls::Of(flow));
+        } else {
+            self.setting("Retries", "The clients decide.");
+            self.setting("Timeout", "The clients decide.");
+        }
     }
 
     fn scale(&mut self, part: PartId) {
