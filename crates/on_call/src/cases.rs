@@ -46,6 +46,14 @@ const TASKS: &[(u64, &str)] = &[
     (0xcf88_ebf1_6bd7_cfe2, "dynamodb-2015"),
     (0x948b_ccbe_aaa1_1da5, "canva-2024"),
     (0xdc60_f755_fd65_98dc, "slack-2021"),
+    (0xba85_8838_164d_dccd, "square-2017"),
+    (0x2ecc_3530_317d_5f80, "slack-2022"),
+    (0xc4b6_73b3_cf04_4531, "stack-exchange-2016"),
+    (0xb0bb_5709_b496_5667, "twilio-2013"),
+    (0xd5a6_366b_db94_6e4d, "circleci-2015"),
+    (0x032c_bbc0_6793_b5ba, "dynamodb-2015"),
+    (0x8060_7798_487f_ec4c, "canva-2024"),
+    (0x5971_0af8_30be_b7a2, "slack-2021"),
 ];
 
 /// The key of the case whose third act begins with the text of this digest.

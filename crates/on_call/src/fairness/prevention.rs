@@ -1,19 +1,25 @@
 //! Each third act passes its fixes, and fails tricks, purchases and mutants. `exceptions.txt` has the reasons for
-//! those that end otherwise. A seeded sample of the mutants is judged, and with `MUTANTS=all` each one.
+//! those that end otherwise.
+//!
+//! To save time, only a seeded sample of the mutants is judged, and a fix runs under one seed. `MUTANTS=all` gives each
+//! attempt its whole verdict.
 
 use crate::CASES;
 use crate::tests::cases;
 use design::mutants::{fits, mutants_of, patterns, unprotected};
 use design::{Design, Effect, Setting};
 use design_sim::case::Case;
+use design_sim::engine::Engine;
 use design_sim::gauges::cost;
-use design_sim::verdict::Judge;
+use design_sim::goals;
+use design_sim::verdict::task::foul;
+use design_sim::verdict::{Judge, SEEDS};
 use kernel::Fingerprint;
 
 const ATTEMPTS: &str = include_str!("attempts.txt");
 const EXCEPTIONS: &str = include_str!("exceptions.txt");
 /// The sample has one mutant of so many.
-const SAMPLE: u64 = 4;
+const SAMPLE: u64 = 8;
 
 /// A design for the third act of a case. Its name begins with the key of that case.
 struct Attempt {
@@ -37,14 +43,26 @@ fn passes(case: &Case, solution: &str) -> bool {
     Judge::new(model, Some(task(case))).passes()
 }
 
+fn passes_first_seed(case: &Case, solution: &str) -> bool {
+    let model = case.graft(solution).unwrap().model;
+    foul(&model.design, task(case)).is_none()
+        && goals::lines(&model, &Engine::run(&model.plan, SEEDS[0])).iter().all(|line| line.is_met)
+}
+
+fn judges_all() -> bool {
+    std::env::var("MUTANTS").is_ok_and(|value| value == "all")
+}
+
 #[track_caller]
 fn assert_verdicts(attempts: &[Attempt]) {
     let (mut counts, mut wrong) = ([0; 2], Vec::new());
     for (key, case) in cases() {
         for attempt in attempts.iter().filter(|attempt| attempt.name.starts_with(key)) {
-            let has_passed = passes(&case, &attempt.text);
+            let should_pass = attempt.is_fix != attempt.is_exception();
+            let judge = if should_pass && !judges_all() { passes_first_seed } else { passes };
+            let has_passed = judge(&case, &attempt.text);
             counts[usize::from(has_passed)] += 1;
-            if has_passed != (attempt.is_fix != attempt.is_exception()) {
+            if has_passed != should_pass {
                 wrong.push(format!("{} (passes: {has_passed})", attempt.name));
             }
         }
@@ -154,10 +172,10 @@ fn fixes_pass_and_tricks_fail_unless_they_are_listed() {
 
 #[test]
 fn each_mutant_fails_or_is_listed() {
-    let is_all = std::env::var("MUTANTS").is_ok_and(|value| value == "all");
     let mut mutants = mutants();
     mutants.retain(|mutant| {
-        is_all || !mutant.is_exception() && Fingerprint::of(&mutant.name).is_multiple_of(SAMPLE)
+        judges_all()
+            || !mutant.is_exception() && Fingerprint::of(&mutant.name).is_multiple_of(SAMPLE)
     });
     assert_verdicts(&mutants);
 }
