@@ -4,6 +4,7 @@ mod grammar;
 mod places;
 mod prevention;
 pub mod syntax;
+pub(crate) mod toml_text;
 
 use crate::mistake::{Mistake, Place, choose, is_control, quoted};
 use crate::schema::{

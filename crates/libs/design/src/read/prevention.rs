@@ -1,10 +1,10 @@
 //! The table `prevent`: how the third act of a case differs from its design.
 
 use super::syntax::{self, Entry};
+use super::toml_text::entry_lines;
 use super::{Reader, find, normalized};
 use crate::mistake::{Mistake, Place};
 use crate::schema::{Design, Prevention, Run};
-use crate::write::entry_lines;
 
 const KEYS: [&str; 7] = ["seconds", "faults", "goals", "parts", "data", "endpoints", "flows"];
 

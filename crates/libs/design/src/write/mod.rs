@@ -2,31 +2,17 @@
 
 mod comments;
 mod display;
-mod prevention;
 
-pub(crate) use prevention::entry_lines;
-
+use crate::read::toml_text::{key, string};
 use crate::schema::{
-    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Note, Part, Places, Product, QUORUM, Run,
-    Setting, Share, Step, Unit,
+    Arrivals, DataSet, Design, Endpoint, Flow, Keys, Note, Part, Places, Prevention, Product,
+    QUORUM, Run, Setting, Share, Step, Unit,
 };
 use crate::values::{count_text, setting_text, share_text, size_text, time_text};
 use kernel::{Span, decimal};
 
 /// The length past which a list has a line for each item.
 const LINE_MAX: usize = 100;
-
-/// A TOML string. A text of several lines keeps its lines.
-fn string(text: &str) -> String {
-    let text = text.replace('\\', "\\\\").replace('"', "\\\"");
-    if text.contains('\n') { format!("\"\"\"\n{text}\"\"\"") } else { format!("\"{text}\"") }
-}
-
-/// A name as a TOML key, which needs quotes unless it is ASCII.
-fn key(name: &str) -> String {
-    let is_bare = name.bytes().all(|it| it.is_ascii_alphanumeric() || matches!(it, b'-' | b'_'));
-    if is_bare && !name.is_empty() { name.to_owned() } else { string(name) }
-}
 
 fn time(time: Span) -> String {
     string(&time_text(time))
@@ -219,6 +205,15 @@ fn place_lines(places: &Places) -> Vec<String> {
     lines
 }
 
+fn prevention_lines(prevention: &Prevention) -> Vec<String> {
+    let mut lines = run_lines(&prevention.run);
+    for (name, entries) in &prevention.tables {
+        lines.push(format!("\n[prevent.{name}]"));
+        lines.extend_from_slice(entries);
+    }
+    lines
+}
+
 impl Design {
     /// The text of its file, from which [`Design::read`] makes the same design.
     pub fn write(&self) -> String {
@@ -243,7 +238,7 @@ impl Design {
             ),
             ("run", run_lines(&self.run)),
             ("case", self.case.iter().map(case_line).collect()),
-            ("prevent", self.prevention.as_ref().map(prevention::lines).unwrap_or_default()),
+            ("prevent", self.prevention.as_ref().map(prevention_lines).unwrap_or_default()),
             ("places", place_lines(&self.places)),
         ];
         let mut file = top.join("\n") + "\n";

@@ -1,13 +1,24 @@
-//! The table `prevent`. Its changes to the design are incomplete entries, so they are kept as TOML.
+//! Texts, keys and entries as TOML. The table `prevent` has incomplete entries, so a design keeps them in this form.
 
-use super::{key, run_lines, string};
+use super::syntax::Entry;
 use crate::mistake::{Mistake, is_control};
-use crate::read::syntax::Entry;
-use crate::schema::Prevention;
 use toml::de::DeValue;
 
 /// The deepest value is a step: in a stage, of an endpoint, of a service.
 const DEPTH_MAX: usize = 3;
+
+/// A TOML string. A text of several lines keeps its lines.
+pub(crate) fn string(text: &str) -> String {
+    let text = text.replace('\\', "\\\\").replace('"', "\\\"");
+    if text.contains('\n') { format!("\"\"\"\n{text}\"\"\"") } else { format!("\"{text}\"") }
+}
+
+/// A name as a TOML key, which needs quotes unless it is ASCII.
+pub(crate) fn key(name: &str) -> String {
+    let is_bare =
+        name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_'));
+    if is_bare && !name.is_empty() { name.to_owned() } else { string(name) }
+}
 
 fn value(entry: Entry<'_>, depth: usize) -> Result<String, Mistake> {
     if depth > DEPTH_MAX {
@@ -35,15 +46,6 @@ fn children(parent: Entry<'_>, depth: usize) -> Result<Vec<String>, Mistake> {
 }
 
 /// A line for each entry of a table.
-pub(crate) fn entry_lines(table: Entry<'_>) -> Result<Vec<String>, Mistake> {
+pub(super) fn entry_lines(table: Entry<'_>) -> Result<Vec<String>, Mistake> {
     table.entries().and_then(|_| children(table, 0))
-}
-
-pub(super) fn lines(prevention: &Prevention) -> Vec<String> {
-    let mut lines = run_lines(&prevention.run);
-    for (name, entries) in &prevention.tables {
-        lines.push(format!("\n[prevent.{name}]"));
-        lines.extend_from_slice(entries);
-    }
-    lines
 }
