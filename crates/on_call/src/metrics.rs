@@ -112,7 +112,8 @@ mod tests {
                 alert.starts_with("Error rate ") && !alert.contains("rate 0"),
                 "{key}: {alert}"
             );
-            assert_eq!(alert.contains("duplicates"), key == "twilio-2013");
+            let has_chart = of_pager(&case.model.plan).contains(&Cases(Wrong::Duplicate));
+            assert_eq!([alert.contains("duplicates"), has_chart], [key == "twilio-2013"; 2]);
         }
     }
 }
