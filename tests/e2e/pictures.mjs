@@ -207,11 +207,13 @@ try {
   if (wanted.length === 0) {
     writeFileSync(new URL("docs/playground.gif", root), await animation(browser, process.env.FAULTLINE_URL));
     checkSize("docs/playground.gif", 1_000_000);
-    await outages();
     for (const colorScheme of ["light", "dark"]) {
       await waysIn(colorScheme);
       await cards(colorScheme);
     }
+  }
+  if (isWanted({ path: "static/previews/on-call" })) {
+    await outages();
   }
   for (const { path, viewport, quality, limit, show } of PICTURES.filter(isWanted)) {
     const { page, close } = await open(browser, { viewport, colorScheme: "light", reducedMotion: "reduce" });

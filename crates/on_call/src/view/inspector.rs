@@ -87,16 +87,10 @@ fn verb(session: &Session, send: &Callback<Press>, control: &Control) -> Tag {
     };
     let in_force = control.choices.iter().find(|choice| choice.is_current);
     let button = |choice: &Choice| {
-        let button = action(
-            session,
-            send,
-            choice.action,
-            Some(case.button(choice.action).to_owned()),
-            choice.is_current,
-        );
+        let button = |name| action(session, send, choice.action, name, choice.is_current);
         match in_force == Some(choice) {
-            true => button.child(tag!(b).text(control.current.clone())),
-            false => button.text(choice.label.clone()),
+            true => button(None).child(tag!(b).text(control.current.clone())),
+            false => button(Some(case.button(choice.action).to_owned())).text(choice.label.clone()),
         }
     };
     let takes = format!("takes {} s", case.duration(first.action));

@@ -7,6 +7,15 @@ use design::differences::differences;
 use widgets::tag;
 use widgets::tag::Tag;
 
+/// The board writes out the needs that a task only implies. They are no change by the player.
+fn changes(solution: &Design, task: &Design) -> String {
+    let mut own = solution.clone();
+    for (flow, given) in own.flows.iter_mut().zip(&task.flows) {
+        flow.needs.clone_from(&given.needs);
+    }
+    differences(&own, task)
+}
+
 impl Side<'_> {
     pub(super) fn prevention(&self) -> Tag {
         let (session, case) = (self.session, self.session.case());
@@ -51,13 +60,13 @@ impl Side<'_> {
             .child(tag!(div, class: "row").child(self.copy_button()).child(self.next_case()));
         let change = tag!(section)
             .child(tag!(h2).text("What you changed"))
-            .maybe(paragraph(None, &differences(&own.design, &task.design)))
+            .maybe(paragraph(None, &changes(&own.design, &task.design)))
             .child(tag!(p).child(open(
                 "plain",
                 "Open your design".to_owned(),
                 Some(own.text.to_string()),
             )));
-        let body = body.child(change).child(slos("Your design")).maybe(solutions);
+        let body = body.child(change).child(slos("In the first of its five runs")).maybe(solutions);
         self.column("prevented", head, body.maybe(disclaimer(case)))
     }
 }
