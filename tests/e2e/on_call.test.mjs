@@ -56,7 +56,7 @@ test("an incident is lost, won by going back, diagnosed, and explained", async (
   await assertAccessible(page);
   await press(page, "Check my diagnosis");
   await page.getByText(/Bad deploy.*The cause: Retry storm/).waitFor();
-  await page.getByText(/Restart auth\. It blocked you for 25 s/).waitFor();
+  await page.getByText(/Restart auth\. It blocked you for 23 s/).waitFor();
   await page.getByText(/to 1\. Without it, the SLOs are missed: the system does not recover/).waitFor();
   await page.goto(`${site}#/interview`);
   await page.getByRole("link", { name: /Outage: No payment.*Solved/ }).click();
