@@ -2,15 +2,20 @@
 
 mod prevention;
 
+use super::CASES;
 use super::tests::{cases, own};
-use super::{CASES, judge};
 use design_sim::case::Case;
+use design_sim::case::fairness::{Trials, Way};
 
 #[test]
 fn only_the_right_way_wins_under_five_seeds() {
     for (key, text) in CASES.iter().map(|it| (it.key, it.text)).chain([("own", own())]) {
-        let ways = judge(text, false).unwrap().unwrap().ways;
-        assert!(ways.iter().all(|it| it.2) && ways.iter().any(|it| it.1 == 5), "{key}: {ways:#?}");
+        let case = Case::read(text).unwrap();
+        let (trials, ways) = (Trials::new(&case), case.ways());
+        assert!(ways.iter().any(|way| way.should_win), "{key}");
+        for Way { name, moves, should_win } in ways {
+            assert_eq!(trials.wins(&moves), if should_win { 5 } else { 0 }, "{key}: {name}");
+        }
     }
 }
 
@@ -23,10 +28,6 @@ fn shutting_everybody_out_loses() {
         });
         let case = Case::read(&case.model.text.replace("[actions]", &shut)).unwrap();
         let moves = Vec::from_iter(flows.iter().map(|it| format!("shut-{}:0", it.name))).join(",");
-        assert_eq!(
-            design_sim::case::fairness::Trials::new(&case).wins(&case.read_moves(&moves).unwrap()),
-            0,
-            "{key}"
-        );
+        assert_eq!(Trials::new(&case).wins(&case.read_moves(&moves).unwrap()), 0, "{key}");
     }
 }
