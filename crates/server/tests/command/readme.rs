@@ -47,7 +47,8 @@ fn each_command_runs_and_the_design_has_the_review_beside_it() {
 fn each_address_names_a_lab() {
     let slugs = README.split("#/lab/").skip(1).filter_map(|rest| rest.split(['`', ')']).next());
     let slugs: Vec<_> = slugs.collect();
-    assert!(slugs.len() >= 6 && slugs.iter().all(|slug| labs::find(slug).is_some()), "{slugs:?}");
+    let is_page = |slug: &&str| *slug == labs::on_call::SLUG || labs::find(slug).is_some();
+    assert!(slugs.len() >= 6 && slugs.iter().all(is_page), "{slugs:?}");
 }
 
 /// This needs the engine.

@@ -158,7 +158,7 @@ fn clients(form: &mut Form, index: usize) {
     }
     let words = ("Own data", "Each user asks for their own key.");
     form.switch(words, flow.is_own, &|edit, it| edit.design.flows[index].is_own = it);
-    let words = ("Internal clients", "A task lets a solution change their retry policy.");
+    let words = ("Internal clients", "A solution may change their retry policy.");
     form.switch(words, flow.is_internal, &|edit, is_on| {
         edit.design.flows[index].is_internal = is_on
     });
