@@ -22,6 +22,8 @@ pub struct Solution {
     pub hint: String,
     /// The fixed design, if a fix is known.
     pub design: Option<Design>,
+    /// Whether that is the model solution, and no edit of the candidate’s design.
+    pub is_model: bool,
     /// What it changes, in sentences.
     pub changes: Vec<String>,
 }
@@ -50,6 +52,7 @@ pub async fn find(check: Check<'_>) -> Solution {
                 wording::patterns(&changes)
             ),
             design: Some(design),
+            is_model: false,
             changes: changes
                 .iter()
                 .map(|change| format!("{}. {}", change.edit, change.trade_off))
@@ -63,7 +66,7 @@ pub async fn find(check: Check<'_>) -> Solution {
         return model_solution(check, task::bare(&reference));
     }
     let hint = "The search has found no fix. You may find one, and skipping costs no point.";
-    Solution { budget, hint: hint.to_owned(), design: None, changes: Vec::new() }
+    Solution { budget, hint: hint.to_owned(), design: None, is_model: false, changes: Vec::new() }
 }
 
 /// The two designs may share no name, so they are compared by their patterns.
@@ -89,6 +92,7 @@ fn model_solution(check: Check<'_>, reference: Design) -> Solution {
         budget: given_budget(check),
         hint,
         design: Some(reference),
+        is_model: true,
         changes: vec![replaced.to_owned(), subject.problem.why.clone(), changed],
     }
 }

@@ -304,6 +304,9 @@ impl Sidebar<'_> {
             false if has_no_fix => {
                 tag!(small, role: "status").text("The search has found no fix to show.")
             }
+            false if self.session.solution().is_some_and(|solution| solution.is_model) => {
+                tag!(small, role: "status").text("“Show a fix” replaces your whole design here.")
+            }
             false => tag!(small).text("Only your own fix earns the point. The hint is free."),
         };
         tag!(div, class: "dive-text").child(status).child(actions)
