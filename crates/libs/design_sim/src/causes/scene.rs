@@ -172,7 +172,7 @@ impl Case<'_> {
             }
             let is_own = |step: OpId| matches!(plan.op(step).caller, Caller::Step { service, .. } if service == plan.op(op).part);
             let mut open = self.state.system.calls.iter().map(|(_, call)| call);
-            if let Some(call) = open.find(|call| call.timing.0.is_hung && is_own(call.op)) {
+            if let Some(call) = open.find(|call| call.is_hung.0 && is_own(call.op)) {
                 return Some((
                     Some(call.op),
                     format!("Threads still wait for {}, which hung.", self.part(call.op)),

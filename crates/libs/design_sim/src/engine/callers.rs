@@ -189,6 +189,7 @@ impl Engine<'_> {
             deadline: Added(None),
             connection: Added::default(),
             transaction: Added(None),
+            is_hung: Added(false),
             timing: Aside(Timing { number, parent, sent, since: sent, ..Timing::default() }),
         };
         self.system.calls.insert_from(lane, self.plan.op(op).slot, call)

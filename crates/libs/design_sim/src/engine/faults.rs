@@ -106,7 +106,7 @@ impl Engine<'_> {
             &|event| matches!(event, Event::Done(call, _) if struck.binary_search(call).is_ok()),
         );
         for call in struck {
-            self.system.calls[call].timing.0.is_hung = false;
+            self.system.calls[call].set_hung(false);
             match self.system.calls[call].phase {
                 Phase::Replying => self.system.calls[call].outcome = Outcome::Dead,
                 _ => self.reply(call, Outcome::Dead),

@@ -20,8 +20,9 @@ impl Engine<'_> {
         let machines = &self.plan.site(part).machines;
         for id in self.system.calls.select(|call| is_on && machines.contains(&call.machine)) {
             let call = &mut self.system.calls[id];
-            call.timing.0.is_hung |= matches!(call.phase, Phase::Served | Phase::Syncing)
-                && matches!(call.waiter, Waiter::Wait(_));
+            if let (Phase::Served | Phase::Syncing, Waiter::Wait(_)) = (call.phase, call.waiter) {
+                call.set_hung(true);
+            }
         }
     }
 
@@ -37,7 +38,7 @@ impl Engine<'_> {
         self.note_probe(id, Outcome::TimedOut);
         let call = &mut self.system.calls[id];
         let op = call.op;
-        call.timing.0.is_hung = true;
+        call.set_hung(true);
         if matches!((self.plan.op(op).caller, call.waiter), (Caller::Part(_), Waiter::Wait(_))) {
             (call.phase, call.outcome) = (Phase::Replying, Outcome::TimedOut);
             self.after(VISIBILITY_TIMEOUT, Event::Reply(id, op));

@@ -332,7 +332,7 @@ impl Engine<'_> {
         if call.phase == Phase::Muted {
             return self.fall_silent(id);
         }
-        if call.timing.0.is_hung {
+        if call.is_hung.0 {
             return self.withhold_reply(id);
         }
         if !matches!(call.waiter, Waiter::Wait(_)) {

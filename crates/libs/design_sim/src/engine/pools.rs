@@ -45,7 +45,7 @@ impl Engine<'_> {
             (self.plan.site(self.plan.owner(machine)).pool, self.pool(machine, store).busy);
         self.resize_pool(machine, store, if size > 0 { size } else { busy + 1 });
         self.serve_pool(machine, store);
-        let pool = self.pool(machine, store);
+        let (due, pool) = (self.now + POOL_TIMEOUT, self.pool(machine, store));
         if pool.busy < pool.open {
             pool.busy += 1;
             self.system.calls[id].connection.0 = Connection::Held(machine);
@@ -55,7 +55,7 @@ impl Engine<'_> {
             self.deny_connection(id, Barrier::Connections);
             return false;
         }
-        pool.waiting.push_back(id);
+        pool.waiting.push_back((id, due));
         if !std::mem::replace(&mut pool.has_timer, true) {
             self.after(POOL_TIMEOUT, Event::PoolTimeout(machine, store));
         }
@@ -72,7 +72,7 @@ impl Engine<'_> {
     fn serve_pool(&mut self, machine: MachineId, store: PartId) {
         while let pool = self.pool(machine, store)
             && pool.busy < pool.open
-            && let Some(id) = pool.waiting.pop_front()
+            && let Some((id, _)) = pool.waiting.pop_front()
         {
             pool.busy += 1;
             self.end_waiting(id, Waited::Connection);
@@ -93,7 +93,7 @@ impl Engine<'_> {
             Connection::Awaited(machine) => {
                 call.timing.0.barrier = Some(Barrier::Pool);
                 let waiting = &mut self.pool(machine, store).waiting;
-                if let Some(at) = waiting.iter().position(|other| *other == id) {
+                if let Some(at) = waiting.iter().position(|(other, _)| *other == id) {
                     waiting.remove(at);
                 }
                 self.end_waiting(id, Waited::Connection);
@@ -128,8 +128,7 @@ impl Engine<'_> {
     }
 
     pub(super) fn time_out_pool(&mut self, machine: MachineId, store: PartId) {
-        while let Some(&id) = self.pool(machine, store).waiting.front() {
-            let due = self.system.calls[id].timing.0.sent + POOL_TIMEOUT;
+        while let Some(&(id, due)) = self.pool(machine, store).waiting.front() {
             if due > self.now {
                 self.after(due - self.now, Event::PoolTimeout(machine, store));
                 return;

@@ -121,7 +121,7 @@ pub fn find(
         let stuck = system.filter(|system| {
             plan.site(part).kind == Kind::Service
                 && system.waiting(plan, part) as f64 > OVERLOADED
-                && system.calls.iter().any(|(_, call)| call.timing.0.is_hung)
+                && system.calls.iter().any(|(_, call)| call.is_hung.0)
         });
         let queued = |system: &System| {
             plan.site(part)

@@ -21,6 +21,7 @@ mod data;
 mod diagnosis;
 #[cfg(not(target_arch = "wasm32"))]
 mod fuzz;
+mod hashed_state;
 mod invariants;
 mod limits;
 mod mixtures;

@@ -57,5 +57,8 @@ fn the_workers_of_all_regions_take_jobs() {
         "api.go = [",
         "api.go = ['send api.save via jobs']\napi.save = ['work 0.4s exactly', ",
     );
-    assert!(play(&text).lag_at("api") < 0.5);
+    let played = play(&text);
+    // Each of the 200 jobs writes, and the write reaches all three copies.
+    assert_eq!((played.calls_at("db").ended, played.failed()), (3 * 200, 0));
+    assert!(played.lag_at("api") < 0.5);
 }

@@ -196,7 +196,16 @@ pub struct Call {
     pub deadline: Added<Option<NonZeroU64>>,
     pub connection: Added<Connection>,
     pub transaction: Added<Option<Box<Transaction>>>,
+    /// Whether it was at a component that hung, so that its reply is withheld.
+    pub is_hung: Added<bool>,
     pub timing: Aside<Timing>,
+}
+
+impl Call {
+    /// Sets whether it hangs, for the rules and for its trace.
+    pub fn set_hung(&mut self, is_hung: bool) {
+        (self.is_hung.0, self.timing.0.is_hung) = (is_hung, is_hung);
+    }
 }
 
 /// The progress of a call's bytes. It receives them before its work, and sends them afterwards.

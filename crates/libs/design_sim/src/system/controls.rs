@@ -69,7 +69,8 @@ pub struct Guard {
 pub struct Pool {
     pub open: u32,
     pub busy: u32,
-    pub waiting: VecDeque<CallId>,
+    /// The calls that wait for a connection, each with the instant at which it gives up.
+    pub waiting: VecDeque<(CallId, u64)>,
     /// Whether the end of the longest wait is booked.
     pub has_timer: bool,
 }

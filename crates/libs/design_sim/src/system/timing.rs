@@ -51,7 +51,7 @@ pub enum Effect {
     LostUpdate(Version),
 }
 
-/// What a call notes for its bar. All times are nanoseconds.
+/// What a call notes for its bar, in nanoseconds. The state’s hash ignores it, so no rule may decide by it.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Timing {
     /// Its number among all calls, and that of the call whose step it is, or 0.

@@ -62,7 +62,8 @@ fn the_progress_of_a_large_script_rises_and_its_search_can_be_cancelled() {
     while job.percent() == 0 {
         assert!(job.advance().is_continue());
     }
-    assert!(search_deeper(&passed(), &slow, 2, &mut |_| true).is_err());
+    let error = search_deeper(&passed(), &slow, 2, &mut |_| true).unwrap_err();
+    assert!(error.contains("cancelled"), "{error}");
 }
 
 #[test]
