@@ -1,15 +1,23 @@
-// What the release of commit cbc77f03 left in browsers and in bookmarks opens whole.
+// What the releases left in browsers and in bookmarks opens whole.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { inflateRawSync } from "node:zlib";
 
+import { design, runs } from "./support/board.mjs";
 import { loadAnew } from "./support/chromium.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const site = process.env.FAULTLINE_URL;
-const DRAFTS = JSON.parse(
-  readFileSync(new URL("../../crates/server/tests/released/cbc77f03/drafts.json", import.meta.url), "utf8"),
-);
+const sample = (path) => JSON.parse(readFileSync(new URL(`../../crates/server/tests/released/${path}`, import.meta.url), "utf8"));
+const DRAFTS = sample("cbc77f03/drafts.json");
+const STORAGE = sample("4ecd1adb/local-storage.json");
+const ADDRESSES = sample("4ecd1adb/addresses.json");
+
+const press = (page, name) => page.getByRole("button", { name }).first().click();
+const see = (page, hasText) => page.locator("#app", { hasText }).waitFor();
+const stored = (prefix) => Object.keys(STORAGE).filter((key) => key.startsWith(prefix)).map((key) => STORAGE[key]);
+const FEED_SCORES = /5 of 6.*3 of 3.*4 of 4.*6 of 6.*7 of 9/s;
 
 test("drafts of a design and of a script open whole, and so do the pages of the ways in", async () => {
   const { page, complaints, close } = await newTab({ reducedMotion: "reduce" });
@@ -30,4 +38,55 @@ test("drafts of a design and of a script open whole, and so do the pages of the 
   );
   assert.deepEqual(complaints, []);
   await close();
+});
+
+test("stored designs, interviews and solutions of outages open whole", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(`${site}#/teach`);
+  await page.evaluate((storage) => Object.assign(localStorage, storage), STORAGE);
+
+  await loadAnew(page, site, "#/interview");
+  await page.getByRole("link", { name: /^Ticket sale.*7 of 10 points/ }).click();
+  await page.locator(".mock-report", { hasText: "7 of 10" }).waitFor();
+  await page.getByRole("link", { name: "Mock interview" }).click();
+  await page.getByRole("link", { name: /^News feed.*7 of 9 points/ }).click();
+  await see(page, FEED_SCORES);
+
+  await loadAnew(page, site, "#/lab/whiteboard?example=empty");
+  const designs = stored("faultline.whiteboard.2.").map((record) => record.split("\n"));
+  assert.equal(designs.length, 4);
+  for (const [, , name, ...lines] of designs) {
+    await press(page, "My designs");
+    await page.locator(".designs li", { has: page.getByText(name, { exact: true }) }).locator(".designs-open").click();
+    await runs(page, lines.join("\n"));
+  }
+
+  const solutions = [];
+  for (const outage of ["dynamodb-2015", "slack-2021"]) {
+    await loadAnew(page, site, "#/lab/on-call");
+    await page.locator(`#app a[href*="${outage}"]`, { hasText: /Mitigated.*Prevented/ }).waitFor();
+    await page.goto(`${page.url()}/${outage}?act=3`);
+    await press(page, "Open your design");
+    await runs(page, "Prevent the outage");
+    solutions.push(design(page));
+  }
+  const unpack = (packed) => inflateRawSync(Buffer.from(packed, "base64url")).toString();
+  assert.deepEqual(solutions.sort(), stored("faultline.outage.solution.").map(unpack).sort());
+  assert.deepEqual(complaints, []);
+});
+
+test("links of an interview, an incident and a finding show their figures", async () => {
+  const { page, complaints } = await newTab({ reducedMotion: "reduce" });
+  await page.goto(site + ADDRESSES.interview);
+  for (const text of ["Mock interview: News feed", "5:04", FEED_SCORES, "as the sender recorded them"]) {
+    await see(page, text);
+  }
+  await page.goto(site + ADDRESSES.incident);
+  await see(page, "The incident is mitigated");
+  await see(page, "Recovered at 1:48. Failed requests: 283.");
+  await page.goto(site + ADDRESSES.finding);
+  await see(page, "Hotel booking");
+  await press(page, "Run and judge");
+  await page.locator(".board-side", { hasText: /860/ }).waitFor();
+  assert.deepEqual(complaints, []);
 });

@@ -16,7 +16,7 @@ use crate::run;
 const RELEASE: &str = "API_RELEASE";
 
 /// The commit that is released.
-const COMMIT: &str = "2d6ad6df";
+const COMMIT: &str = "4ecd1adb";
 
 /// rustdoc has no warning about any crate.
 pub fn documentation(context: &Context<'_>) -> Result<Outcome> {

@@ -15,6 +15,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::Notify;
 
 use super::faultline;
+use super::released::rows;
 use super::review::ALONE;
 
 #[derive(Default)]
@@ -86,6 +87,31 @@ async fn an_assistant_learns_the_format_and_has_a_design_fixed() {
     let fixed = session.expect("review", json!({ "design": ALONE, "fix": true }), "Applied").await;
     session.expect("review", json!({ "design": fixed[1] }), "No weakness found").await;
     session.expect("judge", json!({ "design": fixed[1] }), "availability 100").await;
+    session.close().await;
+}
+
+#[tokio::test]
+async fn released_tools_keep_their_arguments_and_require_no_more() {
+    let session = Session::start(ClientLifecycleMode::Initialize).await;
+    let tools = session.client.list_all_tools().await.unwrap();
+    let released = Vec::from_iter(rows(include_str!("../released/4ecd1adb/mcp.tsv")));
+    for row in &released {
+        let [name, argument, kind, _, values] = row[..] else { panic!("{row:?}") };
+        let schema = &tools.iter().find(|tool| tool.name == name).expect(name).input_schema;
+        let property = &schema["properties"][argument];
+        assert_eq!(property["type"], kind, "{row:?}");
+        for value in values.split(',').filter(|value| *value != "-") {
+            assert!(
+                property["enum"].as_array().unwrap().contains(&json!(value)),
+                "{name}: {value}"
+            );
+        }
+        for required in schema["required"].as_array().unwrap() {
+            let was_required =
+                |row: &Vec<&str>| row[0] == name && required == row[1] && row[3] == "yes";
+            assert!(released.iter().any(was_required), "{name} requires {required}");
+        }
+    }
     session.close().await;
 }
 

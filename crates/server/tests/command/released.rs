@@ -3,15 +3,18 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+
 use super::faultline;
 
 /// Every command with its flags.
-const FLAGS: [&str; 5] = [
+const FLAGS: [&str; 6] = [
     include_str!("../released/e6e8a32/flags.txt"),
     include_str!("../released/d4c6b59/flags.txt"),
     include_str!("../released/d0872f40/flags.txt"),
     include_str!("../released/cbc77f03/flags.txt"),
     include_str!("../released/2d6ad6df/flags.txt"),
+    include_str!("../released/4ecd1adb/flags.txt"),
 ];
 /// Links with a task, each with the exit code of `faultline judge`.
 const TASKS: [&str; 4] = [
@@ -24,7 +27,7 @@ const TASKS: [&str; 4] = [
 const KEYS: &str = include_str!("../released/cbc77f03/keys.tsv");
 
 /// The rows of a sample, without its header.
-fn rows(sample: &str) -> impl Iterator<Item = Vec<&str>> {
+pub fn rows(sample: &str) -> impl Iterator<Item = Vec<&str>> {
     sample.lines().skip(1).map(|line| line.split('\t').collect())
 }
 
@@ -84,6 +87,26 @@ fn released_tasks_get_the_same_verdicts() {
 #[test]
 fn released_keys_are_still_printed() {
     find_keys(false);
+}
+
+#[test]
+fn the_keys_of_a_review_keep_their_types() {
+    let design = include_bytes!("../released/4ecd1adb/review.toml");
+    let done = faultline(&["design", "review", "-", "--json"], design);
+    assert_eq!(done.code, Some(1));
+    let report = done.json();
+    for row in rows(include_str!("../released/4ecd1adb/review-keys.tsv")) {
+        let pointer = format!("/{}", row[0].replace("[]", "/0").replace('.', "/"));
+        let found = match report.pointer(&pointer) {
+            Some(Value::Object(_)) => "object",
+            Some(Value::Array(_)) => "list",
+            Some(Value::String(_)) => "string",
+            Some(Value::Number(_)) => "number",
+            Some(Value::Bool(_)) => "boolean",
+            Some(Value::Null) | None => "nothing",
+        };
+        assert_eq!(found, row[1], "{}", row[0]);
+    }
 }
 
 /// These need the engine.

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use super::Replay;
 
-const RELEASES: [&str; 5] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df"];
+const RELEASES: [&str; 6] = ["e6e8a32", "d4c6b59", "d0872f40", "cbc77f03", "2d6ad6df", "4ecd1adb"];
 
 /// The released digests of wrong results, each with the right one. `CHANGELOG.md` has the corrections.
 const CORRECTED: [(&str, &str); 1] = [
@@ -64,7 +64,7 @@ fn replay_files(folder: &str) -> usize {
 
 #[test]
 fn links_show_the_same_runs() {
-    assert_eq!(replay_links(|lab| lab != "own-protocol"), 456);
+    assert_eq!(replay_links(|lab| !["own-protocol", labs::on_call::SLUG].contains(&lab)), 467);
 }
 
 #[test]
@@ -85,6 +85,18 @@ fn shifts_end_as_they_did_by_key_and_with_their_file_in_the_link() {
             assert_eq!([shift.recovery(), shift.ending.failed.to_string()], row[1..], "{case}");
             assert_eq!(shift.notice, None, "{case}");
         }
+    }
+}
+
+#[test]
+fn incidents_with_the_common_actions_show_the_same_runs() {
+    let mut incidents = rows("4ecd1adb/links.tsv");
+    incidents.retain(|row| row[0] == labs::on_call::SLUG);
+    assert_eq!(incidents.len(), 2);
+    for row in &incidents {
+        let address = labs::marking::shift::address_in(&row[2]).unwrap();
+        let digest = labs::on_call::replay(&address).unwrap().digest;
+        assert_eq!(format!("{digest:016x}"), row[3], "{address}");
     }
 }
 
