@@ -1,37 +1,18 @@
 //! `faultline`, the companion of the playground.
-//!
-//! Exit codes: 0 is success, and each command says itself what 1 and 2 mean. 64 means that the input
-//! cannot be used, and 70 that something else failed, as in sysexits.h: so neither looks like a
-//! verdict.
 
 use std::process::ExitCode;
 
 use clap::error::{ContextKind, ContextValue};
+use command_kit::program::{exit_with_error, exit_with_usage};
 
-use crate::command::{BAD_INPUT, BadInput, Faultline, with_tip};
+use crate::command::Faultline;
 use companion::PackedSite;
-
-/// `EX_SOFTWARE`.
-const FAILED: u8 = 70;
 
 /// Does what the command line asks for. `site` is what `serve` shows where no other is named.
 pub fn main(site: Option<PackedSite>) -> ExitCode {
-    let asked = match Faultline::read() {
-        Ok(asked) => asked,
-        Err(error) => {
-            // Help and version are not errors, and go to standard output.
-            let is_refused = error.use_stderr();
-            // The reader of the output may be gone.
-            let _ = with_tip(without_database_url(error)).print();
-            return if is_refused { ExitCode::from(BAD_INPUT) } else { ExitCode::SUCCESS };
-        }
-    };
-    match asked.run(site) {
-        Ok(code) => code,
-        Err(error) => {
-            crate::command::note(format_args!("faultline: {error:#}"));
-            ExitCode::from(if error.is::<BadInput>() { BAD_INPUT } else { FAILED })
-        }
+    match Faultline::read() {
+        Ok(asked) => asked.run(site).unwrap_or_else(exit_with_error),
+        Err(error) => exit_with_usage(without_database_url(error)),
     }
 }
 

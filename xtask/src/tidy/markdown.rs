@@ -51,7 +51,13 @@ pub fn links(sources: &[Source], exists: impl Fn(&Path) -> bool) -> Vec<Breach> 
 const ENDINGS: [&str; 10] = ["css", "csv", "html", "js", "lua", "md", "mjs", "rs", "toml", "yml"];
 
 /// Where the flags of our commands are declared.
-const COMMANDS: [&str; 3] = ["crates/companion/src/", "crates/server/src/", "xtask/src/"];
+const COMMANDS: [&str; 5] = [
+    "crates/command_kit/src/",
+    "crates/companion/src/",
+    "crates/design_cli/src/",
+    "crates/server/src/",
+    "xtask/src/",
+];
 
 /// What stands there as code exists: files, the tests that are named beside them, and flags of our
 /// commands.

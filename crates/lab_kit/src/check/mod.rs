@@ -3,6 +3,8 @@
 pub(crate) mod coverage;
 pub mod findings;
 pub mod grid;
+#[doc(hidden)]
+pub mod job;
 mod law;
 pub mod scope;
 pub(crate) mod small;

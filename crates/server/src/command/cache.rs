@@ -11,11 +11,10 @@ use std::thread;
 use cache_sim::eviction::Policy;
 use cache_sim::trace::{By, Contender, Curves, Format, Log, Point, Reader, Report, Taken};
 use clap::Args;
+use command_kit::output::{bad_input, print, print_json};
 use flate2::bufread::MultiGzDecoder;
 use labs_sharding::hash_ring::words::{count, things};
 use serde_json::{Value, json};
-
-use super::output::{bad_input, print, print_json};
 
 /// So many requests are kept, of 4 bytes each; of a longer log a sample of the objects.
 const REQUESTS_MAX: usize = 1 << 26;
@@ -105,31 +104,10 @@ impl Cache {
     }
 }
 
-/// A number of bytes with its unit.
-pub(super) fn bytes(text: &str) -> Option<u64> {
-    size(text).ok().filter(|size| size.by == By::Bytes).map(|size| size.size)
-}
-
 /// A number of objects, or with a unit one of bytes.
 fn size(text: &str) -> Result<Size, String> {
-    let end = text.find(|character: char| !character.is_ascii_digit()).unwrap_or(text.len());
-    let factor = match text[end..].trim().to_ascii_lowercase().as_str() {
-        "" => None,
-        "b" => Some(1),
-        "kb" => Some(1_000),
-        "mb" => Some(1_000_000),
-        "gb" => Some(1_000_000_000),
-        "tb" => Some(1_000_000_000_000),
-        "kib" => Some(1 << 10),
-        "mib" => Some(1 << 20),
-        "gib" => Some(1 << 30),
-        "tib" => Some(1 << 40),
-        _ => return Err("give a number of objects, or of bytes as in 64MiB or 2GB".to_owned()),
-    };
-    let number = text[..end].parse::<u64>().ok().filter(|&number| number > 0);
-    let size = number.and_then(|number| number.checked_mul(factor.unwrap_or(1)));
-    let by = if factor.is_some() { By::Bytes } else { By::Objects };
-    Ok(Size { by, size: size.ok_or("a size is a whole number from 1 to 2^64")? })
+    let (size, has_unit) = command_kit::size::parse(text)?;
+    Ok(Size { by: if has_unit { By::Bytes } else { By::Objects }, size })
 }
 
 fn read(path: &Path, format: Format) -> anyhow::Result<(Log, Report, Taken)> {

@@ -5,8 +5,7 @@ use std::process::ExitCode;
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, Args, Command};
 use clap_complete::Shell;
-
-use super::output::print;
+use command_kit::output::print;
 
 /// Print a script that completes commands, options and labs in your shell.
 #[derive(Debug, Args)]

@@ -1,13 +1,13 @@
 //! Which exercise a script is judged by: the one that an option names, or the one whose requests it answers.
 
 use clap::builder::PossibleValuesParser;
+use command_kit::output::bad_input;
+use command_kit::recipe::turned;
 use kernel::{Recipe, Time, Verdict};
 use lab_kit::Entry;
 use labs_own_protocol::command::RUNS;
 use labs_own_protocol::verdict::{self, Standing};
 
-use super::output::bad_input;
-use super::recipe::turned;
 use super::script;
 
 macro_rules! starters {

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use super::output::bad_input;
+use command_kit::output::bad_input;
 
 /// Makes sure that a folder is there and holds nothing, so that nothing is written over.
 pub fn take(flag: &str, folder: &Path) -> anyhow::Result<()> {

@@ -7,6 +7,7 @@ use std::process::ExitCode;
 
 use anyhow::Context;
 use clap::Args;
+use command_kit::output::{bad_input, print, print_json};
 use kernel::{Cue, Deed, Frame, Machine, Nature, World};
 use labs_sharding::hash_ring::export::{self, Reader};
 use labs_sharding::hash_ring::key_file::{self, FILE_BYTES_MAX};
@@ -19,8 +20,6 @@ use placements::spread::Spread;
 use placements::strategy::{Kind, Settings};
 use serde_json::{Value, json};
 use tables::{Choice, Separator, Table, Text, Unreadable};
-
-use super::output::{bad_input, print, print_json};
 
 /// Place keys on shards, change the shards, and count the keys that move.
 ///

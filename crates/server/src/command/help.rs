@@ -1,9 +1,7 @@
 //! The layout of `--help`: examples first, and the commands in groups.
 
 use clap::Command;
-
-/// Help is wrapped at this column, also in a pipe. A narrower terminal wraps it earlier.
-const WIDTH: usize = 100;
+use command_kit::help::{USAGE, WIDTH, heading, with_examples};
 
 const GROUPS: [(&str, &[&str]); 5] = [
     ("Run the labs", &["serve", "labs", "check", "sweep", "replay"]),
@@ -49,13 +47,6 @@ const EXAMPLES: &[&str] = &[
     "sweep hash-ring --param shards=2,4,8 --drops 0.1 --seeds 20",
     "replay 'http://127.0.0.1:3000/#/lab/two-phase-commit'",
     "replay raft",
-    "design problems designs",
-    "design review designs/tickets.toml",
-    "design review designs/tickets.toml --markdown > review.md",
-    "design review designs/tickets.toml --fix > fixed.toml",
-    "design judge designs/tickets.toml designs/feed.toml",
-    "design check designs/tickets.toml",
-    "design import traces.json > design.toml",
     "new script broadcast",
     "new outage slack-2022 my-outage.toml",
     "judge solutions.csv",
@@ -79,23 +70,22 @@ const EXAMPLES: &[&str] = &[
     "completions fish > ~/.config/fish/completions/faultline.fish",
 ];
 
-const USAGE: &str = "{usage-heading} {usage}";
-
 /// Gives the program and all its commands their help.
 pub(super) fn lay_out(program: Command) -> Command {
     let examples =
         FIRST_EXAMPLES.map(|(line, what)| format!("  faultline {line:34}# {what}\n")).concat();
+    let all = all_examples();
     let groups = GROUPS.map(|(title, names)| group(&program, title, names)).concat();
     let [first, last] = ["Examples", "Options"].map(|title| heading(&program, title));
     program
         .help_template(format!("{{about-with-newline}}\n{first}{examples}\n{USAGE}\n\n{groups}{last}{{options}}{{after-help}}"))
         .max_term_width(WIDTH)
-        .mut_subcommands(|command| with_examples(command, ""))
+        .mut_subcommands(|command| with_examples(command, "faultline ", &all))
 }
 
-fn heading(command: &Command, title: &str) -> String {
-    let style = command.get_styles().get_header();
-    format!("{style}{title}:{style:#}\n")
+fn all_examples() -> Vec<String> {
+    let of_design = design_cli::EXAMPLES.map(|line| format!("faultline design {line}"));
+    EXAMPLES.iter().map(|line| format!("faultline {line}")).chain(of_design).collect()
 }
 
 /// Clap has one list of commands, so each group is drawn as a program of its own. A build may lack some commands.
@@ -110,22 +100,6 @@ fn group(program: &Command, title: &str, names: &[&'static str]) -> String {
         .help_template(heading(program, title) + "{subcommands}")
         .render_help();
     format!("{}\n", rows.ansi())
-}
-
-/// The examples are a part of the template, which is not wrapped. So each can be pasted.
-fn with_examples(command: Command, parent: &str) -> Command {
-    let path = format!("{parent}{} ", command.get_name());
-    let own = EXAMPLES.iter().filter(|line| line.starts_with(&path) || **line == path.trim_end());
-    let examples: String = own.map(|line| format!("  faultline {line}\n")).collect();
-    if examples.is_empty() {
-        return command;
-    }
-    let heading = heading(&command, "Examples");
-    command
-        .help_template(format!(
-            "{heading}{examples}\n{{about-with-newline}}\n{USAGE}\n\n{{all-args}}{{after-help}}"
-        ))
-        .mut_subcommands(|command| with_examples(command, &path))
 }
 
 #[cfg(test)]
@@ -153,8 +127,11 @@ mod tests {
 
     #[test]
     fn each_example_is_accepted() {
-        for line in EXAMPLES.iter().chain(&FIRST_EXAMPLES.map(|(line, _)| line)) {
-            let words: Vec<_> = line.split(' ').take_while(|word| *word != ">").collect();
+        for line in all_examples()
+            .into_iter()
+            .chain(FIRST_EXAMPLES.map(|(line, _)| format!("faultline {line}")))
+        {
+            let words: Vec<_> = line.split(' ').skip(1).take_while(|word| *word != ">").collect();
             let program = Faultline::command().no_binary_name(true);
             if program.find_subcommand(words[0]).is_some() {
                 program.try_get_matches_from(words).unwrap_or_else(|why| panic!("{line}: {why}"));

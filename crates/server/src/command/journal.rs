@@ -6,12 +6,11 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
+use command_kit::links::print_linked;
+use command_kit::output::bad_input;
 use labs_network::chat::journal::Journal as Lines;
 use labs_network::chat::judge::{Court, Sentence, Standing, Verdict, Wrong, judge};
 use labs_network::chat::replay;
-
-use super::links::print_linked;
-use super::output::bad_input;
 
 /// Check the journal of a real chat against the model and its properties.
 ///

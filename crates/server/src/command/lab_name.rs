@@ -1,10 +1,9 @@
 //! The lab that a name means: its slug, or a term that belongs to it alone.
 
+use command_kit::misplaced::with_hint;
+use command_kit::output::{bad_input, note};
 use lab_kit::{Card, Entry};
 use labs::{LABS, finder};
-
-use super::misplaced::with_hint;
-use super::output::{bad_input, note};
 
 const SUGGESTIONS_MAX: usize = 4;
 

@@ -1,12 +1,11 @@
 //! What `faultline` can do: one file per command.
 
+mod address;
 mod balancing;
 mod cache;
 mod check;
 mod completions;
-mod design;
 mod exercise;
-mod faults;
 mod folder;
 mod hash;
 mod help;
@@ -20,28 +19,21 @@ mod journal;
 mod judge;
 mod lab_name;
 mod labs;
-mod links;
 #[cfg(feature = "mcp")]
 mod mcp;
-mod misplaced;
 mod new;
 #[cfg(unix)]
 mod one_seat;
 mod origin;
-mod output;
 #[cfg(feature = "power-cut")]
 mod power_cut;
 mod proxying;
-mod recipe;
 mod replay;
-mod scope;
 mod script;
 mod serve;
 mod signals;
-mod status_line;
 mod sweep;
 mod temporary;
-mod text_file;
 mod threads;
 mod two_phase_commit;
 #[cfg(feature = "up")]
@@ -50,11 +42,9 @@ mod ws;
 
 use std::process::ExitCode;
 
-use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-
-pub(crate) use misplaced::with_tip;
-pub(crate) use output::{BAD_INPUT, BadInput, note};
-
+use clap::{CommandFactory, Parser, Subcommand};
+use command_kit::links::BaseUrl;
+use command_kit::program::Program;
 use companion::PackedSite;
 
 /// Faultline: a playground for system design, with deterministic simulation and model checking.
@@ -64,10 +54,8 @@ pub(crate) struct Faultline {
     #[command(subcommand)]
     command: Command,
 
-    /// The playground that printed links open. By default, that of `faultline serve`.
-    #[arg(long, global = true, env = "FAULTLINE_BASE_URL", hide_env_values = true)]
-    #[arg(value_name = "URL", value_parser = links::parse_base, display_order = 900)]
-    base_url: Option<String>,
+    #[command(flatten)]
+    base_url: BaseUrl,
 }
 
 const AFTER_HELP: &str = "`faultline help COMMAND` explains a command. The manual is docs/cli.md.\n\
@@ -77,16 +65,12 @@ const AFTER_HELP: &str = "`faultline help COMMAND` explains a command. The manua
 impl Faultline {
     /// Reads the command line of this process.
     pub(crate) fn read() -> Result<Faultline, clap::Error> {
-        let mut program = help::lay_out(Faultline::command());
-        let mut matches = program.try_get_matches_from_mut(std::env::args_os())?;
-        Faultline::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
+        Program::FULL.start(help::lay_out(Faultline::command()))
     }
 
     /// Runs its command. `site` is the one that is a part of the program.
     pub(crate) fn run(self, site: Option<PackedSite>) -> anyhow::Result<ExitCode> {
-        if let Some(base) = self.base_url {
-            links::set_base(base);
-        }
+        self.base_url.apply();
         self.command.run(site)
     }
 }
@@ -102,7 +86,7 @@ enum Command {
     Judge(judge::Judge),
     Check(check::Check),
     Sweep(sweep::Sweep),
-    Design(design::Design),
+    Design(design_cli::Design),
     New(new::New),
     #[cfg(feature = "mcp")]
     Mcp(mcp::Mcp),

@@ -1,18 +1,17 @@
 //! `faultline new`: files to start from.
 
-use std::fs::File;
-use std::io::{ErrorKind, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::Context;
 use clap::builder::PossibleValuesParser;
 use clap::{Args, Subcommand};
+use command_kit::misplaced::shell_word;
+use command_kit::output::print;
+use command_kit::text_file::create;
 use labs::on_call::CASES;
 
 use super::exercise::{self, STARTERS};
-use super::misplaced::shell_word;
-use super::output::{bad_input, print};
 
 /// Write an exercise's starter script, or an outage to edit.
 ///
@@ -68,15 +67,4 @@ impl New {
         }
         Ok(ExitCode::SUCCESS)
     }
-}
-
-/// Writes a file that is not there yet.
-pub(super) fn create(path: &Path, text: &str) -> anyhow::Result<()> {
-    let written = File::create_new(path).and_then(|mut file| file.write_all(text.as_bytes()));
-    written.map_err(|why| match why.kind() {
-        ErrorKind::AlreadyExists => {
-            bad_input(format!("{} is there already: name another file", path.display()))
-        }
-        _ => bad_input(format!("cannot write {}: {why}", path.display())),
-    })
 }

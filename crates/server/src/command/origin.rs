@@ -3,11 +3,12 @@
 use std::net::SocketAddr;
 use std::process::ExitCode;
 
+use command_kit::output::print;
+
 use crate::Limits;
 use anyhow::Context;
 use clap::Args;
 
-use super::output::print;
 use super::signals;
 
 /// Run a small origin server to try an HTTP cache with, until Ctrl-C (SIGINT), SIGTERM or SIGHUP.

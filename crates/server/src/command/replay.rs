@@ -7,18 +7,18 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Args;
+use command_kit::misplaced::{Input, with_hint};
+use command_kit::output::{
+    bad_input, figure_json, figure_line, law_json, law_line, print, print_json, printable,
+};
 use kernel::link::{self, Limits, Notice, Opened};
 use kernel::{Line, Playhead, Run, Trace};
 use lab_kit::Entry;
 use labs_own_protocol::printout;
 use serde_json::{Value, json};
 
+use super::address::{address, data_file};
 use super::lab_name::{choose_lab, find_lab};
-use super::misplaced::{Input, with_hint};
-use super::output::{
-    bad_input, figure_json, figure_line, law_json, law_line, print, print_json, printable,
-};
-use super::recipe::{address, read_data};
 use super::script;
 
 /// Replay the run of a link, and print its log, its properties and its metrics.
@@ -109,8 +109,11 @@ impl Replay {
             Some(preset) => link::Link { recipe: entry.recipe(preset), ..link },
             None => link,
         };
-        let data =
-            self.data.as_deref().map(|path| read_data(entry, path, Some(&text))).transpose()?;
+        let data = self
+            .data
+            .as_deref()
+            .map(|path| data_file(entry, path, Some(&text))?.parse())
+            .transpose()?;
         let machine = entry.machine(&link.recipe, data.as_ref()).map_err(bad_input)?;
         let Opened { mut run, notices } = link::open(link, machine, Limits::default());
         let playhead = run.playhead();

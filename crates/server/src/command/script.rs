@@ -2,14 +2,13 @@
 
 use std::path::Path;
 
+use command_kit::misplaced::{Input, with_hint};
+use command_kit::output::bad_input;
+use command_kit::recipe::knob;
+use command_kit::text_file::TextFile;
 use kernel::Recipe;
 use lab_kit::Entry;
 use labs_own_protocol::command::SOURCE_MAX;
-
-use super::misplaced::{Input, with_hint};
-use super::output::bad_input;
-use super::recipe::knob;
-use super::text_file::TextFile;
 
 /// The key of a link that carries a script.
 const KEY: &str = "script";

@@ -7,13 +7,14 @@ use std::process::ExitCode;
 
 use anyhow::Context;
 use clap::{Args, ValueEnum};
+use command_kit::links;
 use tracing_subscriber::filter::Targets;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 
 use super::balancing::{self, Balancing};
 use super::proxying::ProxyingFlags;
-use super::{links, proxying, signals};
+use super::{proxying, signals};
 use crate::{ChatLimits, Config, EdgeFlags, Limits, PackedSite, Pages, SocketLimits};
 
 /// Where `trunk build` and `cargo xtask build` put the site.

@@ -4,7 +4,7 @@
 /// handlers stand before this returns, so that no signal is missed meanwhile. Wants a runtime of tokio around it.
 ///
 /// After SIGHUP the terminal is gone and `eprintln!` panics: what runs before the clean-up writes with
-/// [`note`](super::output::note).
+/// [`note`](command_kit::output::note).
 #[cfg(unix)]
 pub fn stop() -> std::io::Result<impl Future<Output = ()>> {
     use std::task::Poll;

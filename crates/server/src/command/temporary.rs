@@ -11,9 +11,9 @@ use std::{fs, thread};
 
 use anyhow::{Context, anyhow};
 use clap::Args;
+use command_kit::output::print;
 
 use super::interrupt;
-use super::output::print;
 
 /// The tries to remove a folder, and the pause between two. Other children may write to it until they have ended.
 const TRIES: usize = 100;

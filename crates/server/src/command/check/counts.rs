@@ -4,15 +4,14 @@
 use std::fmt::Write;
 use std::process::ExitCode;
 
+use command_kit::check::{Means, exit_code};
+use command_kit::output::{bad_input, print, print_json};
 use lab_kit::Entry;
 use lab_kit::check::findings::Verdict;
 use lab_kit::check::tally::{Counting, Errand, Row};
 use lab_kit::check::words;
-use labs::search::Job;
+use labs::jobs;
 use serde_json::{Value, json};
-
-use super::super::output::{bad_input, print, print_json};
-use super::{Means, code};
 
 /// Counts the lab's tallies and prints them.
 pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Result<ExitCode> {
@@ -42,7 +41,7 @@ pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Resul
     if is_json {
         print_json(&json!({ "lab": entry.card.slug, "tallies": all }))?;
     }
-    Ok(code(verdict))
+    Ok(exit_code(verdict))
 }
 
 fn is_counted(row: &Row) -> bool {
@@ -56,7 +55,7 @@ fn count(
     means: &Means,
 ) -> anyhow::Result<()> {
     let order = counting.tally.order(entry, errand, means.states())?;
-    match Job::begin(&order, None) {
+    match jobs::begin(&order, None) {
         Ok(job) => counting.note(errand, &means.search(job, None, false)),
         // A single part has no other that it could be exchanged with.
         Err(why) => counting.refuse(errand, why),

@@ -3,18 +3,17 @@
 use std::fmt::Write;
 use std::process::ExitCode;
 
+use command_kit::check::{Means, exit_code};
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, print_json};
+use command_kit::recipe::fragment;
+use command_kit::scope;
 use lab_kit::Entry;
 use lab_kit::check::findings::Verdict;
 use lab_kit::check::grid::{Grid, Judged};
 use lab_kit::check::scope::Scope;
-use labs::search::Job;
+use labs::jobs;
 use serde_json::{Value, json};
-
-use super::super::links::print_linked;
-use super::super::output::{bad_input, print_json};
-use super::super::recipe::fragment;
-use super::super::scope;
-use super::{Means, code};
 
 /// Judges the lab's grids and prints them.
 pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Result<ExitCode> {
@@ -42,7 +41,7 @@ pub fn run(entry: &'static Entry, means: &Means, is_json: bool) -> anyhow::Resul
     if is_json {
         print_json(&json!({ "lab": entry.card.slug, "grids": all }))?;
     }
-    Ok(code(verdict))
+    Ok(exit_code(verdict))
 }
 
 fn judge(
@@ -52,7 +51,7 @@ fn judge(
     means: &Means,
 ) -> anyhow::Result<Option<Judged>> {
     let order = grid.order(entry, cell, means.states())?;
-    let job = Job::begin(&order, None).map_err(anyhow::Error::msg)?;
+    let job = jobs::begin(&order, None).map_err(anyhow::Error::msg)?;
     Ok(Some(grid.judged(&job.laws(), &means.search(job, None, false))))
 }
 

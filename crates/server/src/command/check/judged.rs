@@ -3,6 +3,11 @@
 use std::fmt::Write;
 use std::time::Instant;
 
+use command_kit::check::{Report, Searched, Trace, means};
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, print_json, printable};
+use command_kit::recipe::fragment;
+use command_kit::status_line::StatusLine;
 use kernel::{Kind, LawInfo, Recipe};
 use lab_kit::Entry;
 use lab_kit::check::findings::{self, Answer, Count, Counterexample, End, Findings};
@@ -12,13 +17,8 @@ use labs_own_protocol::command::RUNS;
 use labs_own_protocol::verdict::{self, Depth, Origin, Shown, Standing, Verdict};
 use serde_json::{Value, json};
 
-use super::super::links::print_linked;
-use super::super::output::{bad_input, print_json, printable};
-use super::super::recipe::fragment;
 use super::super::script;
-use super::super::status_line::StatusLine;
-use super::means;
-use super::report::{self, Report, Searched};
+use super::scripted::transcribe;
 
 /// Judges the script of a recipe, and prints the verdict.
 pub fn run(
@@ -87,7 +87,7 @@ pub fn text(
         Standing::Broken(breach) => {
             writeln!(text, "\nthe counterexample to “{}”:", label(breach.law))?;
             let way = counterexample(&breach.run);
-            text.extend(report::Shown::new(entry, &way, None)?.map(|shown| shown.text()));
+            text.extend(Trace::new(entry, &way, None, transcribe)?.map(|trace| trace.text()));
             if let Some(evidence) = &breach.run.evidence {
                 writeln!(text, "  {evidence}")?;
             }
@@ -168,6 +168,7 @@ fn json(
     scope.size = vec![format!("servers: {}", verdict.servers)];
     scope.workload = counted.map(|it| it.plan.workload()).collect();
     let searched = Searched {
+        headline: verdict.lines()[0].clone(),
         small: None,
         limits,
         scope,
@@ -175,6 +176,7 @@ fn json(
         peak_bytes: means::peak(),
         beyond: None,
         scripted: None,
+        transcribe,
         broken_in_runs: Vec::new(),
     };
     let mut report = Report::new(entry, searched, laws, findings, None)?.json(None);
@@ -211,7 +213,7 @@ fn json(
         report["deep"] = json!({ "jobs": deep.jobs, "runs": deep.runs, "ended_early": deep.cut });
     }
     report["searches"] = Value::from_iter(verdict.searches.iter().map(|it| {
-        let mut budgets = super::super::scope::budgets_json(entry, &it.plan.budgets.purse());
+        let mut budgets = command_kit::scope::budgets_json(entry, &it.plan.budgets.purse());
         budgets["timers"] = json!(it.plan.budgets.timers);
         json!({ "work": it.plan.workload(), "budgets": budgets, "distinct": it.count.distinct, "complete": it.is_complete })
     }));

@@ -1,13 +1,9 @@
 //! `faultline check`: exhaustive search of a lab's model, without a browser.
 
-mod beyond;
 mod counts;
 mod grid;
 pub(super) mod judged;
-mod means;
 mod question;
-mod report;
-mod rests_on;
 mod scripted;
 
 use std::path::PathBuf;
@@ -15,23 +11,23 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use clap::Args;
-use kernel::{Recipe, link};
+use command_kit::check::{Means, Report, Request, Searched, exit_code, means, rests_on};
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, print, print_json, printable};
+use command_kit::recipe::{DataFile, link_of, of_preset, pair, turned};
+use kernel::Recipe;
 use lab_kit::check::Small;
-use lab_kit::check::findings::{From, Order, Verdict};
+use lab_kit::check::findings::{From, Order};
 use lab_kit::check::scope::beyond::Beyond;
 use lab_kit::check::scope::rests_on::RestsOn;
-use lab_kit::check::scope::{Scope, default_limits, ticks};
+use lab_kit::check::scope::{Scope, ticks};
 use lab_kit::{Data, Entry};
-use labs::search::Job;
+use labs::{jobs, search};
 use labs_own_protocol::verdict::Depth;
 
+use super::address::{address, data_file};
 use super::lab_name::{choose_lab, find_lab};
-use super::links::print_linked;
-use super::output::{bad_input, print, print_json, printable};
-use super::recipe::{DataFile, address, link_of, of_preset, pair, turned};
-use super::{exercise, faults, script};
-pub use means::Means;
-use report::{Report, Searched};
+use super::{exercise, script};
 use scripted::Scripted;
 
 /// The default limit on the states of each search that follows a proof.
@@ -63,7 +59,7 @@ const BEYOND_STATES: u64 = 300_000;
 /// the search was not finished, 64 when the input cannot be used. With --grid and --counts: 0 when
 /// every result is as published, 1 when one differs, 2 when one was not finished. With
 /// --question: 0 for no, 1 for yes, 2 when the search was not finished.
-#[derive(Debug, Default, Args)]
+#[derive(Debug, Args)]
 pub struct Check {
     /// The lab: a name that `faultline labs` lists, or a term such as raft, 2pc or cap.
     #[arg(value_name = "LAB")]
@@ -169,18 +165,6 @@ pub struct Check {
 }
 
 impl Check {
-    /// The search of `check LAB --small --from LINK`.
-    pub fn of_small_system(
-        lab: &str,
-        link: String,
-        budgets: Vec<String>,
-        means: Means,
-        json: bool,
-    ) -> Check {
-        let (lab, from) = (lab.to_owned(), Some(link));
-        Check { lab, from, small: true, budgets, means, json, ..Check::default() }
-    }
-
     /// Searches and prints the report.
     pub fn run(mut self) -> anyhow::Result<ExitCode> {
         let entry = choose_lab(&self.lab, self.json)?;
@@ -196,7 +180,7 @@ impl Check {
         let file = self
             .data
             .as_deref()
-            .map(|path| DataFile::open(entry, path, self.from.as_deref()))
+            .map(|path| data_file(entry, path, self.from.as_deref()))
             .transpose()?
             .map(Arc::new);
         let data = file.as_deref().map(DataFile::parse).transpose()?;
@@ -214,7 +198,7 @@ impl Check {
             if sizes.iter().zip(&recipe.knobs).all(|(knob, value)| *value == knob.default) {
                 let depth =
                     if self.deep { Depth::Deep(self.means.threads()) } else { Depth::Usual };
-                return judged::run(entry, &recipe, depth, self.json).map(code);
+                return judged::run(entry, &recipe, depth, self.json).map(exit_code);
             }
         }
         if self.deep {
@@ -225,8 +209,8 @@ impl Check {
         }
         let (order, scope) = self.order(entry, data.as_ref(), script)?;
         let begin = |order: &Order| match small {
-            Some(_) => Job::begin_small(order).map_err(bad_input),
-            None => Job::begin(order, data.as_ref()).map_err(bad_input),
+            Some(_) => jobs::begin_small(order).map_err(bad_input),
+            None => jobs::begin(order, data.as_ref()).map_err(bad_input),
         };
         for advice in self.advice(entry)?.into_iter().chain(scripted::growth(entry, &order)) {
             eprintln!("faultline: {}", printable(&advice));
@@ -245,6 +229,7 @@ impl Check {
         }
         let ticked = ticks::ticked(&laws, &findings);
         let searched = Searched {
+            headline: search::headline(entry, &laws, &findings),
             small,
             limits: order.limits,
             scope,
@@ -252,6 +237,7 @@ impl Check {
             peak_bytes,
             beyond,
             scripted,
+            transcribe: scripted::transcribe,
             broken_in_runs: ticks::broken_in_runs(entry, &order, small, &ticked, data.as_ref()),
         };
         let report = Report::new(entry, searched, &laws, &findings, data.as_ref())?;
@@ -272,7 +258,7 @@ impl Check {
         } else if let Some(rests_on) = &rests_on {
             print_linked(&rests_on::text(entry, rests_on))?;
         }
-        Ok(code(report.verdict()))
+        Ok(exit_code(report.verdict()))
     }
 
     /// Whether an option describes the search.
@@ -335,28 +321,11 @@ impl Check {
             Some(given) => (self.link(entry, given)?, From::Playhead),
             None => (link_of(entry, script::put(self.recipe(entry)?, script))?, From::Start),
         };
-        let read = link::read(entry.knobs, entry.version, &link).map_err(bad_input)?;
-        entry.machine(&read.recipe, data).map_err(bad_input)?;
-        let mut knobs = read.recipe.knobs;
-        if let Some(small) = small {
-            small.turn(entry, &mut knobs);
-        }
-        let mut limits = default_limits(entry, &knobs, small, self.preset.as_deref());
-        for given in &self.budgets {
-            limits = faults::with_budget(entry, limits, given)?;
-        }
-        let step = if from == From::Start { 0 } else { read.playhead.step };
-        let scope = Scope::of_search(entry, &knobs, small, &limits, step);
-        let order = Order {
-            law: scope.target_law().filter(|_| self.budgets.is_empty()),
-            from,
-            limits,
-            states: self.means.states(),
-            depth: self.depth.unwrap_or(u32::MAX),
-            go_on: self.all,
-            symmetry: self.symmetry,
-            ..Order::new(entry.card.slug, link)
-        };
+        let request =
+            Request { link, from, small, preset: self.preset.as_deref(), budgets: &self.budgets };
+        let (order, scope) = request.order(entry, data, &self.means)?;
+        let depth = self.depth.unwrap_or(u32::MAX);
+        let order = Order { depth, go_on: self.all, symmetry: self.symmetry, ..order };
         Ok((order, scope))
     }
 
@@ -391,13 +360,5 @@ impl Check {
             }
         }
         self.knobs.iter().try_fold(recipe, |recipe, given| turned(entry, recipe, given))
-    }
-}
-
-fn code(verdict: Verdict) -> ExitCode {
-    match verdict {
-        Verdict::Holds => ExitCode::SUCCESS,
-        Verdict::Broken => ExitCode::from(1),
-        Verdict::Unfinished => ExitCode::from(2),
     }
 }

@@ -3,18 +3,18 @@
 use std::fmt::Write;
 use std::process::ExitCode;
 
+use command_kit::check::{Means, Trace};
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, print_json};
+use command_kit::scope;
 use lab_kit::Entry;
 use lab_kit::answer::{Reply, Search};
 use lab_kit::check::scope::Scope;
 use lab_kit::question::{CheckQuestion, Cure};
-use labs::search::Job;
+use labs::jobs;
 use serde_json::{Value, json};
 
-use super::super::links::print_linked;
-use super::super::output::{bad_input, print_json};
-use super::super::scope;
-use super::means::Means;
-use super::report::Shown;
+use super::scripted::transcribe;
 
 /// One search of a question, and its reply.
 struct Answered {
@@ -66,11 +66,13 @@ fn answer(
 ) -> anyhow::Result<Answered> {
     let mut search = question.search(entry, cure).map_err(anyhow::Error::msg)?;
     search.order.states = means.states();
-    let job = Job::begin(&search.order, None).map_err(anyhow::Error::msg)?.up_to_horizon();
+    let job = jobs::begin(&search.order, None).map_err(anyhow::Error::msg)?.up_to_horizon();
     let laws = job.laws();
     let reply = question.reply(&laws, &means.search(job, None, false));
     let trace = match &reply {
-        Reply::Yes(_, trace) => Shown::new(entry, trace, None)?.map(|it| (it.steps, it.link)),
+        Reply::Yes(_, trace) => {
+            Trace::new(entry, trace, None, transcribe)?.map(|it| (it.steps, it.link))
+        }
         Reply::No(_) | Reply::Open(_) => None,
     };
     Ok(Answered { search, reply, trace })

@@ -1,14 +1,16 @@
 //! What follows a script's search with the user's own options: the exercise's searches and random runs.
 
-use kernel::{Kind, LawInfo, Time, Tone, link};
+use command_kit::check::{ScriptVerdict, Transcript};
+use command_kit::recipe::fragment;
+use kernel::{Kind, LawInfo, Run, Time, Tone, link};
 use lab_kit::Entry;
 use lab_kit::check::Small;
 use lab_kit::check::findings::{Answer, Counterexample, Findings, From, Order, Verdict};
 use lab_kit::check::words::Words;
 use labs_own_protocol::command::{self, Breach, FREE, RUNS, RandomRuns};
+use labs_own_protocol::printout;
 use serde_json::{Value, json};
 
-use super::super::recipe::fragment;
 use super::super::script;
 
 /// The exercise of a search, and the random runs that followed it.
@@ -30,7 +32,7 @@ impl Scripted {
         small: Option<Small>,
         laws: &[LawInfo],
         findings: &mut Findings,
-    ) -> anyhow::Result<Option<Scripted>> {
+    ) -> anyhow::Result<Option<Box<dyn ScriptVerdict>>> {
         if !script::is_run_by(entry) {
             return Ok(None);
         }
@@ -55,33 +57,36 @@ impl Scripted {
         let machine = entry.machine(&recipe, None)?;
         let random = (is_from_start && verdict != Verdict::Broken)
             .then(|| command::random_runs(&*machine, &order.limits, verdict == Verdict::Holds));
-        Ok(Some(Scripted {
+        Ok(Some(Box::new(Scripted {
             entry,
             exercise: script::exercise(entry, &recipe)?,
             foreign_laws: script::foreign_laws(entry, &recipe),
             has_failed,
             is_complete: verdict == Verdict::Holds,
             random: random.flatten(),
-        }))
-    }
-
-    /// Whether a law is of another exercise.
-    pub fn is_foreign(&self, law: &str) -> bool {
-        self.foreign_laws.contains(&law)
+        })))
     }
 
     /// The law that a random run breaks.
-    pub fn breach(&self) -> Option<&Breach> {
+    fn breach(&self) -> Option<&Breach> {
         self.random.as_ref()?.breach.as_ref()
     }
+}
 
-    /// Whether the random runs leave the script unproved.
-    pub fn is_in_doubt(&self) -> bool {
+impl ScriptVerdict for Scripted {
+    fn is_foreign(&self, law: &str) -> bool {
+        self.foreign_laws.contains(&law)
+    }
+
+    fn violation(&self) -> Option<(&str, &str)> {
+        self.breach().map(|breach| (breach.law, &*breach.link))
+    }
+
+    fn is_in_doubt(&self) -> bool {
         self.random.as_ref().is_some_and(|it| it.advice.is_some())
     }
 
-    /// The verdict in sentences, from that of the search.
-    pub fn headline(&self, searched: String) -> String {
+    fn headline(&self, searched: String) -> String {
         let Some(RandomRuns { runs, breach, advice }) = &self.random else {
             // The states after an error are missing, so their number says nothing.
             return if self.has_failed { FAILED.to_owned() } else { searched };
@@ -100,13 +105,11 @@ impl Scripted {
         )
     }
 
-    /// The line that names the exercise, as those of the scope.
-    pub fn exercise_line(&self) -> String {
+    fn exercise_line(&self) -> String {
         format!("  {:16}{}\n", "Exercise:", self.exercise)
     }
 
-    /// A law's verdict for JSON and its words, where the search's own would mislead.
-    pub fn overrule(&self, law: &str, answer: &Answer) -> Option<(&'static str, Words)> {
+    fn overrule(&self, law: &str, answer: &Answer) -> Option<(&'static str, Words)> {
         if let Some(breach) = self.breach().filter(|breach| breach.law == law) {
             let text = format!("violated beyond this search: {}", breach.why);
             return Some(("broken", Words { tone: Tone::Lost, sign: "✕", text }));
@@ -122,8 +125,7 @@ impl Scripted {
         })
     }
 
-    /// Adds the exercise and the random runs to a report.
-    pub fn extend(&self, report: &mut Value) {
+    fn extend(&self, report: &mut Value) {
         let broken = self.breach().map(|Breach { law, why, link }| {
             json!({ "law": law, "why": why, "link": fragment(self.entry, link) })
         });
@@ -133,6 +135,12 @@ impl Scripted {
             random.map(|it| json!({ "runs": it.runs, "broken": broken, "advice": it.advice }))
         );
     }
+}
+
+/// The steps of a script's run after the step `first`. `None` in other labs.
+pub fn transcribe(run: &Run, first: u64) -> Option<Transcript> {
+    let steps = printout::steps(run, first)?;
+    Some(Transcript { text: steps.abridged(), changes: steps.changes })
 }
 
 /// The warning before the search of a script that has no end. `None` in other labs.

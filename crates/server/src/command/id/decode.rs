@@ -5,14 +5,14 @@ use std::process::ExitCode;
 use std::time::{Duration, SystemTime};
 
 use clap::Args;
+use command_kit::output::BAD_INPUT;
+use command_kit::output::{bad_input, print};
 use ids::decode::{self, Pasted};
 use ids::layout::Layout;
 use tables::{Choice, Column, Kind, Separator, Table, Text, Wanted};
 
-use super::super::output::{bad_input, print};
 use super::layouts::{DEFAULT, LayoutArgs};
 use super::report::{self, Answer, Given, Told};
-use crate::command::BAD_INPUT;
 
 /// The most bytes of a list.
 const LIST_BYTES_MAX: u64 = 64 << 20;

@@ -1,9 +1,8 @@
 //! Which layout is meant: one with a name, or one's own.
 
 use clap::Args;
+use command_kit::output::bad_input;
 use ids::layout::{self, KNOWN, Layout, PROTOTYPE};
-
-use super::super::output::bad_input;
 
 /// What is meant where nothing is said.
 pub const DEFAULT: Layout = PROTOTYPE;

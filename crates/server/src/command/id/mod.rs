@@ -11,10 +11,10 @@ use std::time::Duration;
 
 use anyhow::Context;
 use clap::{Args, Subcommand};
+use command_kit::output::bad_input;
 use ids::id::{Clock, ClockBack, Generator, SystemClock};
 use ids::layout::Layout;
 
-use super::output::bad_input;
 use layouts::LayoutArgs;
 
 /// How long a clock that has gone back is waited for.

@@ -20,11 +20,11 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail, ensure};
 use clap::Args;
+use command_kit::output::{bad_input, note, print, print_json};
 use lab_kit::check::words::whole;
 use labs_storage::index_pages::KeyKind;
 use labs_storage::index_pages::reality::{Figures, Load, Row, Store};
 
-use super::output::{bad_input, note, print, print_json};
 use super::temporary::Temporary;
 use super::{folder, interrupt};
 use machine::Machine;
@@ -248,7 +248,8 @@ mod tests {
         let large = Load { rows: u32::MAX, row_bytes: u32::MAX, ..small };
         let why = has_room(&large, &folder).unwrap_err();
         assert!(
-            why.is::<super::super::BadInput>() && why.to_string().contains("give fewer --rows")
+            why.is::<command_kit::output::BadInput>()
+                && why.to_string().contains("give fewer --rows")
         );
     }
 }

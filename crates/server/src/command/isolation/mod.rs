@@ -26,12 +26,12 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, anyhow};
 use clap::Args;
 use clap::builder::PossibleValuesParser;
+use command_kit::output::{bad_input, note, print, print_json};
 use kernel::link;
 use labs_databases::real_isolation::Script;
 
 use super::lab_name::find_lab;
-use super::output::{bad_input, note, print, print_json};
-use super::{recipe, signals};
+use super::signals;
 use address::{Address, Kind};
 use database::{Database, Place};
 use results::{Cell, Table};
@@ -169,7 +169,8 @@ impl Isolation {
             return Ok(Script::examples().into_iter().filter(|it| is_chosen(it.key)).collect());
         };
         // What is no link may be a URL with a password, so it is not quoted.
-        let address = recipe::address(given, None).ok().filter(|(slug, _)| slug == LAB);
+        let address =
+            crate::command::address::address(given, None).ok().filter(|(slug, _)| slug == LAB);
         let Some((_, text)) = address else {
             return Err(bad_input(
                 "the argument is no link of this lab, such as '#/lab/isolation?program=phantom'. \

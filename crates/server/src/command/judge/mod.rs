@@ -8,12 +8,12 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::Args;
+use command_kit::links::print_linked;
+use command_kit::misplaced::{Input, with_hint};
+use command_kit::output::{bad_input, print_json};
 use tables::Text;
 
 use super::lab_name::find_lab;
-use super::links::print_linked;
-use super::misplaced::{Input, with_hint};
-use super::output::{bad_input, print_json};
 use labs::marking::submissions::{self, Choice, Reading};
 use labs::marking::{self, Mark, Marker, Unjudged, shift};
 

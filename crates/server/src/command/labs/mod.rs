@@ -6,14 +6,14 @@ use std::fmt::Write;
 use std::process::ExitCode;
 
 use clap::Args;
+use command_kit::links::print_linked;
+use command_kit::output::{print, print_json};
 use kernel::{Knob, Range};
 use lab_kit::{Entry, Preset};
 use labs::LABS;
 use serde_json::{Value, json};
 
 use super::lab_name::choose_lab;
-use super::links::print_linked;
-use super::output::{print, print_json};
 
 /// List the labs, or show one lab's parameters, presets and questions.
 #[derive(Debug, Args)]

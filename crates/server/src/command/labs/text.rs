@@ -1,11 +1,10 @@
 //! One lab as a person reads it: all that the options of `check` and `sweep` can name.
 
+use command_kit::faults::budget_name;
 use kernel::{Knob, Range};
 use lab_kit::Entry;
 use lab_kit::check::scope::budgets;
 use lab_kit::released_names::label;
-
-use crate::command::faults::budget_name;
 
 const WIDTH: usize = 100;
 

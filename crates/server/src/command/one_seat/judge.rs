@@ -4,6 +4,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context, bail, ensure};
 use clap::ValueEnum;
+use command_kit::output::{law_json, law_line, print, print_json};
 use kernel::law::Test;
 use kernel::{Agenda, Bag, Breach, Kind, LawInfo, Model, Time, Verdict};
 use labs_replication::one_seat::OneSeat;
@@ -14,7 +15,6 @@ use labs_replication::one_seat::words::{Fact, Who};
 use serde_json::json;
 
 use super::sale::Fault;
-use crate::command::output::{law_json, law_line, print, print_json};
 
 pub struct Judged {
     state: State,

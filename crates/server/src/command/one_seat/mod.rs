@@ -8,9 +8,9 @@ mod sale;
 use std::process::ExitCode;
 
 use clap::Args;
+use command_kit::output::bad_input;
 use labs_replication::one_seat::rules;
 
-use super::output::bad_input;
 use sale::{Fault, Sale};
 
 /// Sell seats with buyers as processes and real Redis servers, which are paused and killed.

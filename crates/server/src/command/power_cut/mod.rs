@@ -18,9 +18,9 @@ use std::thread;
 
 use anyhow::Context;
 use clap::Args;
+use command_kit::output::{print, print_json};
 
 use super::interrupt;
-use super::output::{print, print_json};
 use super::temporary::Temporary;
 use judge::{Row, Trial};
 use setting::{Journal, Setting, Synchronous};

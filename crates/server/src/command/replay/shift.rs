@@ -3,11 +3,10 @@
 use std::fmt::Write;
 use std::process::ExitCode;
 
+use command_kit::output::{bad_input, print, print_json, printable};
 use kernel::link::Notice;
 use labs::on_call::{self, Replayed};
 use serde_json::{Value, json};
-
-use crate::command::output::{bad_input, print, print_json, printable};
 
 /// Prints how a shift ends. It fails if that is not the run that the link was made of.
 pub fn replay(address: &str, as_json: bool) -> anyhow::Result<ExitCode> {

@@ -12,6 +12,9 @@ use std::time::Instant;
 
 use anyhow::Context;
 use clap::Args;
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, note, print, print_json};
+use command_kit::recipe::{DataFile, knob, pair, turned};
 use kernel::Recipe;
 use kernel::sweep::{Dial, Plan, Table};
 use lab_kit::Entry;
@@ -20,10 +23,8 @@ use lab_kit::measure::sheet::Sheet;
 use serde_json::Value;
 
 use self::report::Report;
+use super::address::data_file;
 use super::lab_name::choose_lab;
-use super::links::print_linked;
-use super::output::{bad_input, note, print, print_json};
-use super::recipe::{DataFile, knob, pair, turned};
 use super::{exercise, script};
 
 /// Simulate a lab under many seeds, and print its metrics and violated properties.
@@ -143,7 +144,7 @@ impl Sweep {
         let data = self
             .data
             .as_deref()
-            .map(|path| DataFile::open(entry, path, self.from.as_deref()))
+            .map(|path| data_file(entry, path, self.from.as_deref()))
             .transpose()?;
         let script = script::read(entry, self.script.as_deref())?;
         // A preset names its exercise.

@@ -6,10 +6,9 @@ use std::sync::mpsc::{self, RecvTimeoutError, Sender};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use command_kit::recipe::DataFile;
 use kernel::sweep::{Chunk, Plan, Sample, Table, Work};
 use lab_kit::Entry;
-
-use crate::command::recipe::DataFile;
 
 /// Runs of a chunk: few enough that the threads end together, enough that asking for more is rare.
 const RUNS: u32 = 64;

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 use std::process::ExitCode;
 
+use command_kit::output::bad_input;
 use kernel::sweep::Table;
 use lab_kit::Entry;
 use lab_kit::answer::{Chart, Dot, Sentence, Series};
@@ -12,7 +13,6 @@ use serde_json::{Value, json};
 
 use super::report::interval;
 use super::{Sweep, pool};
-use crate::command::output::bad_input;
 
 impl Sweep {
     /// Measures the question with this key, and prints its answer.

@@ -3,15 +3,14 @@
 use std::fmt::Write;
 use std::time::Duration;
 
+use command_kit::faults::dial_name;
+use command_kit::scope;
 use kernel::sweep::{Distribution, Interval, Quantile, Share, Table, differences};
 use kernel::{LawInfo, MetricInfo, decimal};
 use lab_kit::Data;
 use lab_kit::check::scope::Scope;
 use lab_kit::measure::sheet::Sheet;
 use serde_json::{Value, json};
-
-use super::super::scope;
-use crate::command::faults::dial_name;
 
 /// What a sweep found.
 pub struct Report<'a> {

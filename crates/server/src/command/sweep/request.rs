@@ -3,14 +3,15 @@
 use std::time::Duration;
 
 use anyhow::Context;
+use command_kit::output::bad_input;
+use command_kit::recipe::{DataFile, of_preset, pair};
 use kernel::link::{self, Limits};
 use kernel::sweep::{Axis, Dial, Length, Plan, Unsound};
 use kernel::{Recipe, Run, Span, Stop, Time};
 use lab_kit::Entry;
 
 use super::Sweep;
-use crate::command::output::bad_input;
-use crate::command::recipe::{DataFile, address, of_preset, pair};
+use crate::command::address::address;
 
 /// A range has as many values as this unless it says how many.
 const VALUES: u32 = 64;

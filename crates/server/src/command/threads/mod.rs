@@ -10,11 +10,11 @@ use std::thread;
 
 use anyhow::ensure;
 use clap::Args;
+use command_kit::output::{print, print_json};
 use labs_concurrency::threads::job::{Job, Kind, Size};
 use labs_concurrency::threads::timing::Point;
 use serde_json::Value;
 
-use super::output::{print, print_json};
 use sharing::Run;
 use table::Measured;
 

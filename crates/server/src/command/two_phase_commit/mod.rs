@@ -13,11 +13,11 @@ use std::process::ExitCode;
 
 use anyhow::{Context, bail};
 use clap::Args;
+use command_kit::output::{bad_input, print, print_json};
 use labs_transactions::cluster::real::{judge, merge};
 use labs_transactions::two_phase_commit::rules::{KNOBS, TwoPhase};
 
 use super::folder;
-use super::output::{bad_input, print, print_json};
 use super::temporary::Temporary;
 use report::Report;
 use storm::Storm;

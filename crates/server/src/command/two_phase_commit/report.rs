@@ -2,13 +2,13 @@
 
 use std::fmt::Write;
 
+use command_kit::output::{law_json, law_line};
 use kernel::{Kind, Span, Verdict};
 use labs_transactions::cluster::real::{Entry, Judged, What};
 use labs_transactions::cluster::{Cluster, Input, Protocol};
 use labs_transactions::two_phase_commit::rules::TwoPhase;
 use serde_json::{Value, json};
 
-use super::super::output::{law_json, law_line};
 use super::storm::Seen;
 
 /// What a storm came to.

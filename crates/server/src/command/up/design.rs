@@ -2,10 +2,9 @@
 
 use std::fmt;
 
+use command_kit::output::bad_input;
 use kernel::{Knob, Recipe, Run};
 use lab_kit::Entry;
-
-use crate::command::output::bad_input;
 
 const SECONDS_A_DAY: f64 = 86_400.0;
 const MICROSERVICES: usize = 5;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use command_kit::output::bad_input;
 use kernel::{Deed, Nature, Stop, Time};
 
 use super::design::{Design, Machine, Part};
-use crate::command::output::bad_input;
 
 /// The latest second of a link that is looked at. The last restart of the knob `fault` comes no later.
 const HORIZON: f64 = 3_600.0;

@@ -19,13 +19,14 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use clap::{Args, value_parser};
+use command_kit::links::print_linked;
+use command_kit::output::{bad_input, print_json};
+use command_kit::recipe::of_preset;
 use kernel::link;
 
+use super::address::address;
 use super::interrupt;
 use super::lab_name::find_lab;
-use super::links::print_linked;
-use super::output::{bad_input, print_json};
-use super::recipe::{address, of_preset};
 use design::Design;
 use load::Load;
 use report::Comparison;

@@ -1,12 +1,12 @@
 //! The model's runs of a design.
 
 use anyhow::anyhow;
+use command_kit::recipe::fragment;
 use kernel::{Deed, Run, Time, link};
 
 use super::design::{Design, Part};
 use super::outcome::{Outcome, Utilisation};
 use super::scale::Plan;
-use crate::command::recipe::fragment;
 
 /// The number of runs that show the sampling error.
 pub const SEEDS: u64 = 20;

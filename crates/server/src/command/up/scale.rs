@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use command_kit::output::bad_input;
+
 use super::design::{Design, Part};
 use super::kills::{self, Kills};
-use crate::command::output::bad_input;
 
 const REQUESTS_MIN: f64 = 20.0;
 const SERVERS_MAX: usize = 8;

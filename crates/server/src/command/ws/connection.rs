@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::task::{Context as Task, Poll, ready};
 
 use anyhow::{Context, anyhow, ensure};
+use command_kit::output::{bad_input, print_to_reader};
 use http_cache::policy::Fields;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::net::TcpStream;
@@ -25,7 +26,6 @@ use ws_protocol::handshake::{accept, basic};
 
 use super::address::Address;
 use super::frames::{Side, visible};
-use crate::command::output::{bad_input, print_to_reader};
 use companion::internal::{Map, is_websocket};
 
 /// How long the head of the server's answer may be.

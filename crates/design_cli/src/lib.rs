@@ -1,0 +1,18 @@
+//! The commands for designs. They are `faultline design …` in the full program, and all of `faultline-design`.
+
+#![doc(hidden)]
+
+mod check;
+mod command;
+mod file;
+mod import;
+mod judge;
+mod link;
+#[cfg(feature = "mcp")]
+pub mod mcp;
+mod problems;
+mod program;
+mod review;
+
+pub use command::{Design, EXAMPLES};
+pub use program::main as program;

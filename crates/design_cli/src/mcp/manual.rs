@@ -1,0 +1,109 @@
+//! The tool `format`: the documentation itself, in pages that fit an assistant's context.
+
+use std::sync::Arc;
+
+use anyhow::Context;
+use command_kit::links::with_base;
+use serde::Deserialize;
+use serde_json::{Value, from_value, json};
+
+use super::tools::{Texts, Tool};
+use crate::link::link;
+
+const DESIGN: &str = include_str!("../../../../docs/design-file.md");
+/// The sections that every design needs.
+const BASICS: [&str; 8] = [
+    "# The design file",
+    "Values",
+    "Components",
+    "Data",
+    "Endpoints",
+    "Flows",
+    "The run",
+    "Limits",
+];
+
+macro_rules! systems {
+    ($($name:literal),+) => {
+        &[$(include_str!(concat!("../../../chapters/whiteboard/designs/systems/", $name, ".toml"))),+]
+    };
+}
+
+const EXAMPLES: &[&str] =
+    systems!["rails", "outbox", "saga", "webhooks", "llm", "zones", "cron", "deploy"];
+
+/// A page of the manual.
+#[derive(Clone, Copy)]
+pub struct Topic {
+    pub name: &'static str,
+    /// What follows its name in the table of contents.
+    pub summary: &'static str,
+    pub text: fn() -> String,
+    /// The link that runs an example.
+    pub example: fn() -> anyhow::Result<String>,
+}
+
+/// The first is the default.
+const TOPICS: [Topic; 3] = [
+    Topic {
+        name: "design",
+        summary: "is the default: components, endpoints, flows, faults and SLOs",
+        text: || sections(true),
+        example: first_example,
+    },
+    Topic {
+        name: "advanced",
+        summary: "has transactions, queues, connection pools, circuit breakers and regions",
+        text: || format!("## {}", sections(false)),
+        example: first_example,
+    },
+    Topic {
+        name: "examples",
+        summary: "has eight whole designs",
+        text: || EXAMPLES.iter().flat_map(|design| ["```toml\n", design, "```\n\n"]).collect(),
+        example: || link(EXAMPLES[0], 1, None),
+    },
+];
+
+pub fn tool(more_topics: &[Topic]) -> Tool {
+    let topics = [&TOPICS[..], more_topics].concat();
+    let names = Vec::from_iter(topics.iter().map(|topic| topic.name));
+    Tool {
+        name: "format",
+        description: "Get the format of the other tools’ input, with examples. Read it before writing any.",
+        properties: json!({ "topic": { "type": "string", "enum": names, "description": contents(&topics) } }),
+        required: &[],
+        call: Arc::new(move |arguments, _| page(&topics, arguments)),
+    }
+}
+
+fn contents(topics: &[Topic]) -> String {
+    let sentence = |topic: &Topic| format!(" `{}` {}.", topic.name, topic.summary);
+    format!("The topic{}", String::from_iter(topics.iter().map(sentence)))
+}
+
+fn page(topics: &[Topic], arguments: Value) -> Texts {
+    #[derive(Deserialize)]
+    #[serde(deny_unknown_fields)]
+    struct Arguments {
+        topic: Option<String>,
+    }
+    let Arguments { topic } = from_value(arguments)?;
+    let (name, contents) = (topic.as_deref().unwrap_or(TOPICS[0].name), contents(topics));
+    let topic = topics.iter().find(|topic| topic.name == name);
+    let topic = topic.with_context(|| format!("There is no topic “{name}”. {contents}"))?;
+    let (text, link) = ((topic.text)(), (topic.example)()?);
+    Ok(vec![with_base(&format!("{text}\n{contents}\n\nRun an example: {link}\n"))])
+}
+
+fn first_example() -> anyhow::Result<String> {
+    let example = DESIGN.split("```").find_map(|block| block.strip_prefix("toml"));
+    link(example.context("the format has no example")?.trim_start(), 1, None)
+}
+
+fn sections(are_basic: bool) -> String {
+    let is_basic =
+        |section: &str| section.lines().next().is_some_and(|title| BASICS.contains(&title));
+    Vec::from_iter(DESIGN.split("\n## ").filter(|section| is_basic(section) == are_basic))
+        .join("\n## ")
+}

@@ -1,0 +1,52 @@
+//! What `faultline-design` has of its own. The tests of `server` cover the commands that both programs share.
+
+use std::process::Command;
+
+/// The exit code, output and errors of a command line, in the root of the repository.
+fn run(line: &str) -> (i32, String, String) {
+    // Cargo's variable for this path has a hyphen, so the shell of `xtask/models-rustc` drops it.
+    let test = std::env::current_exe().unwrap();
+    let mut program = Command::new(test.parent().unwrap().with_file_name("faultline-design"));
+    program
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
+        .env_remove("FAULTLINE_BASE_URL");
+    let done = program.args(line.split_whitespace()).output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    (done.status.code().unwrap(), text(done.stdout), text(done.stderr))
+}
+
+#[test]
+fn the_command_of_the_readme_prints_the_review_beside_it() {
+    let readme = include_str!("../../../README.md");
+    let line = readme.lines().find_map(|line| line.strip_prefix("faultline-design ")).unwrap();
+    let review = readme.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
+    let (code, out, _) = run(line.split('#').next().unwrap());
+    let words = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
+    assert!(code == 1 && words(&out).starts_with(&words(review)), "{code}: {out}");
+}
+
+#[test]
+fn help_advice_and_errors_name_this_program() {
+    for (line, expected_code, words) in [
+        ("--help", 0, "Review a system design"),
+        ("review --help", 0, "Examples:\n  faultline-design review "),
+        ("judge examples/shop.toml", 0, "Next: `faultline-design review`"),
+        ("import crates/server/tests/designs/traces.json", 0, "Next: `faultline-design review`"),
+        ("review missing.toml", 64, "faultline-design: missing.toml: "),
+        ("check traces.json", 64, "run: faultline-design import traces.json"),
+        ("shop.toml", 64, "run: faultline-design judge shop.toml"),
+    ] {
+        let (code, out, err) = run(line);
+        let text = out + &err;
+        assert!(code == expected_code && text.contains(words), "{line}: {code}: {text}");
+        assert!(!text.contains("faultline design"), "{line}: {text}");
+    }
+}
+
+#[test]
+fn only_a_link_without_a_base_comes_with_a_note() {
+    assert!(run("judge examples/shop.toml").2.contains("--base-url"));
+    assert_eq!(run("judge examples/shop.toml --json").2, "");
+    let (_, out, err) = run("judge examples/shop.toml --base-url https://a.test");
+    assert!(err.is_empty() && out.contains("https://a.test/#/lab/whiteboard?"), "{out}{err}");
+}
