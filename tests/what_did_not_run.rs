@@ -12,7 +12,7 @@ NOT ALL TESTS: a plain `cargo test` tests only the page's package.
 Kernel, libraries, labs, chat, edge and command line have thousands of tests more:
 
     cargo xtask test        the tests that need Rust alone
-    cargo xtask test all    then the rest: long searches, lints, real databases, browsers
+    cargo xtask test all    those, and long searches, lints, real databases, browsers
 "
     );
 }

@@ -1,43 +1,25 @@
-name: test
+name: gate
 
 on:
   push:
     branches: [main]
   pull_request:
-  # A release waits for these tests.
-  workflow_call:
 
 permissions:
   contents: read
 
-# The group must differ from that of publish.yml, which calls this workflow. Each tag has its own
-# group, so a push to main cancels no release.
 concurrency:
-  group: test-${{ github.ref }}
+  group: gate-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
-  test:
-    name: ${{ matrix.job }}
+  gate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    # No stage may be skipped, and the set-up installs browsers and servers from Debian's packages, as root.
+    timeout-minutes: 90
+    # No stage may be skipped, and the set-up installs Chromium from Debian's packages, as root.
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    strategy:
-      fail-fast: false
-      matrix:
-        # Stages that share a build share a job.
-        include:
-          - job: lints
-            stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc api
-          - job: native
-            stages: compile unit searches loom views examples servers
-          - job: page
-            stages: browser pure-wasm trunk
-          - job: site
-            stages: size e2e
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -50,7 +32,6 @@ jobs:
           path: |
             ~/.cache/faultline
             /usr/local/cargo/registry
-            target
-          key: ${{ matrix.job }}-${{ hashFiles('Cargo.lock', 'package-lock.json') }}
-          restore-keys: ${{ matrix.job }}-
-      - run: .ci/run ${{ matrix.stages }}
+          key: gate-${{ hashFiles('Cargo.lock', 'package-lock.json') }}
+          restore-keys: gate-
+      - run: .ci/run

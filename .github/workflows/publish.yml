@@ -24,11 +24,11 @@ env:
 
 jobs:
   test:
-    uses: ./.github/workflows/ci.yml
+    uses: ./.github/workflows/all.yml
 
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     # A program needs the glibc that it was built with. The runner's is newer than Debian 12's.
     container:
       image: rust:1.95-bookworm
@@ -60,7 +60,7 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: archives
-      - name: Check the archives, and start the program
+      - name: Check the archives, and start the programs
         run: |
           sha256sum --check --strict SHA256SUMS
           name="faultline-${RELEASE#v}-x86_64-unknown-linux-gnu"
@@ -72,6 +72,10 @@ jobs:
           "$name/faultline" --version
           "$name/faultline" labs
           "$name/faultline" labs --json > labs.json
+          small="faultline-design-${name#faultline-}"
+          tar --extract --file "$small.tar.gz"
+          "$small/faultline-design" --version
+          "$small/faultline-design" problems designs
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: labs

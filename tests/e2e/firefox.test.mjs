@@ -8,7 +8,6 @@ import firefox from "selenium-webdriver/firefox.js";
 import { launch, open } from "./support/chromium.mjs";
 import { natively } from "./support/lab.mjs";
 import { skipWithout } from "./support/skip.mjs";
-import { count } from "./support/usage.mjs";
 import { PATIENCE_MS } from "./support/waits.mjs";
 
 const { FIREFOX, GECKODRIVER, FAULTLINE_URL } = process.env;
@@ -17,7 +16,6 @@ let driver;
 
 before(async () => {
   if (!skip) {
-    count("browser-launches");
     driver = await new Builder()
       .forBrowser("firefox")
       .setFirefoxOptions(new firefox.Options().setBinary(FIREFOX).addArguments("-headless"))
@@ -29,7 +27,6 @@ before(async () => {
 after(() => driver?.quit());
 
 test("the site starts in Firefox, isolated", { skip }, async () => {
-  count("page-loads");
   await driver.get(FAULTLINE_URL);
   const started = () =>
     driver.executeScript("return !document.getElementById('loading') && Boolean(window.wasmBindings)");
@@ -65,7 +62,6 @@ test("a script has the same fingerprint, fuel and failure natively, in Chromium 
   const expected = { fingerprint, fuel: figures.find((it) => it.key === "fuel").value, headline: `${laws[0].why}.` };
   assert.match(expected.headline, /^Line 6: The code ran too long/);
 
-  count("page-loads");
   await driver.get(FAULTLINE_URL + unsealed);
   assert.deepEqual(await driver.wait(() => driver.executeScript(ending), PATIENCE_MS), expected);
   const browser = await launch();

@@ -8,7 +8,6 @@ import { after, before, test } from "node:test";
 import { LAUNCH_OPTIONS, chromium } from "./support/chromium.mjs";
 import { skipWithout } from "./support/skip.mjs";
 import { serveFolder } from "./support/static_host.mjs";
-import { count, countLoads } from "./support/usage.mjs";
 import { PATIENCE_MS } from "./support/waits.mjs";
 
 // Chromium's setting "Don't allow sites to save data".
@@ -26,8 +25,6 @@ before(async () => {
   if (!skip) {
     const options = { ...LAUNCH_OPTIONS, executablePath, reducedMotion: "reduce" };
     context = await chromium.launchPersistentContext(profile, options);
-    count("browser-launches");
-    countLoads(context);
     context.setDefaultTimeout(PATIENCE_MS);
   }
 });

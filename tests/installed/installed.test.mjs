@@ -1,4 +1,4 @@
-// The installed program in an empty folder, as a newcomer uses it: no checkout, no site beside it.
+// The installed program in an empty folder, as a newcomer uses it. A development build gets its site by FAULTLINE_SITE.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -53,8 +53,8 @@ test("the page plays a lab, its chat is there, and it ends when it is told to", 
   assert.deepEqual(await once(child, "exit"), [0, null]);
 });
 
-test("a law is checked, and a link is replayed", async () => {
+test("a property is checked, and a link is replayed", async () => {
   assert.match(await run("check", "textbook-two-phase-commit"), /288/);
   assert.match(await run("check", "own-protocol", "--knob", "example=solution"), /Proved within these bounds/);
-  assert.match(await run("replay", "#/lab/two-phase-commit?seed=4"), /laws/i);
+  assert.match(await run("replay", "#/lab/two-phase-commit?seed=4"), /^properties:\n {2}holds /m);
 });

@@ -35,3 +35,15 @@ pub fn of_lab(project: &Project, folder: &str) -> Result<Option<String>> {
     };
     Ok(names(project)?.into_iter().find(has_lab))
 }
+
+/// The slugs of a chapter's labs.
+pub fn slugs(project: &Project, chapter: &str) -> Result<Vec<String>> {
+    let mut slugs = Vec::new();
+    for entry in fs::read_dir(project.root.join(format!("{CHAPTERS}{chapter}/src")))? {
+        let entry = entry?;
+        if entry.path().join("card.rs").exists() {
+            slugs.push(entry.file_name().to_string_lossy().replace('_', "-"));
+        }
+    }
+    Ok(slugs)
+}

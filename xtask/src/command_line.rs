@@ -15,7 +15,10 @@ cargo xtask serve             build the site and serve it on http://127.0.0.1:30
 cargo xtask check             run all that needs no test: format, lints, the project's rules, API, notices
 cargo xtask update [KIND…]    write the generated files again: notices, golden, api
 cargo xtask test              run the tests that need Rust alone: no root, browser or server
-cargo xtask test all          run the checks, and then the other tests: real databases, views, browsers
+cargo xtask test gate         run what `.ci/run` adds to that: the checks, and the main paths in Chromium
+cargo xtask test all          run the checks and every test: long searches, views, real databases, browsers
+cargo xtask test chapter NAME run all tests of a folder of crates/chapters, also those in a browser
+cargo xtask test design       run all tests of the design crates, the whiteboard and On call, without a browser
 cargo xtask test STAGE…       run only these stages; --list names them
 cargo xtask test lab SLUG     run one lab's unit tests, golden traces and the tests of every lab
 cargo xtask test e2e FILE…    run these browser tests on the quick page, or with --release; --lab SLUG visits one lab
@@ -24,7 +27,7 @@ cargo xtask fuzz [NAME…]      fuzz all targets or those with NAME, each for --
 cargo xtask optimise          swap the release build into the page that `serve` shows; `serve` runs it
 cargo xtask dev               serve the page on http://127.0.0.1:8080/ and rebuild it on each change
 cargo xtask build             build the site for a web server, into the folder dist
-cargo xtask package           make the archives of a release: the program, and the site
+cargo xtask package           make the archives of a release: both programs, and the site
 cargo xtask trunk ARGUMENT…   run Trunk, and install it if needed: `cargo xtask trunk serve`
 cargo xtask wasm-pack ARG…    the same for wasm-pack: `cargo xtask wasm-pack test --headless --chrome`
 cargo xtask size              print how much a first visit loads, and what each lab adds

@@ -61,7 +61,7 @@ pub fn for_browser(project: &Project) -> Result<PathBuf> {
 }
 
 /// The program of the companion as it was built last.
-pub fn program(project: &Project) -> Result<PathBuf> {
+fn program(project: &Project) -> Result<PathBuf> {
     let program = project
         .target
         .join("debug")

@@ -83,7 +83,7 @@ fn work() -> Result<ExitCode> {
         Task::Size { std_from } => {
             let tools = setup::ensure(&project, Need::SITE, std_from)?;
             site::release(&project, &tools)?;
-            size::check_with_brotli(&project)?;
+            size::check_in_detail(&project)?;
         }
         Task::Pictures { std_from } => {
             let tools = setup::ensure(&project, Need::SITE_IN_CHROMIUM, std_from)?;

@@ -1,7 +1,7 @@
-//! `cargo xtask package`: what a release offers, below the target folder. One archive has the program with
-//! the site inside, one the site for a host, and a list has their digests.
+//! `cargo xtask package`: what a release offers, below the target folder. There is an archive of each program, one of
+//! the site for a host, and a list of their digests.
 //!
-//! Before that the program is installed by `cargo install`, which is too slow for each run of the tests.
+//! Before that the programs are installed by `cargo install`, which is too slow for each run of the tests.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -15,7 +15,7 @@ use sha2::{Digest, Sha256};
 use crate::parts::{self, part};
 use crate::project::{self, Project};
 use crate::setup::Toolbox;
-use crate::test::{self, Counts};
+use crate::test::{self, Counts, Installed};
 use crate::{run, site};
 
 /// The package whose program contains the site.
@@ -24,18 +24,18 @@ pub const MANIFEST: &str = "crates/faultline/Cargo.toml";
 /// By this its build learns where the site is.
 pub const PACK: &str = "FAULTLINE_PACK";
 
-/// What stands beside the program, by its name there.
-const BESIDE: [(&str, &str); 4] = [
-    ("LICENSE-APACHE", "LICENSE-APACHE"),
-    ("LICENSE-MIT", "LICENSE-MIT"),
-    ("README.md", "xtask/templates/package.md"),
-    ("THIRD-PARTY.txt", "THIRD-PARTY.txt"),
-];
+/// The programs. Each has a package of its name, and the README of its archive in `xtask/templates`.
+pub const PROGRAMS: [&str; 2] = [FULL, DESIGN];
+pub const FULL: &str = "faultline";
+pub const DESIGN: &str = "faultline-design";
+
+/// What else stands beside a program.
+const LICENCES: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "THIRD-PARTY.txt"];
 
 /// The digests, as `sha256sum --check` reads them.
 const DIGESTS: &str = "SHA256SUMS";
 
-/// The target folder of the program with the site inside.
+/// The target folder of the installed programs.
 pub fn target(project: &Project) -> PathBuf {
     project.target.join("package")
 }
@@ -48,10 +48,11 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
         changes.is_empty(),
         "the archives are made of the last commit, so commit these first:\n{changes}"
     );
-    must_work("the installed program", &test::try_installing(project, tools)?)?;
+    let installed = Installed::from_git(project, tools)?;
+    must_work("the installation", &installed.test(project, tools, None)?)?;
     site::for_host(project, tools)?;
-    let program = part("put the released site into the program", || {
-        test::from_git(project, tools, Some(&project.site()))
+    let full = part("put the released site into the program", || {
+        test::from_git(project, tools, FULL, Some(&project.site()))
     })?;
     let (folder, unpacked) = (project.target.join("archives"), target(project).join("unpacked"));
     for folder in [&folder, &unpacked] {
@@ -60,14 +61,24 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
         }
         fs::create_dir_all(folder)?;
     }
-    let name = format!("faultline-{}-{}", env!("CARGO_PKG_VERSION"), project::host()?);
-    let file = program.file_name().context("a program has a name")?;
-    let mut files = vec![(program.clone(), PathBuf::from(file))];
-    files.extend(BESIDE.map(|(name, from)| (project.root.join(from), PathBuf::from(name))));
-    let (packed, mut digests) = archive(&folder, &name, &files)?;
-    tar::Archive::new(GzDecoder::new(File::open(packed)?)).unpack(&unpacked)?;
-    let tried = test::try_program(project, tools, &unpacked.join(name).join(file))?;
-    must_work("the program of the archive", &tried)?;
+    let mut digests = String::new();
+    let mut pack_and_unpack = |name: &str, program: &Path| {
+        println!("{name} has {} bytes.", program.metadata()?.len());
+        let file = program.file_name().context("a program has a name")?;
+        let readme = project.root.join(format!("xtask/templates/{name}.md"));
+        let mut files = vec![(program.to_owned(), file.into()), (readme, "README.md".into())];
+        files.extend(LICENCES.map(|name| (project.root.join(name), name.into())));
+        let name = format!("{name}-{}-{}", env!("CARGO_PKG_VERSION"), project::host()?);
+        let (packed, digest) = archive(&folder, &name, &files)?;
+        digests += &digest;
+        tar::Archive::new(GzDecoder::new(File::open(packed)?)).unpack(&unpacked)?;
+        anyhow::Ok(unpacked.join(name).join(file))
+    };
+    let archived = Installed {
+        full: pack_and_unpack(FULL, &full)?,
+        design: pack_and_unpack(DESIGN, &installed.design)?,
+    };
+    must_work("the content of the archives", &archived.test(project, tools, None)?)?;
 
     let site = project.site();
     let files: Vec<(PathBuf, PathBuf)> = site::files(&site)?
@@ -79,7 +90,6 @@ pub fn package(project: &Project, tools: &Toolbox) -> Result<()> {
     digests += &archive(&folder, &name, &files)?.1;
     fs::write(folder.join(DIGESTS), digests)?;
     print!("{}", parts::table());
-    println!("The program has {} bytes.", program.metadata()?.len());
     println!("The archives are in {}.", folder.display());
     Ok(())
 }

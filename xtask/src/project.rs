@@ -63,16 +63,11 @@ impl Project {
     }
 }
 
-/// A program with the lowest priority.
+/// A program with the lowest priority, where the system has `nice`.
 pub fn behind_others(program: impl AsRef<OsStr>) -> Command {
-    with_niceness(program, 19)
-}
-
-/// A program whose priority is lowered by so much, where the system has `nice`.
-pub fn with_niceness(program: impl AsRef<OsStr>, niceness: u8) -> Command {
     let Ok(nice) = which::which("nice") else { return Command::new(program) };
     let mut command = Command::new(nice);
-    command.args(["-n", &niceness.to_string()]).arg(program);
+    command.args(["-n", "19"]).arg(program);
     command
 }
 

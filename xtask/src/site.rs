@@ -315,7 +315,8 @@ pub fn is_compressible(file: &Path) -> bool {
         .is_some_and(|extension| COMPRESSIBLE.contains(&extension))
 }
 
-fn compress(file: &Path) -> Result<()> {
+/// Writes `.br` and `.gz` beside a file, where they are smaller.
+pub fn compress(file: &Path) -> Result<()> {
     let raw = fs::read(file)?;
     for (suffix, small) in [("br", brotli(&raw)?), ("gz", gzip(&raw)?)] {
         if small.len() < raw.len() {

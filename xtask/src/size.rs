@@ -1,8 +1,8 @@
 //! How much a first visit loads, and what a lab's page adds, compared with the project's budget.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::path::Path;
-use std::{fs, slice};
 
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
@@ -26,6 +26,13 @@ const SERVICE_WORKER: &str = "coi.js";
 /// The service worker of the CDN lab. The page only compares a name with it; the tab *For real* starts it.
 const EDGE_WORKER: &str = "edge.js";
 
+/// The lab with the board, and the further chunks that it needs until one can draw.
+const BOARD: &str = "whiteboard";
+const BOARD_CHUNKS: [&str; 3] = [split::CONTROLS, "page_board_whiteboard", "page_tools_whiteboard"];
+
+/// The labs that bring an engine for the user's own work. They have the limit of the board.
+const WITH_ENGINE: [&str; 2] = [BOARD, "own_protocol"];
+
 /// The limits, in bytes of gzip.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
@@ -33,17 +40,9 @@ struct Budget {
     /// What the page loads before it is known which labs a visit comes to.
     first_visit: usize,
     /// All that the static page of a lab loads until the lab is playable.
-    playable: usize,
-    /// The labs that have a limit of their own for that, by their folders.
-    playable_of: BTreeMap<String, usize>,
-    /// What a lab's panel for real, its charts, its tools or its search add, when they are wanted.
-    panel: usize,
-    /// The panels that have a limit of their own, by their chunks.
-    panel_of: BTreeMap<String, usize>,
-    /// The same of a part of the page.
-    part: usize,
-    /// The parts that have a limit of their own.
-    part_of: BTreeMap<String, usize>,
+    lab: usize,
+    /// All that the whiteboard loads until one can draw.
+    board: usize,
 }
 
 /// The bytes of one file, or of many, as they are and as a host would send them.
@@ -68,7 +67,6 @@ impl Weight {
 /// The weight of each file, by its name in the site.
 struct Weights {
     files: BTreeMap<String, Weight>,
-    with_brotli: bool,
 }
 
 impl Weights {
@@ -80,7 +78,7 @@ impl Weights {
             Ok((name.clone(), Weight::of(&raw, site::is_compressible(&file), with_brotli)?))
         };
         let files = side_by_side(&Vec::from_iter(names), cores(), weigh);
-        Ok(Self { files: files.into_iter().collect::<Result<_>>()?, with_brotli })
+        Ok(Self { files: files.into_iter().collect::<Result<_>>()? })
     }
 
     fn sum(&self, names: &[String]) -> Weight {
@@ -91,40 +89,27 @@ impl Weights {
         })
     }
 
-    fn print_head(&self, title: &str) {
-        let brotli = if self.with_brotli { "     brotli" } else { "" };
-        println!("{:>10} {:>10}{brotli}  {title}", "raw", "gzip");
-    }
-
-    /// Prints what these files weigh together, and returns their bytes of gzip.
-    fn print(&self, names: &[String], title: &str) -> usize {
-        let Weight { raw, gzip, brotli } = self.sum(names);
-        let brotli = if self.with_brotli { format!(" {brotli:>10}") } else { String::new() };
-        println!("{raw:>10} {gzip:>10}{brotli}  {title}");
-        gzip
-    }
-
-    /// Prints what each of several things loads, and returns the gzip of the heaviest.
-    fn print_each(&self, needs: &Needs, title: &str) -> usize {
-        self.print_head(title);
-        let print = |(name, files): (&String, &Vec<String>)| {
-            self.print(files, &format!("{name}, files: {}", files.len()))
-        };
-        needs.iter().map(print).max().unwrap_or(0)
+    /// Prints what each of several things loads.
+    fn print_each(&self, needs: &Needs, title: &str) {
+        println!("{:>10} {:>10} {:>10} {:>6}  {title}", "raw", "gzip", "brotli", "files");
+        for (name, files) in needs {
+            let Weight { raw, gzip, brotli } = self.sum(files);
+            println!("{raw:>10} {gzip:>10} {brotli:>10} {:>6}  {name}", files.len());
+        }
     }
 }
 
-/// Prints what the built site weighs in gzip; an error says by how much it is too heavy.
+/// Compares the built site with the budget. An error says by how much it is too heavy.
 pub fn check(project: &Project) -> Result<()> {
     judge(project, false)
 }
 
-/// The same with the sizes in Brotli, which take a minute or two.
-pub fn check_with_brotli(project: &Project) -> Result<()> {
+/// The same with the size of each lab and part, also in Brotli. That takes a minute or two.
+pub fn check_in_detail(project: &Project) -> Result<()> {
     judge(project, true)
 }
 
-fn judge(project: &Project, with_brotli: bool) -> Result<()> {
+fn judge(project: &Project, in_detail: bool) -> Result<()> {
     let path = project.root.join(BUDGET);
     let text = fs::read_to_string(&path).context("could not read budget.toml")?;
     let budget: Budget = toml::from_str(&text).context("budget.toml has an unknown format")?;
@@ -149,31 +134,35 @@ fn judge(project: &Project, with_brotli: bool) -> Result<()> {
         .map(|(lab, own)| (lab.clone(), until_playable(lab, own, page, &first)))
         .collect();
     let files = chunks.into_iter().chain(&first).chain(playable.values().flatten());
-    let weights = Weights::of(&site, files.collect(), with_brotli)?;
+    let weights = Weights::of(&site, files.collect(), in_detail)?;
 
-    weights.print_head("a first visit loads");
-    for name in &first {
-        weights.print(slice::from_ref(name), name);
+    if in_detail {
+        let each_file = first.iter().map(|file| (file.clone(), vec![file.clone()]));
+        weights.print_each(&each_file.collect(), "a first visit loads");
+        weights.print_each(&playable, "a lab's page loads until it is playable");
+        one_more(&weights, &labs, page);
+        weights.print_each(&panels, "each panel adds");
+        weights.print_each(&parts, "each part adds");
     }
-    within("a first visit", weights.print(&first, "total"), budget.first_visit)?;
-    let each_within = |needs: Needs, title, what, limit, limits: &BTreeMap<String, usize>| {
-        let (apart, usual): (Needs, Needs) =
-            needs.into_iter().partition(|(name, _)| limits.contains_key(name));
-        within(what, weights.print_each(&usual, title), limit)?;
-        apart
-            .iter()
-            .try_for_each(|(name, files)| within(name, weights.print(files, name), limits[name]))
-    };
-    each_within(
-        playable,
-        "a lab's page loads until it is playable",
-        "the heaviest lab",
-        budget.playable,
-        &budget.playable_of,
-    )?;
-    one_more(&weights, &labs, page);
-    each_within(panels, "each panel adds", "the heaviest panel", budget.panel, &budget.panel_of)?;
-    each_within(parts, "each part adds", "the heaviest part", budget.part, &budget.part_of)
+    within("a first visit", weights.sum(&first).gzip, budget.first_visit)?;
+    let mut editable = playable;
+    for name in BOARD_CHUNKS {
+        let (files, more) = editable
+            .get_mut(BOARD)
+            .zip(needs.get(name))
+            .with_context(|| format!("the site has no chunk {name}"))?;
+        files.extend_from_slice(more);
+        files.sort();
+        files.dedup();
+    }
+    for (has_engine, limit) in [(false, budget.lab), (true, budget.board)] {
+        let labs =
+            editable.iter().filter(|(lab, _)| WITH_ENGINE.contains(&lab.as_str()) == has_engine);
+        let heaviest = labs.map(|(lab, files)| (weights.sum(files).gzip, lab)).max();
+        let (gzip, lab) = heaviest.context("the site has no lab")?;
+        within(&format!("the lab {lab}"), gzip, limit)?;
+    }
+    Ok(())
 }
 
 /// Which files each of several things needs.
@@ -224,7 +213,10 @@ fn within(what: &str, gzip: usize, limit: usize) -> Result<()> {
             gzip - limit
         );
     }
-    println!("{:.0} % of the budget of {limit} bytes of gzip", 100.0 * gzip as f64 / limit as f64);
+    println!(
+        "  {what} loads {gzip} bytes of gzip, {:.0} % of its budget",
+        100.0 * gzip as f64 / limit as f64
+    );
     Ok(())
 }
 

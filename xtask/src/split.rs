@@ -29,7 +29,7 @@ const OF_LAB: [&str; 9] = [
 pub const LAB_PAGE: &str = "page_lab";
 
 /// The rest of that page, which follows its first picture.
-const CONTROLS: &str = "page_controls";
+pub const CONTROLS: &str = "page_controls";
 
 /// The parts that only that page asks for, once it has its rest.
 const OF_PAGE: [&str; 3] = ["page_check", "page_many", "page_space_time"];

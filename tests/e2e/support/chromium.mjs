@@ -1,7 +1,6 @@
 // Pages in headless Chromium that keep whatever the browser complains about.
 import { createRequire } from "node:module";
 
-import { count, countLoads } from "./usage.mjs";
 import { PATIENCE_MS } from "./waits.mjs";
 
 // Each file of tests loads Playwright, and `import` takes nearly twice as long for it.
@@ -18,7 +17,6 @@ export const LAUNCH_OPTIONS = {
 export const WITH_WORKER = { serviceWorkers: "allow" };
 
 export function launch(flags = []) {
-  count("browser-launches");
   return chromium.launch({ ...LAUNCH_OPTIONS, args: [...LAUNCH_OPTIONS.args, ...flags] });
 }
 
@@ -27,7 +25,6 @@ export function launch(flags = []) {
 export async function fresh(browser, { everyFrame = false, ...options } = {}) {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
   context.setDefaultTimeout(PATIENCE_MS);
-  countLoads(context);
   if (!everyFrame) {
     await context.addInitScript(drawLess, 80);
   }

@@ -6,11 +6,11 @@ import { after, before, test } from "node:test";
 
 import { cable } from "./cable.mjs";
 import { WITH_WORKER, launch, loadAnew, open, started } from "./chromium.mjs";
-import { follow, labs } from "./lab.mjs";
+import { chosenLabs, follow } from "./lab.mjs";
 import { SCREENS, checkScreen } from "./lab_screens.mjs";
 import { checkOwnExperiment, checkTabs } from "./lab_tabs.mjs";
 
-const { FAULTLINE_URL, FAULTLINE_SITE, LAB } = process.env;
+const { FAULTLINE_URL, FAULTLINE_SITE } = process.env;
 const isRelease = existsSync(join(FAULTLINE_SITE, ".chunks.json"));
 let [browser, page, complaints, line] = [];
 
@@ -71,7 +71,7 @@ function part(name, { width, height, colorScheme }, check) {
 
 // Defines the tests of one half of the labs. Each half has a file, so that they run side by side.
 export function visitLabs(half) {
-  const visited = labs().filter(({ slug }, at) => at % 2 === half && (!LAB || LAB === slug));
+  const visited = chosenLabs().filter((_, at) => at % 2 === half);
   before(() => visited.length > 0 && openTab());
   after(() => browser?.close());
   for (const [nth, lab] of visited.entries()) {

@@ -14,6 +14,9 @@ export function labs() {
   return all;
 }
 
+// The labs that the variable `LABS` names with commas, or else all.
+export const chosenLabs = () => labs().filter(({ slug }) => process.env.LABS?.split(",").includes(slug) ?? true);
+
 export const slugs = () => labs().map((lab) => lab.slug);
 
 // Opens a run of a lab, or else its opening preset, and waits for its picture.

@@ -51,16 +51,10 @@ impl Toolbox {
         command
     }
 
-    /// A command with a low priority. It is above that of the long searches, which no stage waits for.
-    pub fn command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
-        let mut command = project::with_niceness(program, 10);
-        command.current_dir(&self.root).env("PATH", &self.path);
-        command
-    }
-
     /// A command with a low priority that compiles for wasm32.
     pub fn web_command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
-        let mut command = self.command_behind_others(program);
+        let mut command = project::behind_others(program);
+        command.current_dir(&self.root).env("PATH", &self.path);
         wasm_std::select(&mut command, self.toolchain);
         command
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, ensure};
 
 use super::count::Counts;
-use super::{Context, Outcome, browser, budget, cases, count, native};
+use super::{Context, Outcome, browser, cases, count, native};
 use crate::companion::{self, Running};
 use crate::project::Project;
 use crate::setup::Toolbox;
@@ -30,6 +30,20 @@ const LAB_VISITS: &str = "all_labs";
 /// How the name of such a file ends.
 const ENDING: &str = ".test.mjs";
 
+/// The files of the gate, in batches of about the same length. A file joins only in the place of another.
+const MAIN_PATHS: [&[&str]; 3] = [
+    &["labs_open", "lab", "hash_ring", "snowflake", "two_phase_commit", "queue_model"],
+    &["interview", "interview_board", "on_call", "chat_model", "chat_real", "cdn", "cdn_real"],
+    &[
+        "whiteboard",
+        "whiteboard_board",
+        "whiteboard_review",
+        "whiteboard_outage",
+        "my_designs",
+        "released",
+    ],
+];
+
 /// Some of the tests.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Selection {
@@ -41,22 +55,45 @@ pub struct Selection {
     pub is_release: bool,
 }
 
-/// All tests, on the released site.
+/// All tests, or those of a chapter's labs.
 pub(super) fn whole(context: &Context<'_>) -> Result<Outcome> {
+    let mut chosen = Vec::new();
+    for file in files(context.project, "")? {
+        let text = fs::read_to_string(context.project.root.join(END_TO_END).join(&file))?;
+        let subset = context.shared.subset.as_ref();
+        if file.starts_with(LAB_VISITS)
+            || subset.is_none_or(|subset| subset.has_browser_test(&file, &text))
+        {
+            chosen.push(file);
+        }
+    }
+    on_released_site(context, &batches(&chosen))
+}
+
+/// The tests of the gate.
+pub(super) fn main_paths(context: &Context<'_>) -> Result<Outcome> {
+    let batches =
+        MAIN_PATHS.map(|names| Vec::from_iter(names.iter().map(|name| [name, ENDING].concat())));
+    for file in batches.iter().flatten() {
+        ensure!(
+            context.project.root.join(END_TO_END).join(file).is_file(),
+            "{END_TO_END} has no {file}"
+        );
+    }
+    on_released_site(context, &batches)
+}
+
+fn on_released_site(context: &Context<'_>, batches: &[Vec<String>]) -> Result<Outcome> {
     let Context { project, tools, .. } = context;
     let mut node = match node(tools) {
         Ok(node) => node,
         Err(lack) => return Ok(Outcome::Skipped(lack.to_string())),
     };
     browser::released_site(context)?;
-    run::run(&mut native::program(native::models(context, "build"), "faultline"))?;
-    let usage = project.target.join("browser-usage.txt");
-    fs::write(&usage, "")?;
-    node.args(write_batches(project, &files(project, "")?)?);
-    node.env("FAULTLINE_USAGE", &usage).env_remove("LAB");
-    let mut counts = drive(node, &project.site(), companion::program(project)?)?;
-    counts += budget::judge(project, &budget::tally(&fs::read_to_string(usage)?))?;
-    Ok(Outcome::Counted(counts))
+    let program = native::both_programs(context)?.full;
+    node.args(write_batches(project, batches)?);
+    node.envs(context.shared.subset.as_ref().map(|subset| ("LABS", subset.labs.join(","))));
+    Ok(Outcome::Counted(drive(node, &project.site(), program)?))
 }
 
 /// Runs some tests, on the quick page unless they ask for the other. The answer is whether nothing failed.
@@ -65,11 +102,11 @@ pub fn selected(project: &Project, tools: &Toolbox, selection: &Selection) -> Re
     let names = selection.files.iter().map(String::as_str);
     let names = names.chain(selection.files.is_empty().then_some(LAB_VISITS));
     let chosen = names.map(|name| files(project, name)).collect::<Result<Vec<_>>>()?;
-    node.args(write_batches(project, &chosen.concat())?);
+    node.args(write_batches(project, &batches(&chosen.concat()))?);
     if let Some(slug) = &selection.lab {
         let chapter = chapters::of_lab(project, &slug.replace('-', "_"))?;
         ensure!(chapter.is_some(), "there is no lab `{slug}`; `faultline labs` lists them");
-        node.env("LAB", slug.replace('_', "-"));
+        node.env("LABS", slug.replace('_', "-"));
     }
     let site = if selection.is_release {
         site::release(project, tools)?;
@@ -93,6 +130,7 @@ fn node(tools: &Toolbox) -> Result<Command> {
         // One batch more than there are cores, because each waits at times.
         .arg(format!("--test-concurrency={}", run::cores() + 1))
         .arg(format!("--test-timeout={}", LONGEST_BATCH.as_millis()))
+        .env_remove("LABS")
         .env("CHROMIUM", tools.headless_chromium().context("no chromium to drive")?);
     if let Some((full, _)) = tools.chromium() {
         node.env("FULL_CHROMIUM", full);
@@ -123,14 +161,14 @@ fn files(project: &Project, wanted: &str) -> Result<Vec<String>> {
 }
 
 /// Each file is in one batch. The longest batches come first.
-fn batches(files: &[String]) -> Vec<Vec<&String>> {
+fn batches(files: &[String]) -> Vec<Vec<String>> {
     let (visits, others): (Vec<_>, Vec<_>) =
-        files.iter().partition(|file| file.starts_with(LAB_VISITS));
+        files.iter().cloned().partition(|file| file.starts_with(LAB_VISITS));
     visits.chunks(1).chain(others.chunks(BATCH_SIZE)).map(<[_]>::to_vec).collect()
 }
 
 /// Writes a script for each batch, because Node starts a process for each file that it is given.
-fn write_batches(project: &Project, files: &[String]) -> Result<Vec<PathBuf>> {
+fn write_batches(project: &Project, batches: &[Vec<String>]) -> Result<Vec<PathBuf>> {
     let folder = project.target.join("xtask").join("e2e");
     fs::create_dir_all(&folder)?;
     let runner = serde_json::to_string(&project.root.join(END_TO_END).join("support/batch.mjs"))?;
@@ -141,7 +179,7 @@ fn write_batches(project: &Project, files: &[String]) -> Result<Vec<PathBuf>> {
         fs::write(&path, format!("{import}\n{run}\n"))?;
         Ok(path)
     };
-    batches(files).into_iter().enumerate().map(write).collect()
+    batches.iter().enumerate().map(write).collect()
 }
 
 #[cfg(test)]
@@ -153,7 +191,7 @@ mod tests {
         let files = files(&Project::locate().unwrap(), "").unwrap();
         let mut batched = batches(&files).concat();
         batched.sort();
-        assert_eq!(batched, Vec::from_iter(&files));
+        assert_eq!(batched, files);
     }
 
     #[test]

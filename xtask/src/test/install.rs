@@ -1,61 +1,108 @@
-//! The program that people install: built by `cargo install` from a git address, and run in an empty folder with no
-//! checkout around. That compiles everything again, so it is tried for a release and not in each run of the tests.
+//! The programs that people install, run in an empty folder with no checkout around.
+//!
+//! `cargo install` compiles everything again, so only a release and the nightly workflow try it. The gate runs the same
+//! tests on the development builds.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use super::count::Counts;
-use super::{Context, Outcome, cases, count};
+use super::{Context, Outcome, browser, cases, count, native};
+use crate::package::{self, DESIGN, FULL};
 use crate::parts::part;
 use crate::project::Project;
 use crate::setup::Toolbox;
-use crate::{package, run};
+use crate::{run, site};
 
-/// What a newcomer does with it, by Node and Chromium.
-const TRIALS: &str = "tests/installed/installed.test.mjs";
+/// What a newcomer does with them, by Node and Chromium.
+const TESTS: &str = "tests/installed";
 
-pub fn install(context: &Context<'_>) -> Result<Outcome> {
-    Ok(Outcome::Counted(try_installing(context.project, context.tools)?))
+/// Packages that would make the small program wait for all labs, for npm, for the page or for a C compiler.
+const HEAVY_PACKAGES: [&str; 4] = ["labs", "npm_packages", "bundler", "cc"];
+
+/// The files of both programs.
+pub struct Installed {
+    pub full: PathBuf,
+    pub design: PathBuf,
 }
 
-/// Installs what is committed, and tries it.
-pub fn try_installing(project: &Project, tools: &Toolbox) -> Result<Counts> {
-    let program = part("install the program", || from_git(project, tools, None))?;
-    try_program(project, tools, &program)
-}
-
-/// Uses an installed program as a newcomer does, in an empty folder.
-pub fn try_program(project: &Project, tools: &Toolbox, program: &Path) -> Result<Counts> {
-    let (Some(chromium), true) = (tools.headless_chromium(), tools.has_node_packages()) else {
-        println!("The installed program is not tried: that needs Node and Chromium.");
-        return Ok(Counts::SKIPPED);
-    };
-    let elsewhere = project.target.join("xtask").join("elsewhere");
-    if elsewhere.exists() {
-        fs::remove_dir_all(&elsewhere)?;
+impl Installed {
+    pub fn in_folder(folder: &Path) -> Installed {
+        Installed { full: executable(folder, FULL), design: executable(folder, DESIGN) }
     }
-    fs::create_dir_all(&elsewhere)?;
-    let mut node = tools.command("node");
-    node.args(["--test", "--test-reporter=spec"])
-        .arg(project.root.join(TRIALS))
-        .current_dir(&elsewhere)
-        .env("HOME", &elsewhere)
-        .env("FAULTLINE_PROGRAM", program)
-        .env("CHROMIUM", chromium);
-    cases(&mut node, count::in_node_output)
+
+    /// Installs what is committed.
+    pub fn from_git(project: &Project, tools: &Toolbox) -> Result<Installed> {
+        let install =
+            |name| part(&format!("install {name}"), || from_git(project, tools, name, None));
+        Ok(Installed { design: install(DESIGN)?, full: install(FULL)? })
+    }
+
+    /// Runs the tests. A program that has no site inside gets the folder of one.
+    pub fn test(&self, project: &Project, tools: &Toolbox, site: Option<&Path>) -> Result<Counts> {
+        let (Some(chromium), true) = (tools.headless_chromium(), tools.has_node_packages()) else {
+            println!("The installed programs are not tried: that needs Node and Chromium.");
+            return Ok(Counts::SKIPPED);
+        };
+        let elsewhere = project.target.join("xtask").join("elsewhere");
+        if elsewhere.exists() {
+            fs::remove_dir_all(&elsewhere)?;
+        }
+        fs::create_dir_all(&elsewhere)?;
+        let mut node = tools.command("node");
+        node.args(["--test", "--test-reporter=spec"])
+            .args(site::files(&project.root.join(TESTS))?)
+            .current_dir(&elsewhere)
+            .env("HOME", &elsewhere)
+            .env_remove("XDG_DATA_HOME")
+            .env_remove("FAULTLINE_SITE")
+            .envs(site.map(|site| ("FAULTLINE_SITE", site)))
+            .env("FAULTLINE_PROGRAM", &self.full)
+            .env("FAULTLINE_DESIGN_PROGRAM", &self.design)
+            .env("CHROMIUM", chromium);
+        cases(&mut node, count::in_node_output)
+    }
 }
 
-/// Has cargo install it from this repository, as it would from any address. Without a `site` it compiles its own page.
-pub fn from_git(project: &Project, tools: &Toolbox, site: Option<&Path>) -> Result<PathBuf> {
+pub(super) fn install(context: &Context<'_>) -> Result<Outcome> {
+    let Context { project, tools, .. } = context;
+    Ok(Outcome::Counted(Installed::from_git(project, tools)?.test(project, tools, None)?))
+}
+
+pub(super) fn development_builds(context: &Context<'_>) -> Result<Outcome> {
+    let Context { project, tools, .. } = context;
+    let mut tree = tools.command("cargo");
+    tree.args(["tree", "--locked", "--prefix", "none", "--manifest-path", package::MANIFEST]);
+    for line in run::read(tree.args(["--package", DESIGN]))?.lines() {
+        let name = line.split(' ').next().unwrap_or_default();
+        ensure!(!HEAVY_PACKAGES.contains(&name), "{DESIGN} must not depend on {name}");
+    }
+    browser::released_site(context)?;
+    // A program has its site in gzip, and a test asks for the front page in that form.
+    site::compress(&project.site().join("index.html"))?;
+    let programs = native::both_programs(context)?;
+    Ok(Outcome::Counted(programs.test(project, tools, Some(&project.site()))?))
+}
+
+/// Has cargo install a program from this repository, as it would from any address. Without a `site` the full program
+/// compiles its own page.
+pub fn from_git(
+    project: &Project,
+    tools: &Toolbox,
+    name: &str,
+    site: Option<&Path>,
+) -> Result<PathBuf> {
     let target = package::target(project);
     let (address, root) = (format!("file://{}", project.root.display()), target.join("installed"));
     let mut cargo = tools.web_command("cargo");
-    cargo
-        .args(["install", "--locked", "--force", "--git", &address, "faultline", "--root"])
-        .arg(&root);
+    cargo.args(["install", "--locked", "--force", "--git", &address, name, "--root"]).arg(&root);
     cargo.env_remove(package::PACK).envs(site.map(|site| (package::PACK, site)));
     run::run(cargo.env("CARGO_TARGET_DIR", target))?;
-    Ok(root.join("bin").join("faultline").with_extension(std::env::consts::EXE_EXTENSION))
+    Ok(executable(&root.join("bin"), name))
+}
+
+fn executable(folder: &Path, name: &str) -> PathBuf {
+    folder.join(name).with_extension(env::consts::EXE_EXTENSION)
 }

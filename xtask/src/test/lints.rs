@@ -59,7 +59,11 @@ pub fn format(context: &Context<'_>) -> Result<Outcome> {
         cargo
     };
     run::run(check().arg("--all"))?;
-    one_case(check().args(["--manifest-path", package::MANIFEST]))
+    one_case(
+        check()
+            .args(["--manifest-path", package::MANIFEST])
+            .args(package::PROGRAMS.iter().flat_map(|name| ["--package", name])),
+    )
 }
 
 /// Clippy for this machine; the page compiles here too, so nothing is left out.

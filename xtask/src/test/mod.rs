@@ -5,7 +5,6 @@
 
 mod api;
 mod browser;
-mod budget;
 mod changed;
 mod count;
 pub mod e2e;
@@ -17,6 +16,7 @@ pub mod programs;
 mod pure_wasm;
 mod stages;
 mod static_checks;
+mod subset;
 pub mod update;
 
 use std::sync::OnceLock;
@@ -26,10 +26,11 @@ use std::{env, thread};
 
 use anyhow::{Result, bail};
 pub use count::Counts;
-pub use install::{from_git, try_installing, try_program};
+pub use install::{Installed, from_git};
 pub use lab::{lab_tests, one_lab};
 use stages::{Group, STAGES, Stage};
 pub use stages::{all_needs, is_stage};
+use subset::Subset;
 
 use crate::project::Project;
 use crate::setup::{Background, Need, Packages, StdFrom, Toolbox};
@@ -42,9 +43,11 @@ struct Context<'a> {
     shared: &'a Shared,
 }
 
-/// Work that several stages need, and the first of them does.
+/// What the stages of a run share. The first stage that needs a build makes it.
 #[derive(Default)]
 struct Shared {
+    /// Without one, each stage runs all its tests.
+    subset: Option<Subset>,
     models: OnceLock<Result<Vec<programs::Program>, String>>,
     rustdoc: OnceLock<Result<(), String>>,
 }
@@ -83,7 +86,12 @@ fn is_ci() -> bool {
 
 /// Prints the stages, and what they check.
 pub fn list() {
-    let commands = [(Group::Check, "check"), (Group::First, "test"), (Group::All, "test all")];
+    let commands = [
+        (Group::Check, "check"),
+        (Group::First, "test"),
+        (Group::Gate, "test gate"),
+        (Group::All, "test all"),
+    ];
     for Stage { name, groups, about, .. } in STAGES {
         let command = commands.iter().find(|(group, _)| groups.contains(group));
         println!("{name:<14} {:<9} {about}", command.map_or("by name", |(_, words)| words));
@@ -95,15 +103,16 @@ pub fn list() {
 pub fn test(project: &Project, names: &[String], std_from: StdFrom) -> Result<bool> {
     let stages = stages::chosen(names)?;
     let start = Instant::now();
-    let shared = Shared::default();
+    let shared = Shared { subset: Subset::named(project, names)?, ..Shared::default() };
     let done = thread::scope(|scope| {
         let setup = Background::start(scope, project, &stages::needs(&stages), std_from)?;
         run_stages(scope, project, &shared, &stages, setup, std_from)
     })?;
+    let is_first = stages::group(names) == Some(Group::First);
     let mut total = Counts::default();
     done.iter().for_each(|stage| total += stage.counts.clone());
     for (title, lines) in [("Builds", parts::table()), ("Slowest", total.slowest(SLOWEST))] {
-        if !lines.is_empty() {
+        if !lines.is_empty() && !is_first {
             print!("\n{title}:\n{lines}");
         }
     }
@@ -113,12 +122,10 @@ pub fn test(project: &Project, names: &[String], std_from: StdFrom) -> Result<bo
         counts.notes.iter().for_each(|note| println!("    {note}"));
         counts.failures.iter().for_each(|name| println!("    failed: {name}"));
     }
-    match stages::group(names) {
-        Some(Group::First) => print!("{}", what_did_not_run()),
-        Some(Group::All) => {
-            println!("\nNot repeated here: the stage `unit` of `cargo xtask test`.")
-        }
-        _ => {}
+    if is_first {
+        println!(
+            "\n`cargo xtask test all` adds linters, long searches, real databases and browsers."
+        );
     }
     println!("\ntotal time {:.1} s", start.elapsed().as_secs_f64());
     println!("{total}");
@@ -140,13 +147,8 @@ fn run_stages<'scope, 'env>(
     }
     let mut wants_release = stages.iter().any(|stage| stages::OF_THE_RELEASE.contains(&stage.name));
     let (mut _released_page, mut beside, mut done) = (None, Vec::new(), Vec::<Done>::new());
-    // Elsewhere an editor may compile into the same folder.
-    let mut builds = is_ci().then(|| budget::Builds::watch(&project.target));
     for (index, &stage) in stages.iter().enumerate() {
         let Stage { name, about, needs, .. } = *stage;
-        if name == stages::ALONE {
-            done.extend(beside.drain(..).map(joined));
-        }
         println!("\n== [{}/{}] {name}: {about}", index + 1, stages.len());
         let lack = parts::timed("wait for the set-up", || setup.wait_for(needs));
         let can_release = wants_release && setup.has_ended(Need::SITE);
@@ -156,12 +158,11 @@ fn run_stages<'scope, 'env>(
             wants_release = false;
         }
         let work = move || run_stage(stage, &Context { project, tools: &tools, shared }, lack);
-        if stages::BESIDE_THE_COMPILER.contains(&name) || name == stages::ON_IDLE_CORES {
+        if stages::BESIDE_THE_COMPILER.contains(&name) {
             beside.push(scope.spawn(work));
         } else {
             done.push(work());
         }
-        builds.iter_mut().for_each(|builds| builds.note(name));
         if ends_checks(&stages[index..]) {
             done.extend(beside.drain(..).map(joined));
             if done.iter().any(|stage| stage.counts.failed > 0) {
@@ -171,10 +172,6 @@ fn run_stages<'scope, 'env>(
         }
     }
     done.extend(beside.into_iter().map(joined));
-    if let Some(builds) = builds {
-        let counts = budget::judge(project, &builds.usage())?;
-        done.push(Done { name: "builds", seconds: 0.0, verdict: counts.to_string(), counts });
-    }
     Ok(done)
 }
 
@@ -195,16 +192,6 @@ fn run_stage(stage: &Stage, context: &Context<'_>, lack: Option<String>) -> Done
 /// Whether the first of these stages is the last check.
 fn ends_checks(stages: &[&Stage]) -> bool {
     stages.iter().take_while(|stage| stage.groups.contains(&Group::Check)).count() == 1
-}
-
-/// What the second command adds to the first.
-fn what_did_not_run() -> String {
-    let others = STAGES.iter().filter(|stage| {
-        stage.groups.contains(&Group::All) && !stage.groups.contains(&Group::First)
-    });
-    let lines: String =
-        others.map(|stage| format!("  {:<14} {}\n", stage.name, stage.about)).collect();
-    format!("\n`cargo xtask test all` adds these. It needs Node, browsers and databases:\n{lines}")
 }
 
 /// What a stage's end counts, and how it is told. Unless it `may_skip`, what did not run has failed.
@@ -229,14 +216,19 @@ fn one_case(command: &mut std::process::Command) -> Result<Outcome> {
 
 /// Runs a command that prints its cases, and reads them with `count`.
 fn cases(command: &mut std::process::Command, count: fn(&str) -> Counts) -> Result<Counts> {
+    let counts = cases_or_none(command, count)?;
+    if counts.passed + counts.failed == 0 {
+        bail!("no test ran, which proves nothing");
+    }
+    Ok(counts)
+}
+
+fn cases_or_none(command: &mut std::process::Command, count: fn(&str) -> Counts) -> Result<Counts> {
     let told = run::tee(command)?;
     let mut counts = count(&told.text);
     if !told.success && counts.failed == 0 {
         // It did not come to a count: a compilation that failed, a runner that crashed.
         counts.failed = 1;
-    }
-    if counts.passed + counts.failed == 0 {
-        bail!("no test ran, which proves nothing");
     }
     Ok(counts)
 }

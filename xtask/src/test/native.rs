@@ -10,12 +10,13 @@
 use std::collections::BTreeMap;
 use std::env;
 use std::process::Command;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 use anyhow::Result;
 
 use super::count::Counts;
 use super::programs::{self, Program};
-use super::{Context, Outcome, cases, count, once};
+use super::{Context, Installed, Outcome, cases, cases_or_none, count, once};
 use crate::parts::timed;
 use crate::project::PINNED_RUST;
 
@@ -34,8 +35,8 @@ const NO_MODELS: [&str; 11] = [
     "xtask",
 ];
 
-/// The build of the views has these, and the packages that the other lacks.
-const WITH_VIEWS: [&str; 3] = ["lab_kit", "labs", "labs_*"];
+/// The build of the views has these, the chapters, and the packages that the other lacks.
+const WITH_VIEWS: [&str; 2] = ["lab_kit", "labs"];
 
 /// Their folders.
 const FOLDERS_WITH_VIEWS: [&str; 4] =
@@ -80,7 +81,7 @@ const LONG_IN_ONE_LAB: [&str; 4] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 12] = [
+const PARTS: [(&str, &str); 14] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/chapters/", "the labs' own tests"),
@@ -92,6 +93,8 @@ const PARTS: [(&str, &str); 12] = [
     ("crates/companion/", "companion: site, chat and edge"),
     ("crates/edge_worker/", "companion: site, chat and edge"),
     ("crates/server/", "command line, and released links"),
+    ("crates/command_kit/", "command line, and released links"),
+    ("crates/design_cli/", "command line, and released links"),
     ("src/", "the page"),
 ];
 
@@ -115,6 +118,10 @@ pub fn with_views(context: &Context<'_>, subcommand: &str) -> Command {
     cargo.args([subcommand, "--features", "labs/view"]);
     let packages = NO_MODELS.iter().filter(|package| **package != "benches").chain(&WITH_VIEWS);
     cargo.args(packages.flat_map(|package| ["--package", package]));
+    match &context.shared.subset {
+        Some(subset) => cargo.args(subset.packages.iter().flat_map(|name| ["--package", name])),
+        None => cargo.args(["--package", "labs_*"]),
+    };
     cargo
 }
 
@@ -122,6 +129,14 @@ pub fn with_views(context: &Context<'_>, subcommand: &str) -> Command {
 pub fn program(mut build: Command, name: &str) -> Command {
     build.args(["--examples", "--bin", name]);
     build
+}
+
+/// `faultline` and `faultline-design`. Cargo builds them for the tests that run them.
+pub fn both_programs(context: &Context<'_>) -> Result<Installed> {
+    crate::run::run(
+        models(context, "test").args(["--no-run", "--test", "command", "--test", "program"]),
+    )?;
+    Ok(Installed::in_folder(&context.project.target.join("debug")))
 }
 
 fn of_models(context: &Context<'_>) -> Result<Vec<Program>> {
@@ -202,6 +217,9 @@ fn run_chosen(
     for program in programs {
         let mut tests = program.tests()?;
         tests.retain(|test| is_chosen(&program, test));
+        if let Some(subset) = &context.shared.subset {
+            tests.retain(|test| subset.has_test(&program.source, test));
+        }
         if let Some(why) = &lack {
             let needs_engine =
                 |test: &mut String| test.split("::").any(|it| NEED_ENGINE.contains(&it));
@@ -225,8 +243,15 @@ fn run_chosen(
     if let Some(first) = jobs.iter().position(|(program, _)| !program.waits()) {
         jobs[..=first].rotate_right(1);
     }
+    let (ended, total) =
+        (AtomicUsize::new(0), jobs.iter().map(|(_, tests)| tests.len()).sum::<usize>());
+    println!("  Running {total} tests.");
     let run = |(program, tests): &(Program, Vec<String>)| {
-        anyhow::Ok((part_of(program), programs::run(program, tests)?))
+        let counts = programs::run(program, tests)?;
+        let ended = ended.fetch_add(tests.len(), Ordering::Relaxed) + tests.len();
+        let verdict = if counts.failed == 0 { "ok" } else { "FAILED" };
+        println!("  {ended:>5} of {total}  {verdict:<6} {}", program.source);
+        anyhow::Ok((part_of(program), counts))
     };
     let mut parts = BTreeMap::<&str, u64>::new();
     for result in crate::run::side_by_side(&jobs, 2, run) {
@@ -246,12 +271,16 @@ fn part_of(program: &Program) -> &'static str {
 
 /// The examples in the documentation. Those of a crate with views run in the build that has them.
 pub fn examples(context: &Context<'_>) -> Result<Outcome> {
-    let mut without = models(context, "test");
-    without.args(["--no-fail-fast", "--doc", "--"]);
+    let (mut without, mut with) = (models(context, "test"), with_views(context, "test"));
+    let folders = context.shared.subset.as_ref().map_or(&[][..], |subset| &subset.folders);
+    for cargo in [&mut without, &mut with] {
+        cargo.args(["--no-fail-fast", "--doc", "--"]).args(folders);
+    }
     without.args(FOLDERS_WITH_VIEWS.iter().flat_map(|folder| ["--skip", folder]));
-    let mut counts = cases(&mut without, count::in_cargo_output)?;
-    let mut with = with_views(context, "test");
-    counts += cases(with.args(["--no-fail-fast", "--doc"]), count::in_cargo_output)?;
+    // A chapter may have no example.
+    let run = if folders.is_empty() { cases } else { cases_or_none };
+    let mut counts = run(&mut without, count::in_cargo_output)?;
+    counts += run(&mut with, count::in_cargo_output)?;
     Ok(Outcome::Counted(counts))
 }
 

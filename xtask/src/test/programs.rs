@@ -73,7 +73,7 @@ pub fn compile(project: &Project, cargo: &mut Command) -> Result<Vec<Program>> {
     Ok(programs)
 }
 
-/// Runs these tests of a program, and prints what it has said when it ends.
+/// Runs these tests of a program. It prints only what a failed program has said.
 pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
     let mut command;
     if program.waits() {
@@ -91,18 +91,18 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
     fs::write(&skips, "")?;
     command.current_dir(&program.folder).env(SKIPS, &skips);
     command.envs(program.is_update.then_some((super::update::VARIABLE, "1")));
-    println!("  Running {} tests of {}.", tests.len(), program.source);
     let start = Instant::now();
     let output = command.stdin(Stdio::null()).output()?;
     let said = String::from_utf8_lossy(&output.stdout);
     let mut counts = count::in_cargo_output(&said);
     let is_whole = counts.passed + counts.failed + counts.skipped == tests.len() as u64;
-    let errors = String::from_utf8_lossy(&output.stderr);
-    let errors = if output.status.success() { "" } else { &errors };
-    println!("-- {}{said}{errors}", program.source);
     if !is_whole || (!output.status.success() && counts.failed == 0) {
         counts +=
             Counts::failed(&format!("{} ended early, with {}", program.source, output.status));
+    }
+    if counts.failed > 0 {
+        let errors = String::from_utf8_lossy(&output.stderr);
+        println!("-- {}{}{errors}", program.source, without_passed(&said));
     }
     counts.times.push((start.elapsed(), program.source.clone()));
     for line in fs::read_to_string(&skips)?.lines() {
@@ -110,4 +110,21 @@ pub(super) fn run(program: &Program, tests: &[String]) -> Result<Counts> {
         counts += Counts::skipped(line);
     }
     Ok(counts)
+}
+
+/// A runner's output without the lines of the tests that passed.
+fn without_passed(output: &str) -> String {
+    let has_passed = |line: &str| line.starts_with("test ") && line.trim_end().ends_with("... ok");
+    output.split_inclusive('\n').filter(|line| !has_passed(line)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failure_keeps_its_name_and_its_message() {
+        let failure = "test b ... FAILED\n---- b stdout ----\nconnecting ... ok\n";
+        assert_eq!(without_passed(&format!("test a ... ok\n{failure}")), failure);
+    }
 }

@@ -5,7 +5,7 @@ use anyhow::{Result, bail};
 use super::{Context, Outcome};
 use super::{api, browser, changed, e2e, install, lints, native, pure_wasm, static_checks};
 use crate::setup::{Need, Packages};
-use Group::{All, Check, First};
+use Group::{All, Check, First, Gate};
 
 /// A named part of the tests.
 pub struct Stage {
@@ -23,9 +23,11 @@ pub struct Stage {
 pub enum Group {
     /// `cargo xtask test`, which needs Rust alone.
     First,
-    /// `cargo xtask test all`, which continuous integration runs next.
+    /// `cargo xtask test gate`, which `.ci/run` runs next. Its content does not depend on what has changed.
+    Gate,
+    /// `cargo xtask test all`: every test.
     All,
-    /// `cargo xtask check`: all that runs no test. `all` begins with these, and ends after them if one fails.
+    /// `cargo xtask check`: all that runs no test. `gate` and `all` begin with these, and end after them if one fails.
     Check,
 }
 
@@ -42,63 +44,63 @@ pub const STAGES: &[Stage] = &[
     },
     Stage {
         name: "fmt",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "the code is formatted",
         needs: &[Need::Rustfmt],
         run: lints::format,
     },
     Stage {
         name: "javascript",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "the linter and the type checker find nothing in the JavaScript",
         needs: &[NODE],
         run: static_checks::javascript,
     },
     Stage {
         name: "notices",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "the third-party notices are current",
         needs: &[NODE],
         run: static_checks::notices,
     },
     Stage {
         name: "clippy",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "clippy over the whole workspace for this machine, warnings are errors",
         needs: &[Need::Clippy],
         run: lints::clippy_native,
     },
     Stage {
         name: "clippy-wasm32",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "clippy over the models alone, and over code that only wasm32 compiles, warnings are errors",
         needs: &[Need::Clippy, Need::WasmStd],
         run: lints::clippy_wasm32,
     },
     Stage {
         name: "doc",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "the documentation builds without a warning",
         needs: &[],
         run: api::documentation,
     },
     Stage {
         name: "api",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "released public items keep their signatures, and new ones are listed",
         needs: &[],
         run: api::api,
     },
     Stage {
         name: "workflows",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "actionlint finds nothing in GitHub's workflows",
         needs: &[Need::Actionlint],
         run: static_checks::workflows,
     },
     Stage {
         name: "licences",
-        groups: &[Check, All],
+        groups: &[Check, Gate, All],
         about: "third-party packages have allowed licences and known sources",
         needs: &[Need::CargoDeny],
         run: static_checks::licences,
@@ -112,7 +114,7 @@ pub const STAGES: &[Stage] = &[
     },
     Stage {
         name: "unit",
-        groups: &[First],
+        groups: &[First, All],
         about: "kernel, libraries, every lab's rules, golden traces, released links, chat, edge and commands",
         needs: &[],
         run: native::unit,
@@ -161,31 +163,45 @@ pub const STAGES: &[Stage] = &[
     },
     Stage {
         name: "browser",
+        groups: &[Gate, All],
+        about: "`wasm-pack test --headless --chrome` passes",
+        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::WasmPack, Need::Chromium],
+        run: browser::chromium,
+    },
+    Stage {
+        name: "firefox",
         groups: &[All],
-        about: "`wasm-pack test --headless --chrome` passes, and so does `--firefox`",
-        needs: &[
-            Need::WasmStd,
-            NODE,
-            Need::WasmBindgen,
-            Need::WasmPack,
-            Need::Chromium,
-            Need::Firefox,
-        ],
-        run: browser::page,
+        about: "`wasm-pack test --headless --firefox` passes",
+        needs: &[Need::WasmStd, NODE, Need::WasmBindgen, Need::WasmPack, Need::Firefox],
+        run: browser::firefox,
     },
     Stage {
         name: "pure-wasm",
-        groups: &[All],
+        groups: &[Gate, All],
         about: "kernel and labs need no browser, and have the same golden traces in wasm32",
         needs: &[Need::WasmStd, NODE, Need::WasmBindgen],
         run: pure_wasm::pure_wasm,
     },
     Stage {
         name: "size",
-        groups: &[All],
-        about: "what a first visit loads stays within the budget",
+        groups: &[Gate, All],
+        about: "a first visit, a lab and the board load no more than their budgets",
         needs: Need::SITE,
         run: static_checks::size,
+    },
+    Stage {
+        name: "installed",
+        groups: &[Gate, All],
+        about: "both programs work in an empty folder, and the small one needs no npm",
+        needs: Need::SITE_IN_CHROMIUM,
+        run: install::development_builds,
+    },
+    Stage {
+        name: "main-paths",
+        groups: &[Gate],
+        about: "a part of `e2e`: every lab opens; the six first labs, board, review, interview and On call work",
+        needs: Need::SITE_IN_CHROMIUM,
+        run: e2e::main_paths,
     },
     Stage {
         name: "e2e",
@@ -212,7 +228,7 @@ pub const STAGES: &[Stage] = &[
     Stage {
         name: "install",
         groups: &[],
-        about: "`cargo install` gives a program that works; `cargo xtask package` tries that too",
+        about: "`cargo install` gives programs that work; `cargo xtask package` tries that too",
         needs: Need::SITE_IN_CHROMIUM,
         run: install::install,
     },
@@ -221,25 +237,24 @@ pub const STAGES: &[Stage] = &[
 /// The stages of `cargo xtask test quick`.
 pub const QUICK: [&str; 4] = ["tidy", "fmt", "javascript", "changed"];
 
+/// The stages that have tests of the design crates, and of a chapter.
+const OF_DESIGN: &[&str] = &["compile", "unit", "searches", "views", "examples"];
+const OF_CHAPTER: &[&str] = &["compile", "unit", "searches", "views", "examples", "e2e"];
+
 /// The checks that run beside the following ones. After an edit the compiler mostly uses one core.
 pub const BESIDE_THE_COMPILER: [&str; 4] = ["tidy", "fmt", "javascript", "notices"];
-
-/// The stage that runs beside later ones, on the cores that they leave idle. Its tests have no time-outs.
-pub const ON_IDLE_CORES: &str = "searches";
-
-/// The stage that waits for all before it. It leaves no core idle, and its tests depend on timing.
-pub const ALONE: &str = "e2e";
 
 /// The stages that may be skipped in CI: one needs the internet, and one may have nothing to test.
 pub const MAY_BE_SKIPPED: [&str; 2] = ["advisories", "changed"];
 
 /// The stages that need the released site.
-pub const OF_THE_RELEASE: [&str; 2] = ["size", "e2e"];
+pub const OF_THE_RELEASE: [&str; 4] = ["size", "installed", "main-paths", "e2e"];
 
 /// The group that the words behind `cargo xtask test` mean, unless they name stages.
 pub fn group(names: &[String]) -> Option<Group> {
     match names {
         [] => Some(First),
+        [name] if name == "gate" => Some(Gate),
         [name] if name == "all" => Some(All),
         [name] if name == "check" => Some(Check),
         _ => None,
@@ -256,13 +271,19 @@ pub fn chosen(names: &[String]) -> Result<Vec<&'static Stage>> {
     if let Some(group) = group(names) {
         return Ok(STAGES.iter().filter(|stage| stage.groups.contains(&group)).collect());
     }
-    let names = if names == ["quick"] { &QUICK.map(str::to_owned)[..] } else { names };
+    let words = Vec::from_iter(names.iter().map(String::as_str));
+    let names = match words[..] {
+        ["quick"] => &QUICK[..],
+        ["design"] => OF_DESIGN,
+        ["chapter", ..] => OF_CHAPTER,
+        _ => &words,
+    };
     for name in names {
         if !is_stage(name) {
             bail!("there is no stage `{name}`; `cargo xtask test --list` names them all");
         }
     }
-    Ok(STAGES.iter().filter(|stage| names.iter().any(|name| name == stage.name)).collect())
+    Ok(STAGES.iter().filter(|stage| names.contains(&stage.name)).collect())
 }
 
 /// What these stages need, each once, in the order in which the set-up gets it. The page's needs come first, because
@@ -319,14 +340,28 @@ mod tests {
     }
 
     #[test]
-    fn the_jobs_of_the_workflow_have_each_stage_of_the_two_commands_once() {
-        let workflow = include_str!("../../../.github/workflows/ci.yml");
+    fn the_jobs_of_the_workflow_have_each_stage_of_all_once() {
+        let workflow = include_str!("../../../.github/workflows/all.yml");
         let jobs = workflow.lines().filter_map(|line| line.trim().strip_prefix("stages: "));
         let mut named: Vec<&str> = jobs.flat_map(str::split_whitespace).collect();
-        let mut both = [names(""), names("all")].concat();
+        let mut all = names("all");
         named.sort_unstable();
-        both.sort_unstable();
-        both.dedup();
-        assert_eq!(named, both);
+        all.sort_unstable();
+        assert_eq!(named, all);
+    }
+
+    #[test]
+    fn all_lacks_only_parts_of_other_stages_and_the_installation() {
+        let others =
+            STAGES.iter().map(|stage| stage.name).filter(|name| !names("all").contains(name));
+        assert_eq!(Vec::from_iter(others), ["main-paths", "changed", "install"]);
+    }
+
+    #[test]
+    fn the_gate_has_every_check_and_needs_no_database_or_second_browser() {
+        let gate = [names(""), names("gate")].concat();
+        assert!(names("check").iter().all(|check| gate.contains(check)));
+        let needs = needs(&stages("gate"));
+        assert!(!needs.contains(&Need::Servers) && !needs.contains(&Need::Firefox), "{needs:?}");
     }
 }

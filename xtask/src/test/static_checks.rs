@@ -15,10 +15,7 @@ pub fn tidy(context: &Context<'_>) -> Result<Outcome> {
     let mut counts = Counts::default();
     for rule in tidy::RULES {
         match (rule.check)(context.project, &sources)? {
-            Verdict::Applied(breaches) if breaches.is_empty() => {
-                println!("  holds    {}", rule.name);
-                counts += Counts::PASSED;
-            }
+            Verdict::Applied(breaches) if breaches.is_empty() => counts += Counts::PASSED,
             Verdict::Applied(breaches) => {
                 println!("  BROKEN   {}", rule.name);
                 for breach in breaches {

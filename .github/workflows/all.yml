@@ -1,0 +1,72 @@
+# `cargo xtask test all`, in four jobs.
+name: all tests
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+  # A release waits for these tests.
+  workflow_call:
+
+permissions:
+  contents: read
+
+# The group must differ from that of publish.yml, which calls this workflow. Each tag has its own
+# group, so a nightly run cancels no release.
+concurrency:
+  group: all-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    name: ${{ matrix.job }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    # No stage may be skipped, and the set-up installs browsers and servers from Debian's packages, as root.
+    container:
+      image: rust:1.95-bookworm
+      options: --init --shm-size 2g
+    strategy:
+      fail-fast: false
+      matrix:
+        # Stages that share a build share a job.
+        include:
+          - job: lints
+            stages: tidy fmt javascript workflows notices licences advisories clippy clippy-wasm32 doc api
+          - job: native
+            stages: compile unit searches loom views examples servers
+          - job: page
+            stages: browser firefox pure-wasm trunk
+          - job: site
+            stages: size installed e2e
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          # The rule about golden traces compares with the history of the main branch.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+        with:
+          path: |
+            ~/.cache/faultline
+            /usr/local/cargo/registry
+            target
+          key: ${{ matrix.job }}-${{ hashFiles('Cargo.lock', 'package-lock.json') }}
+          restore-keys: ${{ matrix.job }}-
+      - run: .ci/run ${{ matrix.stages }}
+
+  # A release makes its archives in publish.yml. Between releases, this job shows that they can be made.
+  package:
+    if: github.ref_type != 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: rust:1.95-bookworm
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - run: cargo xtask package
