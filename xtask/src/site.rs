@@ -143,7 +143,7 @@ impl Drop for Ahead {
     }
 }
 
-/// Starts to compile the released page, with what other work leaves of the cores: its link can use only one.
+/// Starts to compile the released page beside other work, because its link uses only one core for minutes.
 /// [`release`] waits for it by cargo's lock, and shows its errors.
 pub fn compile_ahead(project: &Project, tools: &Toolbox) -> Result<Option<Ahead>> {
     let build = for_release(tools);
@@ -151,7 +151,7 @@ pub fn compile_ahead(project: &Project, tools: &Toolbox) -> Result<Option<Ahead>
         return Ok(None);
     }
     println!("The released page is compiled in the background.");
-    let mut cargo = tools.web_command_behind_others("cargo");
+    let mut cargo = tools.web_command("cargo");
     cargo.args(build.arguments()).stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null());
     Ok(Some(Ahead(cargo.spawn().context("could not start cargo")?)))
 }

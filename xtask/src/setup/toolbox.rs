@@ -51,14 +51,6 @@ impl Toolbox {
         command
     }
 
-    /// A command with a low priority that compiles for wasm32.
-    pub fn web_command_behind_others(&self, program: impl AsRef<OsStr>) -> Command {
-        let mut command = project::behind_others(program);
-        command.current_dir(&self.root).env("PATH", &self.path);
-        wasm_std::select(&mut command, self.toolchain);
-        command
-    }
-
     /// Where a program is, in the cache or on the PATH.
     pub fn find(&self, program: impl AsRef<OsStr>) -> Option<PathBuf> {
         which::which_in(program, Some(&self.path), &self.root).ok()

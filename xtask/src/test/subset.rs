@@ -5,8 +5,8 @@ use anyhow::{Result, bail};
 use crate::chapters::{self, CHAPTERS};
 use crate::project::Project;
 
-/// The tests that replay released links and compare golden traces. A change of any model can break them.
-const OF_EVERY_MODEL: [&str; 2] = ["released", "golden"];
+/// The tests that go through all labs at once: released links, golden traces, terms and pictures.
+const OF_EVERY_MODEL: [&str; 4] = ["released", "golden", "all", "lab_pages"];
 
 #[derive(Debug)]
 pub struct Subset {
@@ -61,8 +61,9 @@ impl Subset {
                 || self.commands.contains(&module)
                 || self.labs.contains(&module.replace('_', "-"))
         };
-        let is_above_all_labs =
-            source.starts_with("crates/labs/") || source.starts_with("crates/server/");
+        let is_above_all_labs = ["crates/labs/", "crates/lab_pages/", "crates/server/"]
+            .iter()
+            .any(|folder| source.starts_with(folder));
         self.folders.iter().any(|folder| source.starts_with(folder))
             || is_above_all_labs && source.split(['/', '.']).chain(test.split("::")).any(is_named)
     }
@@ -93,6 +94,7 @@ mod tests {
             ("chapters/transactions/src/lib.rs", "cluster::a", [true, false]),
             ("labs/tests/labs/main.rs", "lab::two-phase-commit::trials::a", [true, false]),
             ("labs/tests/labs/main.rs", "lab::cdn::trials::a", [false, false]),
+            ("lab_pages/src/main.rs", "pictures::a", [true, true]),
             ("labs/tests/golden.rs", "a", [true, true]),
             ("server/src/lib.rs", "command::replay::released::a", [true, true]),
             ("server/tests/command/main.rs", "review::a", [false, true]),
