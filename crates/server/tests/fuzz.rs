@@ -103,14 +103,15 @@ fn bytes_that_are_no_frames() {
     });
 }
 
-/// What is taken is what was given, within its length; what is not says why.
+/// What is taken is clean and within its length; what is not says why.
 fn is_bounded<T: for<'a> TryFrom<&'a str, Error = OutOfBounds> + Deref<Target = str>>(
     text: &str,
     most: usize,
 ) {
     match T::try_from(text) {
         Ok(taken) => {
-            assert_eq!(&*taken, text);
+            let text = &*taken;
+            assert_eq!(T::try_from(text).as_deref(), Ok(text));
             assert!((1..=most).contains(&text.chars().count()) && !text.trim().is_empty());
             assert!(!text.contains(['\0', '\u{1b}', '\u{202e}', '\u{feff}']));
         }

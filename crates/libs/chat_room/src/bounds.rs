@@ -3,7 +3,7 @@
 //! A value of one of these types has been checked: it is not empty, not too long, and holds no
 //! characters that would hide or reverse the text beside it.
 
-use crate::characters::{self, is_harmful, is_layout_hint};
+use crate::characters::{self, is_layout_hint};
 use std::borrow::Borrow;
 use std::fmt;
 use std::ops::Deref;
@@ -139,7 +139,7 @@ bounded!(
         what: "a room’s name",
         most: 40,
         takes: "letters, digits, - and _",
-        clean: str::to_owned,
+        clean: characters::without_directions,
         first_refused: characters::refused_in_room,
         is_secret: false,
     }
@@ -153,7 +153,7 @@ bounded!(
         most: 40,
         takes: "visible characters",
         clean: characters::clean_name,
-        first_refused: |name| name.chars().find(|c| is_harmful(*c)),
+        first_refused: |name| name.chars().find(|c| c.is_control()),
         is_secret: false,
     }
 );
@@ -166,7 +166,7 @@ bounded!(
         most: 2_000,
         takes: "visible characters and new lines",
         clean: characters::clean_message,
-        first_refused: |text| text.chars().find(|c| is_harmful(*c) && !matches!(c, '\n' | '\t')),
+        first_refused: |text| text.chars().find(|c| c.is_control() && !matches!(c, '\n' | '\t')),
         is_secret: false,
     }
 );
@@ -214,7 +214,7 @@ mod tests {
         assert_eq!(why(" \u{3000}"), "a name cannot be empty");
         assert_eq!(why(&"é".repeat(41)), "a name has at most 40 characters; this one has 41");
         assert!(why(&"😀".repeat(41)).ends_with("this one has 41"));
-        assert!(why("a\u{202e}b").ends_with("this one has U+202E"));
+        assert!(why("a\u{1b}b").ends_with("this one has U+001B"));
         assert!(why("a\nb").contains("visible characters"));
         assert!(RoomName::try_from("../etc").unwrap_err().to_string().contains("letters"));
         assert!(Text::try_from("two\nlines").is_ok());
@@ -243,6 +243,17 @@ mod tests {
             Name::try_from(format!("A\u{200b}da{wales}")).unwrap().to_string(),
             format!("Ada{wales}")
         );
+    }
+
+    #[test]
+    fn nothing_is_refused_for_the_unseen_marks_of_pasted_text() {
+        for mark in ('\u{202a}'..='\u{202e}').chain('\u{2066}'..='\u{2069}') {
+            assert_eq!(Text::try_from(format!("{mark}+1 555\u{202c}")).as_deref(), Ok("+1 555"));
+            let name = format!("\u{200e}{mark}Ada\u{61c}\u{200f}");
+            assert_eq!(Name::try_from(&*name).as_deref(), Ok("Ada"));
+            assert_eq!(RoomName::try_from(name).as_deref(), Ok("Ada"));
+        }
+        assert_eq!(Text::try_from("a\u{b}b\rc\u{85}d").as_deref(), Ok("a\nb\nc\nd"));
     }
 
     #[test]

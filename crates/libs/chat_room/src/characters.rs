@@ -25,9 +25,9 @@ pub fn refused_in_room(name: &str) -> Option<char> {
     })
 }
 
-/// Whether a character steers a terminal, or reverses the text behind it.
-pub fn is_harmful(letter: char) -> bool {
-    letter.is_control() || matches!(letter, '\u{202d}' | '\u{202e}')
+/// Whether a character sets the direction of text: Unicode's `Bidi_Control`. Programs put these around what is copied.
+fn sets_direction(letter: char) -> bool {
+    matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// Whether a character has no width, but says where a line may break or on which side punctuation stands.
@@ -37,7 +37,7 @@ pub fn is_layout_hint(letter: char) -> bool {
 
 /// Whether a character could hide text, or change the direction of other people's text.
 fn is_hidden(letter: char) -> bool {
-    matches!(letter, '\u{202a}'..='\u{202c}' | '\u{2061}'..='\u{206f}' | '\u{feff}'
+    matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2061}'..='\u{206f}' | '\u{feff}'
         | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e007f}')
 }
 
@@ -47,7 +47,8 @@ pub fn clean_message(text: &str) -> String {
     while let Some(letter) = letters.next() {
         match letter {
             '\r' if letters.as_str().starts_with('\n') => {}
-            '\u{2028}' | '\u{2029}' => clean.push('\n'),
+            // The line breaks of UAX 14. Office programs copy a soft one as a vertical tab.
+            '\u{b}' | '\u{c}' | '\r' | '\u{85}' | '\u{2028}' | '\u{2029}' => clean.push('\n'),
             BLACK_FLAG => {
                 let mut tags =
                     letters.clone().take(TAGS_MAX).take_while(|tag| is_tag_character(*tag));
@@ -64,5 +65,13 @@ pub fn clean_message(text: &str) -> String {
 
 /// A name also loses its layout hints, so that it cannot pass for another.
 pub fn clean_name(name: &str) -> String {
-    clean_message(name).replace(is_layout_hint, "")
+    let name = clean_message(name).replace(is_layout_hint, "");
+    let plain = without_directions(&name);
+    // A stored history may have a name of Arabic letter marks alone, and must stay readable.
+    if plain.trim().is_empty() { name } else { plain }
+}
+
+/// A pasted name means the same as a typed one.
+pub fn without_directions(name: &str) -> String {
+    name.replace(sets_direction, "")
 }
