@@ -14,6 +14,8 @@ mod limits;
 mod metrics;
 mod open;
 mod proxies;
+#[doc(hidden)]
+pub mod serving;
 mod site;
 mod slow;
 mod socket;
@@ -40,20 +42,10 @@ pub mod internal {
 }
 
 use std::path::PathBuf;
-use std::sync::Arc;
 
 use tokio::net::TcpListener;
-use tokio_util::sync::CancellationToken;
 
-use app::Talk;
-use chat::Hub;
-use edge::EdgeServer;
 use edge::proxying::Proxying;
-use edge_desk::Desk;
-use metrics::Metrics;
-use open::Open;
-use site::Site;
-use socket::{Origins, Sockets};
 
 /// What to serve, and within which bounds.
 #[derive(Debug, Clone)]
@@ -103,7 +95,7 @@ pub async fn run_with(
     run_proxying(listener, pages, config, proxying, shutdown).await
 }
 
-/// Does what [`run_with`] does, with the options of the command line.
+/// Does what [`run_with`] does, with these proxies and origins.
 #[doc(hidden)]
 pub async fn run_proxying(
     listener: TcpListener,
@@ -112,39 +104,5 @@ pub async fn run_proxying(
     proxying: Proxying,
     shutdown: impl Future<Output = ()>,
 ) -> Result<(), ServeError> {
-    let site = Site::open(&pages)?;
-    config.sockets.open_files();
-    let (metrics, open) = (Metrics::default(), Open::default());
-    let chat = Hub::open(config.chat, metrics.chat().clone()).await?;
-    let origins = Origins::new(config.sockets.allow_origin.clone());
-    let sockets =
-        Sockets::new(config.sockets, proxying.proxies.clone(), open.clone(), metrics.clone());
-    let edge_metrics = metrics.edge().clone();
-    let talk = Talk { sockets, chat: Arc::clone(&chat), metrics };
-    let Config { limits, edge: flags, .. } = config;
-    let edge = match flags.edge {
-        Some(address) => {
-            Some(EdgeServer::proxying(address, &flags, &limits, proxying, edge_metrics).await?)
-        }
-        None => None,
-    };
-    let desk = edge.as_ref().map(|edge| Desk::new(edge, &flags, origins, open.clone()));
-    let app = app::app(site, talk, desk.transpose()?, &limits);
-    if let Ok(address) = listener.local_addr() {
-        tracing::info!(%address, site = %pages, "listening");
-    }
-    let stop = CancellationToken::new();
-    let shutdown = async {
-        shutdown.await;
-        stop.cancel();
-    };
-    let site = accept::serve(listener, app, limits, open, shutdown);
-    let edge = async {
-        if let Some(edge) = edge {
-            edge.serve(stop.clone()).await;
-        }
-    };
-    tokio::join!(site, edge);
-    chat.close().await;
-    Ok(())
+    serving::run(listener, pages, config, proxying, serving::Passed::default(), shutdown).await
 }

@@ -23,7 +23,7 @@ pub(crate) mod fields;
 mod fill;
 mod flags;
 mod flights;
-mod forwarding;
+pub(crate) mod forwarding;
 mod handover;
 mod head;
 mod hit;
@@ -75,7 +75,7 @@ use body::Awaited;
 use clock::Clock;
 use fields::strip_connection;
 use flights::Flights;
-use forwarding::Forwarding;
+use forwarding::{Forwarding, Passed};
 use handover::Handover;
 use interim::Interim;
 use login::{Login, Pinned};
@@ -114,6 +114,7 @@ struct Inner {
     /// Places for WebSockets. They last long, so they take none from requests.
     tunnels: Arc<Semaphore>,
     proxies: Proxies,
+    passed: Passed,
     origin: Origin,
     pool: Option<Arc<Pool>>,
     clock: Clock,
@@ -139,7 +140,8 @@ impl Edge {
         metrics: EdgeMetrics,
         open: Open,
     ) -> Self {
-        Self::proxying(flags, origin, limits, Proxying::new(false, limits), metrics, open)
+        let proxying = Proxying::new(false, limits);
+        Self::proxying(flags, origin, limits, proxying, Passed::default(), metrics, open)
     }
 
     fn proxying(
@@ -147,6 +149,7 @@ impl Edge {
         origin: Address,
         limits: &Limits,
         Proxying { proxies, patience, keeps_host, pool }: Proxying,
+        passed: Passed,
         metrics: EdgeMetrics,
         open: Open,
     ) -> Self {
@@ -169,6 +172,7 @@ impl Edge {
             bodies_bytes_max: flags.edge_store_bytes.saturating_mul(2),
             tunnels: Arc::new(Semaphore::new(limits.connections_max)),
             proxies,
+            passed,
             origin,
             pool,
             clock: Clock::start(),
@@ -262,7 +266,7 @@ impl Edge {
             // Before anything waits: it might wait for itself.
             _ if is_loop => self.fail(Failure::Loop, Forwarded::Bypass),
             Some((path, site)) if path.as_str().starts_with('/') => {
-                forwarding.declare(&mut parts.headers, site, route);
+                forwarding.declare(&mut parts.headers, site, route, &self.0.passed);
                 let asked = Asked {
                     method: &parts.method,
                     site,
@@ -318,7 +322,7 @@ impl Edge {
     /// The site of a request. The origin to try the edge with builds no links and needs none, so the lab
     /// and a terminal see the same responses under any name.
     fn site(&self, request: &impl Fields, is_trusted: bool) -> Option<String> {
-        let site = forwarding::site(request, is_trusted)?;
+        let site = forwarding::site(request, is_trusted, &self.0.passed)?;
         Some(if self.0.is_demo { "http://".to_owned() } else { site })
     }
 

@@ -21,7 +21,7 @@ use tokio::time::{Instant, Sleep, sleep};
 use super::connection::{Connection, FIELDS_MAX};
 use super::direct::{self, attend, write_date, write_field, write_status};
 use super::fields::Lines;
-use super::forwarding::{self, Forwarding, is_of_proxies};
+use super::forwarding::{self, Forwarding};
 use super::handover::Handover;
 use super::origin::{Failure, OF_METHOD};
 use super::upload::Upload;
@@ -132,7 +132,7 @@ impl Relay {
             "host",
             kept.map_or(inner.origin.upstreams[0].host.as_bytes(), str::as_bytes),
         );
-        copy_fields(out, &fields, |name| name == "host" || is_of_proxies(name));
+        copy_fields(out, &fields, |name| name == "host" || inner.passed.replaces(name));
         let forwarded = self.forwarding.fields(&site, inner.proxies.route(peer, &fields));
         for (name, value) in forwarded.iter().chain(&inner.origin.signature) {
             write_field(out, name.as_str(), value.as_bytes());

@@ -6,7 +6,7 @@ use std::net::{Ipv4Addr, SocketAddr};
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use super::{Address, Edge, EdgeFlags, Proxying};
+use super::{Address, Edge, EdgeFlags, Passed, Proxying};
 use crate::error::ServeError;
 use crate::limits::Limits;
 use crate::metrics::EdgeMetrics;
@@ -38,7 +38,8 @@ impl EdgeServer {
         limits: &Limits,
         metrics: EdgeMetrics,
     ) -> Result<Self, ServeError> {
-        Self::proxying(address, flags, limits, Proxying::new(false, limits), metrics).await
+        let proxying = Proxying::new(false, limits);
+        Self::proxying(address, flags, limits, proxying, Passed::default(), metrics).await
     }
 
     pub(crate) async fn proxying(
@@ -46,6 +47,7 @@ impl EdgeServer {
         flags: &EdgeFlags,
         limits: &Limits,
         proxying: Proxying,
+        passed: Passed,
         metrics: EdgeMetrics,
     ) -> Result<Self, ServeError> {
         let listener = accept::bind(address).await?;
@@ -60,7 +62,7 @@ impl EdgeServer {
         let address = listener.local_addr().unwrap_or(address);
         tracing::info!(%address, %origin, "answering as an edge");
         let open = Open::default();
-        let edge = Edge::proxying(flags, origin, limits, proxying, metrics, open.clone());
+        let edge = Edge::proxying(flags, origin, limits, proxying, passed, metrics, open.clone());
         Ok(Self { edge, address, listener, demo_origin, limits: limits.clone(), open })
     }
 

@@ -7,6 +7,7 @@ use clap::parser::ValueSource;
 use clap::{Arg, ArgAction, ArgMatches, Args, Command, Error, FromArgMatches};
 
 use companion::internal::{Proxies, Proxying, Trust, time};
+use companion::serving::Passed;
 
 /// As nginx's `proxy_read_timeout`.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -57,9 +58,27 @@ pub fn edge_keep_host() -> Arg {
         )
 }
 
+/// `--edge-pass-header`.
+pub fn edge_pass_header() -> Arg {
+    Arg::new("edge_pass_header")
+        .long("edge-pass-header")
+        .env("FAULTLINE_EDGE_PASS_HEADER")
+        .action(ArgAction::Append)
+        .value_name("NAMES")
+        .value_delimiter(',')
+        .value_parser(Passed::name)
+        .requires("trust_proxy")
+        .help_heading("Edge")
+        .help(
+            "Send the origin these headers of a proxy that --trust-proxy names, such as \
+             X-Forwarded-Prefix,X-Forwarded-Port. Other clients cannot set them. Each value has \
+             its own stored responses",
+        )
+}
+
 /// These options, as they were read.
 #[derive(Debug)]
-pub struct ProxyingFlags(pub Proxying);
+pub struct ProxyingFlags(pub Proxying, pub Passed);
 
 impl FromArgMatches for ProxyingFlags {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
@@ -70,12 +89,14 @@ impl FromArgMatches for ProxyingFlags {
             matches.get_one(id).copied().filter(|_| is_set)
         };
         let patience = set("edge_timeout").or(set("request_timeout")).unwrap_or(PATIENCE);
-        Ok(Self(Proxying {
+        let proxying = Proxying {
             proxies: Proxies(trusted.collect()),
             patience,
             keeps_host: matches.get_flag("edge_keep_host"),
             pool: super::balancing::pool(matches)?,
-        }))
+        };
+        let passed = matches.get_many("edge_pass_header").into_iter().flatten().cloned();
+        Ok(Self(proxying, Passed::new(passed)))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {

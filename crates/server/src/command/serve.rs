@@ -34,6 +34,7 @@ const BUILT: &str = "./dist";
 #[derive(Debug, Args)]
 #[command(mut_arg("trust_proxy", proxying::with_addresses), arg(proxying::edge_timeout()))]
 #[command(mut_arg("origin", balancing::repeatable), arg(proxying::edge_keep_host()))]
+#[command(arg(proxying::edge_pass_header()))]
 pub struct Serve {
     /// IP address and port to listen on, such as 127.0.0.1:3000, 0.0.0.0:80 or `[::1]:3000`. With
     /// port 0, the system picks a free port, and the log names it.
@@ -105,9 +106,10 @@ impl Serve {
             tracing::info!("ready at {url}");
             stop.await;
         };
-        let Self { proxying, limits, sockets, chat, edge, .. } = self;
+        let Self { proxying: ProxyingFlags(proxying, passed), limits, sockets, chat, edge, .. } =
+            self;
         let config = Config { site: PathBuf::new(), limits, sockets, chat, edge };
-        companion::run_proxying(listener, pages, config, proxying.0, stop).await?;
+        companion::serving::run(listener, pages, config, proxying, passed, stop).await?;
         Ok(ExitCode::SUCCESS)
     }
 }

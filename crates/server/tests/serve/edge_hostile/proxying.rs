@@ -57,6 +57,37 @@ async fn the_origin_learns_the_client_and_only_named_proxies_speak_for_it() {
 }
 
 #[tokio::test]
+async fn named_headers_pass_only_from_a_trusted_proxy_and_each_value_has_its_page() {
+    for (proxy, control, asked) in [
+        ("127.0.0.1", "max-age=600", 4),
+        ("127.0.0.1", "no-store", 8),
+        ("192.0.2.1", "max-age=600", 1),
+        ("192.0.2.1", "no-store", 8),
+    ] {
+        let flags =
+            ["--trust-proxy", proxy, "--edge-pass-header", "X-Forwarded-Prefix,X-Script-Name"];
+        let ground = Ground::new(&flags, move |request| {
+            let names =
+                ["x-forwarded-prefix", "x-script-name", "x_script_name", "x-forwarded-port"];
+            let seen = names.map(|name| request.field(name).unwrap_or("")).concat();
+            Reply::whole(&format!("Cache-Control: {control}\r\n"), seen.as_bytes())
+        })
+        .await;
+        let cases = [
+            ("X-Forwarded-Prefix: /shop\r\n", "/shop"),
+            ("X-Forwarded-Prefix: /Shop\r\nConnection: x-forwarded-prefix\r\n", "/Shop"),
+            ("X-Script-Name: /app\r\n", "/app"),
+            ("X_Script_Name: /app\r\nX-Forwarded-Port: 1\r\n", ""),
+        ];
+        for (fields, wanted) in cases.repeat(2) {
+            let wanted = if proxy == "127.0.0.1" { wanted } else { "" };
+            assert_eq!(exchange(&ground, &[&get("edge", fields)]).await[0].body, wanted.as_bytes());
+        }
+        assert_eq!(ground.origin.asked("/"), asked);
+    }
+}
+
+#[tokio::test]
 async fn each_site_has_its_own_redirects_and_a_change_purges_all() {
     let ground = Ground::new(&["--trust-proxy"], |request| {
         let own = format!("http://{}/docs/", request.field("host").unwrap());

@@ -1,0 +1,69 @@
+//! Starts the site, the chat and the edge, with all options of the command line.
+
+use std::sync::Arc;
+
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+pub use crate::edge::forwarding::Passed;
+
+use crate::app::Talk;
+use crate::chat::Hub;
+use crate::edge::EdgeServer;
+use crate::edge::proxying::Proxying;
+use crate::edge_desk::Desk;
+use crate::metrics::Metrics;
+use crate::open::Open;
+use crate::site::Site;
+use crate::socket::{Origins, Sockets};
+use crate::{Config, Pages, ServeError, accept, app};
+
+/// Serves until `shutdown` completes and the connections have drained.
+///
+/// # Errors
+///
+/// As [`crate::run`].
+pub async fn run(
+    listener: TcpListener,
+    pages: Pages,
+    config: Config,
+    proxying: Proxying,
+    passed: Passed,
+    shutdown: impl Future<Output = ()>,
+) -> Result<(), ServeError> {
+    let site = Site::open(&pages)?;
+    config.sockets.open_files();
+    let (metrics, open) = (Metrics::default(), Open::default());
+    let chat = Hub::open(config.chat, metrics.chat().clone()).await?;
+    let origins = Origins::new(config.sockets.allow_origin.clone());
+    let sockets =
+        Sockets::new(config.sockets, proxying.proxies.clone(), open.clone(), metrics.clone());
+    let edge_metrics = metrics.edge().clone();
+    let talk = Talk { sockets, chat: Arc::clone(&chat), metrics };
+    let Config { limits, edge: flags, .. } = config;
+    let edge = match flags.edge {
+        Some(address) => Some(
+            EdgeServer::proxying(address, &flags, &limits, proxying, passed, edge_metrics).await?,
+        ),
+        None => None,
+    };
+    let desk = edge.as_ref().map(|edge| Desk::new(edge, &flags, origins, open.clone()));
+    let app = app::app(site, talk, desk.transpose()?, &limits);
+    if let Ok(address) = listener.local_addr() {
+        tracing::info!(target: "companion", %address, site = %pages, "listening");
+    }
+    let stop = CancellationToken::new();
+    let shutdown = async {
+        shutdown.await;
+        stop.cancel();
+    };
+    let site = accept::serve(listener, app, limits, open, shutdown);
+    let edge = async {
+        if let Some(edge) = edge {
+            edge.serve(stop.clone()).await;
+        }
+    };
+    tokio::join!(site, edge);
+    chat.close().await;
+    Ok(())
+}
