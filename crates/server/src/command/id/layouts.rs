@@ -1,8 +1,15 @@
 //! Which layout is meant: one with a name, or one's own.
 
+use std::ops::Range;
+
 use clap::Args;
 use command_kit::output::bad_input;
 use ids::layout::{self, KNOWN, Layout, PROTOTYPE};
+
+use super::report::utc;
+
+/// The years 1980 to 2099, in milliseconds. An instant among them is outside of them in every other unit.
+const USUAL_EPOCHS: Range<u64> = 315_532_800_000..4_102_444_800_000;
 
 /// What is meant where nothing is said.
 pub const DEFAULT: Layout = PROTOTYPE;
@@ -33,11 +40,38 @@ pub struct LayoutArgs {
 impl LayoutArgs {
     /// The layout that was asked for, if any was.
     pub fn named(&self) -> anyhow::Result<Option<Layout>> {
+        // The number still counts as given: with another epoch, a script's new ids would not sort behind its old ones.
+        if let Some(warning) = epoch_warning(self.epoch, self.tick) {
+            eprintln!("{warning}");
+        }
         match self.own {
             Some(bits) => Layout::own(bits, self.epoch, self.tick).map(Some).map_err(bad_input),
             None => Ok(self.layout),
         }
     }
+}
+
+/// Says so if an epoch seems to be in another unit.
+fn epoch_warning(epoch: u64, tick: u64) -> Option<String> {
+    if epoch == 0 || USUAL_EPOCHS.contains(&epoch) {
+        return None;
+    }
+    let readings = [
+        ("seconds", epoch.saturating_mul(1_000)),
+        ("microseconds", epoch / 1_000),
+        ("nanoseconds", epoch / 1_000_000),
+        ("ticks", epoch.saturating_mul(tick)),
+    ];
+    let advice = match readings.into_iter().find(|(_, ms)| USUAL_EPOCHS.contains(ms)) {
+        Some((unit, ms)) => {
+            format!("In {unit} it is {}. For that, write --epoch {ms}.", utc(ms.into()))
+        }
+        None => "For example, the start of 2024 is --epoch 1704067200000.".to_owned(),
+    };
+    Some(format!(
+        "--epoch counts milliseconds since 1970, so {epoch} is {}. {advice}",
+        utc(epoch.into())
+    ))
 }
 
 fn named(key: &str) -> Result<Layout, String> {
@@ -50,5 +84,26 @@ fn bits(text: &str) -> Result<(u8, u8, u8), String> {
     match numbers.as_deref() {
         Ok(&[time, worker, sequence]) => Ok((time, worker, sequence)),
         _ => Err("give three numbers of bits: time, worker and sequence, as in 41,10,12".into()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_epoch_in_another_unit_gets_its_milliseconds() {
+        for (zeros, unit) in [(0, "seconds"), (2, "ticks"), (6, "microseconds"), (9, "nanoseconds")]
+        {
+            let warning = epoch_warning(1_704_067_200 * 10_u64.pow(zeros), 10).unwrap();
+            let advice = format!(
+                "In {unit} it is 2024-01-01T00:00:00.000Z. For that, write --epoch 1704067200000."
+            );
+            assert!(warning.ends_with(&advice), "{warning}");
+        }
+        assert!(epoch_warning(2024, 1).unwrap().contains("2024 is 1970-01-01T00:00:02.024Z"));
+        assert!(
+            KNOWN.iter().all(|layout| epoch_warning(layout.epoch_ms, layout.tick_ms).is_none())
+        );
     }
 }

@@ -144,7 +144,7 @@ fn when(unix_ms: u128, now_ms: u64) -> String {
 }
 
 /// An instant as RFC 3339 has it.
-fn utc(unix_ms: u128) -> String {
+pub fn utc(unix_ms: u128) -> String {
     if unix_ms >= YEAR_9999_ENDS_MS {
         return "after the year 9999".into();
     }
