@@ -18,6 +18,7 @@ mod failure;
 #[cfg_attr(all(target_arch = "wasm32", feature = "view"), path = "browser.rs")]
 #[cfg_attr(all(target_arch = "wasm32", not(feature = "view")), path = "absent.rs")]
 mod host;
+mod markdown;
 #[cfg(any(test, feature = "view"))]
 mod origins;
 mod outcome;
@@ -70,6 +71,8 @@ type QuickCall = Box<RefCell<dyn FnMut(&Call) -> (Option<Outcome>, u64)>>;
 /// A loaded script.
 pub struct Script {
     source: String,
+    /// What runs: the source without any Markdown around it.
+    code: String,
     loaded: Result<Rc<Loaded>, Failure>,
     /// The lines of each of [`Input::HANDLERS`] that it has.
     lines: [Option<RangeInclusive<u32>>; 4],
@@ -120,28 +123,34 @@ impl Script {
     /// The same script for a judgement: with quick calls, and with an empty cache, so that what it spends depends on no
     /// earlier call.
     pub fn afresh(&self) -> Script {
-        let outline = Outline::of(&self.source);
-        let load = |loaded: &Rc<Loaded>| {
-            Quick::load(&self.source, &declaration(&outline), &loaded.snapshot)
-        };
+        let outline = self.outline();
+        let load =
+            |loaded: &Rc<Loaded>| Quick::load(&self.code, &declaration(&outline), &loaded.snapshot);
         let boxed = |mut quick: Quick| -> QuickCall {
             Box::new(RefCell::new(move |call: &Call| quick.call(call)))
         };
         Script {
             cache: Cache::new(JUDGED_BYTES_MAX).into(),
             quick: self.loaded.as_ref().ok().and_then(load).map(boxed),
-            ..Script::of(&self.source, &outline, self.loaded.clone())
+            ..Script::of(&self.source, &self.code, self.loaded.clone())
         }
     }
 
     fn new(source: &str) -> Script {
-        let outline = Outline::of(source);
-        Script::of(source, &outline, load(source, &outline).map(Rc::new))
+        let loaded = load(source);
+        // A script that loads may have a fence in a string.
+        match loaded.is_err().then(|| markdown::script_in(source)).flatten() {
+            Some(Ok(code)) => Script::of(source, &code, load(&code)),
+            Some(Err(failure)) => Script::of(source, source, Err(failure)),
+            None => Script::of(source, source, loaded),
+        }
     }
 
-    fn of(source: &str, outline: &Outline<'_>, loaded: Result<Rc<Loaded>, Failure>) -> Script {
+    fn of(source: &str, code: &str, loaded: Result<Rc<Loaded>, Failure>) -> Script {
+        let outline = Outline::of(code);
         Script {
             source: source.to_owned(),
+            code: code.to_owned(),
             loaded,
             lines: Input::HANDLERS.map(|handler| outline.lines_of(handler)),
             cache: Cache::new(CACHED_BYTES_MAX).into(),
@@ -155,6 +164,10 @@ impl Script {
 
     pub fn source(&self) -> &str {
         &self.source
+    }
+
+    pub fn outline(&self) -> Outline<'_> {
+        Outline::of(&self.code)
     }
 
     /// The calls in its cache, in a fixed order.
@@ -215,7 +228,7 @@ impl Script {
             Ok(loaded) => match vm::with(|vm| vm.call(&loaded.snapshot, &call.command())) {
                 (Ok(lines), fuel) => (lines, None, fuel),
                 (Err(halted), fuel) => {
-                    let failure = Failure::of_halt(&halted, &self.source);
+                    let failure = Failure::of_halt(&halted, &self.code);
                     (halted.report, Some(failure), fuel)
                 }
             },
@@ -236,11 +249,12 @@ fn declaration(outline: &Outline<'_>) -> String {
     serde_json::json!(["declare", names]).to_string()
 }
 
-fn load(source: &str, outline: &Outline<'_>) -> Result<Loaded, Failure> {
+fn load(source: &str) -> Result<Rc<Loaded>, Failure> {
+    let outline = Outline::of(source);
     if let Some(line) = outline.first_async() {
         return Err(Failure::of_async().or_at(Some(line)));
     }
-    let (snapshot, functions) = vm::with(|vm| vm.load(source, &declaration(outline)))
+    let (snapshot, functions) = vm::with(|vm| vm.load(source, &declaration(&outline)))
         .map_err(|halted| Failure::of_halt(&halted, source))?;
     let functions: Vec<String> = functions.lines().map(str::to_owned).collect();
     for unused in functions.iter().filter(|name| outline.uses(name) == 1) {
@@ -253,7 +267,7 @@ fn load(source: &str, outline: &Outline<'_>) -> Result<Loaded, Failure> {
             return Err(failure.or_at(outline.lines_of(unused).map(|lines| *lines.start())));
         }
     }
-    Ok(Loaded { snapshot, functions })
+    Ok(Rc::new(Loaded { snapshot, functions }))
 }
 
 /// The handler that a function's name probably means.

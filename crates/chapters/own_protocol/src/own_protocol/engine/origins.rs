@@ -1,7 +1,7 @@
 //! The places in a script at which a call has sent, replied and written. The call runs again for them, with a tracer.
 
 use super::vm::{self, FILE};
-use super::{Call, Outcome, Script, declaration, outline::Outline};
+use super::{Call, Outcome, Script, declaration};
 
 const TRACER: &str = include_str!("tracer.js");
 
@@ -34,8 +34,7 @@ impl Script {
     fn stacks(&self, call: &Call, subject: &str) -> Option<Vec<Vec<Frame>>> {
         let usual = Some(self.call(call.clone())).filter(|usual| usual.failure.is_none())?;
         let (lines, stacks) = vm::with(|vm| {
-            let load =
-                || vm.load_traced(TRACER, &self.source, &declaration(&Outline::of(&self.source)));
+            let load = || vm.load_traced(TRACER, &self.code, &declaration(&self.outline()));
             let (snapshot, tracer) = self.traced.get_or_init(load).as_ref()?;
             vm.restore(snapshot);
             vm.refill(10 * vm::FUEL);

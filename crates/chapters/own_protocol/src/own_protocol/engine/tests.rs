@@ -183,6 +183,35 @@ fn what_only_looks_like_a_mistake_is_none() {
 }
 
 #[test]
+fn a_script_runs_inside_markdown_and_keeps_its_lines() {
+    let load = |text: &str| {
+        Script::load(&text.replace("CODE", "function request(node) { node.state = `a`; }")).unwrap()
+    };
+    for (text, line) in [
+        ("```js\nCODE\n```", 2),
+        ("\u{feff}~~~ JavaScript\r\nCODE\r\n~~~~\r\n", 2),
+        ("Here's one:\n\n  ````\n  CODE\n  ````\nRun it:\n```sh\nfaultline check\n```", 4),
+        ("```ts\nCODE```", 2),
+        ("```\nCODE", 2),
+        ("const NOTE = `\n~~~\nlet a = 1;\n~~~`;\nCODE", 5),
+    ] {
+        for script in [load(text), load(text).afresh().into()] {
+            assert_eq!(script.call(request()).memory.state.text(), "\"a\"", "{text}");
+            assert_eq!(script.lines(&request().input), Some(line..=line));
+        }
+    }
+    for (text, start) in [
+        ("Try:\n```js\nCODE\n)\n```", "Line 4: SyntaxError"),
+        ("/*\n```\nCODE\n```\n*/\n)", "Line 6: SyntaxError"),
+        ("CODE\n```", "Line 2: This line has a Markdown fence"),
+        ("```\nCODE\n```\nor\n```\nCODE\n```", "Line 5: A second Markdown fence"),
+    ] {
+        let failure = failure_of(&load(text));
+        assert!(failure.starts_with(start), "{failure}");
+    }
+}
+
+#[test]
 fn a_bracket_in_a_regular_expression_hides_no_handler() {
     let script =
         Script::load("const OPEN = /\\(/;\nfunction request(node) { node.state = 1; }").unwrap();

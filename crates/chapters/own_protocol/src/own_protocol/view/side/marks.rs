@@ -1,7 +1,6 @@
 //! The lines of a script that explain a step: those that sent and replied, or else those that changed something.
 
 use super::wrappers::unwrapped;
-use crate::own_protocol::engine::outline::Outline;
 use crate::own_protocol::engine::{self, Effect, Outcome, Script};
 use crate::own_protocol::knobs::OwnProtocol;
 use crate::own_protocol::state::Fact;
@@ -46,7 +45,7 @@ impl Marks {
     }
 
     fn add(&mut self, script: &Script, outcome: &Outcome) {
-        let (outline, input) = (Outline::of(script.source()), &outcome.call.input);
+        let (outline, input) = (script.outline(), &outcome.call.input);
         let has_written = outcome.memory != outcome.call.memory;
         let writes = if has_written { script.writes(&outcome.call) } else { Vec::new() };
         for stack in writes.iter().filter(|stack| !stack.is_empty()) {
