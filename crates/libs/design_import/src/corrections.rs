@@ -17,14 +17,15 @@ pub enum Correction {
     LeaveOut(String),
 }
 
-const KINDS: [Kind; 5] = [Kind::Service, Kind::Store, Kind::Cache, Kind::Outside, Kind::Queue];
+const KINDS: [Kind; 6] =
+    [Kind::Service, Kind::Store, Kind::Cache, Kind::Outside, Kind::Blobs, Kind::Queue];
 
 /// The kinds that a part can be given.
 pub fn kinds(part: &Part) -> &'static [Kind] {
     match part.node.kind() {
         Kind::Service if part.is_entry => &KINDS[..1],
-        Kind::Service => &KINDS[..4],
-        Kind::Queue => &KINDS[4..],
+        Kind::Service => &KINDS[..5],
+        Kind::Queue => &KINDS[5..],
         _ => &KINDS,
     }
 }

@@ -1,4 +1,4 @@
-//! What is kept of a span, whatever its format. Of all attributes, only a route is kept as text.
+//! What is kept of a span, whatever its format. Of all attributes, only a route and a service of AWS are kept as text.
 
 use design::Kind;
 use std::collections::BTreeMap;
@@ -152,7 +152,7 @@ pub struct Peer {
 
 impl Peer {
     pub fn holds_data(self) -> bool {
-        matches!(self.kind, Some(Kind::Store | Kind::Cache))
+        matches!(self.kind, Some(Kind::Store | Kind::Cache | Kind::Blobs))
     }
 }
 

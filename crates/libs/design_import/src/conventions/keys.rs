@@ -21,6 +21,10 @@ pub enum Key {
     RpcSystem,
     RpcService,
     RpcMethod,
+    AwsService,
+    Bucket,
+    GcpService,
+    AzureProvider,
     DbSystem,
     DbName,
     DbOperation,
@@ -69,7 +73,12 @@ impl Key {
 
             "rpc.system.name" | "rpc.system" => Key::RpcSystem,
             "rpc.service" => Key::RpcService,
-            "rpc.method" => Key::RpcMethod,
+            "rpc.method" | "aws.operation" => Key::RpcMethod,
+
+            "aws.service" => Key::AwsService,
+            "aws.s3.bucket" | "aws.bucket.name" => Key::Bucket,
+            "gcp.client.service" => Key::GcpService,
+            "azure.resource_provider.namespace" | "az.namespace" => Key::AzureProvider,
 
             "db.system.name" | "db.system" | "db.type" => Key::DbSystem,
             "db.namespace" | "db.name" | "db.instance" => Key::DbName,

@@ -3,6 +3,7 @@
 //! Keys and values are those of OpenTelemetry's semantic conventions 1.44, with their deprecated forms, and those of
 //! OpenTracing, Zipkin and Micrometer. Lists of words are texts with spaces.
 
+pub mod cloud;
 pub mod keys;
 pub mod products;
 pub mod stacks;

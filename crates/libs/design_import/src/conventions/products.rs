@@ -1,4 +1,4 @@
-//! Databases, caches and brokers.
+//! Databases, caches, brokers and object stores.
 
 use super::{look_up, words};
 use design::Kind;
@@ -26,6 +26,9 @@ const fn known(product: design::Product, name: &'static str, port: u16) -> Produ
 
 pub const DATABASE: Product = product(Kind::Store, "db", 0);
 pub const BROKER: Product = product(Kind::Queue, "queue", 0);
+pub const S3: Product = product(Kind::Blobs, "s3", 0);
+pub const GCS: Product = product(Kind::Blobs, "gcs", 0);
+pub const AZURE_BLOBS: Product = product(Kind::Blobs, "azure-blobs", 0);
 
 /// Each with the words for it in `db.system.name`, in `messaging.system`, and in the names of spans.
 const PRODUCTS: &[(Product, &str)] = &[
@@ -49,7 +52,7 @@ const PRODUCTS: &[(Product, &str)] = &[
     (product(Kind::Queue, "rocketmq", 0), "rocketmq"),
     (product(Kind::Queue, "pulsar", 0), "pulsar"),
     (known(Sqs, "sqs", 0), "sqs amazonsqs"),
-    (product(Kind::Queue, "sns", 0), "sns"),
+    (product(Kind::Queue, "sns", 0), "sns simplenotificationservice"),
     (product(Kind::Queue, "pubsub", 0), "pubsub"),
     (product(Kind::Queue, "servicebus", 0), "servicebus"),
     (product(Kind::Queue, "eventhubs", 0), "eventhubs"),

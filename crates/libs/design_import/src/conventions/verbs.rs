@@ -72,7 +72,7 @@ const HTTP_METHODS: &[(Access, &str)] =
 
 /// The values of `messaging.operation.type`, and the names that brokers have for them. A consumer's `process` is none.
 const MESSAGE_OPERATIONS: &[(Access, &str)] = &[
-    (Access::Push, "send create publish produce sendmessage sendmessagebatch"),
+    (Access::Push, "send create publish publishbatch produce sendmessage sendmessagebatch"),
     (Access::Wait, "receive poll pull fetch receivemessage"),
     (
         Access::Control,

@@ -12,6 +12,8 @@ const KEYS: f64 = 10_000.0;
 const SHARED_KEYS: f64 = 50_000.0;
 /// The keys of what a cache holds beside its copies.
 const OWN_KEYS: f64 = 100.0;
+/// The bytes of an object. They are few, because a traced time already has the transfer.
+const OBJECT_BYTES: u64 = 1_000;
 /// Lookups share a data set if their miss ratios differ by at most this share.
 const ALIKE: f64 = 0.1;
 /// While there is room, also by at most so much. For a cache that mostly misses, that share is up to ten points.
@@ -111,7 +113,8 @@ impl<'a> Contents<'a> {
                 followers: 0,
                 celebrity: 0,
             };
-            DataSet { is_guess: true, ..DataSet::new(&set.name, keys) }
+            let size = if set.home.kind() == Kind::Blobs { OBJECT_BYTES } else { 0 };
+            DataSet { is_guess: true, size, ..DataSet::new(&set.name, keys) }
         })
     }
 }

@@ -156,6 +156,9 @@ impl Fit<'_> {
         if holds_data(node) {
             part.set(Setting::Work, time(self.call_time(node) - self.network).as_micros());
         }
+        if part.kind == Kind::Blobs {
+            part.set(Setting::Put, part.get(Setting::Work));
+        }
         if let Some(entries) = self.contents.entries(node, self.is_written(node)) {
             part.set(Setting::Entries, entries);
         }
@@ -163,6 +166,9 @@ impl Fit<'_> {
             _ if traced.node != node || !holds_data(node) => return part,
             Kind::Outside => format!(
                 "“{name}” has calls without a server span. It is a third-party API, which is never overloaded."
+            ),
+            Kind::Blobs => format!(
+                "“{name}” is object storage. The size of its objects is a guess, and its times include their transfer."
             ),
             kind if span.peer.is_guess => {
                 format!("“{name}” is a {}, by a name alone.", kind.name())

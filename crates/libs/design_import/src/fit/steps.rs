@@ -142,7 +142,8 @@ impl Fit<'_> {
     /// The options that give a call its traced times, and its mean time with them.
     fn timing(&self, node: Node, times: Times, matters: bool) -> (Options, f64) {
         let (usual, work) = (self.call_time(node), (times.mean - self.network).max(1.0));
-        let is_slow = node.kind() == Kind::Outside && times.mean > SLOW_PROVIDER;
+        let is_slow =
+            matches!(node.kind(), Kind::Outside | Kind::Blobs) && times.mean > SLOW_PROVIDER;
         let options =
             Options { timeout: is_slow.then(|| time(20.0 * times.mean)), ..Options::default() };
         let spread = match times.spread(work) {

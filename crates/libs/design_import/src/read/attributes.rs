@@ -8,7 +8,6 @@ use std::borrow::Cow;
 use std::ops::Index;
 
 /// A missing one is empty.
-#[derive(Default)]
 pub struct Attributes<'a> {
     values: [Cow<'a, str>; Key::COUNT],
     /// Zipkin's name of the called service. It is a field of the span, and so may name a part.
@@ -17,6 +16,13 @@ pub struct Attributes<'a> {
     pub scope: &'a str,
     /// Values that identify a person or a record.
     identifiers: Vec<&'a str>,
+}
+
+impl Default for Attributes<'_> {
+    fn default() -> Self {
+        let values = [const { Cow::Borrowed("") }; Key::COUNT];
+        Attributes { values, remote_service: "", scope: "", identifiers: Vec::new() }
+    }
 }
 
 impl Index<Key> for Attributes<'_> {
@@ -90,14 +96,23 @@ impl<'a> Attributes<'a> {
         text
     }
 
+    fn places(&self) -> impl Iterator<Item = (&str, &str)> {
+        [Key::Host, Key::DbConnection, Key::Url, Key::SocketHost]
+            .into_iter()
+            .map(|key| host_and_port(&self[key]))
+    }
+
+    /// The called host.
+    pub fn host(&self) -> &str {
+        self.places().map(|it| it.0).find(|it| !it.is_empty()).unwrap_or_default()
+    }
+
     /// The hash of the called host, and its port. Either is 0 if it is unknown.
     pub fn address(&self) -> (u64, u16) {
-        let places = [Key::Host, Key::DbConnection, Key::Url, Key::SocketHost]
-            .map(|key| host_and_port(&self[key]));
-        let host = places.iter().map(|it| it.0).find(|it| !it.is_empty()).unwrap_or_default();
+        let host = self.host();
         let mut ports = [&self[Key::Port]]
             .into_iter()
-            .chain(places.map(|it| it.1))
+            .chain(self.places().map(|it| it.1))
             .chain([&self[Key::SocketPort]]);
         let host = if is_among(host, "127.0.0.1 ::1") { "localhost" } else { host };
         (

@@ -1,9 +1,10 @@
 //! What a span is, and what it calls. Attributes decide, and names count only where those are missing.
 //!
-//! Except for a route, the value of an attribute only chooses among the words of the conventions, or goes into a hash.
+//! Except for a route and a service of AWS, the value of an attribute only chooses among the words of the conventions,
+//! or goes into a hash.
 
 use super::attributes::Attributes;
-use super::{hash, redact, routes};
+use super::{hash, managed, redact, routes};
 use crate::conventions::keys::Key;
 use crate::conventions::products::{self, BROKER, DATABASE, Product};
 use crate::conventions::{is_among, verbs, words};
@@ -124,7 +125,10 @@ impl Meanings {
             span.access = verbs::of_http(&attributes[Key::HttpMethod]).unwrap_or_default();
             return;
         }
-        let stated = stated_product(span.role, attributes);
+        let stated = stated_product(span.role, name, attributes);
+        if stated.is_none() && managed::describe(span, name, attributes, names) {
+            return;
+        }
         let product = stated.or_else(|| guessed_product(span.role, name, label, attributes));
         span.peer = Peer {
             is_guess: stated.is_none(),
@@ -271,15 +275,11 @@ fn long_name(
     names.of(&text)
 }
 
-fn stated_product(role: Role, attributes: &Attributes<'_>) -> Option<Product> {
+fn stated_product(role: Role, name: &str, attributes: &Attributes<'_>) -> Option<Product> {
     let named = |texts: &[&str]| {
         texts.iter().filter_map(|it| products::named_in(it)).min_by_key(|it| *it == DATABASE)
     };
-    let of_aws = if &attributes[Key::RpcSystem] == "aws-api" {
-        attributes.first(&[Key::RpcService, Key::RpcMethod])
-    } else {
-        ""
-    };
+    let of_aws = &*managed::aws_service(name, attributes).unwrap_or_default();
     let (peer, remote) = (&attributes[Key::PeerService], attributes.remote_service);
     let is_database = attributes.has_any(OF_DATABASE);
     if matches!(role, Role::Producer | Role::Consumer)

@@ -4,6 +4,7 @@ mod attributes;
 mod foreign;
 mod formats;
 mod json;
+mod managed;
 mod meaning;
 pub mod redact;
 mod routes;

@@ -142,6 +142,61 @@ fn a_server_is_known_by_its_whole_address() {
 }
 
 #[test]
+fn a_service_of_a_cloud_is_one_part_whose_operations_read_or_write() {
+    let (objects, http) = (["GetObject", "UploadPart"], ["GET", "PUT"]);
+    for (call, operations, part, kind) in [
+        (
+            "S3.OP CLIENT AWS rpc.service=S3 rpc.method=OP server.address=OP.example",
+            objects,
+            "s3",
+            "blobs",
+        ),
+        ("OP CLIENT AWS rpc.service=Amazon+S3 rpc.method=OP", objects, "s3", "blobs"),
+        ("OP CLIENT AWS rpc.method=S3/OP", ["ListObjectsV2", "DeleteObjects"], "s3", "blobs"),
+        ("q CLIENT aws.service=S3 aws.operation=OP", objects, "s3", "blobs"),
+        ("s3.OP CLIENT", ["headobject", "putobject"], "s3", "blobs"),
+        (
+            "OP CLIENT http.method=OP http.url=https://b.s3.eu-west-1.amazonaws.com/k",
+            http,
+            "s3",
+            "blobs",
+        ),
+        (
+            "OP CLIENT http.method=OP http.host=s3-a.eu-west-1.elb.amazonaws.com",
+            http,
+            "outside",
+            "outside",
+        ),
+        ("OP CLIENT http.method=OP http.host=b.storage.googleapis.com", http, "gcs", "blobs"),
+        (
+            "Storage.Blob.OP CLIENT rpc.service=CloudStorage",
+            ["exists", "uploadFromFile"],
+            "gcs",
+            "blobs",
+        ),
+        (
+            "BlobClient.OP - az.namespace=Microsoft.Storage",
+            ["Download", "Upload"],
+            "azure-blobs",
+            "blobs",
+        ),
+        (
+            "EC2.OP CLIENT AWS rpc.method=OP http.method=POST",
+            ["DescribeTags", "RunInstances"],
+            "ec2",
+            "outside",
+        ),
+        ("OP CLIENT AWS rpc.service=AmazonDynamoDBv2", ["GetItem", "PutItem"], "dynamodb", "store"),
+    ] {
+        let [read, write] = operations
+            .map(|it| format!("a.{call}").replace("OP", it).replace("AWS", "rpc.system=aws-api"));
+        let imported = of_traces(&[&request("x", &[&read, &read, &write])]).unwrap();
+        assert_eq!(figures(&imported), [format!("x: reads of {part} 2, writes to {part} 1")]);
+        assert!(imported.text.contains(&format!("kind = \"{kind}\"")), "{}", imported.text);
+    }
+}
+
+#[test]
 fn a_callee_has_the_name_of_its_span_and_no_kind_from_a_word() {
     let calls = [
         "a.shop.v1.Cart/Load CLIENT",

@@ -30,6 +30,7 @@ fn statement(correction: &Correction) -> String {
     match correction {
         Correction::Kind(_, kind) if kind == "outside" => "is a third-party API".to_owned(),
         Correction::Kind(_, kind) if kind == "store" => "is a database".to_owned(),
+        Correction::Kind(_, kind) if kind == "blobs" => "is object storage".to_owned(),
         Correction::Kind(_, kind) => ["is a ", kind].concat(),
         Correction::Merge(_, other) => ["is the same as ", other].concat(),
         Correction::LeaveOut(_) => "is left out".to_owned(),
