@@ -3,7 +3,7 @@
 use tables::{Row, Rows, Separator};
 
 use super::links::{LAB, Record, has_run, keep_solutions, link_start};
-use super::{Choice, Reading, quoted};
+use super::{Choice, Reading, quoted, times};
 
 /// The words of a title that says who sent a link, the best group first.
 const SENDERS: [&str; 3] = [
@@ -116,10 +116,13 @@ fn guess_names(header: Option<&Row>, cells: &[Vec<Record>], width: usize) -> Vec
     };
     let rank = |column: usize| {
         texts(column).next()?;
-        let Some(header) = header else { return Some(0) };
-        let by_content =
-            || SENDERS.len() + usize::from(!texts(column).all(|cell| cell.who.contains('@')));
-        Some(sender_rank(cell(header, column)).unwrap_or_else(by_content))
+        let by_content = || {
+            let are_addresses =
+                header.is_some() && texts(column).all(|cell| cell.who.contains('@'));
+            let are_times = texts(column).all(|cell| times::is_time(&cell.who));
+            (!are_times).then_some(SENDERS.len() + usize::from(!are_addresses))
+        };
+        header.and_then(|header| sender_rank(cell(header, column))).or_else(by_content)
     };
     let ranks: Vec<_> = (0..width).map(rank).collect();
     let best = ranks.iter().flatten().min();

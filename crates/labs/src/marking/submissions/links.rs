@@ -12,7 +12,9 @@ pub const LAB: &str = "#/lab/";
 /// What follows the host in a link of Proofpoint's version 3.
 const PROOFPOINT: &str = "/v3/__";
 /// A forwarded mail may have passed so many filters.
-const WRAPPERS_MAX: usize = 3;
+const WRAPPERS_MAX: usize = 8;
+/// How `http` begins in base64.
+const HTTP_IN_BASE64: &str = "aHR0c";
 
 /// A cell or a line, as links and other text.
 pub struct Record {
@@ -106,19 +108,68 @@ pub fn link_start(text: &str) -> Option<usize> {
     text.match_indices(['h', '#']).map(|(at, _)| at).find(starts)
 }
 
+/// A link to a lab whose parameters are as the page wrote them. Programs encode its `#` on its own, so the `#` does not
+/// tell how often the rest is encoded. The first `=` does.
+fn plain(link: &str) -> Option<String> {
+    link.match_indices(&LAB[1..]).find_map(|(at, _)| {
+        let (before, page) = link.split_at(at);
+        let encoded = || before.strip_suffix("23")?.trim_end_matches("25").strip_suffix('%');
+        let site = before.strip_suffix('#').or_else(encoded)?;
+        (!page.split('=').next()?.contains('%')).then(|| [site, "#", page].concat())
+    })
+}
+
+/// A part of an address without one layer of base64 or percent-encoding.
+fn decoded(part: &str) -> String {
+    let text = percent_decode_str(part).decode_utf8_lossy();
+    let of_base64 = || {
+        let digits = text.trim_end_matches('=').replace('+', "-").replace('/', "_");
+        String::from_utf8(URL_SAFE_NO_PAD.decode(digits).ok()?).ok()
+    };
+    let link = text.starts_with(HTTP_IN_BASE64).then(of_base64).flatten();
+    without_proofpoint(link.as_deref().unwrap_or(&text))
+}
+
 /// The link to a lab, where mail filters have encoded it into the query or the path of a redirection.
 fn unwrapped(link: &str, wrappers: usize) -> Option<String> {
-    if link.contains(LAB) {
-        return Some(link.to_owned());
+    if let Some(link) = plain(link) {
+        return Some(link);
     }
-    let (wrappers, is_proofpoint_2) = (wrappers.checked_sub(1)?, link.contains("/v2/url?"));
-    let values = link.split(['?', '&']).filter_map(|pair| Some(pair.split_once('=')?.1));
-    let segments = link.split('?').next()?.split('/');
-    values.chain(segments).find_map(|value| {
-        let value =
-            if is_proofpoint_2 { &value.replace('-', "%").replace('_', "/") } else { value };
-        unwrapped(&without_proofpoint(&percent_decode_str(value).decode_utf8_lossy()), wrappers)
+    let wrappers = wrappers.checked_sub(1)?;
+    let inside = |part: &str| unwrapped(&decoded(part), wrappers);
+    let (path, query) = link.split_once('?').unwrap_or((link, ""));
+    if path.contains(&LAB[1..]) {
+        return inside(link);
+    }
+    let is_proofpoint_2 = path.ends_with("/v2/url");
+    let values = query.split('&').map(|pair| pair.split_once('=').map_or(pair, |(_, value)| value));
+    values.chain(path.split('/')).find_map(|part| {
+        if is_proofpoint_2 {
+            inside(&part.replace('-', "%").replace('_', "/"))
+        } else {
+            inside(part)
+        }
     })
+}
+
+/// The link that a text begins with, and the rest. A wrapper may have signs that the page never writes.
+fn split_link(text: &str) -> (&str, &str) {
+    let end =
+        |signs: &str| text.find(|it| !is_of_link(it) && !signs.contains(it)).unwrap_or(text.len());
+    let (link, rest) = text.split_at(end(""));
+    if link.contains(&LAB[1..]) {
+        return (link, rest);
+    }
+    text.split_at(text[..end("*!$")].trim_end_matches(['*', '!']).len())
+}
+
+/// A name without the punctuation around it.
+pub fn unframed(text: &str) -> String {
+    let mut who = text.trim_matches(|sign| " ,;:.|-–—*•·\"'`<>()[]".contains(sign)).to_owned();
+    for (open, close) in [('(', ')'), ('<', '>')] {
+        who.extend((who.rfind(open) > who.rfind(close)).then_some(close));
+    }
+    who
 }
 
 /// Whether a link only repeats the start of the one before it, as Markdown and mails show a link as its own text.
@@ -144,19 +195,16 @@ impl Record {
         let (mut words, mut links) = (Vec::new(), Vec::new());
         while let Some(start) = link_start(text) {
             let (before, rest) = text.split_at(start);
-            let (link, after) =
-                rest.split_at(rest.find(|it| !is_of_link(it)).unwrap_or(rest.len()));
+            let (link, after) = split_link(rest);
             words.extend(before.split_whitespace());
             links.push(unwrapped(link, WRAPPERS_MAX).unwrap_or_else(|| link.to_owned()));
             text = after;
         }
         words.extend(text.split_whitespace());
         keep_solutions(&mut links);
-        let is_frame = |letter| " ,;:.|-–—*•\"'`<>()[]".contains(letter);
-        let mut who = words.join(" ").trim_matches(is_frame).to_owned();
-        for (open, close) in [('(', ')'), ('<', '>')] {
-            who.extend((who.rfind(open) > who.rfind(close)).then_some(close));
-        }
+        // Chats put marks of the writing direction around names and times.
+        let is_mark = |sign| matches!(sign, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+        let who = unframed(&words.join(" ").replace(is_mark, ""));
         Record { line, who, links }
     }
 }

@@ -1,5 +1,6 @@
 //! Lines with a name beside each link, above it, below it, or nowhere.
 
+use super::chat::{self, Line};
 use super::links::{Record, link_start};
 use super::{Reading, columns};
 
@@ -18,17 +19,24 @@ fn is_heading(text: &str) -> bool {
 pub fn read(text: &str) -> Reading {
     let raw: Vec<_> = tables::text::lines(text).collect();
     let lines: Vec<_> = raw.iter().map(|line| line.trim()).collect();
-    let (mut records, mut skipped, mut at) = (Vec::new(), Vec::new(), 0);
+    let (mut kept, mut skipped, mut at) = (Vec::new(), Vec::new(), 0);
     while at < lines.len() {
         let end = at + 1 + continuation(lines[at], &lines[at + 1..]);
         let record = Record::new(at as u64 + 1, &lines[at..end].concat());
-        let is_title = record.who.starts_with('#') || records.is_empty() && is_heading(&record.who);
-        if record.links.is_empty() && is_title {
-            skipped.push((record.line, record.who));
-        } else if !record.links.is_empty() || !record.who.is_empty() {
-            records.push(record);
+        let line = Line::new(record, &raw);
+        let Record { who, links, .. } = &line.record;
+        let is_title = line.text.starts_with('#') || kept.is_empty() && is_heading(who);
+        if links.is_empty() && is_title {
+            skipped.push((line.record.line, line.text));
+        } else if !links.is_empty() || !line.text.is_empty() {
+            kept.push(line);
         }
         at = end;
+    }
+    let (mut records, is_chat) = chat::records(kept);
+    if is_chat {
+        let layout = "Read as a chat, with each name next to the time of its message.";
+        return Reading::new(records, layout.to_owned(), &skipped);
     }
     let is_indented = |record: &Record| raw[record.line as usize - 1].starts_with([' ', '\t']);
     let place =

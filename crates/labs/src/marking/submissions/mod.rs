@@ -1,11 +1,13 @@
 //! Links and their senders, from a list or a spreadsheet. The layout is a guess, so the result says what was guessed.
 
+mod chat;
 mod columns;
 mod html;
 mod links;
 mod list;
 #[cfg(test)]
 mod tests;
+mod times;
 
 use links::Record;
 

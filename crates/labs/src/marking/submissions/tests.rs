@@ -44,10 +44,69 @@ fn each_link_goes_to_its_sender_and_nobody_is_dropped() {
 }
 
 #[test]
+fn a_time_is_no_learner_in_any_layout_of_a_chat() {
+    let times = "9:14\u{202f}AM|09:14:03|Yesterday at 9:14 PM|1/2/24, 9:14 a. m.|02.01.2024 09:14 Uhr|\
+        Aujourd’hui à 9h14|下午9:14|2024-01-02T09:14:03Z|\u{200f}٩:١٤ ص|12.3.2022 klo 14.08.18";
+    let alone = "2 hours ago|Jan 2nd|Just now|Tue|9.14|vor 5 Minuten|Igår 09:14|Sun 9:14 AM";
+    let check = |layout: &str, times: &str| {
+        for time in times.split('|') {
+            let message = |(name, link)| {
+                layout.replace("WHO", name).replace("TIME", time).replace("LINK", link)
+            };
+            let text =
+                [("Member A", "TASK"), ("Jan", "RUN"), ("Team 2", "RUN")].map(message).concat();
+            assert_eq!(
+                rows(&text, &Choice::default()),
+                "Member A=TASK Jan=RUN Team 2=RUN",
+                "{text}"
+            );
+        }
+    };
+    for layout in ["WHO\nTIME\nLINK\n", "WHO\n  TIME\nHello\nmine is LINK\nthanks\n\n"] {
+        check(layout, times);
+        check(layout, alone);
+    }
+    check("WHO\nTIME\nLINK\n", "för 2 timmar sedan");
+    for layout in [
+        "TIME\nWHO\nLINK\n",
+        "WHO\nLINK\nTIME\n",
+        "WHO — TIME\nHello\nLINK\n",
+        "WHO, [TIME]\nLINK\n",
+        "[TIME] WHO: my solution\nLINK\n",
+        "TIME - WHO: see LINK\n",
+        "TIME\tWHO\tLINK\n",
+    ] {
+        check(layout, times);
+    }
+}
+
+#[test]
+fn a_time_gives_no_link_to_another_learner() {
+    for (text, expected) in [
+        ("Ada\n  9:14 AM\nwait\n9:15\nRUN\nBob\n  9:20 AM\nTASK", "Ada=RUN Bob=TASK"),
+        ("A\n9:14\nRUN\nB\n9:15\nsorry\nC\nIgår 9:20\nRUN", "A=RUN B= C=RUN"),
+        ("A\n9:14\nTASK\nB\nnyss\nRUN\nC\n9:20\nRUN", "A=TASK B=RUN C=RUN"),
+        ("A\n9:14\nfor TASK\nI got RUN\nB\n9:20\nTASK", "A=RUN B=TASK"),
+        ("Sunday\nRUN\n7d\nTASK", "Sunday=RUN 7d=TASK"),
+        ("Today\nAda\n9:14\nBob\n9:20\nRUN", "Ada= Bob=RUN"),
+        ("Ada\n9:14\nRUN", "Ada=RUN"),
+        (
+            "Early 9:00\nA RUN\nB RUN\nLate 11:00\nC RUN\nD RUN",
+            "Early= A=RUN B=RUN Late= C=RUN D=RUN",
+        ),
+        ("A 9:14 RUN\nB TASK\nC 9:15 RUN\nD 9:16 RUN", "A=RUN B=TASK C=RUN D=RUN"),
+        ("May\nRUN\n20240102\nTASK\nTeam 1.10\nRUN", "May=RUN 20240102=TASK Team 1.10=RUN"),
+    ] {
+        assert_eq!(rows(text, &Choice::default()), expected, "{text}");
+    }
+}
+
+#[test]
 fn a_link_comes_out_of_the_wrappers_of_mail_filters() {
     let encode = |text: &str| {
         percent_encoding::utf8_percent_encode(text, percent_encoding::NON_ALPHANUMERIC).to_string()
     };
+    let safe = |link: &str| format!("https://filter.example/?url={}&id=1", encode(link));
     let starred =
         |link: String, signs| format!("https://urldefense.com/v3/__{link}__;{signs}!!A!b$");
     let version_3 = starred(RUN.replace(['#', '%'], "*"), "IyU");
@@ -58,8 +117,15 @@ fn a_link_comes_out_of_the_wrappers_of_mail_filters() {
             encode(RUN).replace("%2F", "_").replace('%', "-")
         ),
         format!("https://filter.example/1ab/{}", encode(RUN)),
-        format!("https://filter.example/?url={}&id=1", encode(&version_3)),
+        safe(&version_3),
+        safe(&version_3).replace("%2A", "*").replace("%21", "!"),
         version_3,
+        RUN.replace('#', "%23"),
+        safe(&RUN.replace('#', "%2523")),
+        safe(&encode(RUN)),
+        safe(&safe(&safe(&safe(RUN)))),
+        safe(RUN).replace("%2F", "/").replace("%3F", "?"),
+        safe(&base64::Engine::encode(&base64::prelude::BASE64_STANDARD, RUN)),
     ] {
         assert_eq!(rows(&format!("Ada {wrapped}"), &Choice::default()), "Ada=RUN", "{wrapped}");
     }

@@ -61,10 +61,21 @@ pub struct Judge {
     json: bool,
 }
 
+/// An argument without the wrappers of mail filters, as it would be read in a file.
+fn unwrapped(given: &str) -> String {
+    let is_wrapped = marking::split(given).is_none();
+    let reading = submissions::read(given, &Choice::default()).unwrap_or_default();
+    match &reading.submissions[..] {
+        [only] if is_wrapped && marking::split(&only.link).is_some() => only.link.clone(),
+        _ => given.to_owned(),
+    }
+}
+
 impl Judge {
     /// Judges the link or the file.
     pub fn run(self) -> anyhow::Result<ExitCode> {
-        let task = self.task.as_deref().map_or(Ok(Task::Own), Task::read)?;
+        let task =
+            self.task.as_deref().map_or(Ok(Task::Own), |task| Task::read(&unwrapped(task)))?;
         let is_file = self.link == "-" || Path::new(&self.link).exists();
         let is_solved = if is_file { self.judge_file(&task) } else { self.judge_link(&task) };
         let is_solved = is_solved
@@ -73,7 +84,7 @@ impl Judge {
     }
 
     fn judge_link(&self, task: &Task) -> anyhow::Result<bool> {
-        let mark = task.mark(&self.link).map_err(|why| match why {
+        let mark = task.mark(&unwrapped(&self.link)).map_err(|why| match why {
             Unjudged::Missing => {
                 bad_input("this is no file, and no link to a lab: a link contains '#/lab/'")
             }
@@ -165,6 +176,13 @@ impl Task {
 #[cfg(test)]
 mod tests {
     use super::submissions::{Choice, read};
+
+    #[test]
+    fn an_argument_comes_out_of_its_wrapper() {
+        let wrapped = "https://filter.example/?url=%2523%2Flab%2Fsaga%3Ftask%3Dtwice&id=1";
+        assert_eq!(super::unwrapped(wrapped), "#/lab/saga?task=twice");
+        assert_eq!(super::unwrapped("twice"), "twice");
+    }
 
     #[test]
     fn no_text_above_a_link_hides_it() {
