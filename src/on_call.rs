@@ -11,6 +11,7 @@ use kernel::link::document::Document;
 use lab_kit::guide::Assignment;
 use lab_kit::view::lazy::Draw;
 use lab_kit::web::browser::session_storage;
+use lab_kit::web::library::solution_key;
 use lab_kit::{Chunk, chunk, document};
 use labs::on_call::{self, Host, SLUG};
 use labs::roles::{self, Role};
@@ -65,12 +66,8 @@ pub fn origin(digest: Option<u64>) -> Option<String> {
         .or_else(|| Some(route(&["/", on_call::case_of_task(digest?)?, "?act=3"].concat()).write()))
 }
 
-/// Under this key the browser keeps the packed design that has last solved the task with this digest.
-fn solution_key(task: u64) -> String {
-    format!("faultline.outage.solution.{task:016x}")
-}
-
 /// Keeps the design that has solved a task, if that is the task of an outage. Both are digests of their texts.
+/// The whiteboard has put the solution before it into My designs.
 pub fn keep_solution(task: u64, design: u64) {
     if let Some(design) = origin(Some(task)).and(Document::find(design)) {
         browser::store(&solution_key(task), Some(&design.packed));

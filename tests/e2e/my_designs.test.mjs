@@ -13,8 +13,8 @@ const site = process.env.FAULTLINE_URL;
 const STILL = { reducedMotion: "reduce" };
 const file = (title) => `format = 1\ntitle = "${title}"\nparts.api.kind = "service" # Ours.\n`;
 const press = (where, name) => where.getByRole("button", { name, exact: true }).click();
-const row = (page, name) => page.locator(".designs li", { has: page.getByText(name, { exact: true }) });
-const names = (page) => page.locator(".designs li b").allTextContents();
+const row = (page, name) => page.locator(".library li", { has: page.getByText(name, { exact: true }) });
+const names = (page) => page.locator(".library li b").allTextContents();
 
 async function openLink(page, text) {
   await openLab(page, site, linkTo(text), "whiteboard");
@@ -48,9 +48,9 @@ test("a colleague's link becomes a second design, and the list manages both", as
   await page.keyboard.type("<b>Sale</b>\n");
   await press(row(page, "Shop"), "Delete");
   assert.deepEqual(await names(page), ["<b>Sale</b>", "Blog"]);
-  assert.deepEqual(await violations(page, ".designs"), []);
-  await press(page.locator(".designs"), "Undo");
-  await row(page, "Shop").locator(".designs-open").click();
+  assert.deepEqual(await violations(page, ".library"), []);
+  await press(page.locator(".library"), "Undo");
+  await row(page, "Shop").locator(".library-open").click();
   await runs(page, shop);
 
   await page.keyboard.press("Control+z");
@@ -77,6 +77,19 @@ test("the second of two tabs saves a copy", async () => {
   await press(page, "My designs");
   assert.equal(await download(page, row(page, "Shop"), "Download"), texts[0]);
   assert.equal(await download(page, row(page, "Shop (2)"), "Download"), texts[1]);
+});
+
+test("the repair of a design that cannot be read leaves the design on the board", async () => {
+  const { page } = await newTab(STILL);
+  await openLink(page, file("Shop"));
+  const shop = await edit(page);
+  await page.evaluate(() => localStorage.setItem("faultline.whiteboard.2.1", "1\nfree\nLater\nformat = 99\n"));
+  await press(page, "My designs");
+  await row(page, "Later").locator(".library-open").click();
+  await page.getByLabel("The design as text").fill(file("Repaired"));
+  await press(page, "My designs");
+  assert.deepEqual(await names(page), ["Repaired", "Shop", "Later"]);
+  assert.equal(await download(page, row(page, "Shop"), "Download"), shop);
 });
 
 // Runs in the page.

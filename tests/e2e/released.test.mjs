@@ -57,7 +57,7 @@ test("stored designs, interviews and solutions of outages open whole", async () 
   assert.equal(designs.length, 4);
   for (const [, , name, ...lines] of designs) {
     await press(page, "My designs");
-    await page.locator(".designs li", { has: page.getByText(name, { exact: true }) }).locator(".designs-open").click();
+    await page.locator(".library li", { has: page.getByText(name, { exact: true }) }).locator(".library-open").click();
     await runs(page, lines.join("\n"));
   }
 

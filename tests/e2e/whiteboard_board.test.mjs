@@ -229,7 +229,7 @@ test("a folded board has the window, and notes and a title keep its verdict", as
   await onBoard(page, "web,").press("ArrowDown");
   await offer.waitFor({ state: "detached" });
   await page.getByRole("button", { name: "My designs" }).click();
-  await page.locator(".designs").getByText("Our shop").waitFor();
+  await page.locator(".library").getByText("Our shop").waitFor();
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { violations } from "./support/axe.mjs";
+import { design, onBoard } from "./support/board.mjs";
 import { newTab } from "./support/tabs.mjs";
+import { until } from "./support/waits.mjs";
 
 const press = (page, name) => page.getByRole("button", { name }).first().click();
 const solutions = (page) =>
@@ -36,6 +38,14 @@ test("a design that was fixed on the whiteboard prevents its outage, and a shipp
   assert.deepEqual(await violations(page), []);
 
   assert.equal((await solutions(page)).length, 1);
+  const [first, stored] = [design(page), `${await solutions(page)}`];
+  await onBoard(page, "auth,").press("ArrowDown");
+  await until(() => design(page) !== first);
+  await press(page, "Run and judge");
+  await until(async () => `${await solutions(page)}` !== stored);
+  await press(page, "My designs");
+  await page.locator(".library").getByText("Earlier solution").waitFor();
+  await page.keyboard.press("Escape");
   await press(page, "Back to the outage");
   await page.locator("#app").getByRole("heading", { name: /prevented/i }).first().waitFor();
   assert.deepEqual(complaints, []);

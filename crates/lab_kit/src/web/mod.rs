@@ -12,6 +12,9 @@ pub mod file;
 #[doc(hidden)]
 pub mod indexed_db;
 #[cfg(feature = "view")]
+#[doc(hidden)]
+pub mod library;
+#[cfg(feature = "view")]
 pub mod real;
 #[cfg(feature = "view")]
 #[doc(hidden)]

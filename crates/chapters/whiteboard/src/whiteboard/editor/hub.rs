@@ -1,10 +1,10 @@
 //! The state that column, board and charts share, and their messages. The page draws the three apart.
 
-use super::library::Saved;
 use super::viewpoint::{Menu, Viewpoint};
 use design::Design;
 use design::edit::{Edit, Thing};
 use lab_kit::view::workspace::SharedState;
+use lab_kit::web::library::Saved;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use yew::{Callback, Component, Context};

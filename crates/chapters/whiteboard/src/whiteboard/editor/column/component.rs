@@ -1,7 +1,7 @@
 //! The column's own state: the judgement that is under way, the latest verdict, and the version before.
 
 use super::estimate::Estimate;
-use super::my_designs::MyDesigns;
+use super::my_designs::my_designs;
 use super::standing::{Standing, in_words, standing};
 use super::tools::Tools;
 use crate::whiteboard::briefs::judge;
@@ -11,7 +11,7 @@ use crate::whiteboard::editor::agreement::Observed;
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::{Hub, Subscription, ToCharts, ToEditor};
-use crate::whiteboard::editor::library::browser::open_id;
+use crate::whiteboard::editor::library::{LIBRARY, rescue_solution};
 use crate::whiteboard::editor::review;
 use design::edit::Edit;
 use design::{Design, Fault};
@@ -279,8 +279,12 @@ impl Column {
             .or(props.hand_faults.first().map(|_| Request::ShowEnd(SEEDS[0])))
             .or(props.observed.objection(&verdict).map(|_| Request::ShowEnd(SEEDS[0])));
         // Any other task has no key. Only an edited design counts for it: that of a link is not in My designs.
-        let edited = props.task.as_ref().and(open_id()).map(|_| "");
-        let key = self.own_brief().map(|brief| brief.key).or(edited);
+        let edited = props.task.as_ref().filter(|(task, start)| {
+            LIBRARY.open_id().is_some()
+                && verdict.is_met()
+                && rescue_solution(LIBRARY, task, start).is_ok()
+        });
+        let key = self.own_brief().map(|brief| brief.key).or(edited.map(|_| ""));
         let solved = key.filter(|_| verdict.is_met()).map(Request::Solved);
         shown.into_iter().chain(solved).for_each(|request| props.request.emit(request));
         if let Some(charts) = self.hub.charts.listener() {
@@ -350,7 +354,7 @@ impl Column {
             .child(
                 tag!(div, class: "board-main").maybe(review)
                     .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
-                    .child(html! { <MyDesigns text={text.clone()} task={props.task.clone()} /> }),
+                    .child(my_designs(text.clone(), props.task.clone(), self.hub.clone())),
             )
             .child(html! {
                 <Tools {design} {text} {goals} start={self.start.clone()} before={self.before.clone()}

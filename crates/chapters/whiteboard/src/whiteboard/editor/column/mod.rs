@@ -20,13 +20,14 @@ use design::differences::differences;
 use design_sim::{causes, goals};
 use kernel::{Machine, World};
 use lab_kit::view::side::{Side, Surroundings};
+use lab_kit::web::library::dialog;
 use lab_kit::{Chunk, chunk};
 use std::rc::Rc;
 use yew::prelude::*;
 
 pub static SIDE: Chunk<Side> = chunk!(page_tools_whiteboard: Side = Side {
     draw,
-    styles: &[super::STYLE, include_str!("style.css"), include_str!("my_designs.css"), include_str!("traces/style.css")],
+    styles: &[super::STYLE, include_str!("style.css"), dialog::STYLE, include_str!("traces/style.css")],
     differences: between,
 });
 

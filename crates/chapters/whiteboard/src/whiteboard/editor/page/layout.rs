@@ -1,16 +1,17 @@
 //! The editor as a whole: what stands in it, and in which order.
 
-use super::saving::Warning;
 use super::{Editor, Fold, Msg, Props, Version, focus};
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::files;
 use crate::whiteboard::editor::hub::ToEditor;
+use crate::whiteboard::editor::library::DESIGNS;
 use crate::whiteboard::editor::menu;
 use crate::whiteboard::editor::text_editor::text_editor;
 use crate::whiteboard::editor::viewpoint::Menu;
 use crate::whiteboard::picture::draw::colour;
 use design::edit::Thing;
 use lab_kit::web::browser::command_key;
+use lab_kit::web::library::Warning;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::{Callback, Html, KeyboardEvent, MouseEvent};
@@ -129,19 +130,15 @@ impl Drawing<'_> {
             );
         };
         let row = tag!(div, class: "editor-warning", role: "alert").key("warning");
+        let words = warning.words(&DESIGNS);
         Some(match warning {
-            Warning::Copied(name) => {
-                let words =
-                    format!("Another tab has changed this design. Yours is saved as “{name}”.");
-                row.child(tag!(p).text(words)).child(hide("Hide this note"))
-            }
-            Warning::Unsaved(why) => {
+            Warning::Copied(_) => row.child(tag!(p).text(words)).child(hide("Hide this note")),
+            Warning::Unsaved(_) => {
                 let Version { design, text, .. } = self.editor.history.present().clone();
                 let text = self.editor.typed.as_ref().map_or(text, |(typed, _)| typed.clone());
                 let save = tag!(button, class: "small")
                     .on_click(move |_| files::save(&design.title, &text));
-                row.child(tag!(p, class: "error").text(format!("Not saved: {why}.")))
-                    .child(save.text("Save to a file"))
+                row.child(tag!(p, class: "error").text(words)).child(save.text("Save to a file"))
             }
         })
     }

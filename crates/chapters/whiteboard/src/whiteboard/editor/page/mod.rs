@@ -11,14 +11,14 @@ mod versions;
 
 use super::history::History;
 use super::hub::{Hub, Subscription, ToCharts, ToEditor};
-use super::library::Saved;
 use super::text_editor::Problem;
 use super::viewpoint::{Menu, Viewpoint};
 use design::Design;
 use design::edit::Edit;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
-use saving::{Document, Warning};
+use lab_kit::web::library::{Saved, Warning};
+use saving::Document;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

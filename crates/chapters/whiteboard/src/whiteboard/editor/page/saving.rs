@@ -1,10 +1,10 @@
 //! Each edit is saved in My designs. A link, preset or file gets an entry of its own with its first edit.
 
 use super::{Editor, Props, Version, focus};
-use crate::whiteboard::editor::library::browser::{LIBRARY, open_id, set_open_id};
-use crate::whiteboard::editor::library::{self, Content, Failure, Saved};
+use crate::whiteboard::editor::library::{self, LIBRARY};
 use crate::whiteboard::editor::viewpoint::Viewpoint;
 use design::Design;
+use lab_kit::web::library::{Content, Saved, Warning};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -30,28 +30,17 @@ impl Document {
     }
 }
 
-#[derive(PartialEq)]
-pub enum Warning {
-    Unsaved(Failure),
-    /// Another tab has changed the design, so this one's version has got this name.
-    Copied(String),
-}
-
 impl Editor {
     /// Finds the entry of the design that has arrived, or else offers the latest of its task.
     pub(super) fn recognize(&mut self, props: &Props) {
         if props.is_sketch {
             return;
         }
-        let (slot, open) = (library::slot(&props.design, props.task.as_deref()), open_id());
+        let slot = library::slot(&props.design, props.task.as_deref());
         let mut all = LIBRARY.all();
         all.retain(|saved| saved.slot == slot);
-        let same = all.iter().filter(|saved| *saved.content.text == *props.text);
         let document = &self.history.present().document;
-        let saved = document
-            .saved
-            .take()
-            .or_else(|| same.min_by_key(|saved| Some(saved.id) != open).cloned());
+        let saved = document.saved.take().or_else(|| LIBRARY.recognize(&all, &props.text));
         document.saved.replace(saved.clone());
         (self.draft, self.warning) = (all.into_iter().next().filter(|_| saved.is_none()), None);
         if let Some(typed) = saved.and_then(|saved| saved.content.typed) {
@@ -69,28 +58,20 @@ impl Editor {
         let content = Content { text: text.to_string(), typed };
         let slot = library::slot(design, props.task.as_deref());
         let mut known = document.saved.borrow_mut();
-        let outcome = match &*known {
-            None if *text == document.first_text && content.typed.is_none() => None,
-            Some(known) if known.content == content => None,
-            None => Some(LIBRARY.add(&design.title, &slot, content)),
-            Some(known) => Some(LIBRARY.update(known, &slot, content)),
+        let is_edited = match &*known {
+            None => *text != document.first_text || content.typed.is_some(),
+            Some(known) => known.content != content,
         };
         // After an edit, the design at hand is the last one.
-        self.draft.take_if(|_| outcome.is_some());
+        self.draft.take_if(|_| is_edited);
         let before = self.warning.take_if(|warning| matches!(warning, Warning::Unsaved(_)));
-        let warning = match outcome {
-            None => None,
-            Some(Err(why)) => Some(Warning::Unsaved(why)),
-            Some(Ok(saved)) => {
-                let is_copy = known.replace(saved.clone()).is_some_and(|old| old.id != saved.id);
-                is_copy.then_some(Warning::Copied(saved.name))
-            }
-        };
+        let warning =
+            is_edited.then(|| LIBRARY.save(&mut known, &design.title, &slot, content)).flatten();
         if warning.is_some() {
             self.reveal = (warning != before).then_some(".editor-warning").or(self.reveal);
             self.warning = warning;
         }
-        set_open_id(known.as_ref().map(|saved| saved.id));
+        LIBRARY.set_open_id(known.as_ref().map(|saved| saved.id));
     }
 
     pub(super) fn load(&mut self, props: &Props, listed: Saved) {
@@ -99,9 +80,13 @@ impl Editor {
         (self.viewpoint, self.draft, self.warning) = (Viewpoint::default(), None, None);
         self.focus.push(focus::HEADING.to_owned());
         let Ok(design) = Design::read(&text) else {
+            // Its repaired text must not replace the design that is still on the board.
+            let shown = self.history.present().clone();
+            self.history.push(Version { document: Document::new(&shown.text, None), ..shown });
+            LIBRARY.set_open_id(None);
             return self.restore(props, typed.unwrap_or(text));
         };
-        set_open_id(Some(saved.id));
+        LIBRARY.set_open_id(Some(saved.id));
         let text = text.into();
         let document = Document::new(&text, Some(saved));
         self.history.push(Version { design: Rc::new(design), text, document });

@@ -1,0 +1,40 @@
+//! The storage of this browser.
+
+use super::{Failure, Kind, Library, Store};
+use crate::web::browser::{local_storage, session_storage};
+use web_sys::Storage;
+
+pub const LOCAL: &dyn Store = &Browser(local_storage);
+const SESSION: &dyn Store = &Browser(session_storage);
+
+impl Library<'static> {
+    pub const fn in_browser(kind: &'static Kind) -> Self {
+        Library { kind, store: LOCAL, tab: SESSION }
+    }
+}
+
+struct Browser(fn() -> Option<Storage>);
+
+impl Store for Browser {
+    fn keys(&self) -> Vec<String> {
+        let Some(storage) = self.0() else { return Vec::new() };
+        (0..).map_while(|nth| storage.key(nth).ok()?).collect()
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        self.0()?.get_item(key).ok()?
+    }
+
+    fn set(&self, key: &str, value: &str) -> Result<(), Failure> {
+        let storage = self.0().ok_or("this browser blocks storage for the site")?;
+        storage.set_item(key, value).map_err(|_| "this browser’s storage is full")
+    }
+
+    fn remove(&self, key: &str) {
+        let _ = self.0().map(|storage| storage.remove_item(key));
+    }
+
+    fn now_ms(&self) -> u64 {
+        js_sys::Date::now() as u64
+    }
+}

@@ -1,0 +1,321 @@
+//! My designs and My scripts: named texts in the browser's storage.
+//!
+//! Each has a key of its own, and there is no index that two tabs could disagree about. A tab overwrites only the
+//! version that it has read or written itself. Otherwise it saves a copy. An entry that cannot be read stays.
+
+mod browser;
+pub mod dialog;
+pub mod files;
+mod memory;
+#[cfg(test)]
+mod tests;
+
+pub use browser::LOCAL;
+pub use memory::Memory;
+
+use kernel::{Fingerprint, order};
+
+const NAME_MAX: usize = 80;
+
+/// What a library holds.
+pub struct Kind {
+    /// Such as “design”.
+    pub noun: &'static str,
+    /// The keys of format 2 have an id behind this. A value has a line each for time, slot and name, and then the text.
+    pub prefix: &'static str,
+    /// Whether a NUL and the typed text may follow. Otherwise a NUL is part of the text.
+    pub has_typed: bool,
+    /// The tab's key for the id of its open entry. After a reload, it tells that from a duplicate with the same text.
+    pub open_key: &'static str,
+    /// The title that a text gives itself. It may be empty.
+    pub title: fn(&str) -> String,
+    /// The draft that a key stands for, if any.
+    pub draft: fn(&dyn Store, &str) -> Option<Draft>,
+    /// The ending and the media type of its files.
+    pub file: (&'static str, &'static str),
+}
+
+impl PartialEq for Kind {
+    fn eq(&self, other: &Kind) -> bool {
+        self.prefix == other.prefix
+    }
+}
+
+/// What format 1 had, once for each slot.
+pub struct Draft {
+    pub keys: Vec<String>,
+    pub slot: String,
+    pub name: String,
+    pub content: Content,
+}
+
+/// Keys and values, and a clock.
+pub trait Store {
+    fn keys(&self) -> Vec<String>;
+    fn get(&self, key: &str) -> Option<String>;
+    fn set(&self, key: &str, value: &str) -> Result<(), Failure>;
+    fn remove(&self, key: &str);
+    fn now_ms(&self) -> u64;
+}
+
+/// Why nothing was stored, as the rest of a sentence.
+pub type Failure = &'static str;
+
+/// What an editor saves.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Content {
+    /// A script, or the last text of a design without a mistake.
+    pub text: String,
+    /// What was typed over it without becoming a design.
+    pub typed: Option<String>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Saved {
+    pub id: u64,
+    /// It is 0 if the time is not known.
+    pub changed_ms: u64,
+    /// The task that it belongs to.
+    pub slot: String,
+    pub name: String,
+    pub content: Content,
+}
+
+impl From<&str> for Content {
+    fn from(text: &str) -> Content {
+        Content { text: text.to_owned(), typed: None }
+    }
+}
+
+impl Saved {
+    /// Whether it is in this slot, or in one below it: `a.b` is below `a`.
+    pub fn is_within(&self, slot: &str) -> bool {
+        self.slot.strip_prefix(slot).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    }
+}
+
+/// What the user must know about a save.
+#[derive(Debug, PartialEq)]
+pub enum Warning {
+    Unsaved(Failure),
+    /// Another tab has changed the entry, so this one's version has got this name.
+    Copied(String),
+}
+
+impl Warning {
+    pub fn words(&self, Kind { noun, .. }: &Kind) -> String {
+        match self {
+            Warning::Unsaved(why) => format!("Not saved: {why}."),
+            Warning::Copied(name) => {
+                format!("Another tab has changed this {noun}. Yours is saved as “{name}”.")
+            }
+        }
+    }
+}
+
+/// Under this key the browser keeps the packed design that has last solved the outage's task with this digest.
+pub fn solution_key(task: u64) -> String {
+    format!("faultline.outage.solution.{task:016x}")
+}
+
+#[derive(Clone, Copy)]
+pub struct Library<'a> {
+    pub kind: &'static Kind,
+    /// What all tabs share.
+    pub store: &'a dyn Store,
+    /// What only this tab has, also after a reload.
+    pub tab: &'a dyn Store,
+}
+
+impl Library<'_> {
+    fn key(self, id: u64) -> String {
+        format!("{}{id}", self.kind.prefix)
+    }
+
+    fn untitled(self) -> String {
+        ["Untitled ", self.kind.noun].concat()
+    }
+
+    pub fn open_id(self) -> Option<u64> {
+        self.tab.get(self.kind.open_key)?.parse().ok()
+    }
+
+    pub fn set_open_id(self, id: Option<u64>) {
+        _ = self.tab.set(self.kind.open_key, &id.map(|id| id.to_string()).unwrap_or_default());
+    }
+
+    /// The entry of a text that has arrived, among these.
+    pub fn recognize(self, among: &[Saved], text: &str) -> Option<Saved> {
+        let (same, open) = (among.iter().filter(|it| it.content.text == text), self.open_id());
+        same.min_by_key(|saved| Some(saved.id) != open).cloned()
+    }
+
+    pub fn get(self, id: u64) -> Option<Saved> {
+        let value = self.store.get(&self.key(id))?;
+        let mut lines = value.splitn(4, '\n');
+        let (changed_ms, slot, name) =
+            (lines.next()?.parse().ok()?, lines.next()?.into(), lines.next()?.into());
+        let mut texts =
+            lines.next()?.splitn(1 + usize::from(self.kind.has_typed), '\0').map(str::to_owned);
+        Some(Saved {
+            id,
+            changed_ms,
+            slot,
+            name,
+            content: Content { text: texts.next()?, typed: texts.next() },
+        })
+    }
+
+    fn put(self, saved: Saved) -> Result<Saved, Failure> {
+        let Saved { id, changed_ms, slot, name, content: Content { text, typed } } = &saved;
+        let typed = typed.as_ref().map(|typed| ["\0", typed].concat()).unwrap_or_default();
+        self.store.set(&self.key(*id), &format!("{changed_ms}\n{slot}\n{name}\n{text}{typed}"))?;
+        Ok(saved)
+    }
+
+    fn stored(self) -> Vec<Saved> {
+        let keys = self.store.keys();
+        keys.iter()
+            .filter_map(|key| self.get(key.strip_prefix(self.kind.prefix)?.parse().ok()?))
+            .collect()
+    }
+
+    /// All entries, the latest first.
+    pub fn all(self) -> Vec<Saved> {
+        let mut all = self.migrate(self.store);
+        all.extend(self.migrate(self.tab));
+        all.extend(self.stored());
+        let mut all = order::sorted(all, |saved| (!saved.changed_ms, !saved.id));
+        // Both stores may have the same draft.
+        all.dedup();
+        all
+    }
+
+    /// Moves the drafts of format 1 into the list. Returns those without room, which stay where they are and still open.
+    fn migrate(self, from: &dyn Store) -> Vec<Saved> {
+        let mut left = Vec::new();
+        for draft in from.keys().iter().filter_map(|key| (self.kind.draft)(from, key)) {
+            let Draft { keys, slot, name, content } = draft;
+            if self.has(&slot, &content) || self.add(&name, &slot, content.clone()).is_ok() {
+                keys.iter().for_each(|key| from.remove(key));
+            } else {
+                let id = Fingerprint::of(&(&slot, &content.text));
+                let name = self.free_name(&name, None);
+                left.push(Saved { id, changed_ms: 0, slot, name, content });
+            }
+        }
+        left
+    }
+
+    fn has(self, slot: &str, content: &Content) -> bool {
+        self.stored().iter().any(|saved| saved.slot == slot && saved.content == *content)
+    }
+
+    /// Puts a text that is about to be replaced elsewhere at the end of the list, unless the list has it.
+    pub fn rescue(self, name: &str, slot: &str, content: Content) -> Result<(), Failure> {
+        if !self.has(slot, &content) {
+            let id = self.store.now_ms();
+            self.insert(Saved {
+                id,
+                changed_ms: 0,
+                slot: slot.into(),
+                name: name.into(),
+                content,
+            })?;
+        }
+        Ok(())
+    }
+
+    /// A name that no other entry has.
+    fn free_name(self, wanted: &str, own: Option<u64>) -> String {
+        let wanted: String =
+            wanted.trim().replace(char::is_control, " ").chars().take(NAME_MAX).collect();
+        let stem: &str = &if wanted.is_empty() { self.untitled() } else { wanted };
+        let (all, mut name, mut number) = (self.stored(), stem.to_owned(), 1);
+        let numbered = stem.strip_suffix(')').and_then(|stem| stem.rsplit_once(" ("));
+        let stem =
+            numbered.filter(|(_, end)| end.parse::<u8>().is_ok()).map_or(stem, |(stem, _)| stem);
+        while all.iter().any(|other| other.name == name && Some(other.id) != own) {
+            number += 1;
+            name = format!("{stem} ({number})");
+        }
+        name
+    }
+
+    fn add(self, name: &str, slot: &str, content: Content) -> Result<Saved, Failure> {
+        let now_ms = self.store.now_ms();
+        self.insert(Saved {
+            id: now_ms,
+            changed_ms: now_ms,
+            slot: slot.into(),
+            name: name.into(),
+            content,
+        })
+    }
+
+    /// Stores an entry beside all others. Its id and name change if they are taken.
+    fn insert(self, mut saved: Saved) -> Result<Saved, Failure> {
+        while self.store.get(&self.key(saved.id)).is_some() {
+            saved.id = saved.id.wrapping_add(1);
+        }
+        self.put(Saved { name: self.free_name(&saved.name, None), ..saved })
+    }
+
+    /// Saves an edit. `known` is the entry as this tab has last read or written it. A first edit makes one of this name.
+    pub fn save(
+        self,
+        known: &mut Option<Saved>,
+        name: &str,
+        slot: &str,
+        content: Content,
+    ) -> Option<Warning> {
+        let outcome = match known {
+            None => self.add(name, slot, content),
+            Some(known) => self.update(known, slot, content),
+        };
+        match outcome {
+            Err(why) => Some(Warning::Unsaved(why)),
+            Ok(saved) => {
+                let is_copy = known.replace(saved.clone()).is_some_and(|old| old.id != saved.id);
+                is_copy.then_some(Warning::Copied(saved.name))
+            }
+        }
+    }
+
+    /// Saves the version that follows the `known` one. It gets another id if another tab has changed that.
+    fn update(self, known: &Saved, slot: &str, content: Content) -> Result<Saved, Failure> {
+        let next = |saved| Saved {
+            changed_ms: self.store.now_ms(),
+            slot: slot.into(),
+            content: content.clone(),
+            ..saved
+        };
+        match self.get(known.id) {
+            Some(stored) if stored.content == content => Ok(stored),
+            Some(stored) if stored.content == known.content => {
+                self.put(next(self.retitled(stored, &content.text)))
+            }
+            stored => self.insert(next(stored.unwrap_or_else(|| known.clone()))),
+        }
+    }
+
+    /// An entry with the title of its next text for a name, unless the user has named it.
+    fn retitled(self, saved: Saved, text: &str) -> Saved {
+        let [old, new] = [&saved.content.text, text].map(self.kind.title);
+        let name = |title| self.free_name(title, Some(saved.id));
+        if old != new && (saved.name.starts_with(&self.untitled()) || saved.name == name(&old)) {
+            return Saved { name: name(&new), ..saved };
+        }
+        saved
+    }
+
+    fn rename(self, id: u64, name: &str) -> Result<(), Failure> {
+        let Some(saved) = self.get(id) else { return Ok(()) };
+        self.put(Saved { name: self.free_name(name, Some(id)), ..saved }).map(drop)
+    }
+
+    /// Returns what was deleted. [`Library::insert`] undoes it.
+    fn delete(self, id: u64) -> Option<Saved> {
+        self.get(id).inspect(|_| self.store.remove(&self.key(id)))
+    }
+}
