@@ -109,7 +109,7 @@ test("an exercise fails, is stepped through, solved and ticked, and leads to the
   await close();
 });
 
-test("typing shows a syntax error, can be undone, and survives a reload; a link leaves the draft alone", async () => {
+test("typing shows a syntax error, can be undone, and survives a reload; an edited link becomes a second script", async () => {
   const { page, complaints, close } = await newTab({ ...STILL, colorScheme: "dark" });
   await openLab(page, site, "exercise=unique-ids&seed=1", LAB);
   await field(page).press("Control+Home");
@@ -150,8 +150,13 @@ test("typing shows a syntax error, can be undone, and survives a reload; a link 
   await loadAnew(page, site, `#/lab/${LAB}?task=unique-ids&${script(strangers)}`);
   await shows(page, strangers);
   await field(page).fill(`${strangers}// Edited.`);
-  await press(page, "Open my draft");
+  await press(page, "Open that script");
   await shows(page, SOLUTION);
+  await press(page, "My scripts");
+  assert.deepEqual(await page.locator(".library li b").allTextContents(), ["Unique ids, from a link", "Unique ids"]);
+  assert.deepEqual(await violations(page, ".library"), []);
+  await page.getByRole("button", { name: /from a link/ }).click();
+  await shows(page, `${strangers}// Edited.`);
   assert.deepEqual(complaints, []);
   await close();
 });

@@ -2,11 +2,11 @@
 
 use super::checking::{self, Checking, Press};
 use super::deeper::{Deeper, News};
-use super::drafts;
 use super::editor::Editor;
 use super::folds::Folds;
 use super::heading::heading;
 use super::marks::Marks;
+use super::saving::{LIBRARY, SCRIPTS, Saving};
 use super::violation::ShownRun;
 use crate::own_protocol::engine::{SOURCE_MAX, Script};
 use crate::own_protocol::exercises::Key;
@@ -15,7 +15,8 @@ use crate::own_protocol::laws::RUNS;
 use gloo::timers::callback::Timeout;
 use lab_kit::document;
 use lab_kit::view::side::Request;
-use lab_kit::web::download;
+use lab_kit::web::library::dialog::{Dialog, Words};
+use lab_kit::web::library::{Saved, Warning};
 use lab_kit::web::real::Hire;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -57,8 +58,7 @@ impl ColumnProps {
 }
 
 pub struct Column {
-    /// The key of the draft.
-    slot: String,
+    saving: Saving<'static>,
     /// The text in the editor.
     text: Rc<str>,
     /// The text that the page got last, or gave.
@@ -67,8 +67,6 @@ pub struct Column {
     timer: Option<Timeout>,
     /// What is wrong with the text before it runs, and in which line.
     problem: Option<(String, Option<u32>)>,
-    /// The stored draft, while the editor has a script from elsewhere. Edits then leave the draft alone.
-    other_draft: Option<Rc<str>>,
     /// The text that a button has replaced, until the next edit.
     replaced: Option<Rc<str>>,
     checking: Option<Checking>,
@@ -90,8 +88,7 @@ pub enum Msg {
     /// Puts another text into the editor, so that it can be undone.
     Replace(Rc<str>),
     Undo,
-    OpenDraft,
-    OverwriteDraft,
+    Open(Saved),
     Pressed(Press),
     Judging(News),
     /// The run in the picture may be another one.
@@ -107,12 +104,14 @@ impl Component for Column {
 
     fn create(ctx: &Context<Self>) -> Column {
         let props = ctx.props();
+        let open = LIBRARY.open_id();
         let mut column = Column::of_page(ctx);
         let is_task_new = props.task.as_ref() == Some(&props.source);
-        let unsent = drafts::load_unsent(&column.slot);
-        if let Some(own) = unsent.or_else(|| column.other_draft.clone().filter(|_| is_task_new)) {
-            column.edit(ctx, own);
-            column.send(ctx);
+        let latest = column.saving.offer.clone().filter(|_| is_task_new);
+        if let Some(own) = column.saving.unsent(&props.source).or(latest.map(|it| it.content.text))
+        {
+            LIBRARY.set_open_id(open);
+            column.resume(ctx, own.into());
         } else if !is_task_new
             && props.task.as_deref().is_some_and(|it| it != props.exercise.exercise().opening)
         {
@@ -125,7 +124,7 @@ impl Component for Column {
     fn changed(&mut self, ctx: &Context<Self>, old: &ColumnProps) -> bool {
         let source = &ctx.props().source;
         if *source != old.source && *source != self.sent {
-            drafts::save_unsent(&self.slot, None);
+            self.saving.forget_unsent();
             *self = Column::of_page(ctx);
         }
         self.run.refresh(ctx.link(), source);
@@ -136,25 +135,21 @@ impl Component for Column {
         let props = ctx.props();
         match msg {
             Msg::Typed(text) if *text == *self.text => return false,
-            Msg::Typed(text) => self.edit(ctx, text.into()),
+            Msg::Typed(text) => {
+                self.saving.save(&text);
+                self.edit(ctx, text.into());
+            }
             Msg::Paused => self.send(ctx),
             // A message that came or went now would move the button that is being pressed.
             Msg::Left => self.hand_over(ctx.props()),
-            Msg::Addressed if props.fits_address => drafts::save_unsent(&self.slot, None),
+            Msg::Addressed if props.fits_address => self.saving.forget_unsent(),
             Msg::Addressed => {}
             Msg::Replace(text) => self.replace(ctx, text),
-            Msg::Undo => {
-                self.replaced.take().into_iter().for_each(|text| self.replace(ctx, text));
-                self.replaced = None;
-            }
-            Msg::OpenDraft => {
-                self.other_draft.clone().into_iter().for_each(|draft| self.replace(ctx, draft));
-                // The script from elsewhere must not become the draft by an undo.
-                self.replaced = None;
-            }
-            Msg::OverwriteDraft => {
-                self.other_draft = None;
-                self.save_draft(props);
+            Msg::Undo => self.replaced.take().into_iter().for_each(|text| self.resume(ctx, text)),
+            Msg::Open(listed) => {
+                let saved = LIBRARY.get(listed.id).unwrap_or(listed);
+                LIBRARY.set_open_id(Some(saved.id));
+                self.replace(ctx, saved.content.text.into());
             }
             Msg::Pressed(Press::Check) => self.check(ctx),
             Msg::Pressed(Press::Deeper) => self.search_deeper(ctx),
@@ -210,7 +205,10 @@ impl Component for Column {
             <section class="script-side" aria-label="Exercise" onkeydown={on_key} onfocusout={on_leave}>
                 { heading(props.exercise, on_choose.as_ref(), violation, self.is_deeply_refuted()) }
                 { self.notes(ctx) }
-                <Editor text={&self.text} {marks} {follows} on_text={&self.on_text}>{ Html::from(again) }</Editor>
+                <Editor text={&self.text} {marks} {follows} on_text={&self.on_text}>
+                    { Html::from(again) }
+                    { self.my_scripts(ctx) }
+                </Editor>
                 { self.standing(ctx, is_explained) }
                 { checking::buttons(self.checking.as_ref(), self.verdict.as_ref(), &link.callback(Msg::Pressed)) }
                 <Folds exercise={props.exercise} is_checking={self.checking.is_some()}
@@ -220,7 +218,7 @@ impl Component for Column {
     }
 
     fn destroy(&mut self, _ctx: &Context<Self>) {
-        drafts::save_unsent(&self.slot, None);
+        self.saving.forget_unsent();
     }
 }
 
@@ -228,14 +226,14 @@ impl Column {
     /// The column with the script of the page's run.
     fn of_page(ctx: &Context<Self>) -> Column {
         let props = ctx.props();
-        let slot = drafts::slot(props.exercise, props.task.as_deref());
+        let mut saving = Saving::new(LIBRARY, props.exercise, props.task.as_deref());
+        saving.arrive(&props.source);
         Column {
             text: props.source.clone(),
             sent: props.source.clone(),
             timer: None,
             problem: problem(&props.source),
-            other_draft: drafts::load(&slot).filter(|draft| *draft != props.source),
-            slot,
+            saving,
             replaced: None,
             checking: None,
             verdict: None,
@@ -246,15 +244,14 @@ impl Column {
     }
 
     fn edit(&mut self, ctx: &Context<Self>, text: Rc<str>) {
-        self.other_draft.take_if(|draft| *draft == text);
         (self.text, self.replaced, self.checking, self.verdict) = (text, None, None, None);
-        self.save_draft(ctx.props());
-        drafts::save_unsent(&self.slot, Some(&self.text));
+        self.saving.hold_unsent(&self.text, &self.sent);
         self.timer = Some(later(ctx, PAUSE_MS, Msg::Paused));
     }
 
     fn replace(&mut self, ctx: &Context<Self>, text: Rc<str>) {
         let before = self.text.clone();
+        self.saving.arrive(&text);
         if before != text {
             self.edit(ctx, text);
             self.send(ctx);
@@ -262,10 +259,10 @@ impl Column {
         }
     }
 
-    fn save_draft(&self, props: &ColumnProps) {
-        if self.other_draft.is_none() {
-            drafts::save(&self.slot, Some(&*self.text).filter(|text| *text != props.start()));
-        }
+    fn resume(&mut self, ctx: &Context<Self>, text: Rc<str>) {
+        self.saving.resume(&text);
+        self.edit(ctx, text);
+        self.send(ctx);
     }
 
     /// Says what is wrong with the text, and gives it to the page.
@@ -343,24 +340,41 @@ impl Column {
         }
     }
 
+    fn my_scripts(&self, ctx: &Context<Self>) -> Html {
+        let (props, slot) = (ctx.props(), self.saving.slot.clone());
+        let title = if props.is_teachers() {
+            "My scripts for this task"
+        } else {
+            "My scripts for this exercise"
+        };
+        let words = Words { title, save: "Save this script", open: "in the editor" };
+        let (start, within) = (Rc::<str>::from(props.start()), Some(slot.clone()));
+        let (slot_of, on_open) = (move |_| Ok(slot.clone()), ctx.link().callback(Msg::Open));
+        html!(<Dialog kind={&SCRIPTS} {words} text={&self.text} {start} {within} {slot_of} {on_open} />)
+    }
+
     /// What to know about where the text is kept.
     fn notes(&self, ctx: &Context<Self>) -> Tag {
-        let draft = self.other_draft.is_some().then(|| {
-            tag!(p)
-                .text("You have another draft of this exercise. ")
-                .child(plain(ctx, "Open my draft", Msg::OpenDraft))
-                .text(" · ")
-                .child(plain(ctx, "Replace it with this script", Msg::OverwriteDraft))
+        let offer = self.saving.offer.as_ref().map(|saved| {
+            tag!(p).text(format!("“{}” stays in My scripts. ", saved.name)).child(plain(
+                ctx,
+                "Open that script",
+                Msg::Open(saved.clone()),
+            ))
         });
-        let too_long = (!ctx.props().fits_address).then(|| {
-            let (name, text) =
-                ([ctx.props().exercise.exercise().key, ".js"].concat(), self.text.clone());
-            let save = move |_| download::save(&name, "text/javascript", &text);
-            tag!(p)
-                .text("This script is too long for a link. ")
+        let with_file = |note: Tag| {
+            let (name, text) = (ctx.props().exercise.exercise().key, self.text.clone());
+            let save = move |_| SCRIPTS.download(name, &text);
+            note.text(" ")
                 .child(tag!(button, class: "plain").on_click(save).text("Save it as a file"))
+        };
+        let warning = self.saving.warning.as_ref().map(|warning| match warning {
+            Warning::Copied(_) => tag!(p).text(warning.words(&SCRIPTS)),
+            Warning::Unsaved(_) => with_file(tag!(p, class: "error").text(warning.words(&SCRIPTS))),
         });
-        tag!(div, class: "script-notes", role: "status").maybe(draft).maybe(too_long)
+        let too_long = (!ctx.props().fits_address)
+            .then(|| with_file(tag!(p).text("This script is too long for a link.")));
+        tag!(div, class: "script-notes", role: "status").maybe(warning.or(offer)).maybe(too_long)
     }
 
     /// The verdict and the ways on from it, or else what is wrong with the text.
@@ -403,13 +417,13 @@ fn problem(text: &str) -> Option<(String, Option<u32>)> {
     }
 }
 
-/// The link to an exercise with the user's draft. A challenge's column opens the draft by itself.
+/// The link to an exercise with the user's latest script. A challenge's column opens that by itself.
 fn link_to(key: Key, is_task: bool) -> String {
     let name = key.exercise().key;
-    let draft = drafts::load(&drafts::slot(key, None)).filter(|draft| draft.len() <= SOURCE_MAX);
-    match draft {
+    let latest = Saving::new(LIBRARY, key, None).latest().map(|saved| saved.content.text);
+    match latest.filter(|text| text.len() <= SOURCE_MAX) {
         _ if is_task => ["task=", name].concat(),
-        Some(draft) => format!("exercise={name}&script={}&seed=1", document::pack(&draft)),
+        Some(text) => format!("exercise={name}&script={}&seed=1", document::pack(&text)),
         None => format!("exercise={name}&seed=1"),
     }
 }

@@ -5,11 +5,11 @@
 mod checking;
 mod column;
 mod deeper;
-mod drafts;
 mod editor;
 mod folds;
 mod heading;
 mod marks;
+mod saving;
 mod slices;
 mod violation;
 pub mod worker;
@@ -21,6 +21,7 @@ use column::Column;
 use kernel::{Machine, World};
 use lab_kit::measure::numbers::counted;
 use lab_kit::view::side::{Side, Surroundings};
+use lab_kit::web::library::dialog;
 use lab_kit::{Chunk, chunk};
 use marks::Marks;
 use std::rc::Rc;
@@ -30,7 +31,7 @@ use yew::prelude::*;
 
 pub static SIDE: Chunk<Side> = chunk!(page_tools_own_protocol: Side = Side {
     draw,
-    styles: &[include_str!("style.css"), include_str!("editor.css")],
+    styles: &[include_str!("style.css"), include_str!("editor.css"), dialog::STYLE],
     differences,
 });
 
@@ -41,8 +42,8 @@ fn draw(machine: &dyn Machine, page: &Surroundings<'_>) -> Html {
     let task = page.task.and_then(model_of);
     let source = |model: &OwnProtocol| Rc::<str>::from(model.script.source());
     let (exercise, task) = (task.unwrap_or(frame.model).knobs.exercise, task.map(source));
-    // Another exercise or task gets a new column, with its own draft, hints and verdict.
-    let key = format!("{} {}", drafts::slot(exercise, task.as_deref()), task.is_some());
+    // Another exercise or task gets a new column, with its own scripts, hints and verdict.
+    let key = format!("{} {}", saving::slot(exercise, task.as_deref()), task.is_some());
     let column = html! {
         <Column {key} {exercise} {task} source={source(frame.model)} marks={Marks::of(&frame)}
             fits_address={page.fits_address} onwards={page.onwards.clone()}
