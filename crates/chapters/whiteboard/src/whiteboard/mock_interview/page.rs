@@ -6,19 +6,27 @@ use super::design_step::DesignStep;
 use super::form::{Edit, Form};
 use super::host::{Host, Props};
 use super::report::{LINK_KEY, ReportPage};
-use super::storage::Store;
+use super::storage::Kept;
 use super::{api, diagram, estimate, requirements};
 use crate::whiteboard::problems;
 use design::Design;
 use design_interview::attempt::{Attempt, Step};
 use design_interview::problem::Problem;
 use lab_kit::document;
+use lab_kit::web::library::LOCAL;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use widgets::tag;
 use widgets::tag::Tag;
 use yew::prelude::*;
+
+const START_OVER: &str =
+    "Start over? Your answers, design and report for this problem are deleted.";
+const UNSAVED: &str =
+    "This browser’s storage is full or blocked. You can go on, but a reload loses your work.";
+const REFUSED: &str =
+    "Another tab has changed this interview. You see that version, without your last action here.";
 
 pub fn draw(Props { address, host }: Props) -> Html {
     (host.adopt_style)(include_str!("style.css"));
@@ -65,13 +73,10 @@ struct InterviewProps {
 }
 
 struct Interview {
-    attempt: Attempt,
+    kept: Kept,
     task: Rc<Design>,
-    store: Store,
-    /// Why the stored attempt cannot be read. It is kept until the user starts over.
-    damage: Option<&'static str>,
-    /// How often another tab has changed the deep dive, which must then be mounted again.
-    generation: u32,
+    /// Whether the latest change was refused, because another tab had gone on.
+    is_refused: bool,
     /// The selector of what gets the focus after the next drawing.
     focus: Option<String>,
 }
@@ -88,51 +93,48 @@ impl Component for Interview {
 
     fn create(ctx: &Context<Self>) -> Interview {
         let problem = &ctx.props().problem;
-        let (attempt, store, task) =
-            (Attempt::default(), Store::default(), Rc::new(problem.design.clone()));
-        let mut interview =
-            Interview { attempt, task, store, damage: None, generation: 0, focus: None };
-        interview.load(&problem.key);
-        interview
+        let mut kept = Kept::default();
+        kept.load(LOCAL, &problem.key);
+        // No step has been drawn with another attempt.
+        kept.is_unseen = false;
+        Interview { kept, task: Rc::new(problem.design.clone()), is_refused: false, focus: None }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let key = &ctx.props().problem.key;
-        let (shown, had_failed) = (self.attempt.shown(), self.store.has_failed);
-        let is_outdated = self.load(key);
+        let (shown, had_failed) = (self.kept.attempt.shown(), self.kept.has_failed);
         let is_tick = matches!(msg, Msg::Seconds(_));
-        match msg {
-            Msg::StartOver
-                if gloo::dialogs::confirm(
-                    "Start over? Your answers, design and report for this problem are deleted.",
-                ) =>
-            {
-                (self.attempt, self.damage) = (Attempt::default(), None);
-            }
-            Msg::Edit(edit) if !is_outdated => {
-                (edit.apply)(&mut self.attempt);
+        let is_made = match msg {
+            Msg::StartOver if !gloo::dialogs::confirm(START_OVER) => return false,
+            Msg::StartOver => self.kept.start_over(LOCAL, key),
+            Msg::Edit(edit) => {
                 self.focus = edit.focus;
+                self.kept.change(LOCAL, key, edit.apply)
             }
-            Msg::Seconds(seconds) if !is_outdated => {
-                self.attempt.clock.count(self.attempt.step, seconds)
+            Msg::Seconds(seconds) => {
+                self.kept.change(LOCAL, key, |it| it.clock.count(it.step, seconds))
             }
-            _ => return true,
+        };
+        if !is_tick {
+            self.is_refused = !is_made;
         }
-        self.store.save(key, &self.attempt);
-        if self.attempt.shown() != shown {
+        if !is_made {
+            return true;
+        }
+        if self.kept.attempt.shown() != shown {
             gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
             self.focus = Some(".mock h1".to_owned());
         }
-        !is_tick || self.store.has_failed != had_failed
+        !is_tick || self.kept.has_failed != had_failed
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let InterviewProps { problem, host } = ctx.props();
         let form =
-            Form { problem, attempt: &self.attempt, on_edit: &ctx.link().callback(Msg::Edit) };
+            Form { problem, attempt: &self.kept.attempt, on_edit: &ctx.link().callback(Msg::Edit) };
         let start_over =
             tag!(button).clicked(ctx.link().callback(|_| Msg::StartOver)).text("Start over");
-        let (tools, content) = match self.damage {
+        let (tools, content) = match self.kept.damage {
             Some(why) => {
                 let why = format!(
                     "The stored interview cannot be read, because {why}. “Start over” replaces it."
@@ -144,14 +146,18 @@ impl Component for Interview {
                 self.step(form, ctx.props()),
             ),
         };
-        let warning = tag!(p, class: "mock-warning", role: "alert", hidden: !self.store.has_failed)
-            .text("This browser’s storage is full or blocked. You can go on, but a reload loses your work.");
-        let content = content.key(format!("{} {}", self.attempt.shown().name(), self.generation));
+        let warning =
+            self.is_refused.then_some(REFUSED).or(self.kept.has_failed.then_some(UNSAVED));
+        let warning =
+            tag!(p, class: "mock-warning", role: "alert", hidden: warning.is_none()).text(warning);
+        let content =
+            content.key(format!("{} {}", self.kept.attempt.shown().name(), self.kept.generation));
         let main = tag!(main, id: "main").child(warning.key("warning")).child(content);
         tag!(div, class: "mock").child((host.masthead)(tools)).child(main).into()
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        self.kept.is_unseen = false;
         if let Some(element) = self
             .focus
             .take()
@@ -163,25 +169,8 @@ impl Component for Interview {
 }
 
 impl Interview {
-    /// Takes over what is stored. Returns whether that differs from the shown attempt in more than its time.
-    fn load(&mut self, key: &str) -> bool {
-        match self.store.load_if_changed(key) {
-            None => false,
-            Some(Err(why)) => {
-                self.damage = Some(why);
-                true
-            }
-            Some(Ok(stored)) => {
-                let mut shown = std::mem::replace(&mut self.attempt, stored);
-                shown.clock.seconds.clone_from(&self.attempt.clock.seconds);
-                self.generation += u32::from(shown.deep_dive != self.attempt.deep_dive);
-                self.damage.take().is_some() || shown.write() != self.attempt.write()
-            }
-        }
-    }
-
     fn step(&self, form: Form<'_>, InterviewProps { problem, host }: &InterviewProps) -> Tag {
-        let (attempt, step) = (&self.attempt, self.attempt.shown());
+        let (attempt, step) = (&self.kept.attempt, self.kept.attempt.shown());
         let filled = |content: Html| {
             let title = tag!(h1, class: "unseen", tabindex: "-1")
                 .text([&problem.name, ": ", step.name()].concat());
