@@ -17,6 +17,8 @@ pub struct TextFile {
     key: &'static str,
     pub text: String,
     has_crlf: bool,
+    /// As they were read.
+    pub bytes: Vec<u8>,
 }
 
 impl TextFile {
@@ -43,7 +45,8 @@ impl TextFile {
         key: &'static str,
         text_max: usize,
     ) -> anyhow::Result<TextFile> {
-        let mut file = TextFile { name, key, text: String::new(), has_crlf: false };
+        let mut file =
+            TextFile { name, key, text: String::new(), has_crlf: false, bytes: Vec::new() };
         // In UTF-16, a line end of Windows takes four bytes, and the byte order mark two.
         let (mut bytes, bytes_max) = (Vec::new(), 4 * text_max as u64 + 2);
         let read = source.and_then(|source| source.take(bytes_max + 1).read_to_end(&mut bytes));
@@ -63,12 +66,24 @@ impl TextFile {
         if text.len() > text_max {
             return Err(file.refuse(too_long));
         }
-        Ok(TextFile { text, ..file })
+        Ok(TextFile { text, bytes, ..file })
     }
 
     /// A new version of the text, with the line ends of Windows if the file has them.
     pub fn with_its_line_ends(&self, text: &str) -> String {
         text.replace('\n', if self.has_crlf { "\r\n" } else { "\n" })
+    }
+
+    /// The same, also with the file's byte order mark, and in UTF-16 if that says so.
+    pub fn encoded(&self, text: &str) -> Vec<u8> {
+        let text = self.with_its_line_ends(text);
+        let marked = format!("\u{feff}{text}");
+        match self.bytes[..] {
+            [0xff, 0xfe, ..] => marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            [0xfe, 0xff, ..] => marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+            [0xef, 0xbb, 0xbf, ..] => marked.into_bytes(),
+            _ => text.into_bytes(),
+        }
     }
 
     pub fn refuse(&self, why: impl Display) -> anyhow::Error {

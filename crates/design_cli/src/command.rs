@@ -7,11 +7,12 @@ use clap::{Args, Subcommand};
 use crate::{check, import, judge, problems, review};
 
 /// The examples of `--help`, from the command's name on.
-pub const EXAMPLES: [&str; 7] = [
+pub const EXAMPLES: [&str; 8] = [
     "problems designs",
     "review designs/tickets.toml",
     "review designs/tickets.toml --markdown > review.md",
     "review designs/tickets.toml --fix > fixed.toml",
+    "review fixed.toml --baseline designs/tickets.toml",
     "judge designs/tickets.toml designs/feed.toml",
     "check designs/tickets.toml",
     "import traces.json > design.toml",

@@ -2,6 +2,7 @@
 
 #![doc(hidden)]
 
+mod batch;
 mod check;
 mod command;
 mod file;

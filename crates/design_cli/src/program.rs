@@ -40,7 +40,7 @@ enum Command {
     /// your assistant's settings, and the assistant starts it. Its tools are format, judge and review.
     /// They take text, and read no file. The server ends when its input closes.
     #[cfg(feature = "mcp")]
-    Mcp,
+    Mcp(crate::mcp::Options),
 }
 
 /// Does what the command line asks for.
@@ -62,6 +62,6 @@ fn run(Arguments { command, base_url }: Arguments) -> anyhow::Result<ExitCode> {
             }
         }),
         #[cfg(feature = "mcp")]
-        Command::Mcp => crate::mcp::serve(&[], Vec::new()),
+        Command::Mcp(options) => crate::mcp::serve(&options, &[], Vec::new()),
     }
 }

@@ -50,3 +50,41 @@ fn only_a_link_without_a_base_comes_with_a_note() {
     let (_, out, err) = run("judge examples/shop.toml --base-url https://a.test");
     assert!(err.is_empty() && out.contains("https://a.test/#/lab/whiteboard?"), "{out}{err}");
 }
+
+#[cfg(unix)]
+#[test]
+fn the_workflow_fails_a_pull_request_only_for_what_it_adds() {
+    let workflow = include_str!("../../../examples/design-review.yml");
+    let script = workflow.split("run: |\n").nth(1).unwrap().split("\n\n").next().unwrap();
+    let programs =
+        std::env::current_exe().unwrap().ancestors().nth(2).unwrap().display().to_string();
+    let site = "components.api = { kind = 'service', cores = 1 }\nendpoints.api.show = ['work 10ms']\nflows.browse = { to = 'api.show', rate = 20 }\n";
+    for (change, code, words) in [
+        ("echo '# A note.' >> designs/a.toml", 0, "0 new, 0 worse, 0 fixed, 1 unchanged"),
+        ("cp designs/a.toml designs/b.toml", 1, "1 new, 0 worse"),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let commit =
+            "git add . && git -c user.name=test -c user.email=test@example.org commit -qm change";
+        let history = format!(
+            "git init -q work; cd work; mkdir designs; echo \"{site}\" > designs/a.toml; {commit}; {change}; {commit}"
+        );
+        let summary = folder.path().join("summary");
+        let done = Command::new("bash")
+            .args(["-eo", "pipefail", "-c", &format!("{history}\n{script}")])
+            .current_dir(&folder)
+            .env_clear()
+            .env("PATH", format!("{programs}:{}", std::env::var("PATH").unwrap()))
+            .env("RUNNER_TEMP", folder.path())
+            .env("GITHUB_STEP_SUMMARY", &summary)
+            .env("FAULTLINE_BASE_URL", "")
+            .output()
+            .unwrap();
+        assert_eq!(done.status.code(), Some(code), "{done:?}");
+        let report = std::fs::read_to_string(summary).unwrap();
+        assert!(
+            report.contains(words) && report.contains("```mermaid") && !report.contains("#/lab/"),
+            "{report}"
+        );
+    }
+}

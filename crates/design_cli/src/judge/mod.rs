@@ -7,16 +7,17 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use command_kit::links::print_linked;
+use command_kit::links::with_base;
 use command_kit::misplaced::{Input, with_hint};
-use command_kit::output::{BAD_INPUT, BadInput, bad_input, print, print_json, printable};
-use command_kit::program::warn;
+use command_kit::output::bad_input;
 use command_kit::text_file::TextFile;
+use design_sim::engine::Interrupt;
 use labs_on_call::{CASES, Prevented, Prevention};
 use labs_whiteboard::command::Report;
 use labs_whiteboard::whiteboard::for_cli::judge_watched;
-use serde_json::{Value, json};
+use serde_json::Value;
 
+use crate::batch::{self, Format, Outcome, Unusable};
 use crate::file::{NO_FLOWS, open, require_flows};
 use crate::link::link;
 use crate::progress::percentage;
@@ -66,47 +67,12 @@ pub struct Verdict {
 impl Judge {
     pub fn run(self) -> anyhow::Result<ExitCode> {
         let task = self.prevent.as_deref().map(prevention).transpose()?;
-        let [path] = &self.files[..] else { return self.judge_each(task.as_ref()) };
-        let verdict = self.judge(path, task.as_ref())?;
-        if self.json {
-            print_json(&verdict.json)?;
-        } else {
-            print_linked(&verdict.text)?;
-        }
-        Ok(if verdict.is_met { ExitCode::SUCCESS } else { ExitCode::FAILURE })
-    }
-
-    /// A file that cannot be used does not keep the others from their verdicts.
-    fn judge_each(&self, task: Option<&Prevention>) -> anyhow::Result<ExitCode> {
-        let (mut rows, mut summary, mut highest) = (Vec::new(), String::new(), 0);
-        for path in &self.files {
-            let name = path.display().to_string();
-            let (code, word, mut row) = match self.judge(path, task) {
-                Ok(Verdict { is_met, text, json }) => {
-                    if !self.json {
-                        print_linked(&format!("==> {} <==\n{text}\n", printable(&name)))?;
-                    }
-                    if is_met { (0, "met", json) } else { (1, "NOT MET", json) }
-                }
-                Err(error) if error.is::<BadInput>() => {
-                    if !self.json {
-                        warn(printable(&error.to_string()));
-                    }
-                    (BAD_INPUT, "not judged", json!({ "met": null, "error": error.to_string() }))
-                }
-                Err(error) => return Err(error),
-            };
-            summary += &format!("{word:12}{name}\n");
-            row["file"] = name.into();
-            rows.push(row);
-            highest = highest.max(code);
-        }
-        if self.json {
-            print_json(&rows.into())?;
-        } else {
-            print(&printable(&summary))?;
-        }
-        Ok(highest.into())
+        let format = if self.json { Format::Json } else { Format::Text };
+        batch::run(&self.files, format, &Unusable { word: "not judged", key: "met" }, |path| {
+            let Verdict { is_met, text, json } = self.judge(path, task.as_ref())?;
+            let (code, word) = if is_met { (0, "met") } else { (1, "NOT MET") };
+            Ok(Outcome { code, word, text: if self.json { text } else { with_base(&text) }, json })
+        })
     }
 
     fn judge(&self, path: &Path, task: Option<&Prevention>) -> anyhow::Result<Verdict> {
@@ -128,19 +94,19 @@ fn watched_verdict(
     with_orders: bool,
     shows_progress: bool,
 ) -> anyhow::Result<Verdict> {
+    let watcher = Box::new(percentage(JUDGING, shows_progress));
+    let report = judge_watched(&file.text, watcher).map_err(|why| file.refuse(why))?;
     let case = labs_on_call::judge(
         &file.text,
         with_orders,
         &mut percentage("Playing the outage", shows_progress),
     )
     .map_err(|why| file.refuse(why))?;
-    let watcher = Box::new(percentage(JUDGING, shows_progress));
-    let report = judge_watched(&file.text, watcher).map_err(|why| file.refuse(why))?;
     if report.flows.is_empty() && report.foul.is_none() {
         return Err(file.refuse(NO_FLOWS));
     }
     let mut verdict = Verdict::new(&report, &file.text)?;
-    if let Some(case) = &case {
+    if let Some(case) = case.as_ref().filter(|_| !Interrupt::is_raised()) {
         verdict.text += &case::text(case, report.seeds);
         verdict.json["case"] = case::json(case);
     }

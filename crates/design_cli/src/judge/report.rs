@@ -41,6 +41,9 @@ pub fn text(report: &Report, link: &str) -> anyhow::Result<String> {
         count => format!(", with {count} warnings"),
     };
     match &report.foul {
+        Some(foul) if foul.starts_with(design_sim::verdict::INTERRUPTED) => {
+            writeln!(text, "{foul}")?
+        }
         Some(foul) => writeln!(text, "NOT MET: {foul}")?,
         None if goals == 0 => writeln!(text, "The design has no SLOs.")?,
         None if missed == 0 => {

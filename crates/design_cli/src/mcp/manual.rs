@@ -1,13 +1,11 @@
 //! The tool `format`: the documentation itself, in pages that fit an assistant's context.
 
-use std::sync::Arc;
-
 use anyhow::Context;
 use command_kit::links::with_base;
+use schemars::JsonSchema;
 use serde::Deserialize;
-use serde_json::{Value, from_value, json};
 
-use super::tools::{Texts, Tool};
+use super::tool::{Texts, Tool};
 use crate::link::link;
 
 const DESIGN: &str = include_str!("../../../../docs/design-file.md");
@@ -68,13 +66,7 @@ const TOPICS: [Topic; 3] = [
 pub fn tool(more_topics: &[Topic]) -> Tool {
     let topics = [&TOPICS[..], more_topics].concat();
     let names = Vec::from_iter(topics.iter().map(|topic| topic.name));
-    Tool {
-        name: "format",
-        description: "Get the format of the other tools’ input, with examples. Read it before writing any.",
-        properties: json!({ "topic": { "type": "string", "enum": names, "description": contents(&topics) } }),
-        required: &[],
-        call: Arc::new(move |arguments, _| page(&topics, arguments)),
-    }
+    Tool::new("format", move |arguments, _| page(&topics, arguments)).with_choices("topic", &names)
 }
 
 fn contents(topics: &[Topic]) -> String {
@@ -82,15 +74,19 @@ fn contents(topics: &[Topic]) -> String {
     format!("The topic{}", String::from_iter(topics.iter().map(sentence)))
 }
 
-fn page(topics: &[Topic], arguments: Value) -> Texts {
-    #[derive(Deserialize)]
-    #[serde(deny_unknown_fields)]
-    struct Arguments {
-        topic: Option<String>,
-    }
-    let Arguments { topic } = from_value(arguments)?;
+/// Get the format of the other tools’ input, with examples. Read it before writing any.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+struct Format {
+    /// Begin with `design`, the default. Each page ends with what the others have.
+    #[serde(default)]
+    #[schemars(with = "String", skip_serializing_if = "Option::is_none")]
+    topic: Option<String>,
+}
+
+fn page(topics: &[Topic], Format { topic }: Format) -> Texts {
     let (name, contents) = (topic.as_deref().unwrap_or(TOPICS[0].name), contents(topics));
-    let topic = topics.iter().find(|topic| topic.name == name);
+    let topic = topics.iter().find(|topic| topic.name.eq_ignore_ascii_case(name));
     let topic = topic.with_context(|| format!("There is no topic “{name}”. {contents}"))?;
     let (text, link) = ((topic.text)(), (topic.example)()?);
     Ok(vec![with_base(&format!("{text}\n{contents}\n\nRun an example: {link}\n"))])

@@ -1,13 +1,16 @@
 //! The command `mcp`: a server of the Model Context Protocol.
 
 mod manual;
+mod tool;
 mod tools;
 
 use std::process::ExitCode;
-use std::sync::Arc;
+use std::time::Duration;
 
+use clap::Args;
 use command_kit::output::bad_input;
 use command_kit::program::Program;
+use design_sim::engine::Interrupt;
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, Implementation,
     ListToolsResult, PaginatedRequestParams, ProgressNotificationParam, ServerCapabilities,
@@ -16,9 +19,16 @@ use rmcp::model::{
 use rmcp::service::{RequestContext, ServerInitializeError};
 use rmcp::{ErrorData, RoleServer, ServerHandler, ServiceExt};
 use tokio::runtime::{Builder, Handle};
+use tokio::time::timeout;
 
 pub use manual::Topic;
-pub use tools::{Texts, Tool, Watch, given};
+pub use tool::{Texts, Tool, Watch};
+pub use tools::given;
+
+/// The start of a result whose work was stopped.
+pub const INCOMPLETE: &str = "Incomplete: the call has reached its time limit.";
+/// The time that stopped work gets to report what it has.
+const GRACE: Duration = Duration::from_secs(4);
 
 /// The stack of a main thread, on which the commands do the same work.
 const STACK_BYTES: usize = 8 << 20;
@@ -28,14 +38,34 @@ const INSTRUCTIONS: &str = "Faultline simulates a system design under faults. To
     that were not measured with `guess = true`. Give links to the user unchanged. Local links open \
     while `faultline serve` runs.";
 
+// A doc comment here would become the description of the command.
+#[derive(Debug, Args)]
+pub struct Options {
+    /// After so long a call answers with what it has. Many clients give up after 60 s.
+    #[arg(long, value_name = "SECONDS", default_value_t = 40, value_parser = clap::value_parser!(u32).range(1..))]
+    time_limit: u32,
+}
+
 struct Server {
+    time_limit: Duration,
     tools: Vec<Tool>,
 }
 
 /// Serves on standard input and output until the input closes. The full program adds topics and tools for scripts.
-pub fn serve(more_topics: &[Topic], more_tools: Vec<Tool>) -> anyhow::Result<ExitCode> {
-    let own = [manual::tool(more_topics), tools::judge_tool(), tools::review_tool()];
-    let server = Server { tools: own.into_iter().chain(more_tools).collect() };
+pub fn serve(
+    options: &Options,
+    more_topics: &[Topic],
+    more_tools: Vec<Tool>,
+) -> anyhow::Result<ExitCode> {
+    let own = [
+        manual::tool(more_topics),
+        Tool::new("judge", tools::judge),
+        Tool::new("review", tools::review),
+    ];
+    let server = Server {
+        time_limit: Duration::from_secs(options.time_limit.into()),
+        tools: own.into_iter().chain(more_tools).collect(),
+    };
     let runtime =
         Builder::new_current_thread().enable_all().thread_stack_size(STACK_BYTES).build()?;
     let served = runtime.block_on(async {
@@ -75,10 +105,24 @@ impl ServerHandler for Server {
     ) -> Result<CallToolResponse, ErrorData> {
         let unknown = || ErrorData::invalid_params(format!("no tool “{}”", request.name), None);
         let tool = self.tools.iter().find(|tool| tool.name == request.name).ok_or_else(unknown)?;
-        let arguments = request.arguments.unwrap_or_default().into();
-        let call = Arc::clone(&tool.call);
-        let work = move || call(arguments, &mut watcher(context));
-        let result = match tokio::task::spawn_blocking(work).await {
+        let (tool, arguments) = (tool.clone(), request.arguments.unwrap_or_default());
+        let (interrupt, cancellation) = (Interrupt::default(), context.ct.clone());
+        let obeyed = interrupt.clone();
+        let mut work = tokio::task::spawn_blocking(move || {
+            obeyed.obey();
+            tool.call(arguments, &mut watcher(context))
+        });
+        let ended =
+            match timeout(self.time_limit, cancellation.run_until_cancelled(&mut work)).await {
+                Ok(Some(ended)) => ended,
+                Ok(None) | Err(_) => {
+                    interrupt.raise();
+                    timeout(GRACE, work).await.unwrap_or_else(|_| {
+                        Ok(Ok(vec![format!("{INCOMPLETE} It has no result so far.")]))
+                    })
+                }
+            };
+        let result = match ended {
             Ok(Ok(texts)) => {
                 CallToolResult::success(texts.into_iter().map(ContentBlock::text).collect())
             }
@@ -90,14 +134,15 @@ impl ServerHandler for Server {
     }
 }
 
-/// A watcher that sends progress to a client that has asked for it, and stops the work of a cancelled request.
+/// A watcher that sends progress to a client that has asked for it, and stops work that is interrupted.
 fn watcher(context: RequestContext<RoleServer>) -> impl FnMut(&str) -> bool {
-    let mut sent = 0.0;
+    let (mut sent, mut latest) = (0.0, String::new());
     move |words| {
-        if context.ct.is_cancelled() {
+        if Interrupt::is_raised() {
             return true;
         }
-        if let Some(token) = context.meta.get_progress_token() {
+        if let Some(token) = context.meta.get_progress_token().filter(|_| latest != words) {
+            words.clone_into(&mut latest);
             sent += 1.0;
             let progress = ProgressNotificationParam::new(token, sent).with_message(words);
             // The client may be gone, and then the request is cancelled.

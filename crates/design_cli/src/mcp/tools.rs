@@ -1,77 +1,46 @@
 //! The tools for designs. Each takes text, and answers with the text of its command.
 
-use std::sync::Arc;
-
 use command_kit::links::with_base;
 use command_kit::misplaced::Input;
+use command_kit::program::Program;
 use command_kit::text_file::TextFile;
+use design_review::Scope;
+use design_sim::engine::Interrupt;
+use design_sim::system::events::OVERRUN;
 use lab_kit::document::TEXT_MAX;
-use rmcp::model::{self, ToolAnnotations};
+use schemars::JsonSchema;
 use serde::Deserialize;
-use serde_json::{Value, from_value, json};
 
-use crate::judge;
+use super::INCOMPLETE;
+use super::tool::{Texts, Watch};
 use crate::link::link;
 use crate::review::{self, links, text};
+use crate::{file, judge};
 
-/// The most findings of a result, and the bytes after which it gets no further link. An assistant's context is small.
+/// The findings that a result explains, and the bytes after which it gets no further link. An assistant's context is small.
 const FINDINGS_MAX: usize = 12;
 const LINK_BYTES: usize = 6 << 10;
 
-/// A watcher of progress, which stops the work by returning `true`.
-pub type Watch<'a> = &'a mut dyn FnMut(&str) -> bool;
-pub type Texts = anyhow::Result<Vec<String>>;
-type Handler = dyn Fn(Value, Watch<'_>) -> Texts + Send + Sync;
-
-pub struct Tool {
-    pub name: &'static str,
-    pub description: &'static str,
-    /// The JSON Schema of each argument.
-    pub properties: Value,
-    pub required: &'static [&'static str],
-    pub call: Arc<Handler>,
+/// Simulate a design under its own faults, and model-check it. Returns each SLO with its result, the cause of each
+/// miss, and a link to the run.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Judge {
+    /// The TOML itself, not a path. `format` describes it.
+    design: String,
 }
 
-impl Tool {
-    pub(super) fn listing(&self) -> model::Tool {
-        let schema = json!({
-            "type": "object",
-            "properties": self.properties,
-            "required": self.required,
-            "additionalProperties": false,
-        });
-        model::Tool::new(self.name, self.description, model::object(schema))
-            .with_annotations(ToolAnnotations::new().read_only(true).open_world(false))
-    }
-}
-
-pub fn judge_tool() -> Tool {
-    Tool {
-        name: "judge",
-        description: "Simulate a design under its own faults, and model-check it. Returns each SLO \
-            with its result, the cause of each miss, and a link to the run.",
-        properties: json!({ "design": design_schema() }),
-        required: &["design"],
-        call: Arc::new(judge),
-    }
-}
-
-pub fn review_tool() -> Tool {
-    let fix = "Apply the fixes, and return the fixed design as a second text.";
-    Tool {
-        name: "review",
-        description: "Find where a design breaks: data loss, retry storms, cascading failures, single \
-            points of failure and overload. It needs no faults or SLOs. Returns ranked findings with \
-            tested fixes, links that play them, and the capacity. Every request is simulated, so \
-            10,000 requests a second can take minutes.",
-        properties: json!({ "design": design_schema(), "fix": { "type": "boolean", "description": fix } }),
-        required: &["design"],
-        call: Arc::new(review),
-    }
-}
-
-fn design_schema() -> Value {
-    json!({ "type": "string", "description": "The TOML itself, not a path. `format` describes it." })
+/// Find where a design breaks: data loss, retry storms, cascading failures, single points of failure and overload. It
+/// needs no faults or SLOs. Returns ranked findings with tested fixes, links that play them, and the capacity. Every
+/// request is simulated, so a heavy design gets the findings so far, marked as incomplete.
+#[derive(Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Review {
+    /// The TOML itself, not a path. `format` describes it.
+    design: String,
+    /// Apply the fixes, and return the fixed design as a second text.
+    #[serde(default)]
+    fix: bool,
 }
 
 /// The text of an argument. One word that looks like a file's name gets a hint in place of a syntax error.
@@ -81,33 +50,46 @@ pub fn given(text: &str, key: &'static str, text_max: usize) -> anyhow::Result<T
     TextFile::of_text(text, key, text_max)
 }
 
-fn judge(arguments: Value, _: Watch<'_>) -> Texts {
-    #[derive(Deserialize)]
-    #[serde(deny_unknown_fields)]
-    struct Arguments {
-        design: String,
-    }
-    let Arguments { design } = from_value(arguments)?;
-    Ok(vec![with_base(&judge::verdict(&given(&design, "design", TEXT_MAX)?, false)?.text)])
+fn valid(design: &str) -> anyhow::Result<TextFile> {
+    let file = given(design, "design", TEXT_MAX)?;
+    file::read(&file).map(|_| file)
 }
 
-fn review(arguments: Value, watch: Watch<'_>) -> Texts {
-    #[derive(Deserialize)]
-    #[serde(deny_unknown_fields)]
-    struct Arguments {
-        design: String,
-        fix: Option<bool>,
+/// The first lines of a result that is not done.
+fn notice(is_done: bool, command: &str, otherwise: &str) -> String {
+    let program = Program::running().design_command;
+    if is_done {
+        String::new()
+    } else {
+        format!(
+            "{INCOMPLETE} For all of it, run `{program} {command}` in a terminal, or {otherwise}.\n\n"
+        )
     }
-    let Arguments { design, fix } = from_value(arguments)?;
-    let file = given(&design, "design", TEXT_MAX)?;
-    if fix == Some(true) {
-        let fixed = review::fix(&file, watch)?;
+}
+
+pub fn judge(Judge { design }: Judge, _: Watch<'_>) -> Texts {
+    let (text, is_done) = (judge::verdict(&valid(&design)?, false)?.text, !Interrupt::is_raised());
+    let text =
+        if !is_done && text.contains(OVERRUN) { "No run has ended so far.\n" } else { &text };
+    Ok(vec![notice(is_done, "judge FILE", "give the run fewer `seconds`") + &with_base(text)])
+}
+
+pub fn review(Review { design, fix }: Review, watch: Watch<'_>) -> Texts {
+    let file = valid(&design)?;
+    if fix {
+        let fixed = review::fix(&file, None, watch)?;
+        let next = if fixed.applied.is_empty() {
+            "review fewer flows at a time"
+        } else {
+            "pass the returned design again"
+        };
+        let notice = notice(fixed.report.is_done, "review FILE --fix", next);
         let (fixes, link) = (text::fixes(&fixed, FINDINGS_MAX), link(&fixed.text, 1, None)?);
-        return Ok(vec![format!("{fixes}\n{}\n", with_base(&link)), fixed.text]);
+        return Ok(vec![format!("{notice}{fixes}\n{}\n", with_base(&link)), fixed.text]);
     }
-    let report = review::review(&file, watch)?;
-    anyhow::ensure!(report.is_done, "the review was cancelled");
+    let report = review::review(&file, None, Scope::FindingsAndFixes, watch)?;
     let shown = &report.findings[..report.findings.len().min(FINDINGS_MAX)];
     let links = with_base(&links::list(&file.text, shown, LINK_BYTES)?);
-    Ok(vec![text::report("", &report, FINDINGS_MAX, true) + &links])
+    let notice = notice(report.is_done, "review FILE", "review fewer flows at a time");
+    Ok(vec![notice + &text::report("", &report, FINDINGS_MAX, true) + &links])
 }

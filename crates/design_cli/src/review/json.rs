@@ -13,7 +13,25 @@ pub fn report(title: &str, report: &Report) -> Value {
         "survived": Value::from_iter(report.survived.iter().map(Survived::words)),
         "not_tried": report.not_tried,
         "unfinished": report.unfinished,
+        "accepted": set_aside(report, "accepted"),
+        "unmatched_acceptances": report.unmatched,
+        "warnings": report.warnings(),
+        "baseline": report.comparison.as_ref().map(|earlier| json!({
+            "fixed": Value::from_iter(earlier.fixed.iter().map(mention)),
+            "unchanged": set_aside(report, "unchanged"),
+            "capacity": earlier.capacity.as_ref().map(capacity),
+            "cost": { "before": earlier.costs[0], "after": earlier.costs[1] },
+            "complete": earlier.is_complete,
+        })),
     })
+}
+
+fn set_aside(report: &Report, status: &str) -> Value {
+    report.with_status(status).into_iter().map(finding).collect()
+}
+
+fn mention(Finding { key, kind, part, title, .. }: &Finding) -> Value {
+    json!({ "id": key, "kind": kind.key(), "part": part, "title": title })
 }
 
 fn capacity(capacity: &Capacity) -> Value {
@@ -30,6 +48,9 @@ fn bottleneck(Bottleneck { factor, part, resource }: &Bottleneck) -> Value {
 
 fn finding(finding: &Finding) -> Value {
     json!({
+        "id": finding.key,
+        "status": finding.standing.key(),
+        "reason": finding.standing.reason(),
         "kind": finding.kind.key(),
         "part": finding.part,
         "title": finding.title,

@@ -5,18 +5,20 @@ pub mod links;
 mod progress;
 pub mod text;
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
-use command_kit::links::{print_linked, with_base};
+use command_kit::links::with_base;
 use command_kit::misplaced::{Input, with_hint};
-use command_kit::output::{note, print, print_json};
+use command_kit::output::{bad_input, note, printable};
 use command_kit::text_file::TextFile;
-use design_review::{Fixed, Report, Scope};
+use design_review::{COMMENT_MAX, Earlier, Fixed, Report, Scope};
 use labs_whiteboard::whiteboard::for_cli::rules;
+use serde_json::json;
 
-use crate::file::open;
+use crate::batch::{self, Format, Outcome, Unusable};
+use crate::file::{self, open};
 
 const INCOMPLETE: u8 = 2;
 
@@ -31,23 +33,34 @@ const INCOMPLETE: u8 = 2;
 ///
 /// Exit codes: 0 without a finding, 1 with a finding, 2 without one if an experiment could not be
 /// finished, 64 when the file cannot be used. With --fix, only the findings that are left count.
+/// A finding that the file accepts does not count. Several files end with the highest of their codes.
 #[derive(Debug, Args)]
 pub struct Review {
-    /// The design, or `-` for standard input.
-    file: PathBuf,
+    /// The designs, or `-` for standard input.
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+
+    /// Compare with an earlier version, so that only new and worse findings count. It is a file, or a
+    /// folder that has each FILE under its path or its name. A file that the folder lacks is new.
+    #[arg(long, value_name = "OLD")]
+    baseline: Option<PathBuf>,
 
     /// Print JSON. Each finding has a design that fails `judge`, and its fix one that passes.
     #[arg(long, group = "output")]
     json: bool,
 
-    /// Print Markdown, for a pull request.
+    /// Print Markdown that fits a comment on a pull request.
     #[arg(long, group = "output")]
     markdown: bool,
 
-    /// Print the design with the fixes applied, and with its comments. Standard error says what was
-    /// applied and what is left. The file is not changed.
+    /// Print the design with the fixes applied. Only their lines differ. Standard error says what was
+    /// applied and what is left.
     #[arg(long, group = "output")]
     fix: bool,
+
+    /// With --fix, replace the file instead of printing it.
+    #[arg(long, requires = "fix", conflicts_with_all = ["json", "markdown", "survived"])]
+    write: bool,
 
     /// Also print the table of the experiments that the design has survived.
     #[arg(long, group = "output")]
@@ -56,43 +69,137 @@ pub struct Review {
 
 impl Review {
     pub fn run(self) -> anyhow::Result<ExitCode> {
-        let report = open(&self.file)
-            .and_then(|file| if self.fix { print_fixed(&file) } else { self.print_review(&file) })
-            .map_err(|why| with_hint(why, &self.file, &[Input::Design]))?;
-        Ok(match (report.findings.len(), report.unfinished.len()) {
-            (0, 0) => ExitCode::SUCCESS,
-            (0, _) => INCOMPLETE.into(),
-            _ => ExitCode::FAILURE,
+        self.check_arguments().map_err(bad_input)?;
+        let format = match (self.json, self.markdown) {
+            (true, _) => Format::Json,
+            (_, true) => Format::Markdown,
+            _ => Format::Text,
+        };
+        batch::run(&self.files, format, &Unusable { word: "unusable", key: "findings" }, |path| {
+            self.outcome(path).map_err(|why| with_hint(why, path, &[Input::Design]))
         })
     }
 
-    fn print_review(&self, file: &TextFile) -> anyhow::Result<Report> {
-        let report = review(file, progress::on_terminal(!self.json))?;
-        let title = design::Design::read(&file.text).map_err(|why| file.refuse(why))?.title;
-        if self.json {
-            print_json(&json::report(&title, &report))?;
-        } else if self.markdown {
-            print(&report.markdown(&title, &|design, playback| {
-                with_base(&links::playing(design, playback).unwrap_or_default())
-            }))?;
+    fn check_arguments(&self) -> Result<(), &'static str> {
+        let (are_several, is_piped) =
+            (self.files.len() > 1, |path: &&PathBuf| path.as_os_str() == "-");
+        if are_several && self.fix && !self.write {
+            Err("--fix prints one design: add --write to fix several files")
+        } else if self.write
+            && self.files.iter().any(|path| is_piped(&path) || path.exists() && !path.is_file())
+        {
+            Err("--write needs a file to replace")
+        } else if are_several && self.baseline.as_ref().is_some_and(|old| !old.is_dir()) {
+            Err("--baseline: for several files, name the folder that has their earlier versions")
+        } else if self.files.iter().chain(&self.baseline).filter(is_piped).count() > 1 {
+            Err("standard input can hold only one design")
         } else {
-            print(&text::report(&title, &report, usize::MAX, self.survived))?;
-            print_linked(&links::list(&file.text, &report.findings, usize::MAX)?)?;
+            Ok(())
         }
-        Ok(report)
+    }
+
+    fn outcome(&self, path: &Path) -> anyhow::Result<Outcome> {
+        let file = open(path)?;
+        let earlier =
+            self.baseline.as_ref().map(|old| earlier(old, path, !self.json)).transpose()?;
+        let watch = progress::on_terminal(!self.json);
+        let (text, report) = if self.fix {
+            let fixed = fix(&file, earlier, watch)?;
+            (self.deliver(path, &file, &fixed)?, fixed.report)
+        } else {
+            let report = review(&file, earlier, Scope::FindingsAndFixes, watch)?;
+            (self.text(path, &file, &report)?, report)
+        };
+        let (code, word) = match (report.findings.len(), report.unfinished.len()) {
+            (0, 0) => (0, "passed"),
+            (0, _) => (INCOMPLETE, "incomplete"),
+            _ => (1, "FAILED"),
+        };
+        let json =
+            if self.json { json::report(&file::read(&file)?.title, &report) } else { json!({}) };
+        Ok(Outcome { code, word, text, json })
+    }
+
+    /// Writes a fixed design if that is asked for, and returns what to print.
+    fn deliver(&self, path: &Path, file: &TextFile, fixed: &Fixed) -> anyhow::Result<String> {
+        let summary = text::fixes(fixed, usize::MAX);
+        if !self.write {
+            note(summary.trim_end());
+            return Ok(file.with_its_line_ends(&fixed.text));
+        }
+        if fixed.text != file.text {
+            file::replace(path, file, &fixed.text)?;
+        }
+        Ok(summary)
+    }
+
+    fn text(&self, path: &Path, file: &TextFile, report: &Report) -> anyhow::Result<String> {
+        let mut design = file::read(file)?;
+        if self.json {
+            return Ok(String::new());
+        }
+        if !self.markdown {
+            let links = links::list(&file.text, &report.findings, usize::MAX)?;
+            return Ok(
+                text::report(&design.title, report, usize::MAX, self.survived) + &with_base(&links)
+            );
+        }
+        if self.files.len() > 1 {
+            let name = printable(&path.display().to_string());
+            design.title =
+                if design.title.is_empty() { name } else { format!("{} ({name})", design.title) };
+        }
+        // Without a base, a link would lead to the page of the comment.
+        let link = |design: &str, playback: &_| {
+            links::playing(design, playback)
+                .map(|link| with_base(&link))
+                .filter(|link| !link.starts_with('#'))
+                .unwrap_or_default()
+        };
+        Ok(report.markdown(&design, &link, (COMMENT_MAX / self.files.len()).saturating_sub(1)))
     }
 }
 
-fn print_fixed(file: &TextFile) -> anyhow::Result<Report> {
-    let fixed = fix(file, progress::on_terminal(true))?;
-    print(&file.with_its_line_ends(&fixed.text))?;
-    note(text::fixes(&fixed, usize::MAX).trim_end());
-    Ok(fixed.report)
+/// The earlier version of the design at a path, reviewed.
+fn earlier(baseline: &Path, path: &Path, shows_progress: bool) -> anyhow::Result<Earlier> {
+    let file = if baseline.is_dir() {
+        // Any other path would lead out of the folder, and perhaps to the new version itself.
+        let here = std::env::current_dir()?;
+        let relative = Some(path.strip_prefix(&here).unwrap_or(path))
+            .filter(|path| path.is_relative() && path.iter().all(|part| part != ".."));
+        let mut places = relative
+            .into_iter()
+            .chain(path.file_name().map(Path::new))
+            .map(|place| baseline.join(place));
+        let Some(old) = places.find(|old| old.exists()) else {
+            note(printable(&format!(
+                "{} has no earlier {}, so all its findings are new.",
+                baseline.display(),
+                path.display()
+            )));
+            return Ok(Earlier::default());
+        };
+        open(&old)?
+    } else {
+        open(baseline)?
+    };
+    let mut report = review(&file, None, Scope::Findings, progress::on_terminal(shows_progress))?;
+    if !report.is_complete && report.unfinished.is_empty() {
+        // An overloaded design meets its faults only with the fix of that overload.
+        report =
+            review(&file, None, Scope::FindingsAndFixes, progress::on_terminal(shows_progress))?;
+    }
+    Ok(Earlier { design: file::read(&file)?, report })
 }
 
 /// The review of a file. `watch` gets the progress in words, and stops the work by returning `true`.
-pub fn review(file: &TextFile, watch: impl FnMut(&str) -> bool) -> anyhow::Result<Report> {
-    let mut review = design_review::Review::new(&file.text, Scope::FindingsAndFixes, rules)
+pub fn review(
+    file: &TextFile,
+    earlier: Option<Earlier>,
+    scope: Scope,
+    watch: impl FnMut(&str) -> bool,
+) -> anyhow::Result<Report> {
+    let mut review = design_review::Review::since(earlier, &file.text, scope, rules)
         .map_err(|why| file.refuse(why))?;
     let mut watch = progress::in_words(watch);
     review.run_until(&mut |review| watch(review, 0));
@@ -100,7 +207,11 @@ pub fn review(file: &TextFile, watch: impl FnMut(&str) -> bool) -> anyhow::Resul
 }
 
 /// The file with all fixes that are found. `watch` is as for [`review`].
-pub fn fix(file: &TextFile, watch: impl FnMut(&str) -> bool) -> anyhow::Result<Fixed> {
-    design_review::fix_all(&file.text, rules, &mut progress::in_words(watch))
+pub fn fix(
+    file: &TextFile,
+    earlier: Option<Earlier>,
+    watch: impl FnMut(&str) -> bool,
+) -> anyhow::Result<Fixed> {
+    design_review::fix_all(&file.text, rules, earlier, &mut progress::in_words(watch))
         .map_err(|why| file.refuse(why))
 }

@@ -8,13 +8,14 @@ const WIDTH: usize = 96;
 /// The words that stay on the line of their number.
 const UNITS: [&str; 3] = ["s", "ms", "%"];
 
-/// A report with its first `findings_max` findings.
+/// A report. After `findings_max` findings it has only their titles.
 pub fn report(title: &str, report: &Report, findings_max: usize, has_table: bool) -> String {
     let (title, headline) =
-        (wrap("", title), format!("{}. {}.\n", report.headline(), report.survival()));
+        (wrap("", title), format!("{}. {}.\n", headline(report), report.survival()));
     let mut text = if report.unfinished.is_empty() { title + &headline } else { headline + &title };
     text += &unfinished(report);
-    text += &numbered(&report.findings, findings_max);
+    text.extend(report.changes().iter().map(|line| wrap("", line)));
+    text += &(numbered(&report.findings, findings_max) + &others(report));
     text += "\n";
     if let Some(capacity) = &report.capacity {
         text += &(wrap("", &capacity.summary()) + &wrap("  ", &capacity.details()));
@@ -25,6 +26,38 @@ pub fn report(title: &str, report: &Report, findings_max: usize, has_table: bool
         text += "Survived: --survived prints the table.\n";
     }
     text + &series("Not tried: ", &report.not_tried) + CAVEAT + "\n"
+}
+
+fn headline(report: &Report) -> String {
+    match (report.is_done, report.experiments) {
+        (true, _) => report.headline(),
+        (false, 0) => "No experiment has ended so far".to_owned(),
+        (false, all) => format!(
+            "{} so far, after {} of {all} experiments",
+            things(report.findings.len() as u64, "weakness", "weaknesses"),
+            report.tried
+        ),
+    }
+}
+
+/// What does not fail.
+fn others(report: &Report) -> String {
+    let mut text = String::new();
+    for (heading, findings) in report.other_lists() {
+        text += &format!("\n{heading}:\n");
+        text.extend(findings.iter().map(|finding| mention("", finding)));
+    }
+    let warnings =
+        String::from_iter(report.warnings().iter().map(|sentence| wrap("Warning: ", sentence)));
+    if warnings.is_empty() { text } else { format!("{text}\n{warnings}") }
+}
+
+fn identity(finding: &Finding) -> String {
+    format!("Id: `{}`. {}", finding.key, finding.status().unwrap_or_default())
+}
+
+fn mention(indent: &str, finding: &Finding) -> String {
+    wrap(&format!("{indent}- "), &format!("{}. {}", finding.title, identity(finding)))
 }
 
 fn unfinished(report: &Report) -> String {
@@ -53,18 +86,24 @@ pub fn fixes(Fixed { applied, report, .. }: &Fixed, findings_max: usize) -> Stri
         text += &format!("\n{}", wrap("- ", &finding.title));
         text.extend(finding.fix.found().map(|found| fix("  ", found)));
     }
-    if !report.unfinished.is_empty() {
+    text += &others(report);
+    if !report.unfinished.is_empty() || !report.is_done {
         return format!(
             "{}.\n{}\n{text}{}",
-            report.headline(),
+            headline(report),
             unfinished(report),
             numbered(&report.findings, findings_max)
         );
     }
     if report.findings.is_empty() {
-        return text + "\nNo finding is left.\n";
+        return text
+            + if report.other_lists().is_empty() {
+                "\nNo finding is left.\n"
+            } else {
+                "\nNo other finding is left.\n"
+            };
     }
-    format!("{text}\n{} left:\n{}", report.headline(), numbered(&report.findings, findings_max))
+    format!("{text}\n{} left:\n{}", headline(report), numbered(&report.findings, findings_max))
 }
 
 fn numbered(findings: &[Finding], findings_max: usize) -> String {
@@ -74,23 +113,37 @@ fn numbered(findings: &[Finding], findings_max: usize) -> String {
     }
     if findings.len() > findings_max {
         let more = findings.len() - findings_max;
-        text += &format!("\nAnd {more} more. Fix those above, and review again.\n");
+        text +=
+            &format!("\nAnd {more} more. For their details, fix those above and review again.\n");
     }
+    text.extend(
+        (1..)
+            .zip(findings)
+            .skip(findings_max)
+            .map(|(number, rest)| heading(&format!("{number}. "), rest)),
+    );
     text
 }
 
-fn finding(number: &str, finding: &Finding) -> String {
-    let (Finding { label, title, harm, why, .. }, indent) = (finding, " ".repeat(number.len()));
+/// The title of a finding with its id, or with those of its members.
+fn heading(number: &str, finding: &Finding) -> String {
+    let (Finding { label, title, harm, members, .. }, indent) = (finding, " ".repeat(number.len()));
     let mut text = wrap(number, &format!("{label}: {title} ({harm})"));
-    text.extend(finding.member_lines().iter().map(|line| wrap(&format!("{indent}- "), line)));
-    text += &wrap(&indent, why);
+    text.extend(members.iter().map(|member| mention(&indent, member)));
+    if members.is_empty() { text + &wrap(&indent, &identity(finding)) } else { text }
+}
+
+fn finding(number: &str, finding: &Finding) -> String {
+    let indent = " ".repeat(number.len());
+    let mut text = heading(number, finding) + &wrap(&indent, &finding.why);
     text += &series(&format!("{indent}Same cause: "), &finding.also);
     match &finding.fix {
         Fixing::Found(found) => {
             text + &fix(&indent, found) + &wrap(&indent, &found.warnings().join(" "))
         }
         Fixing::NotFound(why) => text + &wrap(&indent, why),
-        Fixing::NotAsked | Fixing::Searching => text,
+        Fixing::Searching => text + &wrap(&indent, "The search for a fix is not finished."),
+        Fixing::NotAsked => text,
     }
 }
 

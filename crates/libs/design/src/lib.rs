@@ -12,12 +12,14 @@ pub mod edit;
 pub mod export;
 mod mistake;
 pub mod mutants;
+pub mod quantity;
 mod read;
 mod schema;
 #[cfg(test)]
 mod tests;
 mod validate;
 pub mod values;
+mod vocabulary;
 mod write;
 
 pub use mistake::{Mistake, choose};

@@ -1,151 +1,174 @@
 //! Numbers, times, sizes, shares and settings, from the words of a file and back. An error is a sentence for the user.
 
-use crate::mistake::{choose, quoted};
-use crate::schema::{POLICIES, REPLICATIONS, Setting, Share, Unit};
+use crate::mistake::quoted;
+use crate::quantity::{self, Amount, Dimension, Origin, Refusal};
+use crate::schema::{Factor, POLICIES, REPLICATIONS, RateLimit, SECONDS_MAX, Setting, Share, Unit};
+use crate::vocabulary::recognize;
 use kernel::{Span, decimal};
 
-/// The units of time, each with the power of ten and the factor that make microseconds of it.
-const TIME_UNITS: [(&[&str], i32, u64); 5] = [
-    (&["us", "µs", "μs"], 0, 1),
-    (&["ms"], 3, 1),
-    (&["s", "sec", "second", "seconds"], 6, 1),
-    (&["min", "minute", "minutes"], 6, 60),
-    (&["h", "hour", "hours"], 6, 3_600),
-];
+/// A little more than 1. It makes up for the last bits of a decimal fraction before that is rounded.
+const NUDGE: f64 = 1.0 + 4.0 * f64::EPSILON;
 
-/// The prefixes of sizes, in lower case.
-const PREFIXES: [(&str, u64); 9] = [
-    ("", 1),
-    ("k", 1_000),
-    ("m", 1_000_000),
-    ("g", 1_000_000_000),
-    ("t", 1_000_000_000_000),
-    ("ki", 1 << 10),
-    ("mi", 1 << 20),
-    ("gi", 1 << 30),
-    ("ti", 1 << 40),
-];
+fn must_be(text: &str, expected: &str) -> String {
+    format!("{} must be {expected}.", quoted(text))
+}
 
-/// A number such as `1_000`, `.5` or `1e3`, times ten to the power of `places`, and whether no digit was rounded off.
-/// What 64 bits cannot hold is the greatest number that they can.
-fn scaled(text: &str, places: i32) -> Option<(u64, bool)> {
-    let text = text.trim().trim_start_matches('+').replace('_', "");
-    let (digits, exponent) = text.split_once(['e', 'E']).unwrap_or((&text, "0"));
-    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let digits = [whole, fraction].concat();
-    if digits.is_empty() || !digits.bytes().all(|digit| digit.is_ascii_digit()) {
-        return None;
-    }
-    let point = whole.len() as i32 + i32::from(exponent.parse::<i8>().ok()?) + places;
-    let digit = |at: i32| {
-        let byte = usize::try_from(at).ok().and_then(|at| digits.as_bytes().get(at));
-        byte.map_or(0, |byte| u64::from(byte - b'0'))
-    };
-    let number = (0..point).fold(0_u64, |sum, at| sum.saturating_mul(10).saturating_add(digit(at)));
-    let is_exact = (point..digits.len() as i32).all(|at| digit(at) == 0);
-    Some((number.saturating_add(u64::from(digit(point) >= 5)), is_exact))
+fn amount(text: &str, dimension: Dimension, expected: &str) -> Result<Amount, String> {
+    quantity::read(text, dimension, Origin::File).map_err(|refusal| match refusal {
+        Refusal::Explained(message) => message,
+        Refusal::Unreadable(_) => must_be(text, expected),
+    })
+}
+
+/// The whole number that a value is. What 64 bits cannot hold is the greatest number that they can.
+pub fn whole(value: f64) -> Option<u64> {
+    (value.is_infinite() || (value - value.round()).abs() <= value * 1e-13)
+        .then(|| value.round() as u64)
 }
 
 /// A whole number. One that is too great for 32 bits is the greatest that fits, and so past each limit.
 pub fn read_count(text: &str) -> Result<u32, String> {
-    match scaled(text, 0) {
-        Some((count, true)) => Ok(u32::try_from(count).unwrap_or(u32::MAX)),
-        _ => Err(format!("{} must be a whole number from 0 up, such as 1000.", quoted(text))),
-    }
+    const EXPECTED: &str = "a whole number from 0 up, such as 1000 or \"10M\"";
+    let count = whole(amount(text, Dimension::Number, EXPECTED)?.value)
+        .ok_or_else(|| must_be(text, EXPECTED))?;
+    Ok(count.try_into().unwrap_or(u32::MAX))
 }
 
-/// A number with a fraction, to nine places.
+/// The nine places that the writer keeps.
+fn to_billionths(amount: Amount) -> f64 {
+    (amount.value * 1e9).round() as u64 as f64 / 1e9
+}
+
+/// A number with a fraction.
 pub fn read_number(text: &str) -> Result<f64, String> {
-    match scaled(text, 9) {
-        Some((billionths, _)) => Ok(billionths as f64 / 1e9),
-        None => Err(format!("{} must be a number from 0 up, such as 1000 or 0.5.", quoted(text))),
+    amount(text, Dimension::Number, "a number from 0 up, such as 1000 or 0.5").map(to_billionths)
+}
+
+/// The events a second of a rate such as `500`, `5/min` or `10M a day`.
+pub fn read_rate(text: &str) -> Result<f64, String> {
+    amount(text, Dimension::Rate, "a rate, such as \"500/s\" or \"5/min\"").map(to_billionths)
+}
+
+pub(crate) fn read_limit(text: &str) -> Result<RateLimit, String> {
+    let rate = read_rate(text)?;
+    Some(RateLimit::of_rate(rate))
+        .filter(|limit| limit.0 > 0 || rate == 0.0)
+        .ok_or_else(|| must_be(text, "at least 1/day"))
+}
+
+/// A factor such as `3x` or `2.6x`, to two places.
+pub(crate) fn read_factor(text: &str) -> Result<Factor, String> {
+    read_number(text.trim_start_matches(['x', '×']))
+        .map(|factor| Factor::of_hundredths((factor * 100.0).round() as u32))
+}
+
+/// A time such as `250us`, `1m30s` or `30 days`. Only 0 needs no unit.
+pub fn read_time(text: &str) -> Result<Span, String> {
+    match amount(text, Dimension::Time, "a time with its unit: us, ms, s, min, h or d")? {
+        Amount { value, has_unit } if has_unit || value == 0.0 => {
+            Ok(Span::micros((value * 1e6 * NUDGE).round() as u64))
+        }
+        Amount { value, .. } => Err(must_be(
+            text,
+            &format!(
+                "a time with its unit. Write “{0}s” for seconds, or “{0}ms” for milliseconds",
+                decimal::plain(value)
+            ),
+        )),
     }
 }
 
-fn time_unit(word: &str) -> Option<(i32, u64)> {
-    let word = word.to_ascii_lowercase();
-    let unit = TIME_UNITS.iter().find(|(names, ..)| names.contains(&word.as_str()));
-    unit.map(|(_, places, factor)| (*places, *factor))
-}
-
-pub(super) fn is_time_unit(word: &str) -> bool {
-    time_unit(word).is_some()
-}
-
-/// A time such as `250us`, `100 ms` or `0.5s`. Only 0 needs no unit.
-pub fn read_time(text: &str) -> Result<Span, String> {
-    let number = text.trim().trim_end_matches(char::is_alphabetic);
-    let unit = &text.trim()[number.len()..];
-    let micros = match time_unit(unit) {
-        Some((places, factor)) => scaled(number, places).map(|(it, _)| it.saturating_mul(factor)),
-        None => (scaled(text, 0) == Some((0, true))).then_some(0),
-    };
-    let wrong = || format!("{} must be a time with its unit: us, ms, s or min.", quoted(text));
-    micros.map(Span::micros).ok_or_else(wrong)
-}
-
-/// The bytes of a number with a prefix and a unit. `units` has the ends that are allowed, each with its bits.
-fn bytes(text: &str, units: &[(&str, u64)]) -> Option<u64> {
-    let text = text.trim().to_ascii_lowercase();
-    let (rest, bits) =
-        units.iter().find_map(|(end, bits)| Some((text.strip_suffix(end)?, *bits)))?;
-    let number = rest.trim_end_matches(char::is_alphabetic);
-    let (_, factor) = PREFIXES.iter().find(|(prefix, _)| *prefix == &rest[number.len()..])?;
-    let thousandths = u128::from(scaled(number, 3)?.0) * u128::from(factor * bits);
-    Some(u64::try_from(thousandths / 8_000).unwrap_or(u64::MAX))
-}
-
-/// A size such as `100MB` or `1.5 GiB`. Only 0 needs no unit.
+/// A size such as `100MB`, `1.5 GiB` or `512Mi`. Only 0 needs no unit.
 pub fn read_size(text: &str) -> Result<u64, String> {
-    let wrong = || format!("{} must be a size with its unit: B, kB, MB or GB.", quoted(text));
-    bytes(text, &[("b", 8)]).or((text.trim() == "0").then_some(0)).ok_or_else(wrong)
+    const EXPECTED: &str = "a size with its unit: B, kB, MB or GB";
+    let Amount { value, has_unit } = amount(text, Dimension::Size, EXPECTED)?;
+    let is_clear = has_unit || value == 0.0 || text.trim().ends_with(['k', 'K', 'M', 'G']);
+    is_clear.then_some((value * NUDGE) as u64).ok_or_else(|| must_be(text, EXPECTED))
 }
 
 /// The bytes a second of a bandwidth such as `125MB/s`, `1 Gbit/s` or `100Mbps`.
 pub fn read_bandwidth(text: &str) -> Result<u64, String> {
-    // Writers mean bits or bytes by “Mb/s” and “MBps”, so these are refused.
-    let is_unclear = ["b/s", "Bps"].iter().any(|end| text.trim().ends_with(end));
-    let wrong =
-        || format!("{} must be a bandwidth, such as \"125MB/s\" or \"1Gbit/s\".", quoted(text));
-    bytes(text, &[("bit/s", 1), ("bps", 1), ("b/s", 8)]).filter(|_| !is_unclear).ok_or_else(wrong)
+    const EXPECTED: &str = "a bandwidth, such as \"125MB/s\" or \"1Gbit/s\"";
+    let Amount { value, has_unit } = amount(text, Dimension::Bandwidth, EXPECTED)?;
+    has_unit.then_some((value * NUDGE) as u64).ok_or_else(|| must_be(text, EXPECTED))
 }
 
-/// A share such as `99.9%`. Only 0 needs no percent sign.
+/// A share such as `99.9%`. A number up to 1 needs the percent sign, because it could also be a fraction.
 pub fn read_share(text: &str) -> Result<Share, String> {
-    let percent = text.trim().strip_suffix('%');
-    match scaled(percent.unwrap_or(text), 4) {
-        Some((0, true)) => Ok(Share(0)),
-        Some((share @ ..=1_000_000, true)) if percent.is_some() => Ok(Share(share as u32)),
-        _ => Err(format!("{} must be a share up to 100%, such as \"99.9%\".", quoted(text))),
-    }
+    const EXPECTED: &str = "a share up to 100%, such as \"99.9%\"";
+    let value = amount(text, Dimension::Number, EXPECTED)?.value;
+    let millionths = match value {
+        _ if text.contains(['%', '/']) || value == 0.0 => value * 1e6,
+        ..=1.0 => {
+            let [fraction, percent] = [value * 100.0, value].map(decimal::plain);
+            return Err(format!(
+                "{} is ambiguous. Write “{fraction}%” or “{percent}%”.",
+                quoted(text)
+            ));
+        }
+        _ => value * 1e4,
+    };
+    let share = whole(millionths).filter(|share| *share <= Share::ALL.0.into());
+    share.map(|share| Share(share as u32)).ok_or_else(|| must_be(text, EXPECTED))
 }
 
-/// The number of a rate, without its unit.
-pub(super) fn per_second(text: &str) -> Result<&str, String> {
-    let number = text.trim_end_matches("/s");
-    match number.contains('/') {
-        true => Err(format!("{} must be a rate per second, such as 500/s.", quoted(text))),
-        false => Ok(number),
-    }
+/// Cores, also in the thousandths of Kubernetes: `2000m`.
+fn read_cores(text: &str) -> Result<u64, String> {
+    let cores = match text.trim().strip_suffix('m') {
+        Some(thousandths) => read_number(thousandths)? / 1e3,
+        None => read_number(text)?,
+    };
+    whole(cores).ok_or_else(|| {
+        let [more, slower] =
+            [cores.ceil(), (cores.ceil() / cores * 100.0).round() / 100.0].map(decimal::plain);
+        must_be(
+            text,
+            &format!("whole cores. Write {more}, and make each “work” {slower} times as long"),
+        )
+    })
 }
 
 pub(super) fn read_switch(text: &str) -> Result<bool, String> {
-    choose("value", text, &["false", "true"]).map(|at| at == 1)
+    recognize("value", text, &["false", "true"]).map(|at| at == 1)
 }
 
 /// The value of a setting, in its unit and within its range.
 pub fn read_setting(setting: Setting, text: &str) -> Result<u64, String> {
     let value = match setting.range().0 {
-        Unit::Count if setting == Setting::Limit => read_count(per_second(text)?)?.into(),
+        Unit::Count if setting == Setting::Cores => read_cores(text)?,
         Unit::Count => read_count(text)?.into(),
+        Unit::Limit => read_limit(text)?.0,
+        Unit::Micros if setting == Setting::Ttl && ["forever", "never", "none"].contains(&text) => {
+            0
+        }
         Unit::Micros => read_time(text)?.as_micros(),
         Unit::Millionths => read_share(text)?.0.into(),
         Unit::BytesASecond => read_bandwidth(text)?,
         Unit::Switch => read_switch(text)?.into(),
-        Unit::Replication => choose("value", text, &REPLICATIONS)? as u64,
-        Unit::Policy => choose("policy", text, &POLICIES.map(|it| it.name()))? as u64,
+        Unit::Replication => recognize("value", text, &REPLICATIONS)? as u64,
+        Unit::Policy => recognize("policy", text, &POLICIES.map(|it| it.name()))? as u64,
     };
     check_setting(setting, value).map(|()| value)
+}
+
+/// What to write in place of a time that outlasts every run.
+pub(crate) const AN_HOUR: &str = "No run is longer, so write “1h”.";
+
+/// What to write in place of a value above a setting's range.
+fn advice(setting: Setting) -> &'static str {
+    match setting {
+        Setting::Machines | Setting::MinMachines | Setting::Autoscale => {
+            "Write fewer and larger ones: multiply their “cores” and “threads” by the same factor."
+        }
+        Setting::Shards => "Write fewer, and multiply their “cores” by the same factor.",
+        Setting::Replicas => "Write 5, and give them the “cores” of the others.",
+        Setting::Cores => "Write more instances or shards.",
+        Setting::Ttl => "Leave it out, and entries never expire.",
+        Setting::Entries => "Divide it and the “keys” of its data by the same factor.",
+        Setting::Limit | Setting::Pool | Setting::Attempts => "Write 0 for any number.",
+        _ if setting.range().2 == Span::secs(SECONDS_MAX.into()).as_micros() => AN_HOUR,
+        _ => "Write the greatest of these.",
+    }
 }
 
 pub(super) fn check_setting(setting: Setting, value: u64) -> Result<(), String> {
@@ -153,8 +176,11 @@ pub(super) fn check_setting(setting: Setting, value: u64) -> Result<(), String> 
     if (least..=most).contains(&value) {
         return Ok(());
     }
+    let advice = if value > most { advice(setting) } else { "" };
     let [least, most] = [least, most].map(|bound| setting_text(setting, bound));
-    Err(format!("“{}” must be from {least} to {most}.", setting.name()))
+    Err(format!("“{}” must be from {least} to {most}. {advice}", setting.name())
+        .trim_end()
+        .to_owned())
 }
 
 /// A whole number, with `_` between its thousands from 10_000 on.
@@ -170,11 +196,13 @@ pub fn count_text(count: u64) -> String {
     text
 }
 
-/// A time in the greatest of `us`, `ms` and `s` of which it has at least one.
+/// A time in the greatest of `us`, `ms` and `s` of which it has at least one, or else in several whole hours or days.
 pub fn time_text(time: Span) -> String {
     let (one, unit) = match time.as_micros() {
         1..1_000 => (1.0, "us"),
         1_000..1_000_000 => (1e3, "ms"),
+        micros @ 1.. if micros.is_multiple_of(86_400_000_000) => (86_400e6, "d"),
+        micros @ 3_600_000_001.. if micros.is_multiple_of(3_600_000_000) => (3_600e6, "h"),
         _ => (1e6, "s"),
     };
     decimal::plain(time.as_micros() as f64 / one) + unit
@@ -196,6 +224,9 @@ pub fn share_text(share: Share) -> String {
 pub fn setting_text(setting: Setting, value: u64) -> String {
     match setting.range().0 {
         Unit::Count => count_text(value),
+        Unit::Limit => RateLimit(value)
+            .each_second()
+            .map_or_else(|| RateLimit(value).to_string(), |count| count_text(count.into())),
         Unit::Micros => time_text(Span::micros(value)),
         Unit::Millionths => share_text(Share(value as u32)),
         Unit::BytesASecond => size_text(value) + "/s",

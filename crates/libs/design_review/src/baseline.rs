@@ -37,6 +37,7 @@ pub fn system(design: &Design) -> Design {
         brief: None,
         case: Vec::new(),
         prevention: None,
+        accepted: Vec::new(),
         ..design.clone()
     };
     (system.run.faults, system.run.goals, system.actions) =

@@ -4,7 +4,7 @@ use crate::baseline::{Baseline, SEED, saturation, settling_time};
 use crate::report::{Bottleneck, Capacity, Resource};
 use crate::schedule::{Trials, join};
 use crate::trial::Observation;
-use design::{Design, KEYS_MAX, Keys, Setting};
+use design::{DENSE_KEYS, Design, Keys, Setting};
 use std::rc::Rc;
 
 /// The loads of the two confirming runs, as factors of the estimate.
@@ -27,7 +27,7 @@ pub fn at_load(design: &Design, factor: f64) -> Design {
         if let Keys::Counted { count, .. } = &mut data.keys
             && (online / factor..2.0 * online).contains(&f64::from(*count))
         {
-            *count = ((2.0 * online) as u32).min(KEYS_MAX);
+            *count = ((2.0 * online) as u32).min(DENSE_KEYS.max(*count));
         }
     }
     design

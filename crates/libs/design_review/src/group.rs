@@ -80,6 +80,7 @@ impl Group {
         let why = format!("For example: {}", first.why);
         Finding {
             id: self.id(),
+            key: String::new(),
             title,
             why,
             also: Vec::new(),

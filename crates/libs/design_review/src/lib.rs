@@ -9,6 +9,7 @@
 //!
 //! | module | its job |
 //! | --- | --- |
+//! | `standing` | whether a finding fails, and when it is worse than before |
 //! | `report` | the result, in words and figures |
 //! | `markdown` | a report for a pull request |
 //! | `trial` | one run or search, and what is observed in it |
@@ -25,6 +26,7 @@
 //! | `wording` | symptoms and fixes as a report has them |
 //! | `own_slos` | the design's own verdict |
 //! | `group` | the findings that are one entry |
+//! | `triage` | the findings that are accepted, or that an earlier design had too |
 //! | `progress` | what is known so far, as a report |
 //! | `review` | all of it in order |
 //! | `threads` | a review on all cores of a machine |
@@ -44,19 +46,24 @@ pub mod repair;
 mod report;
 mod review;
 pub mod schedule;
+mod standing;
 pub mod survey;
 pub mod symptom;
 #[cfg(test)]
 mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
+mod triage;
 pub mod trial;
 pub mod wiring;
 pub mod wording;
 
+pub use markdown::COMMENT_MAX;
 pub use progress::Scope;
 pub use report::*;
 pub use review::{Review, Rules};
+pub use standing::Standing;
 #[cfg(not(target_arch = "wasm32"))]
 pub use threads::{Fixed, fix_all, review};
+pub use triage::Earlier;
 pub use trial::{Observation, Runner, Trial};

@@ -1,12 +1,63 @@
 //! A report as Markdown, for a pull request. What a user wrote stays text.
 
 use crate::report::{CAVEAT, Finding, Fix, Fixing, Playback, Report, Survived};
-use design::export::{destination, escape};
+use design::Design;
+use design::export::{destination, diagram, escape};
+
+/// The most characters of a comment on GitHub.
+pub const COMMENT_MAX: usize = 65_536;
+
+const SHORTENED: &str =
+    "*This report is shortened to fit a comment. The review in a terminal has all of it.*";
+
+type Link<'a> = &'a dyn Fn(&str, &Playback) -> String;
+
+/// How much a report shows.
+#[derive(Clone, Copy)]
+struct Extent {
+    /// So many findings have their links, and so many have more than their title.
+    linked: usize,
+    explained: usize,
+    has_table: bool,
+    has_diagram: bool,
+}
+
+impl Extent {
+    fn smaller(mut self) -> Option<Extent> {
+        match self {
+            Extent { linked: 1.., .. } => self.linked = self.linked * 3 / 4,
+            Extent { has_table: true, .. } => self.has_table = false,
+            Extent { explained: 1.., .. } => self.explained = self.explained * 3 / 4,
+            Extent { has_diagram: true, .. } => self.has_diagram = false,
+            _ => return None,
+        }
+        Some(self)
+    }
+}
 
 impl Report {
-    /// The report on the design with this title. `link` gives the address that plays a design file, or an empty text.
-    pub fn markdown(&self, title: &str, link: &dyn Fn(&str, &Playback) -> String) -> String {
-        let mut blocks = vec![match escape(title) {
+    /// The report on a design, in at most so many bytes. `link` gives the address that plays a design file, or an empty text.
+    pub fn markdown(&self, design: &Design, link: Link<'_>, bytes_max: usize) -> String {
+        let all = self.findings.len();
+        let mut extent = Extent { linked: all, explained: all, has_table: true, has_diagram: true };
+        let mut page = self.blocks(design, link, extent).join("\n\n") + "\n";
+        while page.len() > bytes_max {
+            let Some(smaller) = extent.smaller() else {
+                let fits = &page
+                    [..page.floor_char_boundary(bytes_max.saturating_sub(SHORTENED.len() + 3))];
+                return fits
+                    .rsplit_once('\n')
+                    .map(|(lines, _)| format!("{lines}\n\n{SHORTENED}\n"))
+                    .unwrap_or_default();
+            };
+            extent = smaller;
+            page = format!("{}\n\n{SHORTENED}\n", self.blocks(design, link, extent).join("\n\n"));
+        }
+        page
+    }
+
+    fn blocks(&self, design: &Design, link: Link<'_>, extent: Extent) -> Vec<String> {
+        let mut blocks = vec![match escape(&design.title) {
             title if title.is_empty() => "## Design review".to_owned(),
             title => format!("## Design review: {title}"),
         }];
@@ -21,15 +72,28 @@ impl Report {
             blocks.push("These could not be finished, so they may hide a weakness:".to_owned());
             blocks.push(list(self.unfinished.iter().cloned()));
         }
+        blocks.extend(self.comparison.as_ref().map(|_| list(self.changes().into_iter())));
+        blocks.extend(
+            self.warnings().iter().map(|sentence| format!("> **Warning.** {}", escape(sentence))),
+        );
+        blocks.extend(extent.has_diagram.then(|| diagram(design)));
         for (number, finding) in (1..).zip(&self.findings) {
             blocks.push(format!("### {number}. {}", escape(&finding.title)));
-            blocks.extend(finding_blocks(finding, link));
+            if number <= extent.explained {
+                blocks.extend(finding_blocks(
+                    finding,
+                    if number <= extent.linked { link } else { &|_, _| String::new() },
+                ));
+            }
+        }
+        for (heading, findings) in self.other_lists() {
+            blocks.extend([format!("### {heading}"), titles(&mut findings.into_iter())]);
         }
         blocks.push("### Capacity and scope".to_owned());
         if let Some(capacity) = &self.capacity {
             blocks.push(escape(&format!("{} {}", capacity.summary(), capacity.details())));
         }
-        if !self.survived.is_empty() {
+        if extent.has_table && !self.survived.is_empty() {
             blocks.push(format!("<details><summary>{}</summary>", self.survival()));
             let rows = self.survived.iter().map(|survived| {
                 format!("\n| {} |", survived.cells().map(|cell| escape(&cell)).join(" | "))
@@ -45,17 +109,33 @@ impl Report {
             blocks.push(format!("Not tried: {}.", escape(&self.not_tried.join("; "))));
         }
         blocks.push(format!("*{CAVEAT}*"));
-        blocks.join("\n\n") + "\n"
+        blocks
     }
 }
 
-fn finding_blocks(finding: &Finding, link: &dyn Fn(&str, &Playback) -> String) -> Vec<String> {
+/// The id of a finding as code, and its status. An id has only the letters of names.
+fn identity(finding: &Finding) -> String {
+    format!("Id: `{}`. {}", finding.key, escape(&finding.status().unwrap_or_default()))
+        .trim_end()
+        .to_owned()
+}
+
+fn titles(findings: &mut dyn Iterator<Item = &Finding>) -> String {
+    Vec::from_iter(
+        findings.map(|finding| format!("- {}. {}", escape(&finding.title), identity(finding))),
+    )
+    .join("\n")
+}
+
+fn finding_blocks(finding: &Finding, link: Link<'_>) -> Vec<String> {
     let Finding { label, harm, why, also, failing, playback, .. } = finding;
     let watch = anchor("Watch it fail", &link(failing, playback));
     let mut blocks = vec![format!("**{label}: {}.** {}{watch}", escape(harm), escape(why))];
-    if !finding.members.is_empty() {
-        blocks.push(list(finding.member_lines().into_iter()));
-    }
+    blocks.push(if finding.members.is_empty() {
+        identity(finding)
+    } else {
+        titles(&mut finding.members.iter())
+    });
     if !also.is_empty() {
         blocks.push(format!("Same cause: {}.", escape(&also.join("; "))));
     }
@@ -68,7 +148,7 @@ fn finding_blocks(finding: &Finding, link: &dyn Fn(&str, &Playback) -> String) -
     blocks
 }
 
-fn fix_blocks(fix: &Fix, link: &dyn Fn(&str, &Playback) -> String) -> Vec<String> {
+fn fix_blocks(fix: &Fix, link: Link<'_>) -> Vec<String> {
     let watch = match fix.playback {
         Playback::Run { .. } => anchor("Watch it with the fix", &link(&fix.fixed, &fix.playback)),
         Playback::Counterexample { .. } => String::new(),
@@ -98,6 +178,7 @@ fn anchor(words: &str, link: &str) -> String {
 #[cfg(test)]
 mod tests {
     use crate::report::*;
+    use design::Design;
 
     /// A report in which each text of the user is `name`.
     fn report(name: &str) -> Report {
@@ -128,6 +209,9 @@ mod tests {
         };
         let finding = Finding {
             id: text(),
+            key: String::new(),
+            standing: crate::Standing::Accepted(text()),
+            harms: Vec::new(),
             kind: Weakness::SinglePoint,
             label: "",
             members: Vec::new(),
@@ -152,6 +236,7 @@ mod tests {
             ],
             survived: vec![Survived { experiment: text(), figure: text(), missed: vec![text()] }],
             unfinished: vec![text()],
+            unmatched: vec![text()],
             not_tried: vec![text()],
             is_done: true,
             ..Report::default()
@@ -161,22 +246,46 @@ mod tests {
     #[test]
     fn a_name_makes_no_markup_and_an_empty_link_is_left_out() {
         let name = "<b>[a](b)\n# @all";
-        let page = report(name).markdown(name, &|_, _| String::new());
+        let page = report(name).markdown(
+            &Design { title: name.to_owned(), ..Design::default() },
+            &|_, _| String::new(),
+            usize::MAX,
+        );
         let rest = page.replace(r"\<b\>\[a\](b) \# \@all", "");
         assert!(rest != page && !rest.contains(['@', '[']), "{page}");
     }
 
     #[test]
     fn a_finding_and_its_fix_have_their_own_links() {
-        let page = report("db").markdown("", &|design, _| format!("/{design}>"));
+        let page = report("db").markdown(
+            &Design::default(),
+            &|design, _| format!("/{design}>"),
+            usize::MAX,
+        );
         assert!(page.contains("[Watch it fail](</failing%3E>)"), "{page}");
         assert!(page.contains("[Watch it with the fix](</fixed%3E>)"), "{page}");
     }
 
     #[test]
+    fn a_report_that_must_be_short_loses_links_first_and_titles_last() {
+        let report = Report { findings: vec![report("db").findings.remove(1); 30], ..report("db") };
+        let shown = [1_000_000, super::COMMENT_MAX, 1_000, 200].map(|bytes| {
+            let page = report.markdown(&Design::default(), &|_, _| "é".repeat(2_000), bytes);
+            assert!(page.len() <= bytes);
+            ["Watch it fail", "Fix:", "```mermaid", "### 30. db", "shortened"]
+                .map(|words| page.matches(words).count())
+        });
+        assert_eq!(shown, [[30, 30, 1, 1, 0], [6, 30, 1, 1, 1], [0, 0, 1, 1, 1], [0, 0, 0, 0, 1]]);
+    }
+
+    #[test]
     fn only_an_unfinished_review_says_so() {
         for is_done in [false, true] {
-            let page = Report { is_done, ..Report::default() }.markdown("", &|_, _| String::new());
+            let page = Report { is_done, ..Report::default() }.markdown(
+                &Design::default(),
+                &|_, _| String::new(),
+                usize::MAX,
+            );
             assert_eq!(page.contains("not finished"), !is_done);
             assert_eq!(page.contains("No weakness found."), is_done);
         }

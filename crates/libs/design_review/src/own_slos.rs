@@ -3,6 +3,7 @@
 use crate::baseline::SEED;
 use crate::report::{Finding, Fixing, Playback, Survived, Weakness};
 use crate::schedule::Trials;
+use crate::standing::{Harm, Standing};
 use crate::trial::{JudgedSlo, Judgement, Method, Observation};
 use design::{Design, Victim};
 use design_sim::goals;
@@ -116,6 +117,16 @@ impl OwnSlos {
         let kind = missed.first().map_or(Weakness::MissedSlo, |slo| kind(slo));
         Some(Finding {
             id: "Slos".to_owned(),
+            key: "slo".to_owned(),
+            standing: Standing::Open,
+            harms: missed
+                .iter()
+                .map(|slo| Harm::Slo {
+                    label: slo.label.clone(),
+                    size: slo.harm,
+                    value: slo.value.clone(),
+                })
+                .collect(),
             kind,
             label: Weakness::MissedSlo.label(),
             part: struck

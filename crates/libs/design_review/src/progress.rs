@@ -4,9 +4,11 @@ use crate::baseline::Baseline;
 use crate::group::Group;
 use crate::own_slos::{self, OwnSlos};
 use crate::report::{Capacity, Finding, Fix, Fixing, Report};
+use crate::standing::Standing;
 use crate::survey::{self, Outcome};
-use crate::symptom::{Cause, Symptom};
-use crate::wording;
+use crate::symptom::{self, Cause, Symptom};
+use crate::triage::{self, Triage};
+use crate::{wiring, wording};
 use design::Design;
 use std::rc::Rc;
 
@@ -25,6 +27,7 @@ pub struct Progress {
     pub own_slos: Option<OwnSlos>,
     pub capacity: Option<Capacity>,
     pub searches: Vec<Search>,
+    pub triage: Triage,
 }
 
 /// A design on which experiments run.
@@ -62,13 +65,18 @@ impl Progress {
         let survived =
             outcomes.iter().filter_map(|outcome| wording::survived(&subject.baseline, outcome));
         let unfinished = outcomes.iter().filter_map(|outcome| wording::unfinished(outcome));
-        Report {
-            findings: self.entries(scope),
+        let unfinished = Vec::from_iter(unfinished.chain(own.and_then(OwnSlos::unfinished)));
+        let (findings, set_aside) =
+            self.entries(scope).into_iter().partition(|finding| finding.standing.fails());
+        self.triage.conclude(Report {
+            findings,
+            set_aside,
+            is_complete: is_done && has_tried_faults && unfinished.is_empty(),
             capacity: self.capacity.clone(),
             survived: survived.chain(own.and_then(OwnSlos::survived)).collect(),
             tried: outcomes.len() + usize::from(own.is_some()),
             experiments: self.outcomes.len() + usize::from(own_slos::has_any(&subject.design)),
-            unfinished: unfinished.chain(own.and_then(OwnSlos::unfinished)).collect(),
+            unfinished,
             not_tried: wording::not_tried(
                 &subject.design,
                 &subject.baseline,
@@ -76,13 +84,37 @@ impl Progress {
                 has_tried_faults,
             ),
             is_done,
-        }
+            unreached: wiring::unreached(&self.subjects[0].design),
+            ..Report::default()
+        })
     }
 
-    /// The symptoms of each cause, with the causes of a group together at the place of its worst.
+    /// The symptoms of each cause whose finding fails, or of each other.
+    fn causes(&self, fails: bool) -> Vec<Vec<&Symptom>> {
+        let mut causes = survey::by_cause(&mut self.outcomes.iter().flatten());
+        causes.retain(|cause| {
+            fails
+                == (self.triage.is_empty() || self.finding(cause, Scope::Findings).standing.fails())
+        });
+        causes
+    }
+
+    fn triaged(&self, finding: Finding) -> Finding {
+        if self.triage.is_empty() {
+            return finding;
+        }
+        let keys = Vec::from_iter(
+            survey::by_cause(&mut self.outcomes.iter().flatten())
+                .iter()
+                .map(|cause| cause[0].key()),
+        );
+        Finding { standing: self.triage.standing(&finding, &keys), ..finding }
+    }
+
+    /// The symptoms of each cause that fails, with the causes of a group together at the place of its worst.
     pub fn grouped(&self) -> Vec<(Option<Group>, Vec<Vec<&Symptom>>)> {
         let mut all: Vec<(Option<Group>, Vec<_>)> = Vec::new();
-        for cause in survey::by_cause(&mut self.outcomes.iter().flatten()) {
+        for cause in self.causes(true) {
             let group =
                 self.subjects.last().and_then(|subject| Group::of(&subject.design, cause[0]));
             match all.iter_mut().find(|(other, _)| group.is_some() && *other == group) {
@@ -134,6 +166,11 @@ impl Progress {
                 entries[nth].fix = Fixing::NotFound(advice);
             }
         }
+        entries.extend(
+            self.causes(false)
+                .iter()
+                .map(|cause| Finding { fix: Fixing::NotAsked, ..self.finding(cause, scope) }),
+        );
         let own = self.own_slos.as_ref().and_then(|own| {
             let finding = own.finding(&self.subjects[0].design, &entries)?;
             let meets_slos = |entry: &Finding| {
@@ -151,9 +188,38 @@ impl Progress {
                     "The review searches no fix for an SLO of your own.".to_owned(),
                 ),
             };
-            Some(Finding { fix, ..finding })
+            Some(self.triaged(Finding { fix, ..finding }))
         });
-        entries.into_iter().chain(own).collect()
+        entries.into_iter().chain(own).chain(self.refusals()).collect()
+    }
+
+    /// A limit may be meant to refuse a flow, such as an attack. So that fails only if it is new or worse.
+    fn refusals(&self) -> Vec<Finding> {
+        let baseline = &self.subjects[0].baseline;
+        let finding = |symptom: Symptom| {
+            let (flow, share) = (&symptom.subject, symptom::whole_percent(symptom.severity));
+            let mut finding = self.triaged(Finding {
+                id: format!("Limit {flow}"),
+                key: format!("rate-limit {flow}"),
+                label: "Rate limit",
+                title: format!("Rate limits refuse {share} of {flow}"),
+                harm: "under today’s load".to_owned(),
+                why: "These requests fail without any fault.".to_owned(),
+                fix: Fixing::NotFound(
+                    "Raise the limit, or accept this finding if that is its purpose.".to_owned(),
+                ),
+                ..self.finding(&[&symptom], Scope::Findings)
+            });
+            if finding.standing == Standing::Open {
+                finding.standing = Standing::Intended;
+            }
+            finding
+        };
+        if baseline.is_too_large() {
+            Vec::new()
+        } else {
+            symptom::of_limits(baseline).into_iter().map(finding).collect()
+        }
     }
 
     fn search(&self, id: &str) -> Option<&Search> {
@@ -187,8 +253,11 @@ impl Progress {
         });
         also.dedup();
         let fix = self.fixing(&id, scope);
-        Finding {
+        self.triaged(Finding {
             id,
+            key: symptom.key(),
+            standing: Standing::Open,
+            harms: triage::harms(system, symptoms),
             label: wording::label(symptom),
             members: Vec::new(),
             kind: symptom.kind,
@@ -204,6 +273,6 @@ impl Progress {
             failing: symptom.file(system).write(),
             playback: wording::playback(system, symptom, &symptom.run),
             fix,
-        }
+        })
     }
 }

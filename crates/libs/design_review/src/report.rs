@@ -1,5 +1,6 @@
 //! The result of a review. All its texts are plain, and may hold the user's names.
 
+use crate::standing::{Harm, Standing};
 use kernel::Cue;
 use kernel::decimal::plain;
 use number_words::{count, duration, percentage, things};
@@ -11,7 +12,7 @@ pub const CAVEAT: &str =
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Report {
-    /// The worst first. Until all experiments have run, more may come at any place.
+    /// Those that fail, the worst first. Until all experiments have run, more may come at any place.
     pub findings: Vec<Finding>,
     pub capacity: Option<Capacity>,
     /// The experiments without a finding.
@@ -25,20 +26,125 @@ pub struct Report {
     pub not_tried: Vec<String>,
     /// Whether all experiments, the capacity and all fixes are done.
     pub is_done: bool,
+    /// Whether, besides, every experiment was tried and has ended.
+    pub is_complete: bool,
+    /// The findings that do not fail. No fix is searched for them.
+    pub set_aside: Vec<Finding>,
+    /// The accepted ids that no finding has.
+    pub unmatched: Vec<String>,
+    /// The components that no flow reaches.
+    pub unreached: Vec<String>,
+    pub comparison: Option<Comparison>,
+}
+
+/// What a report says of an earlier design.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Comparison {
+    pub fixed: Vec<Finding>,
+    pub capacity: Option<Capacity>,
+    /// The dollars a month, before and after.
+    pub costs: [u32; 2],
+    /// The calls without a timeout that it did not have. A rare one exhausts nothing within an experiment.
+    pub untimed: Vec<String>,
+    /// Whether the earlier review was complete.
+    pub is_complete: bool,
 }
 
 impl Report {
     /// “3 weaknesses”.
     pub fn headline(&self) -> String {
-        let found = things(self.findings.len() as u64, "weakness", "weaknesses");
+        let noun = match &self.comparison {
+            Some(_) => "new or worse weakness",
+            None if self.with_status("accepted").is_empty() => "weakness",
+            None => "open weakness",
+        };
+        // A comparison counts the members of a group.
+        let found = if self.comparison.is_some() {
+            self.each_finding().count()
+        } else {
+            self.findings.len()
+        };
+        let found = things(found as u64, noun, &format!("{noun}es"));
         let open =
             things(self.unfinished.len() as u64, "unfinished experiment", "unfinished experiments");
         match (self.findings.len(), self.unfinished.len()) {
-            (0, 0) => "No weakness found".to_owned(),
+            (0, 0) => format!("No {noun} found"),
             (_, 0) => found,
             (0, _) => format!("Incomplete: {open}"),
             _ => format!("Incomplete: {found} and {open}"),
         }
+    }
+
+    /// The change since the earlier design, in sentences.
+    pub fn changes(&self) -> Vec<String> {
+        let Some(Comparison { fixed, capacity, costs, is_complete, .. }) = &self.comparison else {
+            return Vec::new();
+        };
+        let [new, worse, unchanged] =
+            ["new", "worse", "unchanged"].map(|key| self.with_status(key).len());
+        let change = |[old, new]: [String; 2]| {
+            if old == new { new + ", as before" } else { format!("{old} → {new}") }
+        };
+        let load = |capacity: &Option<Capacity>| {
+            capacity.as_ref().map_or("not measured".to_owned(), |own| {
+                format!("{}× ({} requests a second)", grouped(own.first.factor), grouped(own.rate))
+            })
+        };
+        let mut lines = vec![
+            format!(
+                "Findings since the baseline: {new} new, {worse} worse, {} fixed, {unchanged} unchanged.",
+                fixed.len()
+            ),
+            format!("Capacity: {}.", change([capacity, &self.capacity].map(load))),
+            format!("Cost a month: {}.", change(costs.map(|cost| format!("${}", count(cost))))),
+        ];
+        lines.extend((!is_complete).then(|| {
+            "The review of the baseline is incomplete, so a new finding may be older.".to_owned()
+        }));
+        lines
+    }
+
+    /// The findings that do not fail, as lists with a heading.
+    pub fn other_lists(&self) -> Vec<(&'static str, Vec<&Finding>)> {
+        let fixed = self.comparison.iter().flat_map(|comparison| &comparison.fixed).collect();
+        let lists = [
+            ("Fixed", fixed),
+            ("Unchanged", self.with_status("unchanged")),
+            ("Accepted", self.with_status("accepted")),
+        ];
+        lists.into_iter().filter(|(_, findings)| !findings.is_empty()).collect()
+    }
+
+    /// The findings whose [`Standing`] has this key.
+    pub fn with_status(&self, key: &str) -> Vec<&Finding> {
+        self.each_finding()
+            .chain(&self.set_aside)
+            .filter(|finding| finding.standing.key() == key)
+            .collect()
+    }
+
+    /// What does not fail, but may not be what the file's author meant. Each is a sentence or two.
+    pub fn warnings(&self) -> Vec<String> {
+        let mut all = Vec::from_iter(
+            self.unmatched
+                .iter()
+                .map(|id| format!("The file accepts “{id}”, but no finding has that id.")),
+        );
+        all.extend((!self.unreached.is_empty()).then(|| format!("No flow reaches {}, so no fault there can do harm. Is a step, a “via” or a queue’s “subscribers” missing?", number_words::list(&self.unreached))));
+        all.extend(
+            self.with_status("intended")
+                .iter()
+                .map(|finding| format!("{} {}.", finding.title, finding.harm)),
+        );
+        let untimed = self
+            .comparison
+            .iter()
+            .map(|comparison| &comparison.untimed)
+            .filter(|calls| !calls.is_empty());
+        all.extend(
+            untimed.map(|calls| format!("Newly without a timeout: {}.", number_words::list(calls))),
+        );
+        all
     }
 
     /// The findings with each group taken apart.
@@ -152,6 +258,10 @@ impl Weakness {
 pub struct Finding {
     /// The key of its cause. It stays while the review goes on, though a worse run may replace all else.
     pub id: String,
+    /// The id by which a file accepts it. A group has none.
+    pub key: String,
+    pub standing: Standing,
+    pub harms: Vec<Harm>,
     pub kind: Weakness,
     /// The usual name of the weakness.
     pub label: &'static str,
@@ -188,6 +298,16 @@ impl Finding {
     /// Its members, or else itself.
     pub fn each(&self) -> &[Finding] {
         if self.members.is_empty() { std::slice::from_ref(self) } else { &self.members }
+    }
+
+    /// “New”, “Worse: …”, the reason of its acceptance, or nothing.
+    pub fn status(&self) -> Option<String> {
+        match &self.standing {
+            Standing::Open | Standing::Unchanged | Standing::Intended => None,
+            Standing::New => Some("New.".to_owned()),
+            Standing::Worse(how) => Some(format!("Worse: {how}.")),
+            Standing::Accepted(reason) => Some(format!("Reason: {reason}")),
+        }
     }
 
     /// A line for each member.

@@ -13,6 +13,7 @@ use crate::report::{Fix, Fixing, Report};
 use crate::schedule::{Task, Trials, join};
 use crate::survey::{self, Outcome};
 use crate::symptom::{Cause, Symptom};
+use crate::triage::{Earlier, Triage};
 use crate::trial::{Observation, Trial};
 use crate::{capacity, price, wording};
 use design::Design;
@@ -37,13 +38,24 @@ struct Shared {
     scope: Scope,
     rules: Rules,
     trials: Trials,
+    earlier: Option<Rc<Earlier>>,
     progress: RefCell<Progress>,
 }
 
 impl Review {
     /// Begins the review of a design file. A mistake comes back with its line.
     pub fn new(text: &str, scope: Scope, rules: Rules) -> Result<Review, String> {
-        Review::with_trials(text, scope, rules, Trials::default())
+        Review::since(None, text, scope, rules)
+    }
+
+    /// The same, in which only those findings fail that are new or worse since an earlier design.
+    pub fn since(
+        earlier: Option<Earlier>,
+        text: &str,
+        scope: Scope,
+        rules: Rules,
+    ) -> Result<Review, String> {
+        Review::with_trials(text, scope, rules, Trials::default(), earlier.map(Rc::new))
     }
 
     /// Begins another review, which repeats no trial of this one. After a fix, most have been run.
@@ -53,6 +65,7 @@ impl Review {
             self.shared.scope,
             self.shared.rules,
             self.shared.trials.carry_over(),
+            self.shared.earlier.clone(),
         )
     }
 
@@ -61,6 +74,7 @@ impl Review {
         scope: Scope,
         rules: Rules,
         trials: Trials,
+        earlier: Option<Rc<Earlier>>,
     ) -> Result<Review, String> {
         let design = Design::read(text).map_err(|mistake| mistake.to_string())?;
         if design.flows.is_empty() {
@@ -74,13 +88,18 @@ impl Review {
         }
         // A trial has the design as it is written anew, which can be longer.
         Design::read(&design.write()).map_err(|mistake| mistake.to_string())?;
+        let progress = RefCell::new(Progress {
+            triage: Triage::new(&design, earlier.as_deref()),
+            ..Progress::default()
+        });
         let shared = Rc::new(Shared {
             text: text.to_owned(),
             design,
             scope,
             rules,
             trials,
-            progress: RefCell::default(),
+            earlier,
+            progress,
         });
         let own = shared.clone();
         let mut review = Review {

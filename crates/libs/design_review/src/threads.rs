@@ -6,8 +6,9 @@
 use crate::progress::Scope;
 use crate::report::{Finding, Fixing, Report};
 use crate::review::{Review, Rules};
+use crate::triage::Earlier;
 use crate::trial::{Observation, Runner, Trial};
-use design_sim::engine::memory;
+use design_sim::engine::{Interrupt, memory};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::thread;
@@ -42,10 +43,14 @@ pub fn review(text: &str, scope: Scope) -> Result<Report, String> {
 pub fn fix_all(
     text: &str,
     rules: Rules,
+    earlier: Option<Earlier>,
     is_enough: &mut dyn FnMut(&Review, usize) -> bool,
 ) -> Result<Fixed, String> {
-    let (mut review, mut text, mut applied) =
-        (Review::new(text, Scope::FindingsAndFixes, rules)?, text.to_owned(), Vec::new());
+    let (mut review, mut text, mut applied) = (
+        Review::since(earlier, text, Scope::FindingsAndFixes, rules)?,
+        text.to_owned(),
+        Vec::new(),
+    );
     let mut runners = Runners::on_all_cores();
     loop {
         let next = |review: &Review| {
@@ -58,7 +63,9 @@ pub fn fix_all(
             is_stopped = is_enough(review, applied.len());
             is_stopped || next(review).is_some()
         });
-        let Some((fixed, finding)) = next(&review).filter(|_| !is_stopped) else {
+        let Some((fixed, finding)) =
+            next(&review).filter(|_| !is_stopped && !Interrupt::is_raised())
+        else {
             return Ok(Fixed { text, applied, report: review.report() });
         };
         runners.outgrown.clear();
@@ -69,6 +76,7 @@ pub fn fix_all(
 
 impl Review {
     /// Runs trials on all cores until the review is done or `is_enough`, which is asked after each.
+    /// After an [`Interrupt`] it has its report so far, and cannot go on.
     pub fn run_until(&mut self, is_enough: &mut dyn FnMut(&Review) -> bool) {
         let mut runners = Runners::on_all_cores();
         runners.run_until(self, is_enough);
@@ -115,7 +123,9 @@ impl Runners {
         let (outbox, ended) = channel();
         let spawn = |(nth, &share): (usize, &u64)| {
             let ((inbox, trials), outbox) = (channel::<Trial>(), outbox.clone());
+            let interrupt = Interrupt::current();
             thread::spawn(move || {
+                interrupt.obey();
                 let mut runner = Runner::default();
                 for trial in trials {
                     let run = || memory::within(share, || runner.run(&trial));
@@ -138,7 +148,7 @@ impl Runners {
     }
 
     fn run_until(&mut self, review: &mut Review, is_enough: &mut dyn FnMut(&Review) -> bool) {
-        while !review.is_done() && !is_enough(review) {
+        while !review.is_done() && !Interrupt::is_raised() && !is_enough(review) {
             self.hand_out(&mut || review.next_trial());
             assert!(self.is_busy(), "a review that is not done waits for a trial");
             self.wait_for_one(review);
@@ -167,6 +177,7 @@ impl Runners {
         let (nth, trial, result) = self.ended.recv().expect("a runner is at work");
         self.seats[nth].is_busy = false;
         match result.unwrap_or_else(|panic| resume_unwind(panic)) {
+            _ if Interrupt::is_raised() => {}
             Ok(observation) => review.record(&trial, observation),
             // It was still growing, so a share that is only a little larger would not do.
             Err(bytes) => self.outgrown.push((trial, bytes + bytes / 2)),
@@ -207,9 +218,26 @@ mod tests {
     }
 
     #[test]
+    fn an_interrupted_review_records_no_run_that_was_cut_short() {
+        let mut review =
+            Review::new(include_str!("../../../../examples/shop.toml"), Scope::Findings, |_| None)
+                .unwrap();
+        let mut before = Report::default();
+        review.run_until(&mut |review| {
+            before = review.report();
+            if before.tried > 1 {
+                Interrupt::current().raise();
+            }
+            false
+        });
+        Interrupt::default().obey();
+        assert!(!before.is_done && review.report() == before);
+    }
+
+    #[test]
     fn fixing_ends_as_soon_as_it_is_enough() {
         let (text, mut asked) = (include_str!("../../../../examples/shop.toml"), 0);
-        let fixed = fix_all(text, |_| None, &mut |_, _| {
+        let fixed = fix_all(text, |_| None, None, &mut |_, _| {
             asked += 1;
             asked == 2
         })

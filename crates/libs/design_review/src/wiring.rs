@@ -251,6 +251,29 @@ pub fn untimed(design: &Design, part: &str) -> Vec<Spot> {
     all
 }
 
+/// The components that no request or job comes to.
+pub fn unreached(design: &Design) -> Vec<String> {
+    let mut reached = Vec::from_iter(design.flows.iter().filter_map(|flow| flow.via.as_deref()));
+    let probes = design.parts.iter().filter_map(|part| Some(&part.probe.as_ref()?.endpoint));
+    for (nth, _) in design
+        .flows
+        .iter()
+        .filter_map(|flow| flow.to.as_ref())
+        .chain(probes)
+        .flat_map(|to| design.reached(to))
+    {
+        let endpoint = &design.endpoints[nth];
+        reached.push(&endpoint.address.service);
+        reached.extend(endpoint.stages.iter().flatten().flat_map(|step| step.verb.parts()));
+    }
+    design
+        .parts
+        .iter()
+        .map(|part| part.name.clone())
+        .filter(|name| !reached.contains(&name.as_str()))
+        .collect()
+}
+
 /// Whether the health check of another service waits for a component.
 pub fn is_probed(design: &Design, part: &str) -> bool {
     let mut probes = design

@@ -40,8 +40,14 @@ fn request(tool: &'static str, arguments: Value) -> CallToolRequestParams {
 
 impl Session {
     async fn start(lifecycle: ClientLifecycleMode) -> Session {
+        Session::with_limit(lifecycle, "3600").await
+    }
+
+    async fn with_limit(lifecycle: ClientLifecycleMode, seconds: &str) -> Session {
         let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
-        command.args(["mcp", "--base-url", "https://a.test"]).kill_on_drop(true);
+        command
+            .args(["mcp", "--base-url", "https://a.test", "--time-limit", seconds])
+            .kill_on_drop(true);
         let mut server = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let pipes = (server.stdout.take().unwrap(), server.stdin.take().unwrap());
         let client = Assistant::default().serve_with_lifecycle(pipes, lifecycle).await.unwrap();
@@ -84,7 +90,8 @@ async fn an_assistant_learns_the_format_and_has_a_design_fixed() {
         session.expect("format", json!({ "topic": topic }), words).await;
     }
     session.expect("review", json!({ "design": ALONE }), "Single point of failure").await;
-    let fixed = session.expect("review", json!({ "design": ALONE, "fix": true }), "Applied").await;
+    let fixed =
+        session.expect("review", json!({ "design": ALONE, "fix": "true" }), "Applied").await;
     session.expect("review", json!({ "design": fixed[1] }), "No weakness found").await;
     session.expect("judge", json!({ "design": fixed[1] }), "availability 100").await;
     session.close().await;
@@ -148,6 +155,31 @@ async fn a_long_review_blocks_no_ping_and_can_be_cancelled() {
     session.client.send_request(ClientRequest::PingRequest(PingRequest::default())).await.unwrap();
     assert!(pending.rx.try_recv().is_err(), "the ping has waited for the review");
     pending.cancel(None).await.unwrap();
+    session.expect("format", json!({ "topic": null }), "## Flows").await;
+    session.close().await;
+}
+
+#[tokio::test]
+async fn a_call_past_its_time_or_its_size_is_answered() {
+    let session = Session::with_limit(ClientLifecycleMode::Initialize, "1").await;
+    let design = ALONE.replace("rate = 20", "rate = 200_000, p99 = '1s'").replace("10ms", "1us")
+        + "[run]\nseconds = 3600";
+    for tool in ["judge", "review"] {
+        let text = session.call(tool, json!({ "design": design }), false).await.concat();
+        assert!(
+            text.starts_with("Incomplete")
+                && !text.contains("No weakness")
+                && !text.contains("NOT MET"),
+            "{text}"
+        );
+    }
+    assert!(
+        session
+            .client
+            .call_tool(request("judge", json!({ "design": "#".repeat(17 << 20) })))
+            .await
+            .is_err()
+    );
     session.expect("format", json!({}), "## Flows").await;
     session.close().await;
 }
@@ -167,7 +199,13 @@ mod scripts {
         let session = Session::start(ClientLifecycleMode::Initialize).await;
         let script = include_str!("../../../../examples/broadcast.js");
         session.expect("format", json!({ "topic": "script" }), "## Handlers").await;
-        session.expect("check_script", json!({ "script": script }), "lost message").await;
+        session
+            .expect(
+                "check_script",
+                json!({ "script": script, "deep": "false", "exercise": "" }),
+                "lost message",
+            )
+            .await;
         let error =
             session.call("check_script", json!({ "script": script, "exercise": "x" }), true);
         assert!(error.await[0].contains("broadcast"));

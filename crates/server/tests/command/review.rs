@@ -126,3 +126,46 @@ fn what_cannot_be_reviewed_is_refused() {
     refused(&["design", "review", "traces.json"], b"", "design import traces.json");
     refused(&["design", "review", "-", "--json", "--fix"], b"", "cannot be used with");
 }
+
+#[test]
+fn all_mistakes_are_shown_with_their_lines() {
+    let err = review(&ALONE.replace("cores", "coers").replace("10ms", "10"), &[]).err;
+    assert!(
+        err.contains("line 5")
+            && err.contains("7 | api.show = [\"work 10\"]\n  |                   ^^"),
+        "{err}"
+    );
+}
+
+#[cfg(unix)]
+#[test]
+fn several_files_are_fixed_in_place_and_stay_what_they_were() {
+    use std::fs;
+    use std::os::unix::fs::{PermissionsExt, symlink};
+    let folder = tempfile::tempdir().unwrap();
+    let [real, link, empty] = ["real.toml", "link.toml", "empty.toml"]
+        .map(|name| folder.path().join(name).display().to_string());
+    let of_windows = format!("\u{feff}{}", ALONE.replace('\n', "\r\n"));
+    fs::write(&real, &of_windows).unwrap();
+    fs::write(&empty, "").unwrap();
+    fs::set_permissions(&real, fs::Permissions::from_mode(0o664)).unwrap();
+    symlink(&real, &link).unwrap();
+    refused(&["design", "review", &real, &link, "--fix"], b"", "--write");
+    refused(&["design", "review", "-", "--fix", "--write"], b"", "needs a file");
+
+    let done = faultline(&["design", "review", &empty, &link, "--fix", "--write"], b"");
+    assert!(done.code == Some(64) && done.err.contains("the file is empty"), "{}", done.err);
+    assert_eq!(
+        fs::read_to_string(&real).unwrap(),
+        of_windows.replace("cores = 1", "cores = 1, machines = 2")
+    );
+    assert_eq!(fs::metadata(&real).unwrap().permissions().mode() & 0o777, 0o664);
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 3);
+
+    let report = review(ALONE, &["--baseline", &real, "--json"]).json();
+    assert_eq!(
+        [&report["findings"][0]["id"], &report["findings"][0]["status"]],
+        ["single-point api", "new"]
+    );
+    assert_eq!(report["baseline"]["cost"], json!({ "before": 30, "after": 15 }));
+}

@@ -16,7 +16,7 @@ pub fn markdown(design: &Design, goals: &[(Mark, String)], link: &str) -> String
     let title = Some(design.title.trim()).filter(|title| !title.is_empty()).unwrap_or("A design");
     let mut blocks = vec![format!("# {}", escape(title))];
     blocks.extend(design.about.lines().filter(|line| !line.trim().is_empty()).map(escape));
-    blocks.push(fenced("mermaid", &flowchart(design)));
+    blocks.push(diagram(design));
     if !link.is_empty() {
         blocks.push(format!("[Run this design in Faultline](<{}>)", destination(link)));
     }
@@ -40,6 +40,11 @@ pub fn markdown(design: &Design, goals: &[(Mark, String)], link: &str) -> String
     blocks.push("## The file".to_owned());
     blocks.push(fenced("toml", &design.write()));
     blocks.join("\n\n") + "\n"
+}
+
+/// The design as a block of Mermaid.
+pub fn diagram(design: &Design) -> String {
+    fenced("mermaid", &flowchart(design))
 }
 
 /// A block of code, in a fence that is longer than any in the code.

@@ -107,7 +107,7 @@ fn size(design: &Design, part: &Part) -> String {
         Kind::LoadBalancer => Some("load balancer"),
         _ if !part.subscribers.is_empty() => Some("topic"),
         _ if part.is_work_queue() => Some("work queue"),
-        kind => part.product.is_none().then(|| kind.name()),
+        kind => part.product.is_none().then(|| crate::vocabulary::usual(kind.name())),
     };
     let mut text =
         Vec::from_iter(part.product.map(Product::label).into_iter().chain(role)).join(" ");
@@ -120,15 +120,17 @@ fn size(design: &Design, part: &Part) -> String {
             text += &format!("<br>{count} {noun}");
         }
     }
+    if let Some(limit) = part.rate_limit().filter(|_| part.kind == Kind::LoadBalancer) {
+        text += &format!("<br>limit {limit}");
+    }
     let limits = [
-        (Kind::LoadBalancer, Setting::Limit, "limit ", "/s"),
-        (Kind::Service, Setting::Pool, "connection pool of ", ""),
-        (Kind::Store, Setting::Connections, "connection limit ", ""),
-        (Kind::Queue, Setting::Attempts, "dead letter after attempt ", ""),
+        (Kind::Service, Setting::Pool, "connection pool of "),
+        (Kind::Store, Setting::Connections, "connection limit "),
+        (Kind::Queue, Setting::Attempts, "dead letter after attempt "),
     ];
-    for (kind, setting, before, after) in limits {
+    for (kind, setting, before) in limits {
         if part.kind == kind && part.get(setting) > 0 {
-            text += &format!("<br>{before}{}{after}", part.get(setting));
+            text += &format!("<br>{before}{}", part.get(setting));
         }
     }
     if part.get(Setting::MinMachines) > 1 {

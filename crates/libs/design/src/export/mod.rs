@@ -5,5 +5,5 @@ mod mermaid;
 #[cfg(test)]
 mod tests;
 
-pub use markdown::{Mark, destination, escape, markdown};
+pub use markdown::{Mark, destination, diagram, escape, markdown};
 pub use mermaid::mermaid;

@@ -32,7 +32,7 @@ fn the_example_has_a_node_for_each_flow_and_part_and_an_arrow_for_each_pair() {
   part0["api<br>service<br>3 machines"]
   part1["tally<br>service<br>2 machines"]
   part2{{"hot<br>cache"}}
-  part3[("db<br>store<br>1 replica")]
+  part3[("db<br>database<br>1 replica")]
   part4[["jobs<br>queue<br>2 machines"]]
   flow0 -->|"open"| part0
   flow1 -->|"create"| part0
@@ -55,7 +55,7 @@ title: "\u0022] \u0025\u0025{init: {}}\u0025\u0025 \u003cimg src=x\u003e \u00233
 flowchart LR
   flow0(["#45;--<br>0.5/s"])
   part0["end<br>service"]
-  part1[/"#95;#95;o#95;#95;<br>outside"/]
+  part1[/"#95;#95;o#95;#95;<br>third-party"/]
   flow0 -->|"subgraph"| part0
   part0 -->|"read click"| part1
 "##;
@@ -115,7 +115,7 @@ regions = ["end", "_eu_"]
   part0["api<br>service<br>guess"]
   style part0 stroke-dasharray: 5 3
   part1>"edge<br>gateway"]
-  part2[\"files<br>blobs"/]
+  part2[\"files<br>object-storage"/]
   part3{{"near<br>CDN"}}
   subgraph region0 ["end"]
     flow0

@@ -1,11 +1,14 @@
 //! Steps, needs, faults and actions, read from their words.
 
-use crate::mistake::{choose, quoted};
+use crate::mistake::{ONLY_SERVICES, quoted};
+use crate::quantity;
 use crate::schema::{
-    Action, Address, Argument, Command, Each, Effect, Excess, Fault, Kind, Need, Options, Part,
-    Probe, Product, Reach, Share, Spread, Stack, Step, StepOption, Subject, Verb, Victim,
+    Action, Address, Argument, Command, Each, Effect, Excess, Factor, Fault, Kind, Need, Options,
+    Part, Probe, Product, RateLimit, Reach, Share, Spread, Stack, Step, StepOption, Subject, Verb,
+    Victim,
 };
-use crate::values::{is_time_unit, per_second, read_count, read_share, read_time};
+use crate::values::{read_count, read_factor, read_limit, read_share, read_time};
+use crate::vocabulary::{self, recognize};
 use kernel::Span;
 
 /// Each verb, with an example for messages.
@@ -88,35 +91,51 @@ impl<'a> Words<'a> {
     }
 
     fn part_after(&mut self, word: &str) -> Result<String, String> {
-        self.expect(word)?;
-        self.next("The part").map(str::to_owned)
+        if !["in", "into"].iter().any(|other| word != "via" && self.takes(other)) {
+            self.expect(word)?;
+        }
+        self.next("The component").map(str::to_owned)
+    }
+
+    /// Takes the words of one quantity.
+    fn quantity(&mut self, what: &str) -> Result<String, String> {
+        let (words, rest) = self.rest.split_at(quantity::extent(self.rest));
+        self.next(what)?;
+        self.rest = rest;
+        Ok(words.join(" "))
+    }
+
+    /// Takes a word of the format. It may be written as two, like “circuit breaker”.
+    fn keyword(&mut self, what: &str, known: &[&str]) -> Result<usize, String> {
+        let word = self.next(&format!("The {what}"))?;
+        let second = self.rest.first().filter(|next| {
+            next.len() > 2 && next.starts_with(char::is_alphabetic) && !known.contains(&word)
+        });
+        match second.and_then(|second| vocabulary::find(&[word, second].concat(), known)) {
+            Some(at) => self.next("").map(|_| at),
+            None => recognize(what, word, known),
+        }
     }
 
     fn count(&mut self) -> Result<u32, String> {
-        read_count(self.next("A number")?)
+        read_count(&self.quantity("A number")?)
     }
 
     fn time(&mut self) -> Result<Span, String> {
-        let mut time = self.next("A time")?.to_owned();
-        if self.rest.first().is_some_and(|word| is_time_unit(word)) {
-            time += self.next("A unit")?;
-        }
-        read_time(&time)
+        read_time(&self.quantity("A time")?)
     }
 
     fn verb(&mut self) -> Result<Verb, String> {
-        let at = choose("step", self.next("The step")?, &VERBS.map(|(verb, _)| verb))?;
+        let at = self.keyword("step", &VERBS.map(|(verb, _)| verb))?;
         self.example = VERBS[at].1;
         Ok(match VERBS[at].0 {
             "work" => Verb::Work { mean: self.time()?, spread: self.spread()? },
-            "call" => Verb::Call {
-                to: self.endpoint()?,
+            "call" => Verb::Call { to: self.endpoint().map_err(|why| format!("{why} {ONLY_SERVICES}"))?,
                 or_else: self.takes("else").then(|| self.endpoint()).transpose()?,
             },
-            "publish" => Verb::Publish { to: self.part_after("to")? },
-            "read" => {
+            "publish" => Verb::Publish { to: self.part_after("to").map_err(|why| why + " That reaches the queue’s “subscribers”. For one endpoint, write “send mail.on via events”.")? }, "read" => {
                 let (data, from) = (self.data()?, self.part_after("from")?);
-                let or_else = self.takes("else").then(|| self.next("The part")).transpose()?;
+                let or_else = self.takes("else").then(|| self.next("The component")).transpose()?;
                 Verb::Read { data, from, or_else: or_else.map(str::to_owned) }
             }
             "write" => {
@@ -140,10 +159,8 @@ impl<'a> Words<'a> {
         })
     }
 
-    fn rate(&mut self) -> Result<u32, String> {
-        let rate = read_count(per_second(&self.next("The rate")?.to_ascii_lowercase())?);
-        self.takes("/s");
-        rate
+    fn rate(&mut self) -> Result<RateLimit, String> {
+        read_limit(&self.quantity("The rate")?)
     }
 
     /// The value that was read, if no word is left.
@@ -156,25 +173,29 @@ impl<'a> Words<'a> {
     /// What follows the subject of `set`.
     fn setting(&mut self) -> Result<Command, String> {
         let known = ["machines", "cores", "probe", "autoscale", "retries", "timeout", "limit"];
-        match known[choose("setting", self.next("The setting")?, &known)?] {
+        match known[recognize("setting", self.next("The setting")?, &known)?] {
             "machines" => self.count().map(Command::Machines),
             "cores" => self.count().map(Command::Cores),
             "probe" => self.expect("off").map(|()| Command::ProbeOff),
             "autoscale" => self.expect("off").map(|()| Command::AutoscaleOff),
             "retries" => self.count().map(Command::Retries),
             "timeout" => self.time().map(Command::Timeout),
-            _ => self.rate().map(Command::Limit),
+            _ => self.rate()?.each_second().map(Command::Limit).ok_or_else(|| {
+                "An action limits to whole requests a second, such as 100/s.".to_owned()
+            }),
         }
     }
 
     fn limit(&mut self) -> Result<Verb, String> {
         let rate = self.rate()?;
         self.example = "limit 10/s per-key requeue 1s";
-        let (mut is_per_key, mut excess) = (false, Excess::Refuse);
+        let (mut is_per_key, mut burst, mut excess) = (false, None, Excess::Refuse);
         while !self.rest.is_empty() {
-            let word = self.next("An option")?;
-            match choose("option of “limit” called", word, &["per-key", "wait", "requeue"])? {
+            match self
+                .keyword("option of a limit called", &["per-key", "wait", "requeue", "burst"])?
+            {
                 0 => is_per_key = true,
+                3 => burst = Some(self.count()?),
                 _ if excess != Excess::Refuse => {
                     return Err("A limit has only one “wait” or “requeue”.".into());
                 }
@@ -182,7 +203,7 @@ impl<'a> Words<'a> {
                 _ => excess = Excess::Requeue(self.time()?),
             }
         }
-        Ok(Verb::Limit { rate, is_per_key, excess })
+        Ok(Verb::Limit { rate, burst, is_per_key, excess })
     }
 
     /// Takes a word before the parts of a fault, unless it is a part's name: that has so many words before “at”.
@@ -209,12 +230,12 @@ impl<'a> Words<'a> {
         Ok(if self.takes_prefix("each", between) {
             Victim::Each(Kind::read(self.next("The kind")?)?)
         } else {
-            Victim::Part(self.next("The part")?.to_owned())
+            Victim::Part(self.next("The component")?.to_owned())
         })
     }
 
-    fn factor(&mut self) -> Result<u32, String> {
-        let word = self.next("The factor")?;
+    fn factor(&mut self) -> Result<Factor, String> {
+        let word = &self.quantity("The factor")?;
         let wrong = |_| {
             format!(
                 "{} stands where a factor belongs. An example: “{}”.",
@@ -222,13 +243,13 @@ impl<'a> Words<'a> {
                 self.example
             )
         };
-        read_count(word.trim_end_matches(['x', 'X', '×'])).map_err(wrong)
+        read_factor(word).map_err(wrong)
     }
 
     fn spread(&mut self) -> Result<Spread, String> {
         let Some(word) = self.rest.first() else { return Ok(Spread::default()) };
         self.rest = &self.rest[1..];
-        match choose("option of “work” called", word, &["exactly", "spread"])? {
+        match recognize("option of “work” called", word, &["exactly", "spread"])? {
             0 => Ok(Spread::None),
             _ => self.time().map(Spread::Normal),
         }
@@ -240,7 +261,7 @@ impl<'a> Words<'a> {
             return read_count(word).map(Each::Times);
         }
         let at =
-            choose("repetition", word, &["shard", "follower", "followee", "celebrity", "link"])?;
+            recognize("repetition", word, &["shard", "follower", "followee", "celebrity", "link"])?;
         Ok([Each::Shard, Each::Follower, Each::Followee, Each::Celebrity, Each::Link][at])
     }
 
@@ -249,11 +270,7 @@ impl<'a> Words<'a> {
             Argument::Nothing => 1,
             Argument::Count(..) => self.count()?.into(),
             Argument::Time | Argument::Wait => self.time()?.as_micros(),
-            Argument::Share => {
-                let share =
-                    self.next("A share")?.to_owned() + if self.takes("%") { "%" } else { "" };
-                read_share(&share)?.0.into()
-            }
+            Argument::Share => read_share(&self.quantity("A share")?)?.0.into(),
         })
     }
 
@@ -265,7 +282,8 @@ impl<'a> Words<'a> {
         }
         let mut options = Options::default();
         while !self.rest.is_empty() {
-            let at = choose("option", self.next("An option")?, &known)?;
+            _ = self.takes("with") || self.takes("and");
+            let at = self.keyword("option", &known)?;
             if std::mem::replace(&mut is_given[at], true) {
                 return Err(format!("The step has “{}” twice.", known[at]));
             }
@@ -296,7 +314,7 @@ impl Address {
 impl Kind {
     pub(super) fn read(word: &str) -> Result<Kind, String> {
         let names: Vec<&str> = Kind::ALL.iter().map(|kind| kind.name()).collect();
-        choose("kind", word, &names).map(|at| Kind::ALL[at])
+        recognize("kind", word, &names).map(|at| Kind::ALL[at])
     }
 }
 
@@ -305,7 +323,7 @@ impl Part {
     pub(super) fn read(word: &str) -> Result<Part, String> {
         let kinds = Kind::ALL.iter().map(|kind| kind.name());
         let names = Vec::from_iter(kinds.chain(Product::ALL.iter().map(|product| product.name())));
-        let at = choose("kind", word, &names)?;
+        let at = recognize("kind", word, &names)?;
         Ok(match Kind::ALL.get(at) {
             Some(kind) => Part::new("", *kind),
             None => Product::ALL[at - Kind::ALL.len()].part(""),
@@ -316,7 +334,7 @@ impl Part {
 impl Stack {
     pub(super) fn read(word: &str) -> Result<Stack, String> {
         let names = Vec::from_iter(Stack::ALL.iter().map(|stack| stack.name()));
-        choose("stack", word, &names).map(|at| Stack::ALL[at])
+        recognize("stack", word, &names).map(|at| Stack::ALL[at])
     }
 }
 
@@ -353,7 +371,7 @@ impl Fault {
         let words = split(text);
         let mut words = Words { rest: &words, example: FAULTS[0].1 };
         let (name, example) =
-            FAULTS[choose("fault", words.next("The fault")?, &FAULTS.map(|it| it.0))?];
+            FAULTS[recognize("fault", words.next("The fault")?, &FAULTS.map(|it| it.0))?];
         words.example = example;
         let reach = words.reach(name);
         let (victim, effect) = match name {
@@ -390,7 +408,7 @@ impl Action {
         let words = split(text);
         let mut words = Words { rest: &words, example: COMMANDS[0].1 };
         let (verb, example) =
-            COMMANDS[choose("action", words.next("The action")?, &COMMANDS.map(|it| it.0))?];
+            COMMANDS[recognize("action", words.next("The action")?, &COMMANDS.map(|it| it.0))?];
         words.example = example;
         let name = words.next("A name")?;
         let command = match verb {

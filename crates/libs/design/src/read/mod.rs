@@ -1,129 +1,41 @@
-//! The reader of format 1.
+//! The reader of format 1. It notes a mistake and reads on, so that all of them are reported at once.
 
 mod grammar;
+pub(crate) mod keys;
+mod mistakes;
 mod places;
 mod prevention;
 pub mod syntax;
 pub(crate) mod toml_text;
 
-use crate::mistake::{Mistake, Place, choose, is_control, quoted};
+use crate::mistake::{Mistake, Place, is_control, quoted};
 use crate::schema::{
-    Action, Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind, Location, Need,
-    Part, Probe, Stack, Step,
+    Acceptance, Action, Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind,
+    Location, Need, Part, Probe, Setting, Stack, Step, Verb,
 };
 use crate::values::{
-    per_second, read_bandwidth, read_count, read_number, read_setting, read_share, read_size,
-    read_switch, read_time,
+    read_bandwidth, read_count, read_limit, read_number, read_rate, read_setting, read_share,
+    read_size, read_switch, read_time,
 };
+use crate::vocabulary::{self, recognize, usual};
 use kernel::Span;
+use keys::{CASE, DATA, FLOW, GOALS, RUN, TOP};
+use mistakes::Mistakes;
 use syntax::Entry;
 
-const TOP: [&str; 14] = [
-    "format",
-    "title",
-    "about",
-    "brief",
-    "parts",
-    "data",
-    "endpoints",
-    "flows",
-    "run",
-    "places",
-    "notes",
-    "actions",
-    "case",
-    "prevent",
-];
-const CASE: [&str; 18] = [
-    "after",
-    "alert",
-    "buttons",
-    "charts",
-    "hint",
-    "hints",
-    "changes",
-    "cause",
-    "evidence",
-    "pattern",
-    "solution",
-    "operators",
-    "loop",
-    "account",
-    "source",
-    "leaves-out",
-    "labs",
-    "prevent",
-];
-const DATA: [&str; 13] = [
-    "keys",
-    "per",
-    "of",
-    "shards",
-    "zipf",
-    "followers",
-    "celebrity",
-    "unique",
-    "fresh",
-    "size",
-    "durable",
-    "links",
-    "guess",
-];
-const FLOW: [&str; 27] = [
-    "to",
-    "via",
-    "limit",
-    "lag",
-    "deadline",
-    "answered",
-    "rate",
-    "arrivals",
-    "celebrity",
-    "reads",
-    "writes",
-    "adds",
-    "work",
-    "needs",
-    "coverage",
-    "timeout",
-    "retries",
-    "backoff",
-    "p99",
-    "region",
-    "own",
-    "bandwidth",
-    "receives",
-    "stays",
-    "fetches",
-    "internal",
-    "guess",
-];
-const RUN: [&str; 7] = ["seconds", "network", "regions", "distance", "faults", "goals", "ignore"];
-const GOALS: [&str; 15] = [
-    "answered",
-    "failed",
-    "lost",
-    "duplicates",
-    "partial",
-    "lost-updates",
-    "dead-letters",
-    "stale",
-    "own-stale",
-    "late",
-    "throttled",
-    "lag",
-    "cost",
-    "traffic",
-    "recovers",
-];
-
 impl Design {
-    /// The valid design that the text of a file describes.
+    /// The valid design that the text of a file describes, or its first mistake.
     pub fn read(text: &str) -> Result<Design, Mistake> {
+        Design::read_all(text).map_err(|mut mistakes| mistakes.swap_remove(0))
+    }
+
+    /// The same with all mistakes, in the order of their lines. None of them only follows from another.
+    pub fn read_all(text: &str) -> Result<Design, Vec<Mistake>> {
         let text = normalized(text);
-        let root = syntax::parse(&text)?;
-        let mut reader = Reader::default();
-        reader.top(Entry::root(&text, &root))?;
+        let (root, mistakes) = syntax::parse_all(&text);
+        let Some(root) = root else { return Err(mistakes) };
+        let mut reader = Reader { design: Design::default(), mistakes: Mistakes::after(mistakes) };
+        reader.top(Entry::root(&text, &root)).map_err(|mistake| vec![mistake])?;
         reader.finish(&text)
     }
 }
@@ -145,13 +57,15 @@ pub fn line_of(text: &str, keys: &[&str], item: usize) -> Option<u32> {
 #[derive(Default)]
 struct Reader<'a> {
     design: Design,
-    /// The byte at which each place begins, under an empty key, and each of its keys.
-    marks: Vec<(Place, &'a str, usize)>,
+    mistakes: Mistakes<'a>,
 }
 
-/// The entry with this key in any letter case, before the other keys of its table are known.
+/// The entry with this key in any spelling, before the other keys of its table are known.
 fn find<'a>(table: Entry<'a>, key: &str) -> Result<Option<Entry<'a>>, Mistake> {
-    Ok(table.entries()?.into_iter().find(|entry| entry.key.eq_ignore_ascii_case(key)))
+    let entries = table.entries()?.into_iter();
+    let entry = entries.clone().find(|entry| entry.key.eq_ignore_ascii_case(key));
+    Ok(entry
+        .or_else(|| entries.clone().find(|entry| vocabulary::find(entry.key, &[key]).is_some())))
 }
 
 fn name(entry: Entry<'_>) -> Result<String, Mistake> {
@@ -163,7 +77,7 @@ fn names(list: Entry<'_>) -> Result<Vec<String>, Mistake> {
 }
 
 fn read_dollars(text: &str) -> Result<u32, String> {
-    read_count(text.trim_start_matches('$'))
+    read_count(text.trim_end_matches("/month").trim_end_matches(" a month"))
 }
 
 fn read_seconds(text: &str) -> Result<u32, String> {
@@ -175,35 +89,56 @@ fn read_seconds(text: &str) -> Result<u32, String> {
     }
 }
 
+/// A component with the defaults of its kind.
+fn blank_part(table: Entry<'_>) -> Result<Part, Mistake> {
+    let missing = || {
+        table.mistake(format!("{} needs a kind, such as kind = \"service\".", quoted(table.key)))
+    };
+    let mut part = find(table, "kind")?.ok_or_else(missing)?.read(Part::read)?;
+    part.name = table.key.to_owned();
+    Ok(part)
+}
+
+fn read_keys(table: Entry<'_>, sources: &[Entry<'_>]) -> Result<Keys, Mistake> {
+    let [source] = sources else {
+        let name = quoted(table.key);
+        return Err(
+            table.mistake(format!("{name} needs exactly one of “keys”, “per”, “of” and “shards”."))
+        );
+    };
+    let text = source.text()?.trim();
+    Ok(match source.key {
+        "per" => Keys::Per(text.to_owned()),
+        "of" => Keys::FeedOf(text.to_owned()),
+        "shards" => Keys::Shards(source.read(read_count)?),
+        _ if text.eq_ignore_ascii_case("new") => Keys::New,
+        _ => {
+            Keys::Counted { count: source.read(read_count)?, zipf: 0.0, followers: 0, celebrity: 0 }
+        }
+    })
+}
+
 impl<'a> Reader<'a> {
     /// The design, if it is valid.
-    fn finish(self, text: &str) -> Result<Design, Mistake> {
-        let Reader { mut design, marks } = self;
+    fn finish(self, text: &str) -> Result<Design, Vec<Mistake>> {
+        let Reader { mut design, mistakes } = self;
         design.respell();
-        let Err(flaw) = design.first_flaw() else {
-            design.settle_places();
-            return Ok(design);
-        };
-        let mark = |key: &str| marks.iter().find(|mark| (mark.0, mark.1) == (flaw.place, key));
-        let message = flaw.sentence(&design);
-        Err(match mark(flaw.key).or_else(|| mark("")) {
-            Some((.., offset)) => Mistake::at(text, *offset, message),
-            None => Mistake { line: None, message },
-        })
+        mistakes.check(&design, text)?;
+        design.settle_places();
+        Ok(design)
     }
 
-    /// The fields of a table, with their positions noted.
-    fn fields(
+    /// Reads each field of a table with fixed keys.
+    fn each_field(
         &mut self,
         place: Place,
-        table: Entry<'a>,
-        what: &str,
-        known: &[&'static str],
-    ) -> Result<Vec<Entry<'a>>, Mistake> {
-        let fields = table.fields(what, known)?;
-        self.marks.push((place, "", table.offset));
-        self.marks.extend(fields.iter().map(|field| (place, field.key, field.offset)));
-        Ok(fields)
+        fields: Vec<Entry<'a>>,
+        read: &mut dyn FnMut(&mut Self, Entry<'a>) -> Result<(), Mistake>,
+    ) {
+        for field in fields {
+            let result = read(self, field);
+            self.mistakes.note(place, field.key, result);
+        }
     }
 
     fn top(&mut self, root: Entry<'a>) -> Result<(), Mistake> {
@@ -215,8 +150,9 @@ impl<'a> Reader<'a> {
                 return Err(format.mistake(message));
             }
         }
-        let fields = self.fields(Place::Top, root, "key or table", &TOP)?;
-        fields.into_iter().try_for_each(|field| self.top_field(field))
+        let fields = self.mistakes.fields(Place::Top, root, "key or table", &TOP);
+        self.each_field(Place::Top, fields, &mut Reader::top_field);
+        Ok(())
     }
 
     fn top_field(&mut self, field: Entry<'a>) -> Result<(), Mistake> {
@@ -224,14 +160,16 @@ impl<'a> Reader<'a> {
             "title" => self.design.title = field.text()?.to_owned(),
             "about" => self.design.about = field.text()?.to_owned(),
             "brief" => self.design.brief = Some(field.text()?.trim().to_lowercase()),
-            "parts" => field.entries()?.into_iter().try_for_each(|it| self.part(it))?,
-            "data" => field.entries()?.into_iter().try_for_each(|it| self.data_set(it))?,
+            "parts" => field.entries()?.into_iter().for_each(|it| self.part(it)),
+            "data" => field.entries()?.into_iter().for_each(|it| self.data_set(it)),
             "endpoints" => self.endpoints(field)?,
-            "flows" => field.entries()?.into_iter().try_for_each(|it| self.flow(it))?,
-            "run" => self.run(field)?,
-            "actions" => field.entries()?.into_iter().try_for_each(|it| self.action(it))?,
+            "flows" => field.entries()?.into_iter().for_each(|it| self.flow(it)),
+            "run" => self.run(field),
+            "goals" => self.goals(field)?,
+            "accept" => self.acceptances(field)?,
+            "actions" => field.entries()?.into_iter().for_each(|it| self.action(it)),
             "places" => self.places(field)?,
-            "notes" => field.items().into_iter().try_for_each(|table| self.note(table))?,
+            "notes" => field.items().into_iter().for_each(|table| self.note(table)),
             "case" => self.case(field)?,
             "prevent" => self.prevention(field)?,
             _ => {}
@@ -239,34 +177,29 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn part(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        let Some(kind) = find(table, "kind")? else {
-            let name = quoted(table.key);
-            return Err(table.mistake(format!("{name} needs a kind, such as kind = \"service\".")));
+    fn part(&mut self, table: Entry<'a>) {
+        let place = Place::Part(self.design.parts.len());
+        let Some(mut part) = self.mistakes.note(place, "", blank_part(table)) else {
+            self.mistakes.doubt(table.key);
+            return self.design.parts.push(Part::new(table.key, Kind::Service));
         };
-        let mut part = kind.read(Part::read)?;
-        part.name = table.key.to_owned();
-        if let Some(stack) = find(table, "stack")?.filter(|_| part.kind == Kind::Service) {
-            part.stack = Some(stack.read(Stack::read)?);
+        let what = format!("{} setting", usual(part.kind.name()));
+        let fields = self.mistakes.fields(place, table, &what, &keys::of_part(part.kind));
+        if let Some(stack) = fields.iter().find(|field| field.key == "stack") {
+            part.stack = self.mistakes.note(place, "stack", stack.read(Stack::read));
             part = part.defaults();
         }
-        let settings = part.kind.settings().iter().map(|(setting, _)| *setting);
-        let known: Vec<&str> = settings
-            .clone()
-            .map(|it| it.name())
-            .chain(["kind", "region", "guess"])
-            .chain(["stack", "probe"].into_iter().filter(|_| part.kind == Kind::Service))
-            .chain(["subscribers", "backoff"].into_iter().filter(|_| part.kind == Kind::Queue))
-            .collect();
-        let what = format!("{} setting", part.kind.name());
-        for field in self.fields(Place::Part(self.design.parts.len()), table, &what, &known)? {
-            if let Some(setting) = settings.clone().find(|it| it.name() == field.key) {
-                let value = read_setting(setting, field.text()?);
-                part.set(setting, value.map_err(|why| field.mistake(why))?);
+        self.each_field(place, fields, &mut |_, field| {
+            if let Some(&(setting, _)) =
+                part.kind.settings().iter().find(|(setting, _)| setting.name() == field.key)
+            {
+                let value = field.text().and_then(|text| read_setting(setting, text).map_err(|why| field.mistake(why)));
+let meaning = if setting == Setting::Autoscale { " “autoscale” is the most instances, and “min-instances” the fewest. The target is 50 % CPU." } else { "" };
+part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
             } else if field.key == "region" {
                 part.location = Location::read(field.text()?);
             } else if field.key == "probe" {
-                part.probe = Some(field.read(Probe::read)?);
+                part.probe = Some(field.read(Probe::read).map_err(|mistake| mistake.and(" A health check names the endpoint that it calls every 10 s."))?);
             } else if field.key == "subscribers" {
                 for subscriber in field.items() {
                     part.subscribers.push(subscriber.read(Address::read)?);
@@ -276,33 +209,19 @@ impl<'a> Reader<'a> {
             } else if field.key == "guess" {
                 part.is_guess = field.read(read_switch)?;
             }
-        }
+            Ok(())
+        });
         self.design.parts.push(part);
-        Ok(())
     }
 
-    fn data_set(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        let fields = self.fields(Place::Data(self.design.data.len()), table, "key", &DATA)?;
+    fn data_set(&mut self, table: Entry<'a>) {
+        let place = Place::Data(self.design.data.len());
+        let fields = self.mistakes.fields(place, table, "key", &DATA);
         let (sources, others): (Vec<Entry<'a>>, Vec<Entry<'a>>) =
             fields.into_iter().partition(|field| DATA[..4].contains(&field.key));
-        let [source] = sources[..] else {
-            let name = quoted(table.key);
-            let message = format!("{name} needs exactly one of “keys”, “per”, “of” and “shards”.");
-            return Err(table.mistake(message));
-        };
-        let text = source.text()?.trim();
-        let keys = match source.key {
-            "per" => Keys::Per(text.to_owned()),
-            "of" => Keys::FeedOf(text.to_owned()),
-            "shards" => Keys::Shards(source.read(read_count)?),
-            _ if text.eq_ignore_ascii_case("new") => Keys::New,
-            _ => {
-                let count = source.read(read_count)?;
-                Keys::Counted { count, zipf: 0.0, followers: 0, celebrity: 0 }
-            }
-        };
-        let mut data = DataSet::new(table.key, keys);
-        for field in others {
+        let keys = self.mistakes.note(place, "", read_keys(table, &sources));
+        let mut data = DataSet::new(table.key, keys.unwrap_or(Keys::USUAL));
+        self.each_field(place, others, &mut |_, field| {
             match (field.key, &mut data.keys) {
                 ("unique", _) => data.is_unique = field.read(read_switch)?,
                 ("fresh", _) => data.fresh = field.read(read_time)?,
@@ -317,16 +236,21 @@ impl<'a> Reader<'a> {
                 (_, Keys::Counted { celebrity, .. }) => *celebrity = field.read(read_count)?,
                 (key, _) => return Err(field.mistake(format!("“{key}” needs a number of “keys”."))),
             }
-        }
+            Ok(())
+        });
         self.design.data.push(data);
-        Ok(())
     }
 
     fn endpoints(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
         let mut lists = Vec::new();
         for entry in table.entries()? {
             if !entry.is_table() {
-                lists.push((Address::read(entry.key).map_err(|why| entry.mistake(why))?, entry));
+                let address = Address::read(entry.key).map_err(|why| entry.mistake(why));
+                lists.extend(
+                    self.mistakes
+                        .note(Place::Top, "endpoints", address)
+                        .map(|address| (address, entry)),
+                );
                 continue;
             }
             for list in entry.entries()? {
@@ -336,13 +260,19 @@ impl<'a> Reader<'a> {
         }
         let lists = kernel::order::sorted(lists, |(_, list)| (list.offset as u64, 0));
         for (at, (address, list)) in lists.into_iter().enumerate() {
-            self.marks.push((Place::Endpoint(at), "", list.offset));
+            self.mistakes.mark(Place::Endpoint(at), "", list);
             let (mut stages, mut count) = (Vec::new(), 0);
             for stage in list.items() {
                 let mut steps = Vec::new();
                 for step in stage.items() {
-                    self.marks.push((Place::Step(at, count), "", step.offset));
-                    steps.push(step.read(Step::read)?);
+                    let place = Place::Step(at, count);
+                    self.mistakes.mark(place, "", step);
+                    let idle = Verb::Work { mean: Span::ZERO, spread: Default::default() };
+                    steps.push(
+                        self.mistakes
+                            .note(place, "", step.read(Step::read))
+                            .unwrap_or(Step::plain(idle)),
+                    );
                     count += 1;
                 }
                 stages.push(steps);
@@ -352,9 +282,10 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn flow(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        let mut flow = Flow::new(table.key, 0.0);
-        for field in self.fields(Place::Flow(self.design.flows.len()), table, "key", &FLOW)? {
+    fn flow(&mut self, table: Entry<'a>) {
+        let (place, mut flow) = (Place::Flow(self.design.flows.len()), Flow::new(table.key, 0.0));
+        let fields = self.mistakes.fields(place, table, "key", &FLOW);
+        self.each_field(place, fields, &mut |_, field| {
             match field.key {
                 "to" => flow.to = Some(field.read(Address::read)?),
                 "via" => flow.via = Some(name(field)?),
@@ -362,10 +293,10 @@ impl<'a> Reader<'a> {
                 "deadline" => flow.has_deadline = field.read(read_switch)?,
                 "answered" => flow.answered = Some(field.read(read_share)?),
                 "lag" => flow.lag = Some(field.read(read_time)?),
-                "limit" => flow.limit = Some(field.read(|text| read_count(per_second(text)?))?),
-                "rate" => flow.rate = field.read(|text| read_number(per_second(text)?))?,
+                "limit" => flow.limit = Some(field.read(read_limit)?),
+                "rate" => flow.rate = field.read(read_rate)?,
                 "arrivals" => {
-                    let at = field.read(|it| choose("value", it, &["poisson", "steady"]))?;
+                    let at = field.read(|it| recognize("value", it, &["poisson", "steady"]))?;
                     flow.arrivals = [Arrivals::Poisson, Arrivals::Steady][at];
                 }
                 "celebrity" => flow.is_celebrity = field.read(read_switch)?,
@@ -391,14 +322,14 @@ impl<'a> Reader<'a> {
                 "guess" => flow.is_guess = field.read(read_switch)?,
                 _ => flow.p99 = Some(field.read(read_time)?),
             }
-        }
+            Ok(())
+        });
         self.design.flows.push(flow);
-        Ok(())
     }
 
-    fn run(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        let fields = self.fields(Place::Run, table, "key", &RUN)?;
-        fields.into_iter().try_for_each(|field| self.run_field(field))
+    fn run(&mut self, table: Entry<'a>) {
+        let fields = self.mistakes.fields(Place::Run, table, "key", &RUN);
+        self.each_field(Place::Run, fields, &mut Reader::run_field);
     }
 
     fn run_field(&mut self, field: Entry<'a>) -> Result<(), Mistake> {
@@ -409,9 +340,13 @@ impl<'a> Reader<'a> {
             "regions" => self.design.run.regions = names(field)?,
             "distance" => self.design.run.distance = field.read(read_time)?,
             "faults" => {
-                for (at, fault) in field.items().into_iter().enumerate() {
-                    self.marks.push((Place::Fault(at), "", fault.offset));
-                    self.design.run.faults.push(fault.read(Fault::read)?);
+                for entry in field.items() {
+                    if let Some(fault) =
+                        self.mistakes.note(Place::Run, "faults", entry.read(Fault::read))
+                    {
+                        self.mistakes.mark(Place::Fault(self.design.run.faults.len()), "", entry);
+                        self.design.run.faults.push(fault);
+                    }
                 }
             }
             _ => self.goals(field)?,
@@ -419,11 +354,28 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn action(&mut self, entry: Entry<'a>) -> Result<(), Mistake> {
-        self.marks.push((Place::Action(self.design.actions.len()), "", entry.offset));
-        self.design
-            .actions
-            .push(Action { name: entry.key.to_owned(), ..entry.read(Action::read)? });
+    fn action(&mut self, entry: Entry<'a>) {
+        if let Some(action) = self.mistakes.note(Place::Top, "actions", entry.read(Action::read)) {
+            self.mistakes.mark(Place::Action(self.design.actions.len()), "", entry);
+            self.design.actions.push(Action { name: entry.key.to_owned(), ..action });
+        }
+    }
+
+    fn acceptances(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
+        let wrong = |entry: Entry<'_>| {
+            entry.mistake("Below [accept], write the id of a finding and a reason, such as \"single-point db\" = \"Only reports need it.\"".to_owned())
+        };
+        for entry in table.entries().map_err(|_| wrong(table))? {
+            let reason = entry.value().as_str().map(str::trim).filter(|reason| !reason.is_empty());
+            if let Some(reason) =
+                self.mistakes.note(Place::Top, "accept", reason.ok_or_else(|| wrong(entry)))
+            {
+                self.mistakes.mark(Place::Acceptance(self.design.accepted.len()), "", entry);
+                self.design
+                    .accepted
+                    .push(Acceptance { id: entry.key.to_owned(), reason: reason.to_owned() });
+            }
+        }
         Ok(())
     }
 
@@ -440,8 +392,14 @@ impl<'a> Reader<'a> {
     }
 
     fn goals(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        for field in self.fields(Place::Run, table, "goal", &GOALS)? {
-            let goals = &mut self.design.run.goals;
+        if self.design.run.goals != Default::default() {
+            return Err(
+                table.mistake("The SLOs are given twice. Keep one table of them.".to_owned())
+            );
+        }
+        let fields = self.mistakes.fields(Place::Run, table, "SLO", &GOALS);
+        self.each_field(Place::Run, fields, &mut |reader, field| {
+            let goals = &mut reader.design.run.goals;
             match field.key {
                 "answered" => goals.answered = Some(field.read(read_share)?),
                 "failed" => goals.failed = Some(field.read(read_count)?),
@@ -459,7 +417,8 @@ impl<'a> Reader<'a> {
                 "lag" => goals.lag = Some(field.read(read_time)?),
                 _ => goals.cost = Some(field.read(read_dollars)?),
             }
-        }
+            Ok(())
+        });
         Ok(())
     }
 }

@@ -1,13 +1,13 @@
 //! The tables that only the board reads: `places` and `notes`.
 
-use super::Reader;
 use super::syntax::Entry;
+use super::{Reader, keys};
 use crate::mistake::{Mistake, Place};
 use crate::schema::{Note, PLACE_MAX};
 
 impl<'a> Reader<'a> {
     pub(super) fn places(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        for field in table.fields("key", &["parts", "flows"])? {
+        for field in self.mistakes.fields(Place::Top, table, "key", &keys::PLACES) {
             let places = &mut self.design.places;
             let placed = if field.key == "parts" { &mut places.parts } else { &mut places.flows };
             for entry in field.entries()? {
@@ -17,18 +17,15 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    pub(super) fn note(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
-        let mut note = Note { text: String::new(), place: [0, 0] };
-        for field in
-            self.fields(Place::Note(self.design.notes.len()), table, "key", &["text", "place"])?
-        {
-            match field.key {
-                "text" => field.text()?.clone_into(&mut note.text),
-                _ => note.place = place(field)?,
-            }
-        }
+    pub(super) fn note(&mut self, table: Entry<'a>) {
+        let (own, mut note) =
+            (Place::Note(self.design.notes.len()), Note { text: String::new(), place: [0, 0] });
+        let fields = self.mistakes.fields(own, table, "key", &keys::NOTE);
+        self.each_field(own, fields, &mut |_, field| match field.key {
+            "text" => field.text().map(|text| text.clone_into(&mut note.text)),
+            _ => place(field).map(|place| note.place = place),
+        });
         self.design.notes.push(note);
-        Ok(())
     }
 }
 

@@ -17,12 +17,13 @@ impl<'a> Reader<'a> {
     /// Names are not checked here, so that a design stays valid while it is edited.
     pub(super) fn prevention(&mut self, table: Entry<'a>) -> Result<(), Mistake> {
         let (mut own, mut tables) = (Reader::default(), Vec::new());
-        for field in table.fields("key", &KEYS)? {
+        for field in own.mistakes.fields(Place::Top, table, "key", &KEYS) {
             match changed_table(field.key) {
                 Some(name) => tables.push((name, entry_lines(field)?)),
                 None => own.run_field(field)?,
             }
         }
+        self.mistakes.adopt(own.mistakes);
         let prevention = Prevention { run: own.design.run, tables };
         self.design.prevention = (prevention != Prevention::default()).then_some(prevention);
         Ok(())
@@ -47,18 +48,23 @@ impl Design {
             prevention: None,
             ..self.clone()
         };
-        let mut reader = Reader { design, marks: Vec::new() };
+        let mut reader = Reader { design, ..Reader::default() };
         for key in KEYS {
-            let Some(mut field) = find(root.overlaid(table), key)? else { continue };
+            let given = find(root, key)?.filter(|_| changed_table(key).is_some());
+            let Some(mut field) =
+                given.into_iter().chain(find(table, key)?).reduce(Entry::overlaid)
+            else {
+                continue;
+            };
             field.key = key;
             match changed_table(key) {
                 Some(_) => reader.top_field(field)?,
                 None => {
-                    reader.marks.push((Place::Run, key, field.offset));
+                    reader.mistakes.mark(Place::Run, key, field);
                     reader.run_field(field)?;
                 }
             }
         }
-        reader.finish(&text)
+        reader.finish(&text).map_err(|mut mistakes| mistakes.swap_remove(0))
     }
 }

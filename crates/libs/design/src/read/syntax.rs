@@ -1,7 +1,8 @@
 //! The TOML of a file: its tables in the order of the text, and values that know their line.
 
-use crate::mistake::{Mistake, choose, is_control, quoted};
+use crate::mistake::{MISTAKES_MAX, Mistake, choose, is_control, quoted};
 use crate::schema::BYTES_MAX;
+use std::ops::Range;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -14,6 +15,7 @@ pub struct Entry<'a> {
     pub key: &'a str,
     /// The byte at which it begins.
     pub offset: usize,
+    end: usize,
     value: &'a DeValue<'a>,
     /// A table of the same file, whose entries replace or join those of this table.
     overlay: Option<&'a DeValue<'a>>,
@@ -21,47 +23,94 @@ pub struct Entry<'a> {
 
 /// The table that a text is.
 pub fn parse(text: &str) -> Result<DeValue<'_>, Mistake> {
-    if text.len() > BYTES_MAX {
-        return Err(Mistake { line: None, message: "A design has at most 64 KiB.".to_owned() });
+    match parse_all(text) {
+        (Some(table), mistakes) if mistakes.is_empty() => Ok(table),
+        (_, mut mistakes) => Err(mistakes.swap_remove(0)),
     }
-    screen(text)?;
-    DeTable::parse(text).map(|table| DeValue::Table(table.into_inner())).map_err(|error| {
-        let cause = error.message().replace(is_control, " ");
-        let offset = error.span().map_or(0, |span| span.start);
-        Mistake::at(text, offset, format!("This is not valid TOML: {cause}."))
-    })
+}
+
+/// The first mistake of each line that is no TOML, and the table if the other lines can still be trusted.
+pub(super) fn parse_all(text: &str) -> (Option<DeValue<'_>>, Vec<Mistake>) {
+    if text.len() > BYTES_MAX {
+        return (None, vec![Mistake::new("A design has at most 64 KiB.".to_owned())]);
+    }
+    let mut mistakes = screen(text);
+    if !mistakes.is_empty() {
+        return (None, mistakes);
+    }
+    let (table, errors) = DeTable::parse_recoverable(text);
+    let errors = Vec::from_iter(
+        errors
+            .iter()
+            .take(MISTAKES_MAX)
+            .map(|error| (error.span().unwrap_or(0..0), error.message())),
+    );
+    for (bytes, cause) in kernel::order::sorted(errors, |(bytes, _)| (bytes.start as u64, 0)) {
+        let Some(value) = unquoted(text, bytes.start) else {
+            // After a missing bracket or quote, the parser only guesses.
+            let message = format!("This is not valid TOML: {}.", cause.replace(is_control, " "));
+            note(&mut mistakes, Mistake::at(text, bytes, message));
+            return (None, mistakes);
+        };
+        let message =
+            format!("This is not valid TOML. Put {} in quotes.", quoted(&text[value.clone()]));
+        note(&mut mistakes, Mistake::at(text, value, message));
+    }
+    (Some(DeValue::Table(table.into_inner())), mistakes)
+}
+
+fn note(mistakes: &mut Vec<Mistake>, mistake: Mistake) {
+    if mistakes.last().is_none_or(|last| last.line != mistake.line) {
+        mistakes.push(mistake);
+    }
+}
+
+/// The value around a byte, if it only lacks its quotes: `ttl = 5m`.
+fn unquoted(text: &str, at: usize) -> Option<Range<usize>> {
+    let is_sign = |sign| "=,[]{}#'\"\n".contains(sign);
+    let start = text.get(..at)?.rfind(is_sign).filter(|sign| text[*sign..].starts_with('='))? + 1;
+    let end = text[at..].find(is_sign).map_or(text.len(), |length| at + length);
+    let (value, is_whole) =
+        (text[start..end].trim_start(), !text[end..].starts_with(['=', '"', '\'', '[', '{']));
+    let is_text = !["true", "false"].contains(&value.trim_end())
+        && value.contains(|sign: char| sign.is_alphabetic() || "%$*/".contains(sign));
+    (is_whole && is_text).then(|| end - value.len()..end - value.len() + value.trim_end().len())
 }
 
 /// Refuses deep nesting before the parser recurses, and names what word processors put in.
-fn screen(text: &str) -> Result<(), Mistake> {
-    let (mut rest, mut depth) = (text, 0_usize);
-    while let Some(letter) = rest.chars().next() {
-        let refuse = |why: &str| Err(Mistake::at(text, text.len() - rest.len(), why.to_owned()));
-        let mut length = letter.len_utf8();
+fn screen(text: &str) -> Vec<Mistake> {
+    let (mut rest, mut depth, mut mistakes, mut count) = (text, 0_usize, Vec::new(), 0);
+    while let Some(letter) = rest.chars().next().filter(|_| count < MISTAKES_MAX) {
+        let (start, mut length) = (text.len() - rest.len(), letter.len_utf8());
+        let mut refuse = |why: &str| {
+            count += 1;
+            note(
+                &mut mistakes,
+                Mistake::at(text, start..start + letter.len_utf8(), why.to_owned()),
+            );
+        };
         match letter {
             '#' => length = rest.find('\n').unwrap_or(rest.len()),
             '"' | '\'' => length = string_length(rest.as_bytes()),
             '[' | '{' if depth == DEPTH_MAX => {
-                return refuse("The brackets are nested too deeply.");
+                refuse("The brackets are nested too deeply.");
             }
             '[' | '{' => depth += 1,
             ']' | '}' => depth = depth.saturating_sub(1),
             '`' => {
-                return refuse("This line has a backtick, as Markdown has around code. Delete it.");
+                refuse("This line has a backtick, as Markdown has around code. Delete it.");
             }
             '“' | '”' | '„' | '‘' | '’' | '«' | '»' => {
-                return refuse("This line has curly quotes. Type straight ones: \".");
+                refuse("This line has curly quotes. Type straight ones: \".");
             }
             '\u{a0}' | '\u{2000}'..='\u{200b}' | '\u{202f}' | '\u{3000}' => {
-                return refuse(
-                    "This line has a special space, such as a no-break space. Retype it.",
-                );
+                refuse("This line has a special space, such as a no-break space. Retype it.");
             }
             _ => {}
         }
         rest = &rest[length..];
     }
-    Ok(())
+    mistakes
 }
 
 /// The comments of a file, each with the byte at which it begins.
@@ -95,13 +144,15 @@ fn string_length(text: &[u8]) -> usize {
 
 impl<'a> Entry<'a> {
     pub fn root(source: &'a str, value: &'a DeValue<'a>) -> Entry<'a> {
-        Entry { source, key: "", offset: 0, value, overlay: None }
+        Entry { source, key: "", offset: 0, end: 0, value, overlay: None }
     }
 
     /// This entry with another laid over it. Two tables are merged key by key, and any other value is replaced.
     pub(super) fn overlaid(self, other: Entry<'a>) -> Entry<'a> {
         match self.is_table() && other.is_table() {
-            true => Entry { overlay: Some(other.value), offset: other.offset, ..self },
+            true => {
+                Entry { overlay: Some(other.value), offset: other.offset, end: other.end, ..self }
+            }
             false => other,
         }
     }
@@ -110,8 +161,16 @@ impl<'a> Entry<'a> {
         self.value
     }
 
+    pub(super) fn bytes(self) -> Range<usize> {
+        self.offset..self.end
+    }
+
+    pub(super) fn is_overlaid(self) -> bool {
+        self.overlay.is_some()
+    }
+
     pub fn mistake(self, message: String) -> Mistake {
-        Mistake::at(self.source, self.offset, message)
+        Mistake::at(self.source, self.bytes(), message)
     }
 
     pub fn is_table(self) -> bool {
@@ -131,12 +190,19 @@ impl<'a> Entry<'a> {
     pub fn entries(self) -> Result<Vec<Entry<'a>>, Mistake> {
         let DeValue::Table(table) = self.value else {
             let key = quoted(self.key);
-            return Err(self.mistake(format!("{key} must be a table: {{ key = value }}.")));
+            let is_list = self.items().iter().any(|item| item.is_table());
+            let advice = if is_list {
+                " Give each item a table with its name, such as [flows.browse]."
+            } else {
+                ""
+            };
+            return Err(self.mistake(format!("{key} must be a table: {{ key = value }}.{advice}")));
         };
         let entries = table.iter().map(|(key, value)| Entry {
             source: self.source,
             key: key.get_ref(),
             offset: key.span().start,
+            end: value.span().end.max(key.span().end),
             value: value.get_ref(),
             overlay: None,
         });
@@ -170,6 +236,7 @@ impl<'a> Entry<'a> {
         let DeValue::Array(items) = self.value else { return vec![self] };
         let entry = |item: &'a Spanned<DeValue<'a>>| Entry {
             offset: item.span().start,
+            end: item.span().end,
             value: item.get_ref(),
             ..self
         };

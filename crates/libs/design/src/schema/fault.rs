@@ -1,6 +1,6 @@
 //! What happens to a system at a given time.
 
-use super::{Kind, Part};
+use super::{Factor, Kind, Part};
 use kernel::Span;
 
 /// `kill db at 20s for 10s`. A death or a slowdown strikes one machine: in a store, the first shard's primary.
@@ -31,13 +31,13 @@ pub enum Reach {
 pub enum Effect {
     Kill,
     /// `slow db 10x`: work takes so many times as long.
-    Slow(u32),
+    Slow(Factor),
     /// `pause db`: the whole part stops, and keeps its calls.
     Pause,
     /// `partition eu`: no call enters or leaves a region.
     Partition,
     /// `surge login 3x`: a flow sends so many times its rate.
-    Surge(u32),
+    Surge(Factor),
     /// `do throttle`: an operator begins an action.
     Do,
     /// `hang db`: calls that are there or arrive meanwhile never get a reply.
@@ -62,7 +62,7 @@ pub enum Victim {
 }
 
 impl Effect {
-    pub fn factor(self) -> Option<u32> {
+    pub fn factor(self) -> Option<Factor> {
         if let Effect::Slow(factor) | Effect::Surge(factor) = self { Some(factor) } else { None }
     }
 

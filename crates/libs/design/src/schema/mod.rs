@@ -1,6 +1,7 @@
 //! A design as its file has it: things with names.
 
 mod action;
+mod amounts;
 mod fault;
 mod needs;
 mod options;
@@ -12,10 +13,11 @@ mod stack;
 mod step;
 
 pub use action::{ACTIONS_MAX, Action, Command, Subject};
+pub use amounts::{Factor, RateLimit};
 pub use fault::{Effect, Fault, Reach, Victim};
 pub use needs::Need;
 pub use options::{Argument, Each, Group, Options, StepOption};
-pub use part::{Kind, POLICIES, Part, Probe, QUORUM, REPLICATIONS, Setting, Unit};
+pub use part::{Kind, LIFETIME_MAX, POLICIES, Part, Probe, QUORUM, REPLICATIONS, Setting, Unit};
 pub use places::{NOTE_LETTERS_MAX, NOTES_MAX, Note, PLACE_MAX, Placed, Places};
 pub use product::Product;
 pub use regions::{ANY_REGION, Location};
@@ -26,9 +28,11 @@ use kernel::Span;
 
 /// The limits of a design.
 pub const BYTES_MAX: usize = 64 * 1024;
-pub const PARTS_MAX: usize = 24;
+pub const PARTS_MAX: usize = 32;
 pub const DATA_MAX: usize = 16;
-pub const KEYS_MAX: u32 = 100_000;
+pub const KEYS_MAX: u32 = 2_000_000_000;
+/// The most keys for which a run keeps whole tables. Of more, it keeps only those that it touches.
+pub const DENSE_KEYS: u32 = 100_000;
 pub const FLOWS_MAX: usize = 16;
 pub const REGIONS_MAX: usize = 4;
 pub const STEPS_MAX: usize = 500;
@@ -69,6 +73,16 @@ pub struct Design {
     /// The table `case`: each key with its texts. They are no part of a run, and `design_sim::case` reads their meaning.
     pub case: Vec<(String, Vec<String>)>,
     pub prevention: Option<Prevention>,
+    /// The table `accept`.
+    pub accepted: Vec<Acceptance>,
+}
+
+/// A finding of the review that the design's owners live with.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Acceptance {
+    /// The id of the finding, such as `single-point db`.
+    pub id: String,
+    pub reason: String,
 }
 
 /// The table `prevent` of a case. [`Design::read_prevention`] reads its meaning.
@@ -236,8 +250,8 @@ pub struct Flow {
     pub answered: Option<Share>,
     /// The SLO for the consumer lag of its own jobs.
     pub lag: Option<Span>,
-    /// The attempts a second above which its clients are refused, before they reach anything that flows share.
-    pub limit: Option<u32>,
+    /// The rate of attempts above which its clients are refused, before they reach anything that flows share.
+    pub limit: Option<RateLimit>,
     /// The region of its clients, or [`ANY_REGION`]. Without it, they are in the first.
     pub region: Option<String>,
     /// `own`: a request's key is its user, who lives in the flow's region.
@@ -450,16 +464,16 @@ impl Design {
         self.data
             .iter()
             .filter(is_held)
-            .map(|data| u64::from(self.key_count(data).unwrap_or(KEYS_MAX)))
+            .map(|data| u64::from(self.key_count(data).unwrap_or(DENSE_KEYS)))
             .sum()
     }
 
     /// The number of a data set's keys, if they are counted.
     pub fn key_count(&self, data: &DataSet) -> Option<u32> {
-        match &data.keys {
-            Keys::Counted { count, .. } => Some(*count),
-            Keys::Per(root) | Keys::FeedOf(root) => self.key_count(self.data_set(root)?),
-            Keys::New | Keys::Shards(_) => None,
-        }
+        let root = match &data.keys {
+            Keys::Per(root) | Keys::FeedOf(root) => self.data_set(root)?,
+            _ => data,
+        };
+        if let Keys::Counted { count, .. } = root.keys { Some(count) } else { None }
     }
 }

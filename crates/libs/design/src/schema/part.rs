@@ -1,6 +1,6 @@
 //! The parts of a design, and one table of their settings for reader, writer and editor.
 
-use super::{Address, Location, Product, Stack};
+use super::{Address, KEYS_MAX, Location, Product, RateLimit, Stack};
 use balance::Policy;
 use kernel::Span;
 
@@ -80,6 +80,8 @@ pub enum Unit {
     Micros,
     Millionths,
     BytesASecond,
+    /// That of a [`RateLimit`].
+    Limit,
     /// 0 or 1.
     Switch,
     /// An index into [`POLICIES`].
@@ -95,6 +97,9 @@ pub const QUORUM: u64 = 2;
 /// The ways in which the machines of a service are balanced.
 pub const POLICIES: [Policy; 4] =
     [Policy::TwoChoices, Policy::RoundRobin, Policy::LeastConnections, Policy::Random];
+
+/// The longest time for which data or a job may be kept.
+pub const LIFETIME_MAX: Span = Span::secs(3_650 * 86_400);
 
 const MILLI: u64 = 1_000;
 pub(super) const SECOND: u64 = 1_000_000;
@@ -243,14 +248,17 @@ impl Setting {
             | Setting::Persistent
             | Setting::Managed => (Unit::Switch, 0, 1),
             Setting::Bandwidth => (Unit::BytesASecond, 1_000, 8_000 * GIGABIT),
-            Setting::Limit | Setting::Connections => (Unit::Count, 0, 100_000),
-            Setting::Entries => (Unit::Count, 1, 10_000_000),
+            Setting::Limit => (Unit::Limit, 0, RateLimit::MAX.0),
+            Setting::Connections => (Unit::Count, 0, 100_000),
+            Setting::Entries => (Unit::Count, 1, KEYS_MAX as u64),
             Setting::Partitions | Setting::Batch => (Unit::Count, 1, 1_000),
             Setting::Work | Setting::Put | Setting::Jitter | Setting::Lag | Setting::Stall => {
                 (Unit::Micros, 0, 60 * SECOND)
             }
-            Setting::Ttl
-            | Setting::Failover
+            Setting::Ttl | Setting::VisibilityTimeout => {
+                (Unit::Micros, 0, LIFETIME_MAX.as_micros())
+            }
+            Setting::Failover
             | Setting::StartUp
             | Setting::PoolTimeout
             | Setting::DatabaseTimeout
@@ -260,7 +268,6 @@ impl Setting {
             | Setting::RequestTimeout
             | Setting::DatabaseReconnect
             | Setting::CacheReconnect
-            | Setting::VisibilityTimeout
             | Setting::Timeout
             | Setting::FailTimeout => (Unit::Micros, 0, 3_600 * SECOND),
             Setting::RetryDelay => (Unit::Micros, MILLI, 3_600 * SECOND),
@@ -366,6 +373,10 @@ impl Part {
     /// The value of a time that 0 switches off.
     pub fn limit(&self, setting: Setting) -> Option<Span> {
         Some(self.span(setting)).filter(|time| *time > Span::ZERO)
+    }
+
+    pub fn rate_limit(&self) -> Option<RateLimit> {
+        Some(RateLimit(self.get(Setting::Limit))).filter(|limit| limit.0 > 0)
     }
 
     /// Whether it is a queue without order.

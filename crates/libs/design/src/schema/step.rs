@@ -1,6 +1,6 @@
 //! A step of an endpoint. The file has it as a verb with its objects, and then options in any order.
 
-use super::{Address, Options};
+use super::{Address, Options, RateLimit};
 use kernel::Span;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +29,8 @@ pub enum Verb {
     /// `publish to events`: queues a job for each subscriber of that queue.
     Publish { to: String },
     /// `limit 500/s`: takes a token. All machines of the service share the tokens. With `per-key`, each key has its own.
-    Limit { rate: u32, is_per_key: bool, excess: Excess },
+    /// `burst 5` is the size of the bucket.
+    Limit { rate: RateLimit, burst: Option<u32>, is_per_key: bool, excess: Excess },
     /// `connect inbox to edge`: a gateway holds a connection to the request's user from now on.
     Connect { data: String, to: String },
     /// `push inbox via edge`: a gateway sends the request's write to its user, if that user is connected.

@@ -4,9 +4,13 @@ use super::{Design, EVERYTHING, EXAMPLE};
 
 #[track_caller]
 fn refused(text: &str, line: u32, words: &str) {
-    let mistake = Design::read(text).expect_err(words);
-    assert!(mistake.message.contains(words), "{words}: {mistake}");
-    assert_eq!(mistake.line, Some(line), "{mistake}");
+    let mistakes = Design::read_all(text).expect_err(words);
+    assert!(
+        mistakes
+            .iter()
+            .any(|mistake| mistake.message.contains(words) && mistake.line == Some(line)),
+        "{words}: {mistakes:?}"
+    );
 }
 
 /// Asserts of each change that the file is refused at the line of the change.
@@ -33,7 +37,11 @@ fn a_slip_gets_the_nearest_word() {
         ("\"api.open\"", "\"api.opne\"", "Did you mean “api.open”?"),
         ("kill db", "kill bd", "Did you mean “db”?"),
         ("duplicates", "duplicate", "Did you mean “duplicates”?"),
-        ("\"store\"", "\"database\"", "Choose from “service”, “store”"),
+        ("\"store\"", "\"abacus\"", "Choose from “service”, “database”"),
+        ("machines = 3", "instnces = 3", "Did you mean “instances”?"),
+        ("replicas", "instances", "“replicas” for copies beside the primary, or “shards”"),
+        ("threads", "workers", "“threads” for the workers of one instance, or “instances”"),
+        ("machines = 3", "machines = 3, replicas = 3", "“instances” is given twice"),
     ];
     changes_are_refused(EXAMPLE, &changes);
 }
@@ -47,7 +55,7 @@ fn what_is_no_format_1_is_named() {
         ("format = 1", "```toml", "Markdown"),
         ("\"2ms\"", "2ms", "not valid TOML"),
         ("\"2ms\"", "2", "with its unit"),
-        ("\"99%\"", "0.99", "such as \"99.9%\""),
+        ("\"99%\"", "0.99", "Write “99%” or “0.99%”"),
         ("batch = 100", "batch = 1, Batch = 2", "twice"),
         ("kind = \"cache\", ", "", "needs a kind"),
         ("per = \"link\"", "", "exactly one of"),
@@ -59,7 +67,7 @@ fn what_is_no_format_1_is_named() {
         ("\"work 4ms\"", "[[\"work 4ms\"]]", "needs a text"),
         ("\"work 4ms\"", "[[[[[[[[[]]]]]]]]]", "nested too deeply"),
         ("format = 1", "title = \"\\u001b[2J\"", "control character"),
-        ("hot =", "\"\\u001b<b>\" =", "Part “\u{fffd}<b>”: A name has"),
+        ("hot =", "\"\\u001b<b>\" =", "Component “\u{fffd}<b>”: A name has"),
         ("hot =", "API =", "is taken"),
     ];
     changes_are_refused(EXAMPLE, &changes);
@@ -69,14 +77,14 @@ fn what_is_no_format_1_is_named() {
 fn numbers_keep_their_ranges() {
     let changes = [
         ("machines = 2", "machines = 201", "from 1 to 200"),
-        ("keys = 1000", "keys = 100_001", "from 1 to 100000"),
+        ("keys = 1000", "keys = '3B'", "divide them and the “entries”"),
         ("zipf = 0.8", "zipf = 3.1", "from 0 to 3"),
         ("followers = 20", "followers = 1000", "from 0 to 999"),
         ("followers = 20", "followers = 0", "needs “followers”"),
         ("5_000_000", "100_000_001", "“celebrity” must"),
         ("shards = 5 ", "shards = 1001 ", "from 1 to 1000"),
         ("limit 500/s", "limit 0/s", "“limit” must"),
-        ("limit 500/s", "limit 5/min", "a rate per second"),
+        ("limit 500/s", "limit 5/year", "at least 1/day"),
         ("delay 5s", "delay 61min", "at most 3600s"),
         ("at-once 3", "at-once 0", "“at-once” must"),
         ("each 2", "each 10001", "“each” must"),
@@ -118,11 +126,11 @@ fn things_must_fit_each_other() {
         ("write index to db", "only be read"),
         ("read index from кэш else db", "only results of an index"),
         ("write payment to кэш", "cannot hold"),
-        ("write new link to кэш", "needs a store"),
+        ("write new link to кэш", "needs a database"),
         ("write new seat to db", "is not for"),
         ("write new post to db", "is not for"),
         ("write new payment to bank", "new already"),
-        ("limit 5/s optional", "no option of “limit”"),
+        ("limit 5/s optional", "no option of a limit"),
         ("add views to db each 2", "“each” is for"),
         ("read post from db each shard", "“each shard” is for"),
         ("read feed from кэш each follower", "“each follower” is for"),
@@ -136,6 +144,10 @@ fn things_must_fit_each_other() {
         ("read link from кэш primary", "“primary” is for"),
         ("call api.find delay 1s", "“delay” is for"),
         ("call api.idle", "closes a cycle"),
+        ("call bank", "Only a service is called"),
+        ("call bank.pay", "Only a service is called"),
+        ("call api.find idempotent", "the step that has the effect"),
+        ("publish api.post via jobs", "write “send"),
     ] {
         let endpoint = format!("api.idle = [\"{step}\"]");
         changes_are_refused(EVERYTHING, &[("api.idle = []", &endpoint, words)]);
@@ -152,8 +164,8 @@ fn a_cycle_needs_a_queue_and_time() {
 #[test]
 fn a_design_past_a_limit_is_refused_at_once() {
     let lines = |count: usize, line: fn(usize) -> String| (0..count).map(line).collect::<String>();
-    let parts = lines(25, |at| format!("p{at}.kind = 'cache'\n"));
-    refused(&format!("[parts]\n{parts}"), 26, "at most 24 parts");
+    let parts = lines(33, |at| format!("p{at}.kind = 'cache'\n"));
+    refused(&format!("[parts]\n{parts}"), 34, "at most 32 components");
     let sets = lines(17, |at| format!("d{at}.keys = 1\n"));
     refused(&format!("[data]\n{sets}"), 18, "at most 16 data sets");
     let flows = lines(17, |at| format!("f{at}.rate = 1\n"));
@@ -173,13 +185,13 @@ fn regions_bytes_and_users_have_their_rules() {
         ("batch = 100", "region = \"eu\"", "must name the regions"),
         ("seconds = 60", "regions = [\"us\", \"US\"]", "“US” is taken"),
         ("sync = true", "homes = true", "needs region"),
-        ("sync = true", "bandwidth = \"100Mb/s\"", "must be a bandwidth"),
+        ("sync = true", "bandwidth = \"100Mb/s\"", "“100Mbit/s” for bits, or “100MB/s” for bytes"),
         ("zipf = 1.0", "size = 100", "a size with its unit"),
         ("zipf = 1.0", "links = 1", "so that a crawl ends"),
         ("work 4ms", "push link via hot", "need a gateway"),
-        ("work 4ms", "read link from db direct", "data in blobs"),
+        ("work 4ms", "read link from db direct", "data in object storage"),
         ("work 4ms", "poll tally.count every 1s", "a flow with “receives”"),
-        ("work 4ms", "limit 5/s perkey", "Did you mean “per-key”?"),
+        ("work 4ms", "limit 5/s per-kye", "Did you mean “per-key”?"),
         ("rate = 1000", "rate = 1, receives = \"link\"", "needs data with a deadline"),
         (
             "\"kill db",
@@ -210,11 +222,12 @@ fn operations_name_what_exists_and_fits() {
         ("throttle at 25s", "throttle at 25s for 1s", "has no end"),
         ("set api machines", "set db machines", "for a service"),
         ("restart db", "restart bank", "with machines"),
-        ("autoscale = 20", "autoscale = 1", "at least “machines”"),
+        ("autoscale = 20", "autoscale = 1", "at least its instances"),
         ("api.idle restart", "api.buy restart", "only work, call and read"),
+        ("autoscale = 20", "autoscale = '70%'", "is the most instances"),
         ("retries 500", "retries 1001", "from 0 to 1000"),
         ("1s to 60s", "60s to 1s", "no longer"),
-        ("home 3x", "home 1x", "from 2 to 1000"),
+        ("home 3x", "home 1x", "more than 1x"),
         ("after =", "afer =", "Did you mean “after”?"),
         ("\"saga\"", "\"\\u001b[2J\"", "control character"),
     ];
@@ -252,4 +265,56 @@ fn transactions_queues_and_load_balancers_have_their_rules() {
         ("deploy web", "kill region c", "must name the regions"),
     ];
     changes_are_refused(EVERYTHING, &changes);
+}
+
+/// The underlined words of all mistakes.
+fn underlined(text: &str) -> Vec<&str> {
+    let mistakes = Design::read_all(text).unwrap_err().into_iter();
+    mistakes
+        .map(|mistake| {
+            &text.lines().nth(mistake.line.unwrap() as usize - 1).unwrap()[mistake.columns]
+        })
+        .collect()
+}
+
+#[test]
+fn all_mistakes_are_underlined_at_once_and_none_that_only_follows() {
+    let changes = [
+        ("[parts]", "[compnents]", "compnents"),
+        ("machines = 3", "instances = 900", "instances = 900"),
+        ("threads", "treads", "treads"),
+        ("\"cache\"", "\"cahce\"", "cahce"),
+        ("\"2ms\"", "2 ms", "2 ms"),
+        ("keys = 100_000", "keys = 'lots'", "lots"),
+        ("via jobs", "via job", "job"),
+        ("write new", "wrte new", "wrte"),
+        ("\"api.open\"", "\"api.opne\"", "api.opne"),
+        ("adds = \"clicks\"", "adds = 'klicks'", "klicks"),
+        ("rate = 10,", "speed = 10,", "speed"),
+        ("kill db", "kill bd", "bd"),
+        ("\"99%\"", "0.99", "0.99"),
+    ];
+    let mut all = EXAMPLE.to_owned();
+    for (right, wrong, word) in changes {
+        assert_eq!(underlined(&EXAMPLE.replacen(right, wrong, 1)), [word]);
+        all = all.replacen(right, wrong, 1);
+    }
+    assert_eq!(underlined(&all), changes.map(|(.., word)| word));
+    assert_eq!(underlined(&EXAMPLE.replacen(" }", "", 1)).len(), 1);
+}
+
+#[test]
+fn data_sets_that_have_each_others_keys_are_refused() {
+    let text =
+        "data = { a.per = 'b', b.per = 'a' }\nflows.f = { rate = 1, reads = 'a', own = true }";
+    refused(text, 1, "a number of “keys”");
+}
+
+#[test]
+fn an_acceptance_needs_its_reason() {
+    for table in
+        ["accept = ['overload db']", "accept.'overload db' = true", "accept.'overload db' = ' '"]
+    {
+        refused(table, 1, "and a reason");
+    }
 }

@@ -1,8 +1,10 @@
 //! Files are read and written, also as people save and type them.
 
+mod layouts;
 mod mistakes;
 mod notes;
 mod prevention;
+mod quantities;
 
 use crate::schema::{Design, Kind, Part, Setting, Share, Step};
 use crate::values::{read_count, read_number, read_share, read_time, time_text};
@@ -45,6 +47,20 @@ fn other_spellings_give_the_same_design() {
         ("format = 1", ""),
         ("format = 1", "Format = \"1\""),
         ("[parts]", "[PARTS]"),
+        ("[parts]", "[components]"),
+        ("kind = \"store\"", "type = \"database\""),
+        ("machines = 3", "instances = 3"),
+        ("machines = 3", "replicas = 3"),
+        ("machines = 3", "replicaCount = 3"),
+        ("cores = 4", "cpu = \"4000m\""),
+        ("replicas = 1", "read_replicas = 1"),
+        ("sync = true", "replication = \"synchronous\""),
+        ("once retries 2", "with idempotency key and retry 2"),
+        ("link to db", "link into db"),
+        ("goals = { answered = \"99%\"", "slos = { availability = 99"),
+        ("rate = 1000", "rate = \"(50k + 10k)/min\""),
+        ("100_000", "\"100,000 rows\""),
+        ("at 20s for 10s", "at 0m 20s for (1m - 50s)"),
         ("kind = \"cache\"", "Kind = \"Cache\""),
         ("machines = 3", "machines = \"3\""),
         ("machines = 3", "machines = 3.0"),
@@ -99,13 +115,13 @@ fn numbers_are_read_exactly_or_not_at_all() {
     assert_eq!(read_count("1e30"), Ok(u32::MAX));
     assert_eq!(read_share("99.9999%"), Ok(Share(999_999)));
     assert_eq!(read_time("0"), Ok(Span::ZERO));
-    for text in ["", "-1", "1.5", "1,000", "1 000", "nan", "inf", "1e", ".", "0x10"] {
+    for text in ["", "-1", "1.5", "nan", "inf", "1e", ".", "0x10"] {
         assert!(read_count(text).is_err(), "{text}");
     }
-    for text in ["0.99", "1", "101%", "99.99999%", "99,9%"] {
+    for text in ["0.99", "1", "101%", "99.99999%"] {
         assert!(read_share(text).is_err(), "{text}");
     }
-    for text in ["100", "1m", "1,5s", "-1s", "ms"] {
+    for text in ["100", "-1s", "ms"] {
         assert!(read_time(text).is_err(), "{text}");
     }
     for micros in [0, 1, 999, 1_000, 1_001, 999_999, 1_000_001, 3_599_999_999] {
@@ -118,10 +134,10 @@ fn a_design_without_a_file_is_told_the_place_of_its_mistake() {
     let mut design = Design::read(EXAMPLE).unwrap();
     assert_eq!(design.validate(), Ok(()));
     design.parts[3] = Part::new("dbs", Kind::Store);
-    let expected = "Step 2 of “api.open”: There is no part “db”. Did you mean “dbs”?";
+    let expected = "Step 2 of “api.open”: There is no component “db”. Did you mean “dbs”?";
     assert_eq!(design.validate().unwrap_err().to_string(), expected);
     design.parts[0].set(Setting::Machines, 0);
-    let expected = "Part “api”: “machines” must be from 1 to 200.";
+    let expected = "Component “api”: “machines” must be from 1 to 200.";
     assert_eq!(design.validate().unwrap_err().to_string(), expected);
 }
 

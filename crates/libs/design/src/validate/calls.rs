@@ -1,7 +1,9 @@
 //! The graph of calls and sends: its cycles, and the events that a request causes in it.
 
 use crate::mistake::{Flaw, Place};
-use crate::schema::{Address, Design, EVENTS_A_SECOND_MAX, Each, Flow, Keys, Step, Verb};
+use crate::schema::{
+    Address, DENSE_KEYS, Design, EVENTS_A_SECOND_MAX, Each, Flow, Keys, Step, Verb,
+};
 use kernel::Span;
 
 const EVENTS_A_REQUEST_MAX: f64 = 1e6;
@@ -36,7 +38,7 @@ impl Design {
         flow.rate * self.events_a_request(flow.to.as_ref(), flow) / (1.0 - links) + polls
     }
 
-    pub(super) fn check_calls(&self) -> Result<(), Flaw> {
+    pub(super) fn check_cycles(&self) -> Result<(), Flaw> {
         if let Some(place) = self.cycle(false) {
             let rule = "This call closes a cycle. A cycle must pass a queue: use “send”.";
             return Err(place.flaw("", rule.to_owned()));
@@ -45,14 +47,23 @@ impl Design {
             let rule = "This step closes a cycle, so “network” must be more than 0s.";
             place.demand("", self.run.network > Span::ZERO, rule)?;
         }
+        Ok(())
+    }
+
+    pub(super) fn check_events(&self) -> Result<(), Flaw> {
         let mut events = 0.0;
         for (at, flow) in self.flows.iter().enumerate() {
             let (place, of_one) = (Place::Flow(at), self.events_a_request(flow.to.as_ref(), flow));
             let rule = "One request would cause more than a million events. Repeat fewer steps.";
             place.demand("", of_one <= EVENTS_A_REQUEST_MAX, rule)?;
             events += self.events_of(flow);
-            let rule = "The flows would cause more than a million events a second. Lower “rate”.";
-            place.demand("rate", events <= EVENTS_A_SECOND_MAX as f64, rule)?;
+            if events > EVENTS_A_SECOND_MAX as f64 {
+                let factor = (self.events_a_second() / EVENTS_A_SECOND_MAX as f64).ceil() as u64;
+                let rule = format!(
+                    "The flows would cause more than a million events a second. Write one cell of the system: divide each “rate”, and the instances and shards, by {factor} or more. A hot key then gets less than its real load."
+                );
+                return Err(place.flaw("rate", rule));
+            }
         }
         Ok(())
     }
@@ -132,7 +143,7 @@ impl Design {
             (Some(Each::Times(times)), _) => times,
             (Some(Each::Shard), Some(Keys::Shards(shards))) => *shards,
             (Some(Each::Follower), Some(Keys::Counted { count, .. })) if flow.is_celebrity => {
-                *count
+                (*count).min(DENSE_KEYS)
             }
             (Some(Each::Follower | Each::Followee), Some(Keys::Counted { followers, .. })) => {
                 *followers

@@ -1,7 +1,9 @@
 //! The rules for clients that do more than send one request: they transfer bytes, stay online, or start a crawl.
 
 use crate::mistake::{Flaw, Place};
-use crate::schema::{DataSet, Design, Endpoint, Flow, Keys, Kind, Options, Setting, Verb};
+use crate::schema::{
+    DENSE_KEYS, DataSet, Design, Endpoint, Flow, Keys, Kind, Options, Setting, Verb,
+};
 use crate::values::check_setting;
 use kernel::Span;
 
@@ -21,7 +23,8 @@ impl Design {
         match &data.keys {
             _ if data.is_unique => None,
             Keys::Counted { count, celebrity: 0, .. } => Some(*count),
-            Keys::Per(root) => self.plain_keys(self.data_set(root)?),
+            Keys::Per(root) => self
+                .plain_keys(self.data_set(root).filter(|root| !matches!(root.keys, Keys::Per(_)))?),
             _ => None,
         }
     }
@@ -59,7 +62,10 @@ impl Design {
             let alike = self.flows.iter().filter(|it| it.receives.as_ref() == Some(name));
             let rule =
                 "“rate” times “stays” users are online. Their data needs more “keys” than that.";
-            place.demand(key, alike.map(Flow::online).sum::<f64>() < keys.into(), rule)?;
+            let online: f64 = alike.map(Flow::online).sum();
+            place.demand(key, online < keys.into(), rule)?;
+            let rule = "“rate” times “stays” users are online, and they must be fewer than 100,000. Write one cell of the system: divide the rates and the instances by the same factor.";
+            place.demand(key, online < DENSE_KEYS.into(), rule)?;
         }
         let users = flow.data().next().and_then(|name| self.plain_keys(self.data_set(name)?));
         let has_users = users.is_some_and(|count| count as usize >= self.run.regions.len());

@@ -10,11 +10,11 @@ mod steps;
 
 use crate::mistake::{Flaw, Mistake, Place, is_control, quoted};
 use crate::schema::{
-    ACTIONS_MAX, DATA_MAX, DataSet, Design, FLOWS_MAX, Flow, KEYS_MAX, Keys, Kind,
-    NOTE_LETTERS_MAX, NOTES_MAX, Need, PARTS_MAX, Part, Product, RETRIES_MAX, SECONDS_MAX,
-    STEPS_MAX, Setting, Share,
+    ACTIONS_MAX, DATA_MAX, DataSet, Design, FLOWS_MAX, Flow, KEYS_MAX, Keys, Kind, LIFETIME_MAX,
+    NOTE_LETTERS_MAX, NOTES_MAX, Need, PARTS_MAX, Part, Product, RETRIES_MAX, RateLimit,
+    SECONDS_MAX, STEPS_MAX, Setting, Share,
 };
-use crate::values::check_setting;
+use crate::values::{AN_HOUR, check_setting};
 use kernel::Span;
 use std::ops::RangeInclusive;
 
@@ -22,6 +22,7 @@ const ENDPOINTS_MAX: usize = 100;
 
 const TITLE_MAX: usize = 200;
 const ABOUT_MAX: usize = 4_000;
+const REASON_MAX: usize = 500;
 const SIZE_MAX: u64 = 10_000_000_000;
 
 impl Place {
@@ -54,7 +55,17 @@ impl Place {
         if time <= Some(Span::secs(SECONDS_MAX.into())) {
             return Ok(());
         }
-        Err(self.flaw(key, format!("“{key}” must be at most {SECONDS_MAX}s.")))
+        Err(self.flaw(key, format!("“{key}” must be at most {SECONDS_MAX}s. {AN_HOUR}")))
+    }
+
+    pub(super) fn limit(self, limit: RateLimit, most: RateLimit) -> Result<(), Flaw> {
+        if (1..=most.0).contains(&limit.0) {
+            return Ok(());
+        }
+        Err(self.flaw(
+            "limit",
+            format!("“limit” must be from 1/day to {most}. Leave it out for any rate."),
+        ))
     }
 
     pub(super) fn backoff(self, base: Option<Span>, cap: Option<Span>) -> Result<(), Flaw> {
@@ -72,24 +83,26 @@ impl Place {
     }
 }
 
-/// Checks the names of a list: not too many, each allowed, and no two alike.
+/// Takes the result of a check, so that the next can follow in any case.
+type Note<'a> = &'a mut dyn FnMut(Result<(), Flaw>);
+
+/// Checks the names of a list: each allowed, and no two alike.
 fn check_names(
-    what: &str,
-    most: usize,
     place: fn(usize) -> Place,
     names: &mut dyn Iterator<Item = (&str, &String)>,
-) -> Result<(), Flaw> {
+    note: Note<'_>,
+) {
     let mut seen = Vec::new();
     for (at, (owner, name)) in names.enumerate() {
-        if at == most {
-            return Err(place(at).flaw("", format!("A design has at most {most} {what}.")));
-        }
-        names::check(name).map_err(|why| place(at).flaw("", why))?;
+        note(names::check(name).map_err(|why| place(at).flaw("", why)));
         let name = (owner, name.to_lowercase());
-        place(at).demand("", !seen.contains(&name), "The name is taken, in some letter case.")?;
+        note(place(at).demand(
+            "",
+            !seen.contains(&name),
+            "The name is taken, in some letter case.",
+        ));
         seen.push(name);
     }
-    Ok(())
 }
 
 fn check_part(place: Place, part: &Part) -> Result<(), Flaw> {
@@ -124,42 +137,96 @@ impl DataSet {
 impl Design {
     /// Whether the design can be simulated. The message of a mistake names its place.
     pub fn validate(&self) -> Result<(), Mistake> {
-        self.first_flaw().map_err(|flaw| Mistake { line: None, message: flaw.sentence(self) })
+        self.first_flaw().map_err(|flaw| Mistake::new(flaw.sentence(self)))
     }
 
     pub(super) fn first_flaw(&self) -> Result<(), Flaw> {
-        self.check_texts()?;
-        let mut parts = self.parts.iter().map(|it| ("", &it.name));
-        check_names("parts", PARTS_MAX, Place::Part, &mut parts)?;
-        let mut sets = self.data.iter().map(|it| ("", &it.name));
-        check_names("data sets", DATA_MAX, Place::Data, &mut sets)?;
-        let addresses = self.endpoints.iter().map(|it| &it.address);
-        let mut endpoints = addresses.map(|it| (it.service.as_str(), &it.name));
-        check_names("endpoints", ENDPOINTS_MAX, Place::Endpoint, &mut endpoints)?;
-        let mut flows = self.flows.iter().map(|it| ("", &it.name));
-        check_names("flows", FLOWS_MAX, Place::Flow, &mut flows)?;
+        self.flaws().into_iter().next().map_or(Ok(()), Err)
+    }
+
+    /// The broken rules. Each check may meet a design that has failed others, but none that is too large.
+    pub(super) fn flaws(&self) -> Vec<Flaw> {
+        if let Err(flaw) = self.check_sizes() {
+            return vec![flaw];
+        }
+        let mut flaws = Vec::new();
+        let note: Note<'_> = &mut |result| flaws.extend(result.err());
+        note(self.check_texts());
+        check_names(Place::Part, &mut self.parts.iter().map(|it| ("", &it.name)), note);
+        check_names(Place::Data, &mut self.data.iter().map(|it| ("", &it.name)), note);
+        check_names(
+            Place::Endpoint,
+            &mut self.endpoints.iter().map(|it| (it.address.service.as_str(), &it.address.name)),
+            note,
+        );
+        check_names(Place::Flow, &mut self.flows.iter().map(|it| ("", &it.name)), note);
         for (at, part) in self.parts.iter().enumerate() {
-            check_part(Place::Part(at), part)?;
+            note(check_part(Place::Part(at), part));
         }
         for (at, data) in self.data.iter().enumerate() {
-            self.check_data(Place::Data(at), data)?;
+            note(self.check_data(Place::Data(at), data));
         }
-        self.check_regions()?;
-        self.check_queues()?;
-        self.check_endpoints()?;
+        self.check_regions(note);
+        self.check_queues(note);
+        self.check_endpoints(note);
         for (at, flow) in self.flows.iter().enumerate() {
-            self.check_flow(Place::Flow(at), flow)?;
-            self.check_clients(Place::Flow(at), flow)?;
+            self.check_flow(Place::Flow(at), flow, note);
+            note(self.check_clients(Place::Flow(at), flow));
         }
-        check_names(
-            "actions",
-            ACTIONS_MAX,
-            Place::Action,
-            &mut self.actions.iter().map(|it| ("", &it.name)),
+        check_names(Place::Action, &mut self.actions.iter().map(|it| ("", &it.name)), note);
+        self.check_operations(note);
+        note(self.check_run());
+        self.check_faults(note);
+        note(self.check_cycles());
+        if flaws.is_empty() {
+            flaws.extend(self.check_events().err());
+        }
+        flaws
+    }
+
+    fn check_sizes(&self) -> Result<(), Flaw> {
+        let at_most = |place: fn(usize) -> Place, count: usize, most: usize, what: &str| match count
+            <= most
+        {
+            true => Ok(()),
+            false => Err(place(most).flaw("", format!("A design has at most {most} {what}"))),
+        };
+        at_most(
+            Place::Part,
+            self.parts.len(),
+            PARTS_MAX,
+            "components. Write a file for each team’s part, with what it calls as a “third-party”.",
         )?;
-        self.check_operations()?;
-        self.check_run()?;
-        self.check_calls()
+        at_most(
+            Place::Data,
+            self.data.len(),
+            DATA_MAX,
+            "data sets. Write one for the tables that are read and written together.",
+        )?;
+        at_most(
+            Place::Endpoint,
+            self.endpoints.len(),
+            ENDPOINTS_MAX,
+            "endpoints. Write one for those that take the same steps.",
+        )?;
+        at_most(
+            Place::Flow,
+            self.flows.len(),
+            FLOWS_MAX,
+            "flows. Write one for similar requests, with the sum of their rates.",
+        )?;
+        at_most(Place::Action, self.actions.len(), ACTIONS_MAX, "actions.")?;
+        let mut count = 0;
+        for (at, endpoint) in self.endpoints.iter().enumerate() {
+            count += endpoint.stages.iter().map(Vec::len).sum::<usize>();
+            if count > STEPS_MAX {
+                let rule = format!(
+                    "A design has at most {STEPS_MAX} steps. Write repeated ones as one, with “each 10”."
+                );
+                return Err(Place::Endpoint(at).flaw("", rule));
+            }
+        }
+        Ok(())
     }
 
     fn check_texts(&self) -> Result<(), Flaw> {
@@ -175,6 +242,12 @@ impl Design {
             place.demand("text", !note.text.trim().is_empty(), "It needs a “text”.")?;
             place.text("text", &note.text, NOTE_LETTERS_MAX)?;
         }
+        for (at, accepted) in self.accepted.iter().enumerate() {
+            let place = Place::Acceptance(at);
+            place.text("id", &accepted.id, TITLE_MAX)?;
+            place.demand("", !accepted.id.contains('\n'), "An id is one line.")?;
+            place.text("reason", &accepted.reason, REASON_MAX)?;
+        }
         Place::Top.demand("title", !self.title.contains('\n'), "“title” must be one line.")?;
         let brief = self.brief.as_deref().map_or(Ok(()), names::check);
         brief.map_err(|why| Place::Top.flaw("brief", why))
@@ -187,8 +260,12 @@ impl Design {
             !is_keyword,
             "“new” is a word of the step “write”. Choose another name.",
         )?;
-        place.time("fresh", Some(data.fresh))?;
-        place.demand("size", data.size <= SIZE_MAX, "“size” must be at most 10GB.")?;
+        place.demand("fresh", data.fresh <= LIFETIME_MAX, "“fresh” must be at most 10 years.")?;
+        place.demand(
+            "size",
+            data.size <= SIZE_MAX,
+            "“size” must be at most 10GB. It is the size of one record.",
+        )?;
         let rule = "“links” must be from 0 to 0.95, so that a crawl ends.";
         place.demand("links", (0.0..=0.95).contains(&data.links), rule)?;
         place.demand(
@@ -199,7 +276,8 @@ impl Design {
         let source = |key, name| self.known_data(name).map_err(|why| place.flaw(key, why));
         match &data.keys {
             &Keys::Counted { count, zipf, followers, celebrity } => {
-                place.count("keys", count, 1..=KEYS_MAX)?;
+                let rule = "“keys” must be from 1 to 2 billion. For more, divide them and the “entries” of their cache by the same factor.";
+                place.demand("keys", (1..=KEYS_MAX).contains(&count), rule)?;
                 place.demand("zipf", (0.0..=3.0).contains(&zipf), "“zipf” must be from 0 to 3.")?;
                 place.count("followers", followers, 0..=(count - 1).min(1_000))?;
                 place.count("celebrity", celebrity, 0..=100_000_000)?;
@@ -219,46 +297,74 @@ impl Design {
         }
     }
 
-    fn check_endpoints(&self) -> Result<(), Flaw> {
-        let mut count = 0;
+    fn check_endpoints(&self, note: Note<'_>) {
         for (at, endpoint) in self.endpoints.iter().enumerate() {
-            let (place, service) = (Place::Endpoint(at), &endpoint.address.service);
-            self.known_part(service, &[Kind::Service], "Only a service has endpoints.")
-                .map_err(|why| place.flaw("", why))?;
+            let place = Place::Endpoint(at);
+            let service = self.known_part(
+                &endpoint.address.service,
+                &[Kind::Service],
+                "Only a service has endpoints.",
+            );
+            note(service.map(drop).map_err(|why| place.flaw("", why)));
             let is_filled = endpoint.stages.iter().all(|stage| !stage.is_empty());
-            place.demand("", is_filled, "A list of parallel steps is empty.")?;
-            count += endpoint.stages.iter().map(Vec::len).sum::<usize>();
-            if count > STEPS_MAX {
-                return Err(place.flaw("", format!("A design has at most {STEPS_MAX} steps.")));
-            }
-        }
-        for (at, endpoint) in self.endpoints.iter().enumerate() {
+            note(place.demand("", is_filled, "A list of parallel steps is empty."));
+            let mut are_valid = true;
             for (position, step) in endpoint.stages.iter().flatten().enumerate() {
-                self.check_step(Place::Step(at, position), step)?;
+                note(
+                    self.check_step(Place::Step(at, position), step)
+                        .inspect_err(|_| are_valid = false),
+                );
             }
-            self.check_order(at, endpoint)?;
-            self.check_client_steps(at, endpoint)?;
+            if are_valid {
+                note(
+                    self.check_order(at, endpoint)
+                        .and_then(|()| self.check_client_steps(at, endpoint)),
+                );
+            }
         }
-        Ok(())
     }
 
-    fn check_flow(&self, place: Place, flow: &Flow) -> Result<(), Flaw> {
+    fn check_flow(&self, place: Place, flow: &Flow, note: Note<'_>) {
         if let Some(to) = &flow.to {
-            self.known_endpoint(to).map_err(|why| place.flaw("to", why))?;
+            note(self.known_endpoint(to).map_err(|why| place.flaw("to", why)));
         }
-        let rule = "“rate” must be at least 0.000001 requests a second.";
-        place.demand("rate", flow.rate >= 1e-6, rule)?;
+        let rule = "“rate” must be at least 0.000001 requests a second, such as rate = \"5/min\".";
+        note(place.demand("rate", flow.rate >= 1e-6, rule));
         for (key, names) in [("reads", &flow.reads), ("writes", &flow.writes), ("adds", &flow.adds)]
         {
-            for (at, name) in names.iter().enumerate() {
-                let data = self.known_data(name).map_err(|why| place.flaw(key, why))?;
-                if names[..at].contains(name) {
-                    return Err(place.flaw(key, format!("“{key}” has {} twice.", quoted(name))));
-                }
-                let is_possible = key == "reads" || !matches!(data.keys, Keys::Shards(_));
-                place.demand(key, is_possible, "Data with “shards” can only be read.")?;
+            for (at, name) in names.iter().enumerate().take(DATA_MAX + 1) {
+                note(self.known_data(name).map_err(|why| place.flaw(key, why)).and_then(|data| {
+                    if names[..at].contains(name) {
+                        return Err(place.flaw(key, format!("“{key}” has {} twice.", quoted(name))));
+                    }
+                    let is_possible = key == "reads" || !matches!(data.keys, Keys::Shards(_));
+                    place.demand(key, is_possible, "Data with “shards” can only be read.")
+                }));
             }
         }
+        if flow.data().count() <= 3 * DATA_MAX + 2
+            && flow.data().all(|name| self.data_set(name).is_some())
+        {
+            note(self.check_promises(place, flow));
+        }
+        note(place.demand("coverage", flow.coverage <= Share::ALL, "“coverage” is at most 100%."));
+        note(place.time("work", Some(flow.work)));
+        note(place.wait("timeout", Some(flow.timeout)));
+        note(place.count("retries", flow.retries.into(), 0..=RETRIES_MAX));
+        note(place.backoff(flow.backoff, flow.backoff_cap));
+        note(place.demand(
+            "answered",
+            flow.answered <= Some(Share::ALL),
+            "“answered” is at most 100%.",
+        ));
+        note(
+            flow.limit.map_or(Ok(()), |limit| place.limit(limit, RateLimit::per_second(1_000_000))),
+        );
+        note(place.time("lag", flow.lag));
+        note(place.time("p99", flow.p99));
+    }
+
+    fn check_promises(&self, place: Place, flow: &Flow) -> Result<(), Flaw> {
         let possible = self.possible_needs(flow);
         for (at, need) in flow.needs.iter().enumerate() {
             if !possible.contains(need) {
@@ -286,20 +392,7 @@ impl Design {
         let mut written = flow.writes.iter().filter_map(|name| self.data_set(name));
         let is_possible = !flow.is_celebrity || written.any(|data| data.audience().1 > 0);
         let rule = "“celebrity” needs a flow that “writes” data with a “celebrity”.";
-        place.demand("celebrity", is_possible, rule)?;
-        place.demand("coverage", flow.coverage <= Share::ALL, "“coverage” is at most 100%.")?;
-        place.time("work", Some(flow.work))?;
-        place.wait("timeout", Some(flow.timeout))?;
-        place.count("retries", flow.retries.into(), 0..=RETRIES_MAX)?;
-        place.backoff(flow.backoff, flow.backoff_cap)?;
-        place.demand(
-            "answered",
-            flow.answered <= Some(Share::ALL),
-            "“answered” is at most 100%.",
-        )?;
-        place.count("limit", flow.limit.unwrap_or(1), 1..=1_000_000)?;
-        place.time("lag", flow.lag)?;
-        place.time("p99", flow.p99)
+        place.demand("celebrity", is_possible, rule)
     }
 
     fn check_run(&self) -> Result<(), Flaw> {
@@ -313,6 +406,6 @@ impl Design {
         for name in &run.ignored {
             self.known_data(name).map_err(|why| place.flaw("ignore", why))?;
         }
-        self.check_faults()
+        Ok(())
     }
 }

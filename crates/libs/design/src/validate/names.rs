@@ -1,9 +1,10 @@
 //! Names: which ones are allowed, what they refer to, and their one spelling.
 
-use crate::mistake::{quoted, unknown};
+use crate::mistake::{ONLY_SERVICES, quoted, unknown};
 use crate::schema::{
     ANY_REGION, Address, DataSet, Design, Keys, Kind, Location, Need, Part, Subject, Verb, Victim,
 };
+use crate::vocabulary::usual;
 
 const LETTERS_MAX: usize = 24;
 
@@ -136,12 +137,12 @@ impl Design {
     ) -> Result<&Part, String> {
         let Some(part) = self.part(name) else {
             let known: Vec<&str> = self.parts.iter().map(|part| part.name.as_str()).collect();
-            return Err(unknown("part", name, &known));
+            return Err(unknown("component", name, &known));
         };
         if kinds.contains(&part.kind) {
             return Ok(part);
         }
-        Err(format!("{} is of the kind “{}”. {rule}", quoted(name), part.kind.name()))
+        Err(format!("{} is of the kind “{}”. {rule}", quoted(name), usual(part.kind.name())))
     }
 
     pub(super) fn known_data(&self, name: &str) -> Result<&DataSet, String> {
@@ -154,6 +155,9 @@ impl Design {
     pub(super) fn known_endpoint(&self, address: &Address) -> Result<(), String> {
         if self.endpoint(address).is_some() {
             return Ok(());
+        }
+        if self.part(&address.service).is_some() {
+            self.known_part(&address.service, &[Kind::Service], ONLY_SERVICES)?;
         }
         let known: Vec<String> = self.endpoints.iter().map(|it| it.address.to_string()).collect();
         let known: Vec<&str> = known.iter().map(String::as_str).collect();

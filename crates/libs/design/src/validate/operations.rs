@@ -1,9 +1,10 @@
 //! The rules of what happens to a running system: faults, actions, probes and autoscalers.
 
+use super::Note;
 use crate::mistake::{Flaw, Place, unknown};
 use crate::schema::{
-    Action, Command, Design, Effect, Fault, Kind, Location, Part, RETRIES_MAX, Reach, Setting,
-    Subject, Verb, Victim,
+    Action, Command, Design, Effect, Factor, Fault, Kind, Location, Part, RETRIES_MAX, Reach,
+    Setting, Subject, Verb, Victim,
 };
 use crate::values::check_setting;
 
@@ -15,30 +16,30 @@ fn known<'a>(what: &str, name: &str, names: impl Iterator<Item = &'a str>) -> Re
 }
 
 impl Design {
-    pub(super) fn check_operations(&self) -> Result<(), Flaw> {
+    pub(super) fn check_operations(&self, note: Note<'_>) {
         for (at, part) in self.parts.iter().enumerate() {
             let (place, most) = (Place::Part(at), part.get(Setting::Autoscale));
-            place.demand(
+            note(place.demand(
                 "autoscale",
                 most == 0 || most >= part.machines(),
-                "“autoscale” must be at least “machines”.",
-            )?;
-            place.demand(
+                "“autoscale” must be at least its instances.",
+            ));
+            note(place.demand(
                 "autoscale",
                 most == 0 || part.location != Location::Each,
                 "“autoscale” is for a service in one region.",
-            )?;
-            place.demand(
+            ));
+            note(place.demand(
                 "min-machines",
                 part.get(Setting::MinMachines) <= most.max(1),
                 "“min-machines” needs an “autoscale” of at least that size.",
-            )?;
-            self.check_probe(place, part)?;
+            ));
+            note(self.check_probe(place, part));
         }
         self.actions
             .iter()
             .enumerate()
-            .try_for_each(|(at, it)| self.check_action(Place::Action(at), it))
+            .for_each(|(at, it)| note(self.check_action(Place::Action(at), it)));
     }
 
     /// A probe promises nothing, so the observer could not judge its writes.
@@ -90,17 +91,17 @@ impl Design {
                 matches!(action.subject, Subject::Flow(_)),
                 "“admit” needs a flow.",
             ),
-            Command::Mend | Command::Pause => needs(|_| true, "This action needs a part."),
+            Command::Mend | Command::Pause => needs(|_| true, "This action needs a component."),
             Command::Restart => {
-                needs(|it| !it.kind.is_managed(), "Only a part with machines can restart.")
+                needs(|it| !it.kind.is_managed(), "Only a component with machines can restart.")
             }
             Command::Machines(count) => needs(
                 |it| it.kind == Kind::Service && it.location != Location::Each,
-                "“machines” can be set for a service in one region.",
+                "“instances” can be set for a service in one region.",
             )
             .and(within(Setting::Machines, count)),
             Command::Cores(count) => {
-                needs(|it| it.kind == Kind::Store, "“cores” can be set for a store.")
+                needs(|it| it.kind == Kind::Store, "“cores” can be set for a database.")
                     .and(within(Setting::Cores, count))
             }
             Command::ProbeOff | Command::AutoscaleOff => {
@@ -114,28 +115,31 @@ impl Design {
         }
     }
 
-    pub(super) fn check_faults(&self) -> Result<(), Flaw> {
+    pub(super) fn check_faults(&self, note: Note<'_>) {
         let faults = &self.run.faults;
         if faults.len() > FAULTS_MAX {
-            return Err(
+            return note(Err(
                 Place::Run.flaw("faults", format!("A run has at most {FAULTS_MAX} faults."))
-            );
+            ));
         }
         for (at, fault) in faults.iter().enumerate() {
-            self.check_fault(Place::Fault(at), fault)?;
+            note(self.check_fault(Place::Fault(at), fault));
             let is_alone = !faults[..at].iter().any(|other| self.collide(fault, other));
-            Place::Fault(at).demand(
+            note(Place::Fault(at).demand(
                 "",
                 is_alone,
                 "An earlier fault does the same there at that time.",
-            )?;
+            ));
         }
-        Ok(())
     }
 
     /// Whether two faults do the same to one thing at one time, so that one would end the other.
     fn collide(&self, one: &Fault, other: &Fault) -> bool {
-        let is_before = |a: &Fault, b: &Fault| a.lasts.is_some_and(|lasts| a.at + lasts <= b.at);
+        let is_before = |a: &Fault, b: &Fault| {
+            a.lasts.is_some_and(|lasts| {
+                a.at.as_micros().saturating_add(lasts.as_micros()) <= b.at.as_micros()
+            })
+        };
         let is_same = match one.effect {
             Effect::Kill => matches!(one.victim, Victim::Region(_)) && one.victim == other.victim,
             Effect::Do | Effect::Deploy => false,
@@ -179,15 +183,19 @@ impl Design {
             }
         };
         match (fault.effect, kind.map_err(|why| place.flaw("", why))?) {
-            (Effect::Slow(factor) | Effect::Surge(factor), _) => {
-                place.count(fault.effect.verb(), factor, 2..=1_000)
-            }
+            (Effect::Slow(factor) | Effect::Surge(factor), _) => place.demand(
+                "",
+                factor > Factor::ONE && factor <= Factor::whole(1_000),
+                "The factor must be more than 1x, and at most 1000x.",
+            ),
             (Effect::Kill, Some(Kind::Outside)) => {
-                Err(place.flaw("", "An outside provider has no machine to kill.".into()))
+                Err(place.flaw("", "A third-party API has no machine to kill.".into()))
             }
-            (Effect::Kill, kind) => {
-                place.demand("", kind != Some(Kind::Blobs), "Blobs have no machine to kill.")
-            }
+            (Effect::Kill, kind) => place.demand(
+                "",
+                kind != Some(Kind::Blobs),
+                "Object storage has no machine to kill.",
+            ),
             (Effect::Do, _) => {
                 place.demand("", fault.lasts.is_none(), "An action has no end. Undo it by another.")
             }

@@ -2,8 +2,8 @@
 
 use crate::mistake::{Flaw, Place, quoted};
 use crate::schema::{
-    Argument, DataSet, Design, Each, Endpoint, Excess, Keys, Kind, Options, Part, Share, Spread,
-    Step, StepOption, Verb,
+    Argument, DataSet, Design, Each, Endpoint, Excess, Keys, Kind, Options, Part, RateLimit, Share,
+    Spread, Step, StepOption, Verb,
 };
 use kernel::Span;
 
@@ -84,18 +84,18 @@ impl Design {
                 self.known_part(
                     home,
                     &Kind::HOMES,
-                    "“else” needs a store, blobs or an outside provider.",
+                    "“else” needs a database, object storage or a third-party API.",
                 )
             }
             Verb::Read { from: part, .. } | Verb::Write { to: part, .. } => self.known_part(
                 part,
                 &HOLDERS,
-                "Data is in a store, a cache, blobs or an outside provider.",
+                "Data is in a database, a cache, object storage or a third-party API.",
             ),
             Verb::Add { to, .. } => self.known_part(
                 to,
                 &COUNTER_HOMES,
-                "“add” needs a store, a cache or an outside provider.",
+                "“add” needs a database, a cache or a third-party API.",
             ),
             Verb::Drop { from, .. } => {
                 self.known_part(from, &[Kind::Cache], "“drop” needs a cache.")
@@ -118,7 +118,7 @@ impl Design {
         if let Some(home) = self.home(&data.name).filter(|home| is_home && home.name != part.name) {
             let (data, home) = (quoted(&data.name), quoted(&home.name));
             return Err(format!(
-                "Another step has {data} in {home}. A data set has one home: add a second data set for this part."
+                "Another step has {data} in {home}. A data set has one home: add a second data set for this component."
             ));
         }
         let is_cached = !is_home || matches!(verb, Verb::Read { or_else: Some(_), .. });
@@ -131,11 +131,11 @@ impl Design {
         first_broken(&[
             (
                 is_index && !matches!(verb, Verb::Read { .. }),
-                "Data with “shards” can only be read. Write to a second data set in the same store.",
+                "Data with “shards” can only be read. Write to a second data set in the same database.",
             ),
             (
                 part.kind == Kind::Blobs && data.size == 0,
-                "Data in blobs needs a “size”, such as \"100MB\".",
+                "Data in object storage needs a “size”, such as \"100MB\".",
             ),
             (
                 is_index && is_cached && !(is_home && options.each == Some(Each::Shard)),
@@ -151,12 +151,12 @@ impl Design {
             ),
             (
                 is_insert && !is_home,
-                "“write new” needs a store or an outside provider. For a copy in a cache, leave out “new”.",
+                "“write new” needs a database or a third-party API. For a copy in a cache, leave out “new”.",
             ),
             (is_insert && data.keys == Keys::New, "These keys are new already. Leave out “new”."),
             (
                 is_insert && !is_plain,
-                "“write new” is not for data with “unique”, “fresh”, “followers”, “shards” or “of”.",
+                "“write new” is not for data with “unique”, “fresh”, “followers”, “shards” or “of”. Leave out “new”.",
             ),
         ])
     }
@@ -170,8 +170,19 @@ fn check_numbers(place: Place, Step { verb, options }: &Step) -> Result<(), Flaw
                 place.time("spread", Some(deviation))?;
             }
         }
-        Verb::Limit { rate, excess, .. } => {
-            place.count("limit", rate, 1..=100_000)?;
+        Verb::Limit { rate, burst, excess, .. } => {
+            place.limit(rate, RateLimit::MAX)?;
+            place.count("burst", burst.unwrap_or(1), 1..=100_000)?;
+            place.demand(
+                "",
+                burst.is_none() || excess != Excess::Wait,
+                "A limit with “wait” lets no burst through. Leave out “burst”.",
+            )?;
+            place.demand(
+                "",
+                rate.rate() >= 1.0 / 60.0 || excess != Excess::Wait,
+                "A limit with “wait” is at least 1/min. Write “requeue 1m” in its place.",
+            )?;
             if let Excess::Requeue(delay) = excess {
                 place.wait("requeue", Some(delay))?;
             }
@@ -218,7 +229,7 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
         ),
         (
             options.is_direct && kind != Some(Kind::Blobs),
-            "“direct” is for a “read” or “write” of data in blobs.",
+            "“direct” is for a “read” or “write” of data in object storage.",
         ),
         (each(Each::Link) && !is_send, "“each link” is for “send”."),
         (
@@ -245,24 +256,34 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
         ),
         (options.at_once.is_some() && options.each.is_none(), "“at-once” needs “each”."),
         (
-            options.is_once && (!(is_write || is_add) || kind == Some(Kind::Cache)),
-            "“once” is for a “write” or “add” to a store or an outside provider. A cache keeps no idempotency keys: leave it out.",
+            options.is_once && !(is_write || is_add),
+            "An idempotency key (“once”) is for a “write” or “add”. Put it on the step that has the effect.",
+        ),
+        (
+            options.is_once && kind == Some(Kind::Cache),
+            "“once” is for a database or a third-party API. A cache keeps no idempotency keys: leave it out.",
         ),
         (
             options.is_if_free
                 && !(is_write && (is_store || kind == Some(Kind::Cache)) && is_unique),
-            "“if-free” is for a “write” of “unique” data to a store or a cache.",
+            "“if-free” is for a “write” of “unique” data to a database or a cache.",
         ),
         (
             options.has_side_effect
                 && !(is_write && kind == Some(Kind::Outside) && options.each.is_none()),
             "“side-effect” is for one “write” to a third-party API.",
         ),
-        (options.split.is_some() && !(is_add && is_store), "“split” is for an “add” to a store."),
-        (options.is_primary && !(is_read && is_store), "“primary” is for a “read” from a store."),
+        (
+            options.split.is_some() && !(is_add && is_store),
+            "“split” is for an “add” to a database.",
+        ),
+        (
+            options.is_primary && !(is_read && is_store),
+            "“primary” is for a “read” from a database.",
+        ),
         (
             options.takes.is_some() && !kind.is_some_and(|it| HOLDERS.contains(&it)),
-            "“takes” is for a step at a store, a cache, blobs or an outside provider.",
+            "“takes” is for a step at a database, a cache, object storage or a third-party API.",
         ),
         (options.spread.is_some() && options.takes.is_none(), "“spread” needs “takes”."),
         (

@@ -31,8 +31,9 @@ impl fmt::Display for Verb {
             Verb::Add { data, to } => write!(out, "add {data} to {to}"),
             Verb::Drop { data, from } => write!(out, "drop {data} from {from}"),
             Verb::Send { to, via } => write!(out, "send {to} via {via}"),
-            Verb::Limit { rate, is_per_key, excess } => {
-                write!(out, "limit {rate}/s{}", if *is_per_key { " per-key" } else { "" })?;
+            Verb::Limit { rate, burst, is_per_key, excess } => {
+                write!(out, "limit {rate}{}", if *is_per_key { " per-key" } else { "" })?;
+                burst.map_or(Ok(()), |burst| write!(out, " burst {burst}"))?;
                 match excess {
                     Excess::Refuse => Ok(()),
                     Excess::Wait => out.write_str(" wait"),

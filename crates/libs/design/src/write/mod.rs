@@ -1,12 +1,14 @@
 //! The writer of format 1. It leaves out what has its default.
 
-mod comments;
 mod display;
+mod outline;
+mod patch;
+mod splice;
 
 use crate::read::toml_text::{key, string};
 use crate::schema::{
     Arrivals, DataSet, Design, Endpoint, Flow, Keys, Note, Part, Places, Prevention, Product,
-    QUORUM, Run, Setting, Share, Step, Unit,
+    QUORUM, RateLimit, Run, Setting, Share, Step, Unit,
 };
 use crate::values::{count_text, setting_text, share_text, size_text, time_text};
 use kernel::{Span, decimal};
@@ -54,6 +56,17 @@ fn backoff(base: Option<Span>, cap: Option<Span>) -> Option<String> {
     Some(string(&Vec::from_iter([base?].into_iter().chain(cap).map(time_text)).join(" to ")))
 }
 
+fn setting_value(setting: Setting, value: u64) -> String {
+    let is_bare = match setting.range().0 {
+        Unit::Count | Unit::Switch => true,
+        Unit::Replication => value != QUORUM,
+        Unit::Limit => RateLimit(value).each_second().is_some(),
+        _ => false,
+    };
+    let text = setting_text(setting, value);
+    if is_bare { text } else { string(&text) }
+}
+
 fn part_line(part: &Part) -> String {
     let mut fields = vec![
         ("kind", Some(string(part.product.map_or(part.kind.name(), Product::name)))),
@@ -62,10 +75,7 @@ fn part_line(part: &Part) -> String {
     ];
     let defaults = part.defaults();
     for &(setting, _) in part.kind.settings() {
-        let text = setting_text(setting, part.get(setting));
-        let is_bare = matches!(setting.range().0, Unit::Count | Unit::Switch)
-            || setting == Setting::Sync && part.get(setting) != QUORUM;
-        let value = if is_bare { text } else { string(&text) };
+        let value = setting_value(setting, part.get(setting));
         fields
             .push((setting.name(), (part.get(setting) != defaults.get(setting)).then_some(value)));
     }
@@ -144,7 +154,7 @@ fn flow_line(flow: &Flow) -> String {
         ("internal", switch(flow.is_internal)),
         ("retries", (flow.retries > 0).then(|| flow.retries.to_string())),
         ("backoff", backoff(flow.backoff, flow.backoff_cap)),
-        ("limit", flow.limit.map(count)),
+        ("limit", flow.limit.map(|limit| setting_value(Setting::Limit, limit.0))),
         ("p99", flow.p99.map(time)),
         ("lag", flow.lag.map(time)),
         ("answered", flow.answered.map(|share| string(&share_text(share)))),
@@ -241,6 +251,13 @@ impl Design {
                     .collect(),
             ),
             ("run", run_lines(&self.run)),
+            (
+                "accept",
+                self.accepted
+                    .iter()
+                    .map(|accepted| format!("{} = {}", key(&accepted.id), string(&accepted.reason)))
+                    .collect(),
+            ),
             ("case", self.case.iter().map(case_line).collect()),
             ("prevent", self.prevention.as_ref().map(prevention_lines).unwrap_or_default()),
             ("places", place_lines(&self.places)),

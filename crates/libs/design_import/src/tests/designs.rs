@@ -81,7 +81,7 @@ fn deep_and_wide_traces_are_cut_to_the_limits_and_keep_their_time() {
     let link = |n: usize| format!("{n} {} s{}.x SERVER 0 {};", n - 1, n % 40, 2_001 - n);
     gives(
         &[&(1..=2_000).map(link).collect::<String>()],
-        &["Left out 16 of 40 services", "calls to parts without room"],
+        &["Left out 8 of 40 services", "calls to parts without room"],
     );
     let wide: String = (2..1_500).map(|n| format!("{n} 1 b.x SERVER {n} 1;")).collect();
     gives(&[&(wide + "1 0 a.x SERVER 0 1500")], &["each 1000 at-once 1", "498 calls beyond"]);

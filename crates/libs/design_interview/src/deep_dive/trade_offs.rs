@@ -75,8 +75,8 @@ fn of_verb(design: &Design, step: &Step) -> Option<TradeOff> {
             "I let clients poll, so I hold no connections".to_owned(), "News waits for the next poll, and empty polls cost reads."),
         (Verb::Call { or_else: Some(other), .. }, _) => say("fallback",
             format!("I fall back to {other} when {part} fails"), "That path is seldom used, so it needs its own tests."),
-        (Verb::Limit { rate, is_per_key, excess }, _) => say("rate limit",
-            format!("I allow {rate} calls a second{}", if *is_per_key { " for each key" } else { "" }),
+        (Verb::Limit { rate, is_per_key, excess, .. }, _) => say("rate limit",
+            format!("I allow {} calls {}{}", rate.calls(), rate.unit_words(), if *is_per_key { " for each key" } else { "" }),
             match excess {
                 Excess::Refuse => "The others get an error.",
                 Excess::Wait => "The others wait, and hold a thread.",

@@ -1,9 +1,9 @@
 //! Step 2: the estimation sheet, exact and rounded as on paper.
 
-mod notation;
 mod quantity;
 
-pub use quantity::{LETTERS_MAX, Quantity};
+pub use design::quantity::LETTERS_MAX;
+pub use quantity::Quantity;
 
 use crate::problem::{Load, Problem, SECONDS_A_DAY, Scale};
 use number_words::{amount, bytes, large, precise_percentage};

@@ -1,39 +1,11 @@
 //! The text of a field: numbers with their units, such as `12k`, `1.2 TB`, `40 Mbps` or `10M / 86400`.
 
-use super::notation::{self, DIVIDED_BY, Reader, TIMES};
 use crate::problem::SECONDS_A_DAY;
+use design::quantity::{self, Dimension, Origin, Refusal};
 use kernel::decimal::{plain, thousands};
 use number_words::{amount, bytes, large};
 
-/// The most characters of a text.
-pub const LETTERS_MAX: usize = 60;
 const VALUE_MAX: f64 = 1e21;
-
-/// Each factor with its spellings.
-const MAGNITUDES: [(f64, &str); 5] = [
-    (1e3, "k thousand"),
-    (1e6, "m mm mn mil mio million millions"),
-    (1e9, "b bn g billion billions"),
-    (1e12, "t trillion"),
-    (1e15, "p"),
-];
-/// The prefixes of bytes and bits, each a thousand times the one before.
-const PREFIXES: [&str; 7] = ["", "k kilo", "m mega", "g giga", "t tera", "p peta", "e exa"];
-/// The seconds of each period, with its spellings.
-const PERIODS: [(f64, &str); 7] = [
-    (1.0, "s sec second"),
-    (60.0, "min minute"),
-    (3_600.0, "h hr hour"),
-    (SECONDS_A_DAY, "d day daily"),
-    (7.0 * SECONDS_A_DAY, "week"),
-    (30.0 * SECONDS_A_DAY, "month"),
-    (365.0 * SECONDS_A_DAY, "y yr year"),
-];
-/// Words before a number that do not change it.
-const HEDGES: [&str; 9] = ["~", "≈", "=", "+", "about", "around", "approx.", "ca.", "roughly"];
-/// Words after a number that only repeat the label of its field.
-const NOUNS: &str = "a an per each at the peak user users active dau read reads write writes request requests req \
-                     reqs r queries calls ops record records times x ×";
 
 /// What a field takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,21 +19,6 @@ pub enum Quantity {
     Size,
     /// Bytes a second.
     Bandwidth,
-}
-
-fn is_among(word: &str, spellings: &str) -> bool {
-    spellings.split(' ').any(|spelling| spelling.eq_ignore_ascii_case(word))
-}
-
-fn look_up(table: &[(f64, &str)], word: &str) -> Option<f64> {
-    table.iter().find(|(_, spellings)| is_among(word, spellings)).map(|(value, _)| *value)
-}
-
-/// Takes the next word, if it has a meaning.
-fn take_word(reader: &mut Reader<'_>, meaning: impl Fn(&str) -> Option<f64>) -> Option<f64> {
-    let text = reader.rest.trim_start();
-    let rest = text.trim_start_matches(char::is_alphabetic);
-    meaning(&text[..text.len() - rest.len()]).inspect(|_| reader.rest = rest)
 }
 
 impl Quantity {
@@ -82,88 +39,20 @@ impl Quantity {
         if text.is_empty() {
             return Err(format!("The field is empty. {advice}"));
         }
-        if text.chars().nth(LETTERS_MAX).is_some() {
-            return Err(format!("The text has more than {LETTERS_MAX} characters. {advice}"));
-        }
-        let bare =
-            HEDGES.iter().find_map(|hedge| text.strip_prefix(hedge)).unwrap_or(text).trim_start();
-        if bare.starts_with(['-', '−']) {
-            return Err("The value cannot be negative.".to_owned());
-        }
-        if !notation::begins(bare) {
-            return Err(format!("“{text}” does not begin with a number. {advice}"));
-        }
-        let mut reader = Reader { doubtful: None, rest: bare };
-        let value = self.product(&mut reader)? * self.period_factor(reader.rest)?;
-        if value <= VALUE_MAX { Ok(value) } else { Err(format!("“{text}” is too large.")) }
-    }
-
-    /// Takes numbers that are multiplied or divided. One of them may have a unit of size.
-    fn product(self, reader: &mut Reader<'_>) -> Result<f64, String> {
-        let (mut value, mut unit, mut divides) = (1.0, None, false);
-        loop {
-            let number = reader.power()?;
-            let magnitude = take_word(reader, |word| {
-                look_up(&MAGNITUDES, word).filter(|_| self.bytes_of(word).is_none())
-            });
-            let size = take_word(reader, |word| self.bytes_of(word));
-            if let Some(digits) =
-                reader.doubtful.take().filter(|_| magnitude.or(size).unwrap_or(1.0) == 1.0)
-            {
-                return Err(notation::ambiguous(digits));
+        let dimension = match self {
+            Quantity::Count => Dimension::Number,
+            Quantity::Daily | Quantity::Rate => Dimension::Rate,
+            Quantity::Size => Dimension::Size,
+            Quantity::Bandwidth => Dimension::Bandwidth,
+        };
+        match quantity::read(text, dimension, Origin::Field) {
+            Ok(amount) if amount.value > VALUE_MAX => Err(format!("“{text}” is too large.")),
+            Ok(amount) if amount.has_unit && self == Quantity::Daily => {
+                Ok(amount.value * SECONDS_A_DAY)
             }
-            if unit.and(size).is_some() {
-                return Err("Only one number can be a size. Write a billion as “bn”.".to_owned());
-            }
-            let factor = number * magnitude.unwrap_or(1.0);
-            (value, unit) = (if divides { value / factor } else { value * factor }, unit.or(size));
-            divides = reader.take_operator(DIVIDED_BY);
-            if !divides && !reader.take_operator(TIMES) {
-                return Ok(value * unit.unwrap_or(1.0));
-            }
-        }
-    }
-
-    /// The bytes of a unit. In a bandwidth, `Mb` and `mbps` are bits. `MB`, `mb` and `MBps` are bytes.
-    fn bytes_of(self, word: &str) -> Option<f64> {
-        let endings: &[&str] = match self {
-            Quantity::Size => &["bytes", "byte", "b"],
-            Quantity::Bandwidth => &["bytes", "byte", "b", "bits", "bit", "bps"],
-            _ => &[],
-        };
-        let small = word.to_ascii_lowercase();
-        let (prefix, ending) =
-            endings.iter().find_map(|ending| Some((small.strip_suffix(ending)?, *ending)))?;
-        let (prefix, base) =
-            prefix.strip_suffix('i').map_or((prefix, 1_000f64), |prefix| (prefix, 1_024.0));
-        let power = PREFIXES.iter().position(|spellings| is_among(prefix, spellings))?;
-        let is_bits = match ending {
-            "b" => self == Quantity::Bandwidth && word.ends_with('b') && word != small,
-            "bps" => !word.ends_with("Bps"),
-            _ => ending.starts_with("bit"),
-        };
-        Some(base.powi(power as i32) / if is_bits { 8.0 } else { 1.0 })
-    }
-
-    /// The factor for the words after a number. They may name another period, as in `3 a week`.
-    fn period_factor(self, words: &str) -> Result<f64, String> {
-        let own = match self {
-            Quantity::Daily => Some(SECONDS_A_DAY),
-            Quantity::Rate | Quantity::Bandwidth => Some(1.0),
-            Quantity::Count | Quantity::Size => None,
-        };
-        let is_label = |word: &str| {
-            word.is_empty()
-                || is_among(word, NOUNS)
-                || (self == Quantity::Rate && is_among(word, "qps rps tps"))
-        };
-        let mut others = words
-            .split(|sign: char| sign == '/' || sign.is_whitespace())
-            .filter(|word| !is_label(word));
-        let Some(word) = others.next() else { return Ok(1.0) };
-        match (own, look_up(&PERIODS, word), others.next()) {
-            (Some(own), Some(period), None) => Ok(own / period),
-            _ => Err(format!("“{}” is not a unit of this field. {}", words.trim(), self.advice())),
+            Ok(amount) => Ok(amount.value),
+            Err(Refusal::Explained(message)) => Err(message),
+            Err(Refusal::Unreadable(cause)) => Err(format!("{cause} {advice}")),
         }
     }
 
@@ -216,6 +105,26 @@ mod tests {
                 "0.1|.1|0,1|1/10|1 in 10|1e-1|10^-1|0.1 per day|0.1 writes/user/day|3 a month",
                 0.1,
             ),
+            (
+                Rate,
+                "1.8k clicks/s|10M users * 6 clicks * 3 / 100k|10M * (5.9 + 0.1) * 3 / 100k|1500 reads + 300 writes per second",
+                1_800.0,
+            ),
+            (
+                Rate,
+                "216M / (24 * 3600)|216M / 24 h|216M / 86,400 s|36M daily active users × 6 a day|36M * 6 clicks/day / 86400|10k * (1 - 75%)",
+                2_500.0,
+            ),
+            (
+                Size,
+                "300 MB * 400 days * 5|300 MB/day * 2000 days|300 MB a day * 400 days * 5 years|2B users * (100 B + 200 bytes)|1 GB per video * 200 * 3 copies",
+                6e11,
+            ),
+            (
+                Bandwidth,
+                "2,500 RPS × 1 KB|2 MB/s + 500 kB/s|2 MB/s in + 4 Mbps out|(2 + 0.5) MB/s",
+                2.5e6,
+            ),
             (Daily, "2/hour|2 reads per hour", 48.0),
             (
                 Rate,
@@ -249,15 +158,19 @@ mod tests {
             (Count, "1.00.0", "“1.00.0” is ambiguous. Write thousands as in 1,500"),
             (Count, "0,500M", "“0,500” is ambiguous."),
             (Count, "1000,000", "“1000,000” is ambiguous."),
-            (Rate, "1.000", "“1.000” is ambiguous."),
+            (Rate, "1.000", "“1.000” is ambiguous. Write 1000 or 1."),
             (Rate, "300 KB", "“KB” is not a unit of this field. Write a number"),
             (Rate, "1e999", "“1e999” is too large."),
             (Rate, "0/0", "“0/0” is too large."),
             (Rate, "-5", "The value cannot be negative."),
             (Size, "5 ms", "“ms” is not a unit of this field. Write a size"),
-            (Size, "5 TB a year", "“a year” is not a unit"),
+            (Size, "5 TB a year", "“TB a year” is not a unit"),
+            (Count, "2 milion", "“milion” is not a unit"),
+            (Count, "1M * 2-3", "“-3” is not a unit"),
+            (Size, "1 GB + 5", "The terms of “1 GB + 5” have different units."),
+            (Count, "2 * (3 + 4", "“2 * (3 + 4” lacks a closing bracket."),
             (Size, "2B * 500 B", "Only one number can be a size."),
-            (Size, &"9".repeat(100_000), "The text has more than 60 characters."),
+            (Size, &"9".repeat(100_000), "The text has more than 120 characters."),
         ] {
             let said = quantity.read(text).unwrap_err();
             assert!(said.starts_with(message), "{said}");

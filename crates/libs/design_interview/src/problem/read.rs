@@ -14,7 +14,7 @@ const TOLERANCE: f64 = 0.05;
 impl Problem {
     /// The problem of a file.
     pub fn read(text: &str) -> Result<Problem, Mistake> {
-        let whole = |message: &str| Mistake { line: None, message: message.to_owned() };
+        let whole = |message: &str| Mistake::new(message.to_owned());
         let value = syntax::parse(text)?;
         let (naive, _) = text
             .split_once(CHALLENGE)

@@ -6,7 +6,9 @@ use crate::baseline::Baseline;
 use crate::report::Resource;
 use crate::trial::WARM_UP;
 use crate::wiring;
-use design::{Design, EVENTS_A_SECOND_MAX, Effect, Fault, Kind, Part, Reach, Setting, Victim};
+use design::{
+    Design, EVENTS_A_SECOND_MAX, Effect, Factor, Fault, Kind, Part, Reach, Setting, Victim,
+};
 use kernel::Span;
 
 /// The seconds of work that a slight overload should pile up, and the longest that it gets for that.
@@ -64,9 +66,9 @@ const TABLE: [Row; ROWS] = {
     [
         row(Parts(|_, part| !part.is_managed()), Effect::Kill, Usual, 10, Redundancy, "dies"),
         row(Parts(can_block), Effect::Hang, Usual, SHORT, Isolation, "goes silent"),
-        row(Traffic, Effect::Surge(3), Usual, 5, Nothing, "surges"),
+        row(Traffic, Effect::Surge(Factor::whole(3)), Usual, 5, Nothing, "surges"),
         row(Parts(|_, part| part.kind == Kind::Cache), Effect::Kill, All, 1, Nothing, "restarts"),
-        row(Parts(is_dependency), Effect::Slow(10), All, SHORT, Isolation, "is 10× slower"),
+        row(Parts(is_dependency), Effect::Slow(Factor::whole(10)), All, SHORT, Isolation, "is 10× slower"),
         row(Regions(|_| true), Effect::Kill, Usual, 10, Redundancy, "is down"),
         row(Regions(has_anycast), Effect::Partition, Usual, 10, Redundancy, "is partitioned"),
         row(Parts(can_idle_an_autoscaler), Effect::Hang, Usual, 360, Nothing, "has a long outage"),
@@ -74,8 +76,8 @@ const TABLE: [Row; ROWS] = {
         row(Parts(has_replica), Effect::Kill, Replica, 15, Redundancy, "dies"),
         row(Parts(is_balanced), Effect::Pause, One, 17, Redundancy, "freezes"),
         row(Tables, Effect::Lock, Usual, SHORT, Isolation, "is locked"),
-        row(SmallFlows, Effect::Surge(10), Usual, SETTLED, Isolation, "surges"),
-        row(Traffic, Effect::Surge(2), Usual, 60, Goodput, "stays at"),
+        row(SmallFlows, Effect::Surge(Factor::whole(10)), Usual, SETTLED, Isolation, "surges"),
+        row(Traffic, Effect::Surge(Factor::whole(2)), Usual, 60, Goodput, "stays at"),
     ]
 };
 
@@ -387,12 +389,13 @@ impl Experiment {
         let (lasts, is_gradual) = (lasts.max(build_up.unwrap_or(0)), build_up.is_some());
         let (effect, words) = match row.effect {
             Effect::Surge(least) => {
+                let least = least.value() as u32;
                 let factor = match row.demand {
                     Demand::Goodput => ((1.5 * baseline.headroom()).ceil() as u32).max(least),
                     Demand::Isolation => least,
                     _ => surge(baseline, least),
                 };
-                (Effect::Surge(factor), format!("{name} {} {factor}×", row.words))
+                (Effect::Surge(Factor::whole(factor)), format!("{name} {} {factor}×", row.words))
             }
             Effect::Kill
                 if row.reach == Reach::All

@@ -3,7 +3,7 @@
 use super::draft::{Draft, names};
 use crate::report::Resource;
 use crate::wiring;
-use design::{Excess, Flow, Kind, Setting, Step, Verb};
+use design::{Excess, Flow, Kind, RateLimit, Setting, Step, Verb};
 use kernel::Span;
 use number_words::{count, list};
 
@@ -125,7 +125,12 @@ pub fn rate_limit(draft: &mut Draft<'_>) -> Option<String> {
         {
             endpoint.stages.insert(
                 0,
-                vec![Step::plain(Verb::Limit { rate, is_per_key: false, excess: Excess::Refuse })],
+                vec![Step::plain(Verb::Limit {
+                    rate: RateLimit::per_second(rate),
+                    burst: None,
+                    is_per_key: false,
+                    excess: Excess::Refuse,
+                })],
             );
             limits.push(format!("{}: at most {} requests a second", endpoint.address, count(rate)));
         }
@@ -147,9 +152,9 @@ pub fn flow_limit(draft: &mut Draft<'_>) -> Option<String> {
     let flow = draft.edit.design.flows.iter_mut().find(|flow| flow.name == name)?;
     let room = flow
         .limit
-        .map_or(f64::MAX, |limit| (f64::from(limit) - flow.rate) / 2.0)
+        .map_or(f64::MAX, |limit| (limit.rate() - flow.rate) / 2.0)
         .min(flow.rate.max(2.0));
     let limit = crate::capacity::two_digits(flow.rate + room).ceil() as u32;
-    flow.limit = Some(limit);
+    flow.limit = Some(RateLimit::per_second(limit));
     Some(format!("{name}: at most {} requests a second", count(limit)))
 }

@@ -13,6 +13,9 @@ const TARGET: f64 = 0.6;
 /// The shortfall of a database from which a cache is tried before more cores.
 const WORTH_A_CACHE: f64 = 3.0;
 
+/// The entries of a new cache. Without a `size` they have no price, so they must fit into ordinary machines.
+const NEW_ENTRIES_MAX: u64 = 10_000_000;
+
 impl Draft<'_> {
     fn grown(&self, size: u64) -> u64 {
         (size as f64 * self.symptom.shortfall.map_or(2.0, |shortfall| shortfall / TARGET)).ceil()
@@ -153,7 +156,8 @@ pub fn cache(draft: &mut Draft<'_>) -> Option<String> {
         .iter()
         .filter_map(|spot| design.key_count(data(spot)?))
         .map(u64::from)
-        .reduce(|sum, keys| sum + keys)?;
+        .reduce(|sum, keys| sum + keys)?
+        .min(NEW_ENTRIES_MAX);
     let cache = draft.add(
         "cache",
         Kind::Cache,

@@ -20,6 +20,28 @@ pub fn of_baseline(baseline: &Baseline) -> Vec<Symptom> {
     overload.into_iter().chain(case.data(is_down)).collect()
 }
 
+/// The flows of which the design's own rate limits refuse more than a tenth, without any fault.
+pub fn of_limits(baseline: &Baseline) -> Vec<Symptom> {
+    let (experiment, run) = (&Experiment::own_load(baseline), &baseline.run);
+    let of_flow = |(nth, flow): (usize, &design::Flow)| {
+        let counts = baseline.usual(nth);
+        let severity =
+            f64::from(counts.limited) / f64::from((counts.answered + counts.failed).max(1));
+        (severity > 0.1 && counts.limited >= 10).then(|| Symptom {
+            subject: flow.name.clone(),
+            severity,
+            slo: Slo::Availability(nth, design::Share(950_000)),
+            ..Case { baseline, experiment, run }.outage(
+                Weakness::Overload,
+                Harmed::Flows(vec![nth]),
+                (0, run.length()),
+                None,
+            )
+        })
+    };
+    baseline.design.flows.iter().enumerate().filter_map(of_flow).collect()
+}
+
 /// A full resource as an overload, though no request may fail yet. Busy partitions can just be merging their jobs.
 pub fn of_saturation(baseline: &Baseline) -> Option<Symptom> {
     let (experiment, run) = (&Experiment::own_load(baseline), &baseline.run);

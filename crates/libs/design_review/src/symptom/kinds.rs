@@ -107,7 +107,33 @@ pub struct Symptom {
 }
 
 impl Symptom {
-    /// The key of its cause.
+    /// Its id for users. Their files accept findings by it, so these words never change.
+    pub fn key(&self) -> String {
+        let cause = match self.cause {
+            Cause::Failover => "failover-loss",
+            Cause::CacheCrash => "cache-crash",
+            Cause::EarlyAck => "early-ack",
+            Cause::NoRetry => "no-retry",
+            Cause::Data(kind) => kind.key(),
+            Cause::Overload => "overload",
+            Cause::Metastable => "no-recovery",
+            Cause::NoTimeout => "no-timeout",
+            Cause::SharedThreads => "cascade",
+            Cause::SharedFallback => "shared-fallback",
+            Cause::NoisyNeighbour => "noisy-neighbour",
+            Cause::FanOut => "fan-out",
+            Cause::FewAttempts => "few-attempts",
+            Cause::HealthCheck => "health-check",
+            Cause::Frozen => "frozen-instance",
+            Cause::SyncReplica => "sync-replica",
+            Cause::ScaleIn => "scale-in",
+            Cause::NoSpare => "single-point",
+            Cause::OneRegion => "one-region",
+        };
+        format!("{cause} {}", if self.subject.is_empty() { &self.part } else { &self.subject })
+    }
+
+    /// The key of its cause. Stored interviews have it.
     pub fn id(&self) -> String {
         format!("{:?} {}", self.cause, self.subject)
     }

@@ -7,6 +7,6 @@ mod kinds;
 mod outages;
 mod place;
 
-pub use detect::{merge, of_baseline, of_data, of_run, of_saturation};
+pub use detect::{merge, of_baseline, of_data, of_limits, of_run, of_saturation};
 pub use figure::{CASES, whole_percent};
 pub use kinds::{Cause, Harmed, Slo, Symptom};

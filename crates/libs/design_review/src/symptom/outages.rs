@@ -167,7 +167,7 @@ impl Case<'_> {
             return 0.0;
         };
         let load = 1.0
-            + f64::from(factor - 1) * flow.rate / flows.iter().map(|flow| flow.rate).sum::<f64>();
+            + (factor.value() - 1.0) * flow.rate / flows.iter().map(|flow| flow.rate).sum::<f64>();
         1.0 - 0.5 / (top.share * load)
     }
 
@@ -224,8 +224,8 @@ impl Case<'_> {
         let flow = *flows.first()?;
         // The requests that are still open will fail too.
         let surge = self.experiment.effect().and_then(Effect::factor)?;
-        let sent =
-            baseline.design.flows[flow].rate * f64::from(WARM_UP + surge * self.experiment.lasts);
+        let sent = baseline.design.flows[flow].rate
+            * (f64::from(WARM_UP) + surge.value() * f64::from(self.experiment.lasts));
         let answered = run.counts(flow, 0, end).answered;
         let total = Counts { answered, failed: (sent as u32).saturating_sub(answered), limited: 0 };
         Some(Symptom {

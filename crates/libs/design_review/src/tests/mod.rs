@@ -8,6 +8,7 @@ mod findings;
 mod generator;
 mod harness;
 mod outages;
+mod pull_requests;
 mod reality;
 mod remedies;
 mod reviews;

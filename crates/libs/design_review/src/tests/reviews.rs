@@ -89,7 +89,7 @@ fn more_users_get_more_keys() {
 
 #[test]
 fn all_fixes_together_keep_the_comments_and_leave_no_finding() {
-    let fixed = fix_all(&fragile(""), |_| None, &mut |_, _| false).unwrap();
+    let fixed = fix_all(&fragile(""), |_| None, None, &mut |_, _| false).unwrap();
     assert_eq!((fixed.applied.len(), fixed.report.findings.len()), (1, 0));
     assert!(
         fixed.text.contains("# The only server.") && fixed.text.contains("# The catalogue."),
@@ -106,6 +106,6 @@ fn a_fix_that_misses_a_goal_is_not_applied() {
         "work 40ms exactly, write order to db timeout 1s",
         far,
     );
-    let fixed = fix_all(&text, |_| None, &mut |_, _| false).unwrap();
+    let fixed = fix_all(&text, |_| None, None, &mut |_, _| false).unwrap();
     assert_eq!((fixed.text, fixed.report.findings[0].kind.key()), (text, "data-loss"));
 }

@@ -30,6 +30,8 @@ pub struct JudgedSlo {
     pub label: String,
     pub value: String,
     pub is_met: bool,
+    /// Its figure, or the errors of an availability. The greater is the worse.
+    pub harm: f64,
     pub why: String,
     pub witness: Option<Witness>,
 }
@@ -74,13 +76,15 @@ pub fn judge(model: Simulation, task: Option<&str>, has_reruns: bool) -> Judgeme
     let judge = Judge::new(model, task.and_then(|task| Design::read(task).ok()).as_ref());
     let verdict = if has_reruns { judge } else { judge.without_reruns() }.finish();
     let lines = verdict.lines.into_iter().zip(verdict.why).zip(verdict.searched);
-    let slos = lines.map(|((Line { goal, label, value, is_met, .. }, why), searched)| {
+    let slos = lines.map(|((Line { goal, label, value, is_met, number, .. }, why), searched)| {
         let witness = searched.counterexample().map(|found| Witness {
             fault: None,
             cues: found.cues.iter().filter_map(PlainCue::of).collect(),
             steps: found.steps,
         });
-        JudgedSlo { key: goal.key().to_owned(), label, value, is_met, why, witness }
+        let harm = number
+            .map_or(f64::MAX, |number| if goal.is_availability() { 1.0 - number } else { number });
+        JudgedSlo { harm, key: goal.key().to_owned(), label, value, is_met, why, witness }
     });
     Judgement {
         foul: verdict.foul,

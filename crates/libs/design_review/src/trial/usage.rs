@@ -52,7 +52,7 @@ pub fn since(model: &Simulation, state: &State, before: &Tally) -> Vec<Usage> {
             ),
             (Resource::HotKey, stretch.hot_key(id), 1.0),
             (Resource::RateLimit, stretch.rate_limit(id), 1.0),
-            (Resource::Quota, stretch.quota(id), site.limit as f64),
+            (Resource::Quota, stretch.quota(id), site.limit.unwrap_or_default().rate()),
             (Resource::Connections, connections, site.connections.into()),
             (Resource::Pool, pooled, machines * f64::from(site.pool)),
             (Resource::Threads, threads, machines * part.get(Setting::Threads) as f64),
@@ -186,13 +186,13 @@ impl Stretch<'_> {
         };
         let used = |(id, op): (u16, &Op)| match op.action {
             Action::Limit(limit) if op.part == part && !limit.is_per_key => {
-                1e9 * runs(id) / limit.rule.limit as f64
+                1e9 * runs(id) / limit.rate.rate()
             }
             _ => 0.0,
         };
         let of_flows = self.plan.sources.iter().filter_map(|source| {
             let op = Some(self.plan.op(source.op?)).filter(|op| op.part == part)?;
-            Some(1e9 * self.rate(op) / f64::from(source.limit?))
+            Some(1e9 * self.rate(op) / source.limit?.rate())
         });
         (0..).zip(&self.plan.ops).map(used).chain(of_flows).fold(0.0, f64::max)
     }

@@ -7,9 +7,9 @@ use design::{DataSet, Design, Flow, Mistake, Part, Victim};
 /// The task of a design with the table `prevent`.
 pub(super) fn task(file: &str, design: &Design, about: String) -> Result<Simulation, String> {
     let titled = Design { title: "Prevent the outage".to_owned(), about, ..design.clone() };
-    let task = titled.read_prevention(file).map_err(|Mistake { line, message }| {
+    let task = titled.read_prevention(file).map_err(|Mistake { line, columns, message }| {
         let line = line.or_else(|| design::line_of(file, &["prevent"], 0));
-        Mistake { line, message: format!("[prevent]: {message}") }.to_string()
+        Mistake { line, columns, message: format!("[prevent]: {message}") }.to_string()
     })?;
     Simulation::of_design(&task.write(), task, false, 1.0, None)
 }

@@ -38,7 +38,7 @@ fn list<T>(
 
 /// A message behind the line of the item that it is about.
 fn located(file: &str, keys: &[&str], item: usize, message: String) -> String {
-    Mistake { line: design::line_of(file, keys, item), message }.to_string()
+    Mistake { line: design::line_of(file, keys, item), ..Mistake::new(message) }.to_string()
 }
 
 /// The position of a name, in any letter case.

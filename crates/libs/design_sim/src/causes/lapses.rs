@@ -132,9 +132,11 @@ impl Case<'_> {
 
     pub(super) fn throttled(&self, trace: &Rc<Trace>) -> Option<Finding> {
         let (plan, (op, key)) = (&self.model.plan, trace.throttled?);
-        let (part, limit) = (self.part(op), count(plan.site(plan.op(op).part).limit));
+        let (part, limit) = (self.part(op), plan.site(plan.op(op).part).limit?);
         let why = format!(
-            "The third-party API {part} takes {limit} calls a second for each key. Key {} got more.",
+            "The third-party API {part} takes {} calls {} for each key. Key {} got more.",
+            count(limit.calls()),
+            limit.unit_words(),
             count(key + 1)
         );
         Some((format!("A call passed the limit of {part}"), (Some(op), why), vec![trace.clone()]))

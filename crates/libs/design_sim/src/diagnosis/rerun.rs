@@ -4,8 +4,8 @@ use crate::engine::{Engine, State};
 use crate::plan::{DataId, FlowId, PartId, RegionId};
 use crate::simulation::Simulation;
 use design::{
-    ANY_REGION, Address, Arrivals, Design, Endpoint, Fault, KEYS_MAX, Keys, Location, Probe,
-    Setting, Step, StepOption, Verb,
+    ANY_REGION, Address, Arrivals, DENSE_KEYS, Design, Endpoint, Fault, Keys, Location, Probe,
+    RateLimit, Setting, Step, StepOption, Verb,
 };
 use kernel::Span;
 
@@ -13,8 +13,6 @@ use kernel::Span;
 const STEP: u64 = 5_000;
 /// A steady rate whose first request comes after the longest run.
 const SILENT_RATE: f64 = 0.000_1;
-/// The highest rate of a `limit`.
-const LIMIT_MAX: u32 = 100_000;
 
 /// An endpoint, and a step's number among all its steps.
 pub type StepId = (u16, u16);
@@ -84,8 +82,10 @@ impl Change {
                 step(design, id)?.verb = Verb::Work { mean, spread: Default::default() }
             }
             Change::NoLimit(id) => {
-                let Verb::Limit { rate, .. } = &mut step(design, id)?.verb else { return None };
-                *rate = LIMIT_MAX;
+                let Verb::Limit { rate, burst, .. } = &mut step(design, id)?.verb else {
+                    return None;
+                };
+                (*rate, *burst) = (RateLimit::MAX, None);
             }
             Change::NoFault(ref fault) => design.run.faults.retain(|other| other != fault),
             Change::Calm(seconds) => {
@@ -118,7 +118,9 @@ impl Change {
                 let or_else = Some(add_endpoint(design, service, stages));
                 step(design, id)?.verb = Verb::Call { to, or_else };
             }
-            Change::FlowLimit(flow, limit) => design.flows[usize::from(flow)].limit = Some(limit),
+            Change::FlowLimit(flow, limit) => {
+                design.flows[usize::from(flow)].limit = Some(RateLimit::per_second(limit))
+            }
             Change::NoCelebrity(flow) => design.flows[usize::from(flow)].is_celebrity = false,
             Change::NoBackoff(part) => {
                 let queue = &mut design.parts[usize::from(part)];
@@ -133,9 +135,12 @@ impl Change {
                 design.flows[usize::from(flow)].region = Some(ANY_REGION.into())
             }
             Change::EvenKeys(data) => match &mut design.data[usize::from(data)].keys {
-                Keys::Counted { count, zipf, .. } => (*count, *zipf) = (KEYS_MAX, 0.0),
+                Keys::Counted { count, zipf, .. } => {
+                    (*count, *zipf) = (DENSE_KEYS.max(*count), 0.0)
+                }
                 keys => {
-                    *keys = Keys::Counted { count: KEYS_MAX, zipf: 0.0, followers: 0, celebrity: 0 }
+                    *keys =
+                        Keys::Counted { count: DENSE_KEYS, zipf: 0.0, followers: 0, celebrity: 0 }
                 }
             },
         }

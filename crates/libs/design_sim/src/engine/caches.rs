@@ -4,7 +4,7 @@ use super::Engine;
 use super::routing::Route;
 use crate::plan::{Action, Change, DataId, MachineId, OpId, RegionId};
 use crate::system::Role;
-use crate::system::cache::{self, Cache};
+use crate::system::cache::Cache;
 use crate::system::call::{Batch, Call, CallId, Outcome, RequestId, Waiter};
 use crate::system::events::{Event, Fact, Wrong};
 use crate::system::observer::Count;
@@ -33,8 +33,8 @@ impl Engine<'_> {
     /// The cache that a call has reached, and the slot of its key there.
     pub(super) fn slot(&mut self, id: CallId, data: DataId) -> Option<(&mut Cache, u32)> {
         let Call { machine, key, .. } = self.system.calls[id];
-        let slot = cache::slot(self.plan, self.plan.site(self.plan.owner(machine)), data, key)?;
-        Some((self.cache(machine)?, slot))
+        let (plan, cache) = (self.plan, self.cache(machine)?);
+        cache.slot(plan, plan.owner(machine), data, key).map(|slot| (cache, slot))
     }
 
     /// The version that a cache has of a call's key.

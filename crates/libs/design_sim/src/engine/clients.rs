@@ -15,7 +15,7 @@ impl Engine<'_> {
         calendar.requests += 1;
         let gap = calendar.gap(flow, source);
         let surge = self.system.controls.0.surges.get(&flow);
-        self.after(surge.map_or(gap, |it| gap / u64::from(*it)), Event::Request(flow));
+        self.after(surge.map_or(gap, |factor| factor.divide(gap)), Event::Request(flow));
         if source.sessions.is_none() {
             self.request(flow, draw, None);
         } else if let Some(user) = self.come_online(flow, draw) {

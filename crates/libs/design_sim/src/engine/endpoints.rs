@@ -200,7 +200,7 @@ impl Engine<'_> {
             }
             (Each::Times(count), _) => count,
             (Each::Shard, Some(table)) => table.shards,
-            (Each::Follower, Some(table)) if self.is_celebrity(batch) => table.keys,
+            (Each::Follower, Some(table)) if self.is_celebrity(batch) => table.celebrity_feeds(),
             (Each::Follower, Some(table)) => table.followers,
             (Each::Followee, Some(table)) => table.followees(),
             (Each::Link, _) => self.system.observer.requests[batch.lead()].links(self.plan),

@@ -7,9 +7,8 @@ use crate::system::call::{Break, Call, Outcome, Parent, Phase};
 use crate::system::controls::{Duty, Stall};
 use crate::system::events::{Event, Fact};
 use crate::system::{AT_ONCE, Machine, Role};
-use design::Kind;
+use design::{Factor, Kind};
 use kernel::Span;
-use std::num::NonZeroU32;
 
 /// The time for which a machine stays dead, or a region cut off, with manual traffic.
 pub(super) const MANUAL_OUTAGE: Span = Span::secs(10);
@@ -61,7 +60,7 @@ impl Engine<'_> {
     }
 
     /// From now on a machine's work takes so many times as long, or its usual time.
-    pub(super) fn slow_down(&mut self, id: MachineId, factor: Option<u32>) {
+    pub(super) fn slow_down(&mut self, id: MachineId, factor: Option<Factor>) {
         self.cancel_where(&|event| *event == Event::Recover(id));
         if std::mem::replace(&mut self.system.machine_mut(id).slowdown.0, factor) != factor {
             self.facts.push(Fact::Slowed(id, factor));
@@ -74,8 +73,8 @@ impl Engine<'_> {
             let Event::Done(call, _) = event else { return None };
             let call = &mut calls[call];
             let old = call.slowdown.0.filter(|_| call.machine == id)?;
-            call.slowdown.0 = factor.and_then(NonZeroU32::new);
-            Some(rest / u64::from(old.get()) * u64::from(factor.unwrap_or(1)))
+            call.slowdown.0 = factor;
+            Some(factor.unwrap_or(Factor::ONE).multiply(old.divide(rest)))
         });
     }
 

@@ -1,13 +1,13 @@
 //! Rate limits: those of a design's own steps, and those of its providers.
 
 use super::Engine;
-use crate::plan::{Limit, OpId, Site, nanos, token_bucket};
+use crate::plan::{Limit, OpId, Site, nanos, quota, token_bucket};
 use crate::system::LimitKey;
 use crate::system::added::Added;
 use crate::system::call::{Call, CallId, Outcome, Phase};
 use crate::system::events::{Event, Fact, Wrong};
-use design::{Excess, Kind};
-use kernel::{Span, Time};
+use design::{Excess, Kind, RateLimit};
+use kernel::Time;
 use traffic_policies::limits::{Algorithm, Decision, Limiter, Rule};
 
 impl Engine<'_> {
@@ -18,7 +18,13 @@ impl Engine<'_> {
         let has_keys =
             self.plan.source(request.flow).root.is_some_and(|it| self.plan.table(it).keys > 0);
         let key = (op, Added(limit.is_per_key.then_some(request.key)));
-        let rule = self.system.controls.0.of(op).limit.map_or(limit.rule, |it| token_bucket(it.0));
+        let rule = self
+            .system
+            .controls
+            .0
+            .of(op)
+            .limit
+            .map_or(limit.rule, |it| token_bucket(RateLimit::per_second(it.0)));
         let decision = match (limit.excess, self.plan.is_manual) {
             // A key that no other request has is never over its limit.
             _ if limit.is_per_key && !has_keys => Decision::Pass,
@@ -51,20 +57,15 @@ impl Engine<'_> {
         let (op, lead) = (self.plan.op(at), batch.lead());
         let keys = op.action.data().map_or(0, |data| self.plan.table(data).keys);
         let is_per_key = site.kind == Kind::Outside;
-        if site.limit == 0 || is_per_key && key >= keys {
-            return false;
-        }
+        let Some(limit) = site.limit.filter(|_| !is_per_key || key < keys) else { return false };
         // All steps that call the provider count at the first of them.
         let first = self.plan.ops.iter().position(|it| it.part == op.part).unwrap_or(0) as OpId;
-        let rule = Rule {
-            limit: site.limit,
-            window: Span::secs(1),
-            tokens: site.limit + 1,
-            burst: 0,
-            delay: 0,
-        };
-        if self.admit_by(Algorithm::TokenBucket, (first, Added(is_per_key.then_some(key))), &rule)
-            == Decision::Pass
+
+        if self.admit_by(
+            Algorithm::TokenBucket,
+            (first, Added(is_per_key.then_some(key))),
+            &quota(limit),
+        ) == Decision::Pass
         {
             return false;
         }

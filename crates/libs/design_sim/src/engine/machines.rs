@@ -9,7 +9,6 @@ use crate::system::timing::{Barrier, Waited};
 use design::{Each, Kind, Spread};
 use kernel::Span;
 
-use std::num::NonZeroU32;
 use traffic_policies::station::Admission;
 
 /// The longest mean of one piece of work, after it is multiplied for followers or a batch.
@@ -65,7 +64,10 @@ impl Engine<'_> {
         let site = self.plan.site(self.plan.op(self.system.calls[id].op).part);
         if site.kind.is_managed() {
             self.reach_provider(id, site);
-        } else if site.limit > 0 && site.kind != Kind::LoadBalancer && self.is_throttled(id, site) {
+        } else if site.limit.is_some()
+            && site.kind != Kind::LoadBalancer
+            && self.is_throttled(id, site)
+        {
             self.reply(id, Outcome::Limited);
         } else if let Some(key) = self.lock_key(&self.system.calls[id]) {
             self.take_lock(id, key);
@@ -110,8 +112,8 @@ impl Engine<'_> {
         let call = &mut self.system.calls[id];
         let (op, slowdown) = (call.op, self.system.machines[usize::from(call.machine)].slowdown.0);
         call.timing.0.is_slowed = slowdown.is_some();
-        call.slowdown.0 = slowdown.and_then(NonZeroU32::new);
-        self.book(time * u64::from(slowdown.unwrap_or(1)), Event::Done(id, op));
+        call.slowdown.0 = slowdown;
+        self.book(slowdown.map_or(time, |factor| factor.multiply(time)), Event::Done(id, op));
     }
 
     pub(super) fn fall_silent(&mut self, id: CallId) {
@@ -236,7 +238,7 @@ impl Engine<'_> {
             return None;
         }
         let table = self.plan.table(op.action.data()?);
-        Some(table.celebrity.div_ceil(table.keys))
+        Some(table.celebrity.div_ceil(table.celebrity_feeds()))
     }
 
     /// Notes that a call has got what it waited for.

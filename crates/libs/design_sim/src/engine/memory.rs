@@ -1,7 +1,7 @@
 //! The limit of a run's memory, and the smaller share of a thread that runs beside others.
 
 use super::calendar::Calendar;
-use super::{Driver, Engine, State};
+use super::{Driver, Engine, Interrupt, State};
 use crate::gauges::Gauges;
 use crate::gauges::traces::BAR;
 use crate::plan::Plan;
@@ -32,7 +32,7 @@ pub fn within<T>(bytes: u64, work: impl FnOnce() -> T) -> Result<T, u64> {
 /// they must decide no result.
 pub(crate) fn fits(bytes: u64, others: u64) -> bool {
     NEEDED.set(NEEDED.get().max(bytes + others));
-    bytes <= BYTES_MAX && NEEDED.get() <= SHARE.get()
+    bytes <= BYTES_MAX && NEEDED.get() <= SHARE.get() && !Interrupt::is_raised()
 }
 
 fn run_bytes(plan: &Plan, system: &System, calendar: &Calendar) -> u64 {

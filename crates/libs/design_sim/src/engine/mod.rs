@@ -32,6 +32,7 @@ mod event_queue;
 mod faults;
 mod fleet;
 mod hangs;
+mod interrupt;
 #[cfg(debug_assertions)]
 mod invariants;
 mod limits;
@@ -60,6 +61,7 @@ mod verbs;
 mod work_queues;
 mod writes;
 
+pub use interrupt::Interrupt;
 pub(crate) use protections::trip;
 pub use state::State;
 

@@ -6,7 +6,7 @@ use crate::plan::{MachineId, OpId, PartId, Trouble, nanos};
 use crate::system::controls::Stall;
 use crate::system::events::{Event, Fact};
 
-use design::{Command, Kind, Share};
+use design::{Command, Factor, Kind, Share};
 
 impl Engine<'_> {
     /// A fault of a whole part or flow begins or ends.
@@ -22,7 +22,11 @@ impl Engine<'_> {
                 self.pause(part, is_paused);
             }
             Trouble::Surge(flow, factor) => {
-                self.system.controls.0.surges.insert(flow, if is_on { factor } else { 1 });
+                self.system
+                    .controls
+                    .0
+                    .surges
+                    .insert(flow, if is_on { factor } else { Factor::ONE });
                 self.facts.push(Fact::Surged(flow, is_on.then_some(factor)));
             }
             Trouble::Hang(part) => self.hang(part, is_on),
@@ -71,7 +75,7 @@ impl Engine<'_> {
         });
     }
 
-    fn slow_all(&mut self, part: PartId, factor: Option<u32>) {
+    fn slow_all(&mut self, part: PartId, factor: Option<Factor>) {
         self.for_all(part, Fact::AllSlowed(part, factor), &|engine, id| {
             engine.slow_down(id, factor)
         });

@@ -1,7 +1,7 @@
 //! What keeps tries from a part: back-off, a retry budget, a circuit breaker, single flight, and an operator's rules.
 
 use super::Engine;
-use crate::plan::{Caller, DataId, Op, OpId, nanos, token_bucket};
+use crate::plan::{Caller, DataId, Op, OpId, nanos, quota, token_bucket};
 use crate::system::added::Added;
 use crate::system::breaker::RateBreaker;
 use crate::system::call::{Flight, Got, Outcome, Parent, Wait, WaitId};
@@ -9,9 +9,9 @@ use crate::system::controls::Guard;
 use crate::system::events::Event;
 use crate::system::timing::Barrier;
 use crate::system::versions::Version;
-use design::{Kind, Options, Share};
+use design::{Kind, Options, RateLimit, Share};
 use kernel::{Span, Time};
-use traffic_policies::limits::{Algorithm, Decision, Rule};
+use traffic_policies::limits::{Algorithm, Decision};
 use traffic_policies::retries::{Backoff, Breaker, RetryBudget, Trip};
 
 const STEP_BACKOFF: Backoff =
@@ -89,8 +89,11 @@ impl Engine<'_> {
         let is_refused = self.chance(Share(set.refused))
             || self.meets_throttle(self.plan.op(op))
             || set.limit.is_some_and(|(rate, bucket)| {
-                self.admit_by(Algorithm::TokenBucket, (bucket, Added(None)), &token_bucket(rate))
-                    == Decision::Refuse
+                self.admit_by(
+                    Algorithm::TokenBucket,
+                    (bucket, Added(None)),
+                    &token_bucket(RateLimit::per_second(rate)),
+                ) == Decision::Refuse
             });
         is_refused.then_some(Barrier::Action)
     }
@@ -100,7 +103,7 @@ impl Engine<'_> {
         let Caller::Flow(flow) = self.plan.op(op).caller else { return false };
         let source = self.plan.source(flow);
         source.limit.filter(|_| source.op == Some(op)).is_some_and(|rate| {
-            let rule = Rule { tokens: u64::from(rate) + 1, ..token_bucket(rate) };
+            let rule = quota(rate);
             // An operator's limit of the same flow has the bucket without a key.
             self.admit_by(Algorithm::TokenBucket, (op, Added(Some(0))), &rule) == Decision::Refuse
         })

@@ -25,22 +25,31 @@ pub fn price(design: &Design, part: &Part) -> u32 {
     };
     let held = |most: u64| {
         let records = |data: &DataSet| u64::from(design.key_count(data).unwrap_or(0)).min(most);
-        design.data.iter().filter(is_held).map(|data| records(data) * data.size).sum::<u64>()
+        design
+            .data
+            .iter()
+            .filter(is_held)
+            .map(|data| records(data).saturating_mul(data.size))
+            .fold(0, u64::saturating_add)
     };
     // An autoscaler is paid for at its greatest size.
     let machines = design.machines(part).max(part.get(Setting::Autoscale));
     let (bytes, cents) = match part.kind {
         Kind::Cache => (
-            held(part.get(Setting::Entries)) * design.spread(part) * design.copies(part),
+            held(part.get(Setting::Entries))
+                .saturating_mul(design.spread(part) * design.copies(part)),
             MEMORY_CENTS,
         ),
         Kind::Gateway => {
             (machines * part.get(Setting::Connections) * CONNECTION_BYTES, MEMORY_CENTS)
         }
         Kind::Blobs => (held(u64::MAX), BLOB_CENTS),
-        _ => (0, 0),
+        _ => (0, MEMORY_CENTS),
     };
-    (machines * part.cores() * CORE_CENTS + bytes * cents / 1_000_000_000).div_ceil(100) as u32
+    (machines * part.cores() * CORE_CENTS + bytes / (1_000_000_000 / cents))
+        .div_ceil(100)
+        .try_into()
+        .unwrap_or(u32::MAX)
 }
 
 pub fn total(design: &Design) -> u32 {

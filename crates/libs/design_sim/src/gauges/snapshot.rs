@@ -6,6 +6,7 @@ use crate::plan::{Action, MachineId, PartId, Plan};
 use crate::system::call::{Job, Phase};
 use crate::system::controls::{Duty, Stall};
 use crate::system::{Machine, Role, System};
+use design::Factor;
 
 /// The overloaded window at whose end most calls and jobs waited.
 #[derive(Debug)]
@@ -63,7 +64,7 @@ pub struct Status {
     pub is_dead: bool,
     /// Whether it is a primary, or leads a queue.
     pub is_leader: bool,
-    pub slowdown: Option<u32>,
+    pub slowdown: Option<Factor>,
     pub duty: Duty,
     pub is_paused: bool,
     pub is_hung: bool,
@@ -93,7 +94,7 @@ pub struct Crowd {
     pub connected: u64,
     /// The millionths of its tries that an action refuses, and the factor of a surge.
     pub refused: u32,
-    pub surge: u32,
+    pub surge: Factor,
     /// A bit for each region that its clients know to be down.
     pub avoided: u8,
 }
@@ -111,7 +112,7 @@ impl Snapshot {
         let controls = &system.controls.0;
         let mut crowds = Vec::from_iter((0..).zip(&plan.sources).map(|(flow, source)| Crowd {
             refused: source.op.map_or(0, |op| controls.of(op).refused),
-            surge: controls.surges.get(&flow).copied().unwrap_or(1),
+            surge: controls.surges.get(&flow).copied().unwrap_or(Factor::ONE),
             avoided: controls.avoided.get(usize::from(flow)).map_or(0, |known| known[0]),
             ..Crowd::default()
         }));

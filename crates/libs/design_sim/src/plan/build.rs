@@ -3,7 +3,7 @@
 use super::{
     Action, DRAIN, DataId, DataSets, LINKS, OpId, PartId, Plan, Popularity, QUERIES, Table, nanos,
 };
-use design::{DataSet, Design, Keys, Share};
+use design::{DataSet, Design, Keys, RateLimit, Share};
 use kernel::Span;
 use traffic_policies::limits::Rule;
 
@@ -217,13 +217,17 @@ impl Builder<'_> {
 }
 
 /// The bucket of a limit. It holds the tokens of a tenth of a second. If requests wait, their threads bound their number.
-pub fn token_bucket(rate: u32) -> Rule {
-    let limit = u64::from(rate);
+pub fn token_bucket(limit: RateLimit) -> Rule {
     Rule {
-        limit,
-        window: Span::secs(1),
-        tokens: limit.div_ceil(10),
+        limit: limit.calls(),
+        window: limit.window(),
+        tokens: limit.0.div_ceil(RateLimit::per_second(10).0),
         burst: u32::MAX.into(),
         delay: 0,
     }
+}
+
+/// The bucket of a provider or a flow, which allows a burst of one second.
+pub fn quota(limit: RateLimit) -> Rule {
+    Rule { tokens: limit.rate().ceil() as u64 + 1, ..token_bucket(limit) }
 }

@@ -129,9 +129,10 @@ impl Builder<'_> {
         let (caller, plain, site) =
             (Caller::Balancer(balancer), Options::default(), self.plan.site(balancer));
         let work = Action::Work { mean: site.work, spread: Spread::Exponential };
-        let limit = (site.limit > 0).then(|| {
+        let limit = site.limit.map(|rate| {
             Action::Limit(Limit {
-                rule: token_bucket(site.limit as u32),
+                rate,
+                rule: token_bucket(rate),
                 is_per_key: false,
                 excess: Excess::Refuse,
             })
@@ -220,10 +221,11 @@ impl Builder<'_> {
         let crawlers = design.flows.iter().filter(|flow| flow.fetches.as_deref() == Some(name));
         let rate = load * crawlers.map(|flow| flow.rate).sum::<f64>()
             / (1.0 - design.data[usize::from(data)].links);
-        let limit = design.home(name).map_or(0, |home| home.get(Setting::Limit));
+        let limit = design.home(name).and_then(design::Part::rate_limit);
         let root = self.plan.table(self.plan.table(data).root);
         let demand = |key| rate * f64::from(root.popularity.chance(key)) / f64::from(u32::MAX);
-        let busy = (0..root.keys).take_while(|key| limit > 0 && 2.0 * demand(*key) > limit as f64);
+        let busy = (0..root.keys.min(design::DENSE_KEYS))
+            .take_while(|key| limit.is_some_and(|limit| 2.0 * demand(*key) > limit.rate()));
         Crawl { data, busy_keys: busy.count() as u32 }
     }
 }

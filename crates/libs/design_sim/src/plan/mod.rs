@@ -15,8 +15,9 @@ mod queues;
 mod steps;
 mod transactions;
 mod verbs;
+mod warmth;
 
-pub use build::token_bucket;
+pub use build::{quota, token_bucket};
 pub use libraries::{Delivery, Pooling};
 pub use op::{Action, Caller, Change, Limit, Op};
 pub use operations::{Order, Outage, Trouble};
@@ -24,11 +25,13 @@ pub use popularity::Popularity;
 pub use verbs::{Calls, Operation};
 
 use balance::Policy;
-use design::{Arrivals, Each, Goals, Kind, Need, Share};
+use design::{Arrivals, DENSE_KEYS, Each, Goals, Kind, Need, RateLimit, Share};
 use kernel::Span;
+use std::cell::OnceCell;
 use std::num::NonZeroU16;
 use std::ops::Range;
 use traffic_policies::station::Capacity;
+use warmth::Warmth;
 
 /// Indices into the lists of a [`Plan`]. Parts, data sets, endpoints and flows have the same in the design.
 pub type PartId = u8;
@@ -201,8 +204,8 @@ pub struct Site {
     pub can_evict: bool,
     /// The work queues from which it takes jobs, each with the slice that has them.
     pub backlogs: Vec<(PartId, u16)>,
-    /// The calls a second that it takes, or a third-party API for each key, or 0 for any number.
-    pub limit: u64,
+    /// The calls that it takes, or a third-party API for each key.
+    pub limit: Option<RateLimit>,
     /// Of a gateway: the connections of each machine, and the longest wait before a user connects again. Of a
     /// database: the connections that it accepts, or 0 for any number.
     pub connections: u32,
@@ -221,6 +224,8 @@ pub struct Site {
     pub cached: DataSets,
     /// Whether it is a cache whose emptying can break a law.
     pub is_relied_on: bool,
+    /// What a cache of very many keys holds at the start. Only a run under load needs it.
+    warmth: OnceCell<Warmth>,
 }
 
 /// A data set.
@@ -273,8 +278,8 @@ pub struct Source {
     pub gap: u64,
     pub arrivals: Arrivals,
     pub is_celebrity: bool,
-    /// The attempts a second that its clients may send.
-    pub limit: Option<u32>,
+    /// The attempts that its clients may send.
+    pub limit: Option<RateLimit>,
     /// The data set whose key names a request, and chooses the partition of its jobs.
     pub root: Option<DataId>,
     pub reads: DataSets,
@@ -457,6 +462,11 @@ impl Table {
     /// The query to an index that a random number stands for. A new one is past the keys that a cache can hold.
     pub fn query(&self, draw: u32) -> u32 {
         if draw.is_multiple_of(2) { self.popularity.key(draw) } else { QUERIES + draw / 2 }
+    }
+
+    /// The feeds that get a celebrity's post. Each stands for an equal share of the followers.
+    pub fn celebrity_feeds(&self) -> u32 {
+        self.keys.min(DENSE_KEYS)
     }
 
     /// The user who is the `nth` follower of a user.

@@ -1,7 +1,7 @@
 //! The kinds of call: who makes each, and what the called part does.
 
 use super::{DataId, DataSets, Delivery, FlowId, OpId, PartId, nanos};
-use design::{Excess, Options, Spread};
+use design::{Excess, Options, RateLimit, Spread};
 use traffic_policies::limits::Rule;
 
 /// A kind of call.
@@ -124,6 +124,7 @@ pub enum Action {
 /// A `limit`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
+    pub rate: RateLimit,
     pub rule: Rule,
     pub is_per_key: bool,
     pub excess: Excess,

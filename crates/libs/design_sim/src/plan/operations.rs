@@ -2,7 +2,7 @@
 
 use super::build::Builder;
 use super::{Action, Caller, DataId, FlowId, OpId, PartId, Plan, RegionId, nanos};
-use design::{Command, Effect, Options, Reach, Subject, Victim};
+use design::{Command, Effect, Factor, Options, Reach, Subject, Victim};
 use kernel::Span;
 
 /// The time in which built-in timeouts, health checks and circuit breakers get over a fault.
@@ -12,10 +12,10 @@ const AFTERMATH: Span = Span::secs(100);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
     Death(PartId),
-    Slowdown(PartId, u32),
+    Slowdown(PartId, Factor),
     Pause(PartId),
     Partition(RegionId),
-    Surge(FlowId, u32),
+    Surge(FlowId, Factor),
     Hang(PartId),
     Deploy(PartId),
     RegionDeath(RegionId),

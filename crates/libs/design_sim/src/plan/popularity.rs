@@ -1,9 +1,13 @@
 //! The popularity of keys, by Zipf's law.
 
 use super::memo::{Numbers, Subject, recall};
+use design::DENSE_KEYS;
 use std::cell::OnceCell;
 
 const GUIDE_BITS: u32 = 13;
+/// Of very many keys, so many have their chances in a table. Those of the tail come from an integral.
+const HEAD: u32 = 1_024;
+const DRAWS: f64 = u32::MAX as f64;
 
 /// The chances of so many keys. Key 0 is the most popular one.
 #[derive(Debug, Default)]
@@ -14,6 +18,8 @@ pub struct Popularity {
     sums: OnceCell<Numbers>,
     /// The first key of each of equal ranges of random numbers, so that a search is short.
     guide: OnceCell<Numbers>,
+    /// The sum of the weights of all keys.
+    total: OnceCell<f64>,
 }
 
 impl Popularity {
@@ -26,15 +32,53 @@ impl Popularity {
         [self.keys.into(), self.exponent.to_bits()]
     }
 
+    fn head(&self) -> u32 {
+        if self.keys > DENSE_KEYS { HEAD } else { self.keys }
+    }
+
+    fn weight(&self, rank: f64) -> f64 {
+        libm::pow(rank, -self.exponent)
+    }
+
+    /// The rank at which the tail begins, the logarithm of its last rank over that, and the power of its integral.
+    fn tail_shape(&self) -> (f64, f64, f64) {
+        let (first, power) = (f64::from(self.head()) + 0.5, 1.0 - self.exponent);
+        (
+            first,
+            libm::log((f64::from(self.keys) + 0.5) / first),
+            if power == 0.0 { f64::EPSILON } else { power },
+        )
+    }
+
+    /// The sum of the weights of the tail.
+    fn tail(&self) -> f64 {
+        let (first, width, power) = self.tail_shape();
+        first * self.weight(first) * libm::expm1(power * width) / power
+    }
+
+    /// The key before which the tail has this share of its weight.
+    fn in_tail(&self, share: f64) -> u32 {
+        let (first, width, power) = self.tail_shape();
+        let rank = first * libm::exp(libm::log1p(share * libm::expm1(power * width)) / power);
+        ((rank - 0.5) as u32).clamp(HEAD, self.keys - 1)
+    }
+
+    /// The share of all requests that ask for a key.
+    pub(crate) fn share(&self, key: f64) -> f64 {
+        let total =
+            || (1..=self.head()).map(|rank| self.weight(rank.into())).sum::<f64>() + self.tail();
+        self.weight(key + 1.0) / self.total.get_or_init(total)
+    }
+
     fn sums(&self) -> &[u32] {
         let compute = || {
-            let weights = (1..=self.keys).map(|rank| libm::pow(rank.into(), -self.exponent));
+            let weights = (1..=self.head()).map(|rank| self.weight(rank.into()));
             let sums = weights.scan(0.0, |sum, weight| {
                 *sum += weight;
                 Some(*sum)
             });
             let sums: Vec<f64> = sums.collect();
-            let scale = f64::from(u32::MAX) / sums.last().unwrap_or(&1.0);
+            let scale = DRAWS / (sums.last().unwrap_or(&1.0) + self.tail());
             sums.iter().map(|sum| (sum * scale) as u32).collect()
         };
         self.sums.get_or_init(|| recall(Subject::ZipfSums, &self.inputs(), &compute))
@@ -47,6 +91,10 @@ impl Popularity {
             return ((u64::from(draw) * u64::from(self.keys)) >> 32) as u32;
         }
         let sums = self.sums();
+        if self.keys > DENSE_KEYS && draw > sums[HEAD as usize - 1] {
+            let first = f64::from(sums[HEAD as usize - 1]);
+            return self.in_tail((f64::from(draw) - first - 0.5) / (DRAWS - first));
+        }
         let compute = || {
             let first = |range: u64| {
                 sums.partition_point(|sum| u64::from(*sum) < range << (32 - GUIDE_BITS))
@@ -63,6 +111,9 @@ impl Popularity {
     pub fn chance(&self, key: u32) -> u32 {
         if self.exponent == 0.0 {
             return u32::MAX / self.keys.max(1);
+        }
+        if key >= self.head() {
+            return ((self.share(key.into()) * DRAWS) as u32).max(1);
         }
         let (sums, key) = (self.sums(), key as usize);
         (sums[key] - key.checked_sub(1).map_or(0, |before| sums[before])).max(1)

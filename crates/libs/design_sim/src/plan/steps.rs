@@ -45,8 +45,10 @@ impl Builder<'_> {
             Verb::Work { mean, spread } => {
                 (Action::Work { mean: nanos(*mean), spread: *spread }, None)
             }
-            &Verb::Limit { rate, is_per_key, excess } => {
-                (Action::Limit(Limit { rule: token_bucket(rate), is_per_key, excess }), None)
+            &Verb::Limit { rate, burst, is_per_key, excess } => {
+                let mut rule = token_bucket(rate);
+                rule.tokens = burst.map_or(rule.tokens, u64::from);
+                (Action::Limit(Limit { rate, rule, is_per_key, excess }), None)
             }
             Verb::Connect { .. } => (Action::Connect(data), None),
             Verb::Push { .. } => (Action::Push(data), None),

@@ -50,3 +50,22 @@ fn a_flows_limit_refuses_its_excess_before_any_service() {
     ));
     assert!((0.7..0.8).contains(&run.share(Outcome::Limited)));
 }
+
+#[test]
+fn a_limit_of_a_minute_spreads_its_tokens_unless_it_has_a_burst() {
+    let answered = |limit| play(&fetching(limit, "")).tally().all_flows().answered();
+    assert_eq!(
+        ["'limit 5/min'", "'limit 20/min'", "'limit 5/min burst 5'"].map(answered),
+        [1, 4, 5]
+    );
+}
+
+#[test]
+fn a_factor_need_not_be_whole() {
+    let played = play(&fetching(
+        "'work 10ms exactly'",
+        "faults = ['slow api 1.5x at 0s', 'surge go 2.6x at 0s']",
+    ));
+    assert_near(played.mean_ms(), 15.0, 0.1);
+    assert_near(played.tally().all_flows().ended() as f64, 260.0, 3.0);
+}

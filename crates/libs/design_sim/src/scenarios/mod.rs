@@ -26,6 +26,7 @@ mod fuzz;
 mod hashed_state;
 mod invariants;
 mod limits;
+mod many_keys;
 mod mixtures;
 mod needs;
 mod operations;

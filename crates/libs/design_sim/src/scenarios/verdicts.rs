@@ -255,3 +255,26 @@ fn the_goal_for_duplicates_names_a_data_set_only_if_it_is_the_only_one() {
     assert_eq!(goal("", ""), "No photo is made twice");
     assert_eq!(goal("'write thumb to db'", "'thumb'"), "No duplicate writes");
 }
+
+#[test]
+fn an_interrupted_judge_keeps_the_runs_that_have_ended() {
+    use crate::engine::Interrupt;
+    let text = file(
+        "api.kind = 'service'",
+        "",
+        "api.go = ['work 1ms']",
+        "rate = 500, answered = '99%'",
+        "seconds = 20",
+    );
+    let stop = |share: f64| {
+        if share > 0.26 {
+            Interrupt::current().raise()
+        }
+    };
+    let verdict =
+        crate::verdict::Judge::new(crate::simulation::Simulation::of_text(&text).unwrap(), None)
+            .watched(Box::new(stop))
+            .finish();
+    Interrupt::default().obey();
+    assert!(verdict.foul.unwrap().contains("after 2 of 5 seeds") && verdict.lines[0].is_met);
+}

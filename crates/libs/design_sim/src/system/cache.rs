@@ -2,7 +2,8 @@
 
 use super::added::Added;
 use super::journal::Journal;
-use super::versions::{Version, Versions};
+use super::sparse_lru::SparseLru;
+use super::versions::{DenseVersions, Version};
 use crate::plan::memo::{Subject, recall};
 use crate::plan::{DataId, PartId, Plan, Site};
 use cache_sim::eviction::{Evict, Lru};
@@ -11,24 +12,23 @@ use kernel::{order, rng};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cache {
     held: Lru,
-    versions: Versions,
+    versions: DenseVersions,
     /// The millisecond at which each copy expires, if the cache has a time to live.
-    expiries: Versions,
+    expiries: DenseVersions,
     /// For each counter that has no other home, its acknowledged counts. And the sum of those that have gone.
-    counts: Added<Versions>,
+    counts: Added<DenseVersions>,
     forgotten: Added<u32>,
     /// A 1 for each record that has no other home, and is lost if it is evicted.
-    stored: Added<Versions>,
+    stored: Added<DenseVersions>,
     /// The position of its primary among its machines.
     pub primary: Added<u16>,
     pub journal: Added<Journal>,
+    /// It replaces `held` in a cache of very many keys.
+    sparse: Added<Option<Box<SparseLru>>>,
 }
 
-/// The slot of a key on its machine, if the cache is ever given copies of its data set.
-pub fn slot(plan: &Plan, site: &Site, data: DataId, key: u32) -> Option<u32> {
-    let machines = site.cache_shards();
-    (site.cached.has(data) && key < plan.table(data).cache_keys)
-        .then(|| slots_before(plan, site, data) + key / machines)
+fn dense_slots(plan: &Plan, site: &Site) -> u32 {
+    if plan.is_sparse(site) { 0 } else { slots_before(plan, site, DataId::MAX) }
 }
 
 fn slots_before(plan: &Plan, site: &Site, data: DataId) -> u32 {
@@ -38,14 +38,14 @@ fn slots_before(plan: &Plan, site: &Site, data: DataId) -> u32 {
 
 /// The number of slots on all shards of a component.
 pub(super) fn slots(plan: &Plan, site: &Site) -> u64 {
-    match slots_before(plan, site, DataId::MAX) {
+    match dense_slots(plan, site) {
         0 => 0,
         each => u64::from(each) * u64::from(site.cache_shards()) * u64::from(site.spread),
     }
 }
 
 fn millis(nanos: u64) -> u32 {
-    nanos.div_ceil(1_000_000) as u32
+    nanos.div_ceil(1_000_000).try_into().unwrap_or(u32::MAX)
 }
 
 /// The slots of the lowest ages, in their order. A cache often holds few of its keys, so the others are not sorted.
@@ -62,7 +62,7 @@ fn youngest(mut ages: Vec<(u64, u32)>, count: u64) -> Vec<(u64, u32)> {
 
 impl Cache {
     pub fn empty(plan: &Plan, site: &Site) -> Cache {
-        Cache::new(Cache::room(site), slots_before(plan, site, DataId::MAX))
+        Cache::new(Cache::room(site), dense_slots(plan, site))
     }
 
     /// The shards of a cache in a run that is too large to begin.
@@ -73,13 +73,14 @@ impl Cache {
     fn new(room: u64, slots: u32) -> Cache {
         Cache {
             held: Lru::new(room, slots),
-            versions: Versions::default(),
-            expiries: Versions::default(),
+            versions: DenseVersions::default(),
+            expiries: DenseVersions::default(),
             counts: Added::default(),
             forgotten: Added(0),
             stored: Added::default(),
             primary: Added(0),
             journal: Added::default(),
+            sparse: Added(None),
         }
     }
 
@@ -90,6 +91,15 @@ impl Cache {
     /// The shards of a cache that has run for long.
     pub fn warm(plan: &Plan, part: PartId, seed: u64) -> Vec<Cache> {
         let site = plan.site(part);
+        if plan.is_sparse(site) {
+            let held = SparseLru::new(
+                seed,
+                Cache::room(site),
+                plan.warm_keys(part).div_ceil(site.cache_shards().into()),
+            );
+            let with_list = |shard| Cache { sparse: Added(Some(Box::new(held.clone()))), ..shard };
+            return Cache::without_slots(site).into_iter().map(with_list).collect();
+        }
         let mut inputs =
             vec![seed, part.into(), site.cache_shards().into(), site.entries, plan.ttl(site)];
         for data in site.cached.iter() {
@@ -132,6 +142,32 @@ impl Cache {
         copies
     }
 
+    /// The slot of a key, if the cache is ever given copies of its data set.
+    pub fn slot(&mut self, plan: &Plan, part: PartId, data: DataId, key: u32) -> Option<u32> {
+        let site = plan.site(part);
+        if !site.cached.has(data) || key >= plan.table(data).cache_keys {
+            return None;
+        }
+        let Some(sparse) = &mut self.sparse.0 else {
+            return Some(slots_before(plan, site, data) + key / site.cache_shards());
+        };
+        let (slot, is_new) = sparse.slot(u64::from(data) << 32 | u64::from(key));
+        let bits = rng::keyed(sparse.seed, part.into(), data.into(), key.into());
+        if is_new
+            && let Some(position) =
+                plan.warm_position(part, data, key, (bits >> 11) as f64 / (1_u64 << 53) as f64)
+            && sparse.take_warm(position / u64::from(site.cache_shards()), slot)
+        {
+            self.put(slot, 0, 0, if site.ttl > 0 { 1 + rng::mix(bits) % site.ttl } else { 0 });
+        }
+        Some(slot)
+    }
+
+    /// The keys for which a cache of very many has taken memory.
+    pub(super) fn touched_keys(&self) -> usize {
+        self.sparse.0.as_ref().map_or(0, |sparse| sparse.touched_keys())
+    }
+
     /// The version of a copy that has not expired. This is a use of it.
     #[inline]
     pub fn get(&mut self, slot: u32, now: u64) -> Option<Version> {
@@ -139,14 +175,21 @@ impl Cache {
         if expiry > 0 && expiry <= millis(now) {
             self.remove(slot);
         }
-        self.held.touch(slot).then(|| self.versions.get(slot))
+        self.sparse
+            .0
+            .as_mut()
+            .map_or_else(|| self.held.touch(slot), |sparse| sparse.touch(slot))
+            .then(|| self.versions.get(slot))
     }
 
     /// Keeps a copy, whatever version was there. With a `ttl` of 0 it does not expire.
     pub fn put(&mut self, slot: u32, version: Version, now: u64, ttl: u64) {
-        self.held.insert(slot, 1, |evicted| {
-            self.forgotten.0 += self.counts.0.take(evicted) + self.stored.0.take(evicted)
-        });
+        let forget =
+            |evicted| self.forgotten.0 += self.counts.0.take(evicted) + self.stored.0.take(evicted);
+        match &mut self.sparse.0 {
+            Some(sparse) => sparse.insert(slot).into_iter().for_each(forget),
+            None => _ = self.held.insert(slot, 1, forget),
+        }
         if version != self.versions.get(slot) {
             self.versions.set(slot, version);
         }
@@ -156,13 +199,18 @@ impl Cache {
     }
 
     pub fn remove(&mut self, slot: u32) {
-        self.held.remove(slot);
+        match &mut self.sparse.0 {
+            Some(sparse) => sparse.remove(slot),
+            None => _ = self.held.remove(slot),
+        }
         self.stored.0.take(slot);
         self.forgotten.0 += self.counts.0.take(slot);
     }
 
     pub fn clear(&mut self, plan: &Plan, site: &Site) {
+        self.sparse.0.iter_mut().for_each(|sparse| sparse.clear());
         *self = Cache {
+            sparse: Added(self.sparse.0.take()),
             forgotten: Added(self.forgotten.0 + self.counts.0.sum() + self.stored.0.sum()),
             primary: self.primary,
             ..Cache::empty(plan, site)

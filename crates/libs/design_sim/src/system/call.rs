@@ -9,9 +9,10 @@ use super::timing::Timing;
 use super::transaction::{Connection, Transaction};
 use super::versions::Version;
 use crate::plan::{DataId, DataSets, MachineId, OpId, RegionId};
+use design::Factor;
 use kernel::Aside;
 use std::hash::{Hash, Hasher};
-use std::num::{NonZeroU32, NonZeroU64};
+use std::num::NonZeroU64;
 use std::rc::Rc;
 use traffic_policies::retries::Permit;
 
@@ -190,7 +191,7 @@ pub struct Call {
     pub origin: Added<RegionId>,
     pub transfer: Added<Transfer>,
     /// The factor by which the rest of its work is stretched.
-    pub slowdown: Added<Option<NonZeroU32>>,
+    pub slowdown: Added<Option<Factor>>,
     /// Under load, its position among the busy threads of its machine.
     pub thread: Added<u32>,
     /// The instant from which its work is dropped.

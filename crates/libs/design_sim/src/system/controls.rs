@@ -5,6 +5,7 @@ use super::breaker::RateBreaker;
 use super::call::{CallId, WaitId};
 use crate::plan::{DataId, FlowId, MachineId, OpId, PartId};
 use balance::Health;
+use design::Factor;
 use std::collections::{BTreeMap, VecDeque};
 use traffic_policies::autoscaler::Autoscaler;
 use traffic_policies::retries::{Breaker, RetryBudget};
@@ -35,7 +36,7 @@ pub struct Controls {
     pub pools: BTreeMap<(MachineId, PartId), Pool>,
     /// The open connections of each database.
     pub connections: BTreeMap<PartId, u32>,
-    pub surges: BTreeMap<FlowId, u32>,
+    pub surges: BTreeMap<FlowId, Factor>,
     pub overrides: BTreeMap<OpId, Override>,
     /// The cores that the machines of a part have now.
     pub cores: BTreeMap<PartId, usize>,

@@ -3,6 +3,7 @@
 use super::call::{CallId, LeaseId, Outcome, RequestId, WaitId};
 use super::controls::Stall;
 use crate::plan::{DataId, FlowId, MachineId, OpId, PartId, RegionId};
+use design::Factor;
 use kernel::{Allowance, Budget};
 
 pub const REQUESTS: Budget = Budget(Budget::FIRST);
@@ -145,7 +146,7 @@ pub enum Fact {
     /// What happens to all machines of a part.
     AllDied(PartId),
     AllRestarted(PartId),
-    AllSlowed(PartId, Option<u32>),
+    AllSlowed(PartId, Option<Factor>),
     Paused(PartId, bool),
     Hung(PartId, bool),
     /// A machine freezes, a table is locked, or writes wait for a dead replica. Or that ends.
@@ -156,7 +157,7 @@ pub enum Fact {
     Deployed(MachineId),
     /// All machines of a region die, or run again.
     RegionDied(RegionId, bool),
-    Surged(FlowId, Option<u32>),
+    Surged(FlowId, Option<Factor>),
     /// An action begins, and takes effect.
     Ordered(u8),
     Executed(u8),
@@ -165,7 +166,7 @@ pub enum Fact {
     /// An autoscaler asks for so many machines.
     Scaled(PartId, u16),
     /// A machine's work takes so many times as long, or its usual time again.
-    Slowed(MachineId, Option<u32>),
+    Slowed(MachineId, Option<Factor>),
     Partitioned(RegionId),
     Healed(RegionId),
     /// So many users lose their connections.

@@ -4,6 +4,7 @@
 
 use super::{Role, System, cache};
 use crate::plan::Plan;
+use design::DENSE_KEYS;
 
 /// The most bytes of a run without its traces, and of the states that a search has yet to expand.
 pub const BYTES_MAX: u64 = 250_000_000;
@@ -36,9 +37,10 @@ pub fn at_start(plan: &Plan) -> u64 {
     let slots = plan.sites.iter().map(|site| cache::slots(plan, site));
     let caches = slots.clone().sum::<u64>() * CACHED_KEY + slots.max().unwrap_or(0) * WARMED_KEY;
     let slices: u64 = plan.sites.iter().map(|site| site.slices.len() as u64).sum();
-    let keys: u64 = plan.tables.iter().map(|table| u64::from(table.keys)).sum();
+    let keys: u64 = plan.tables.iter().map(|table| u64::from(table.keys.min(DENSE_KEYS))).sum();
     let received = plan.sources.iter().filter_map(|source| source.sessions);
-    let users: u64 = received.map(|sessions| u64::from(plan.table(sessions.data).keys)).sum();
+    let users: u64 =
+        received.map(|sessions| u64::from(plan.table(sessions.data).keys.min(DENSE_KEYS))).sum();
     let machines = plan.owners.len() as u64 * (MACHINE + MACHINE_GAUGES);
     caches + slices * PARTITION + keys * KEY + users * USER + machines
 }
@@ -65,6 +67,9 @@ impl System {
     pub(crate) fn grown_bytes(&self, plan: &Plan) -> u64 {
         let mut records = self.limiters.len() + self.locks.len() + self.controls.0.guards.len();
         let (mut jobs, mut journaled) = (0, 0);
+        // A written key is also known to the replicas and to the observer.
+        records += self.records.iter().map(|[primary, _]| primary.sparse_keys()).sum::<usize>();
+        records += self.users.0.iter().map(|users| users.sparse_sessions()).sum::<usize>();
         for shard in &self.shards {
             records += shard.log.len();
             jobs += shard.outbox.0.waiting.len();
@@ -73,6 +78,7 @@ impl System {
             match role {
                 Role::Queue { jobs: queued, .. } => jobs += *queued as usize,
                 Role::Cache(shards) => {
+                    records += shards.iter().map(cache::Cache::touched_keys).sum::<usize>();
                     journaled += shards.iter().map(|cache| cache.journal.0.size()).sum::<usize>()
                 }
                 _ => {}

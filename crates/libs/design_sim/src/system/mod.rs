@@ -12,6 +12,7 @@ pub mod journal;
 pub mod link;
 pub mod observer;
 pub mod slab;
+mod sparse_lru;
 pub mod storage;
 pub mod timing;
 pub mod trace;
@@ -26,7 +27,7 @@ use balance::{Balancer, Thresholds};
 use cache::Cache;
 use call::{Call, CallId, Job, LogRecord, RequestId, Wait};
 use controls::{Controls, Duty, Watch};
-use design::{Excess, Kind};
+use design::{Excess, Factor, Kind};
 use events::Event;
 use kernel::Aside;
 use link::Link;
@@ -113,7 +114,7 @@ pub struct Machine {
     /// The number of its calls that wait for a lock.
     pub locked_out: u32,
     /// The factor by which a fault stretches its work.
-    pub slowdown: Added<Option<u32>>,
+    pub slowdown: Added<Option<Factor>>,
     pub link: Added<Option<Box<Link>>>,
     /// The number of users whom a gateway holds.
     pub connections: Added<u32>,

@@ -86,6 +86,10 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             has_step(|it| matches!(it.verb, Verb::Limit { .. })),
             "The instances of a service share a rate limit here without a call.",
         ),
+(has_step(|step| matches!(step.verb, Verb::Limit { rate, burst: None, excess: design::Excess::Refuse, .. } if rate.each_second().is_none())),
+"A limit spreads its tokens evenly over its minute, hour or day. Add “burst” to let several through at once."),
+(has_step(|step| step.options.each == Some(Each::Follower)) && design.data.iter().any(|data| matches!(data.keys, design::Keys::Counted { count, celebrity: 1.., .. } if count > design::DENSE_KEYS)),
+"A celebrity’s post takes the work of all followers, but only the feeds of 100,000 users are checked for it."),
         (
             has_step(|it| it.options.each == Some(Each::Follower)),
             "A feed counts as fresh here if its newest post is, and lists of followers are free.",

@@ -15,7 +15,7 @@ pub use search::{Checked, Counterexample, Searched, Violation, check};
 
 use crate::causes;
 use crate::diagnosis::Diagnosis;
-use crate::engine::{Engine, State};
+use crate::engine::{Engine, Interrupt, State};
 use crate::gauges::Tally;
 use crate::gauges::timeline::Timeline;
 use crate::goals::{self, Line};
@@ -32,6 +32,8 @@ use warnings::Warning;
 
 /// The seeds under which a design must meet its goals.
 pub const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
+/// The start of the foul of a verdict that has only some of its runs.
+pub const INTERRUPTED: &str = "The judge was stopped";
 /// The share of a judgement's progress that its runs stand for.
 const RUNS_SHARE: f64 = 0.6;
 /// The events after which [`Judge::advance`] returns, at the end of a slice.
@@ -198,7 +200,7 @@ impl Judge {
             Engine::simulate(&self.model.plan, state);
         }
         let end = state.calendar.as_ref()?.end?;
-        let state = self.state.take()?;
+        let state = self.state.take().filter(|_| self.run == 0 || !Interrupt::is_raised())?;
         self.note_run(&state);
         self.run += 1;
         match SEEDS.get(self.run) {
@@ -215,11 +217,20 @@ impl Judge {
         }
     }
 
-    /// Does all that is left.
+    /// Does all that is left. After an [`Interrupt`] the verdict is that of the finished runs, and is not met.
     pub fn finish(&mut self) -> Verdict {
         loop {
             if let Some(verdict) = self.advance() {
                 return verdict;
+            }
+            if self.run > 0 && Interrupt::is_raised() {
+                (self.search, self.diagnosis, self.soak_miss) = (None, None, None);
+                self.foul = Some(format!(
+                    "{INTERRUPTED} after {} of {} seeds, and before the end of model checking.",
+                    self.run,
+                    SEEDS.len()
+                ));
+                return self.verdict();
             }
             let progress = self.progress();
             self.watcher.iter_mut().for_each(|watcher| watcher(progress));

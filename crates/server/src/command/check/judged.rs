@@ -28,7 +28,10 @@ pub fn run(
     is_json: bool,
 ) -> anyhow::Result<findings::Verdict> {
     let began = Instant::now();
-    let (verdict, laws) = judge(entry, recipe, depth, StatusLine::watch(!is_json, None))?;
+    let (mut show, mut latest) = (StatusLine::watch(!is_json, None), String::new());
+    let watch =
+        move |words: &str| std::mem::replace(&mut latest, words.to_owned()) != words && show(words);
+    let (verdict, laws) = judge(entry, recipe, depth, watch)?;
     let findings = findings(&verdict, &laws, began);
     match is_json {
         true => print_json(&json(entry, recipe, &verdict, &laws, &findings)?)?,
@@ -37,7 +40,7 @@ pub fn run(
     Ok(if verdict.standing.solves() { findings::Verdict::Holds } else { findings.verdict() })
 }
 
-/// The verdict on the script of a recipe, and the laws of its exercise. `watch` gets each change of the progress, and
+/// The verdict on the script of a recipe, and the laws of its exercise. `watch` gets the progress, and
 /// may cancel the work.
 pub fn judge(
     entry: &'static Entry,
@@ -46,10 +49,9 @@ pub fn judge(
     mut watch: impl FnMut(&str) -> bool,
 ) -> anyhow::Result<(Verdict, Vec<LawInfo>)> {
     let machine = entry.machine(recipe, None).map_err(bad_input)?;
-    let mut latest = String::new();
     let mut watch = |words: &str| {
         means::note_peak();
-        std::mem::replace(&mut latest, words.to_owned()) != words && watch(words)
+        watch(words)
     };
     let verdict = verdict::watched(&*machine, depth, &mut watch).map_err(anyhow::Error::msg)?;
     let (mut laws, foreign) = (machine.laws(), script::foreign_laws(entry, recipe));

@@ -1,6 +1,9 @@
 //! The numbers of the editor: how each is written and read, and where − and + lead.
 
-use kernel::decimal::{plain, read, thousands};
+use design::RateLimit;
+use design::quantity::{self, Amount, Dimension, Origin, Refusal};
+use design::values::whole;
+use kernel::decimal::{plain, thousands};
 
 /// What a number counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,6 +22,10 @@ pub enum Measure {
     Hundredths,
     /// Thousandths of an event a second.
     Rate,
+    /// The number of a [`RateLimit`].
+    Limit,
+    /// Hundredths, in the steps of many things.
+    Factor,
     Dollars,
     Bytes,
     BytesASecond,
@@ -30,10 +37,11 @@ pub struct Scale(pub Measure, pub u64, pub u64);
 
 pub const MILLI: u64 = 1_000;
 pub const SECOND: u64 = 1_000_000;
+const HOUR: u64 = 3_600 * SECOND;
 /// A time that is not zero.
 pub const TIME: Scale = Scale(Measure::Micros, 100, 60 * SECOND);
 /// A time from none to an hour.
-pub const PAUSE: Scale = Scale(Measure::Micros, 0, 3_600 * SECOND);
+pub const PAUSE: Scale = Scale(Measure::Micros, 0, HOUR);
 pub const SHARE: Scale = Scale(Measure::Millionths, 0, 1_000_000);
 
 /// In thousandths. A share matters near none and near all.
@@ -42,7 +50,7 @@ const SHARES: [u64; 15] = [0, 1, 5, 10, 20, 50, 100, 200, 500, 800, 900, 950, 99
 impl Scale {
     /// The values at which − and + stop, in rising order.
     fn stops(self) -> Vec<u64> {
-        let round = |first: u64| {
+        let round = |first: u64| -> Vec<u64> {
             let decades = (0..10).map(move |power| first * 10_u64.pow(power));
             [0].into_iter().chain(decades.flat_map(|it| [it, 2 * it, 5 * it])).collect()
         };
@@ -51,7 +59,17 @@ impl Scale {
             Measure::Tries => (0..10).chain([10, 20, 50, 100, 200, 500]).collect(),
             Measure::Doubling => (0..20).map(|power| 1 << power).collect(),
             Measure::Many | Measure::Dollars => round(1),
-            Measure::Micros | Measure::Rate => round(100),
+            Measure::Micros => round(100)
+                .into_iter()
+                .take_while(|stop| *stop < HOUR)
+                .chain([1, 2, 6, 12, 24, 168, 720, 8_760].map(|hours| hours * HOUR))
+                .collect(),
+            Measure::Rate | Measure::Factor => round(100),
+            Measure::Limit => [1, 5, 10, 30]
+                .map(|calls| calls * 24 * 60)
+                .into_iter()
+                .chain(round(RateLimit::per_second(1).0).into_iter().skip(1))
+                .collect(),
             Measure::Bytes | Measure::BytesASecond => round(1_000),
             Measure::Millionths => SHARES.iter().map(|it| it * 1_000).collect(),
             Measure::Hundredths => (0..=self.2 / 10).map(|it| it * 10).collect(),
@@ -72,45 +90,63 @@ impl Scale {
 
     /// A value as a person reads it: `10,000`, `2 ms`, `99.9 %`.
     pub fn write(self, value: u64) -> String {
-        let (places, unit) = self.unit(value);
-        let number = thousands(&plain(value as f64 / f64::from(10_u32.pow(places))));
+        let (one, unit) = self.unit(value);
+        let number = thousands(&plain(value as f64 / one));
         if self.0 == Measure::Dollars { format!("${number}") } else { number + unit }
     }
 
-    /// The decimal places and the unit with which a value is written.
-    fn unit(self, value: u64) -> (u32, &'static str) {
+    /// The unit with which a value is written, and the value of one of it.
+    fn unit(self, value: u64) -> (f64, &'static str) {
         match self.0 {
             Measure::Tries
             | Measure::Few
             | Measure::Doubling
             | Measure::Many
-            | Measure::Dollars => (0, ""),
-            Measure::Micros if value < SECOND => (3, " ms"),
-            Measure::Micros => (6, " s"),
-            Measure::Millionths => (4, " %"),
-            Measure::Hundredths => (2, ""),
-            Measure::Rate => (3, "/s"),
-            Measure::Bytes if value < 1_000_000 => (3, " kB"),
-            Measure::Bytes => (6, " MB"),
-            Measure::BytesASecond if value < 1_000_000_000 => (6, " MB/s"),
-            Measure::BytesASecond => (9, " GB/s"),
+            | Measure::Dollars => (1.0, ""),
+            Measure::Micros if value < SECOND => (1e3, " ms"),
+            Measure::Micros if value.is_multiple_of(24 * HOUR) => ((24 * HOUR) as f64, " d"),
+            Measure::Micros if value.is_multiple_of(HOUR) => (HOUR as f64, " h"),
+            Measure::Micros => (1e6, " s"),
+            Measure::Millionths => (1e4, " %"),
+            Measure::Limit => (
+                (RateLimit::per_second(1).0 * SECOND / RateLimit(value).window().as_micros())
+                    as f64,
+                RateLimit(value).unit(),
+            ),
+            Measure::Hundredths | Measure::Factor => (1e2, ""),
+            Measure::Rate => (1e3, "/s"),
+            Measure::Bytes if value < 1_000_000 => (1e3, " kB"),
+            Measure::Bytes => (1e6, " MB"),
+            Measure::BytesASecond if value < 1_000_000_000 => (1e6, " MB/s"),
+            Measure::BytesASecond => (1e9, " GB/s"),
         }
     }
 
     /// The value of what a person has typed over `shown`. A number without a unit has that of `shown`.
     pub fn read(self, typed: &str, shown: u64) -> Result<u64, String> {
-        let text = typed.to_ascii_lowercase().replace([' ', ',', '_', '$'], "");
-        let end = text.find(|it: char| !it.is_ascii_digit() && it != '.').unwrap_or(text.len());
-        let (places, unit) = self.unit(shown);
-        let places = match (self.0, &text[end..]) {
-            (Measure::Micros, "ms") => Some(3),
-            (Measure::Micros, "s") => Some(6),
-            (Measure::Bytes, "kb") | (Measure::BytesASecond, "kb/s") => Some(3),
-            (Measure::Bytes, "mb") | (Measure::BytesASecond, "mb/s") => Some(6),
-            (Measure::Bytes, "gb") | (Measure::BytesASecond, "gb/s") => Some(9),
-            (_, typed) => (typed.is_empty() || typed == unit.trim()).then_some(places),
+        let (dimension, one) = match self.0 {
+            Measure::Micros => (Dimension::Time, 1e6),
+            Measure::Millionths if typed.contains('%') => (Dimension::Number, 1e6),
+            Measure::Rate => (Dimension::Rate, 1e3),
+            Measure::Limit => (Dimension::Rate, RateLimit::per_second(1).0 as f64),
+            Measure::Bytes => (Dimension::Size, 1.0),
+            Measure::BytesASecond => (Dimension::Bandwidth, 1.0),
+            _ => (Dimension::Number, self.unit(shown).0),
         };
-        let value = places.and_then(|places| read(&text[..end], places));
+        let value = match quantity::read(typed, dimension, Origin::File) {
+            Err(Refusal::Explained(message)) => return Err(message),
+            Err(Refusal::Unreadable(_)) => None,
+            Ok(Amount { value, has_unit }) => {
+                let has_prefix = matches!(dimension, Dimension::Size | Dimension::Bandwidth)
+                    && typed.contains(char::is_alphabetic);
+                let value = value * if has_unit || has_prefix { one } else { self.unit(shown).0 };
+                match dimension {
+                    _ if self.0 == Measure::Limit => Some(RateLimit::of_rate(value / one).0),
+                    Dimension::Number => whole(value),
+                    _ => Some(value.round() as u64),
+                }
+            }
+        };
         value.filter(|value| (self.1..=self.2).contains(value)).ok_or_else(|| {
             format!("Enter a number from {} to {}.", self.write(self.1), self.write(self.2))
         })
@@ -136,6 +172,24 @@ mod tests {
         assert_eq!(TIME.more(50 * SECOND), Some(60 * SECOND));
         assert_eq!(Scale(Measure::Doubling, 1, 1_000).less(1_000), Some(512));
         assert_eq!(SHARE.more(990_000), Some(999_000));
+    }
+
+    #[test]
+    fn a_field_reads_what_a_file_reads() {
+        for (measure, typed, shown) in [
+            (Measure::Micros, "1m30s", "90 s"),
+            (Measure::Micros, "30 days", "30 d"),
+            (Measure::Many, "10M", "10,000,000"),
+            (Measure::Rate, "(400 + 200)/min", "10/s"),
+            (Measure::Limit, "5 per minute", "5/min"),
+            (Measure::Factor, "2.6x", "2.6"),
+            (Measure::Bytes, "2M", "2 MB"),
+            (Measure::BytesASecond, "1 Gbit/s", "125 MB/s"),
+        ] {
+            let scale = Scale(measure, 1, u64::MAX);
+            let value = scale.read(typed, 1).unwrap();
+            assert_eq!((&*scale.write(value), scale.read(shown, value)), (shown, Ok(value)));
+        }
     }
 
     #[test]

@@ -1,35 +1,44 @@
-//! An editor of plain text, with line numbers and one mistake at its line.
+//! An editor of plain text, with line numbers and each mistake underlined.
 //!
 //! The text area lies over an unseen copy of its lines. The copy wraps as the text does, so it gives the height, the
-//! places of the numbers and the mark of the mistake, and nothing has to be measured or scrolled by a script.
+//! places of the numbers and the marks of the mistakes, and nothing has to be measured or scrolled by a script.
 
+use design::Mistake;
 use web_sys::HtmlTextAreaElement;
 use widgets::tag;
+use widgets::tag::Tag;
 use yew::{AttrValue, Callback, Html, InputEvent, TargetCast};
 
-/// What is wrong with a text.
-pub struct Problem {
-    /// Counted from 1.
-    pub line: Option<u32>,
-    pub message: String,
+/// A line, with the bytes of its mistakes underlined.
+fn marked(line: &str, number: u32, mistakes: &[Mistake]) -> Tag {
+    let own = mistakes.iter().filter(|mistake| mistake.line == Some(number));
+    let (mut row, mut shown) = (tag!(div, class: own.clone().next().map(|_| "is-wrong")), 0);
+    for Mistake { columns, .. } in own {
+        if let Some((before, word)) = line.get(shown..columns.start).zip(line.get(columns.clone()))
+        {
+            row =
+                row.child(tag!(span).text(before.to_owned())).child(tag!(u).text(word.to_owned()));
+            shown = columns.end;
+        }
+    }
+    row.child(tag!(span).text(line[shown..].to_owned()))
 }
 
 pub fn text_editor(
     label: &'static str,
     text: AttrValue,
-    problem: Option<&Problem>,
+    mistakes: &[Mistake],
     on_text: Callback<String>,
 ) -> Html {
-    let wrong = problem.and_then(|problem| problem.line);
-    let lines = text.split('\n').zip(1..).map(|(line, number)| {
-        let class = (wrong == Some(number)).then_some("is-wrong");
-        tag!(div, class: class).text(line.trim_end_matches('\r').to_owned())
-    });
+    let lines = text
+        .split('\n')
+        .zip(1..)
+        .map(|(line, number)| marked(line.trim_end_matches('\r'), number, mistakes));
     let copy = tag!(div, class: "text-editor-lines", "aria-hidden": "true").children(lines);
     let area = tag!(
         textarea,
         "aria-label": label,
-        "aria-invalid": problem.map(|_| "true"),
+        "aria-invalid": mistakes.first().map(|_| "true"),
         "aria-describedby": "text-editor-problem",
         spellcheck: "false",
         autocapitalize: "off",
@@ -37,7 +46,7 @@ pub fn text_editor(
     );
     let typed =
         on_text.reform(|it: InputEvent| it.target_unchecked_into::<HtmlTextAreaElement>().value());
-    let said = problem.map(|Problem { line, message }| match line {
+    let said = mistakes.iter().map(|Mistake { line, message, .. }| match line {
         Some(line) => format!("Line {line}: {message}"),
         None => message.clone(),
     });
@@ -45,6 +54,6 @@ pub fn text_editor(
         .child(
             tag!(div, class: "text-editor-sheet").child(copy).child(area.value(text).typed(typed)),
         )
-        .child(tag!(p, id: "text-editor-problem", role: "status").maybe(said))
+        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: (mistakes.len() > 1).then_some("0")).children(said.map(|words| tag!(p).text(words))))
         .into()
 }

@@ -55,7 +55,7 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
             text(&[" to "]),
             Part(&to.service),
         ],
-        Verb::Limit { rate, is_per_key, excess } => {
+        Verb::Limit { rate, is_per_key, excess, .. } => {
             let keys = if *is_per_key { " for each key" } else { "" };
             let rest = match excess {
                 Excess::Refuse => "",
@@ -64,8 +64,9 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
             };
             vec![text(&[
                 "rate-limit to ",
-                &things(*rate, "request", "requests"),
-                " a second",
+                &things(rate.calls(), "request", "requests"),
+                " ",
+                rate.unit_words(),
                 keys,
                 rest,
             ])]

@@ -293,7 +293,7 @@ impl Observer {
             let (op, version) = read.filter(|_| got.reads.has(feed)).ok_or(Lack::Data(feed))?;
             let author = posts.author(posts.followee(user, nth), nth);
             let is_celebrity = posts.celebrity > 0 && author == 0;
-            if !(is_celebrity && is_read(posts.followers))
+            if !(is_celebrity && (is_read(posts.followers) || user > posts.celebrity_feeds()))
                 && self.is_stale(request.number, root, author, version)
             {
                 return Ok(Some((op, author)));

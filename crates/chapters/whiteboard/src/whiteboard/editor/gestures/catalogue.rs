@@ -2,7 +2,7 @@
 
 use super::Held;
 use design::edit::Edit;
-use design::{Kind, Part, Product, Setting};
+use design::{Kind, Part, Product, RateLimit, Setting};
 use design_sim::simulation::kind_label;
 
 /// The number of tools that are always in sight.
@@ -10,7 +10,7 @@ pub const PINNED: usize = 7;
 /// The most results of a search. A finger drags a tool, so it cannot scroll their list.
 const FOUND_MAX: usize = 6;
 /// The requests a second that a new API gateway admits.
-pub const GATEWAY_LIMIT: u64 = 1_000;
+pub const GATEWAY_LIMIT: u64 = RateLimit::per_second(1_000).0;
 
 #[derive(Clone, Copy)]
 pub struct Tool {

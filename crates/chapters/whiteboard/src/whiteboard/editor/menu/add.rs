@@ -3,7 +3,7 @@
 use super::{Field, Form};
 use crate::whiteboard::editor::board::Board;
 use design::edit::promises::flows_through;
-use design::{Design, Excess, Setting, Step, Verb};
+use design::{Design, Excess, RateLimit, Step, Verb};
 
 pub fn add(board: &Board, endpoint: usize) -> Vec<Field> {
     let mut form = Form::new(board);
@@ -26,8 +26,13 @@ pub fn add(board: &Board, endpoint: usize) -> Vec<Field> {
 fn limit(design: &Design, endpoint: usize) -> Step {
     let steps = design.endpoints[endpoint].stages.iter().flatten();
     let parts = steps.filter_map(|step| design.part(step.verb.parts().last()?));
-    Step::plain(match parts.map(|part| part.get(Setting::Limit)).find(|limit| *limit > 0) {
-        Some(rate) => Verb::Limit { rate: rate as u32, is_per_key: true, excess: Excess::Wait },
-        None => Verb::Limit { rate: 1_000, is_per_key: false, excess: Excess::Refuse },
+    Step::plain(match parts.into_iter().find_map(design::Part::rate_limit) {
+        Some(rate) => Verb::Limit { rate, burst: None, is_per_key: true, excess: Excess::Wait },
+        None => Verb::Limit {
+            rate: RateLimit::per_second(1_000),
+            burst: None,
+            is_per_key: false,
+            excess: Excess::Refuse,
+        },
     })
 }

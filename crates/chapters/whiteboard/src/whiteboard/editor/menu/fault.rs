@@ -2,13 +2,13 @@
 
 use super::Form;
 use crate::whiteboard::editor::amount::{Measure, SECOND, Scale};
-use design::{Design, Effect, Fault, Kind, Reach, Victim};
+use design::{Design, Effect, Factor, Fault, Kind, Reach, Victim};
 use design_sim::simulation::kind_label;
 use kernel::Span;
 
 /// The factor of a new slowdown, and the scale of all.
-const FACTOR: u32 = 10;
-const FACTORS: Scale = Scale(Measure::Many, 2, 1_000);
+const FACTOR: Factor = Factor::whole(10);
+const FACTORS: Scale = Scale(Measure::Factor, 110, 100_000);
 
 /// All faults, and the buttons that add one.
 pub(super) fn faults(form: &mut Form) {
@@ -42,7 +42,7 @@ pub(super) fn faults(form: &mut Form) {
         offer(
             "Surge a flow",
             design.flows.first().map(|it| Victim::Flow(it.name.clone())),
-            Effect::Surge(3),
+            Effect::Surge(Factor::whole(3)),
         ),
         offer("Partition a region", region.clone(), Effect::Partition),
         offer("Kill a region", region, Effect::Kill),
@@ -69,10 +69,15 @@ pub(super) fn slow_down(form: &mut Form, part: &str) {
     let index = faults.iter().position(|it| {
         it.victim == victim && matches!(it.effect, Effect::Slow(_)) && it.reach == Reach::Usual
     });
-    let factor = index.and_then(|index| faults[index].effect.factor()).map(u64::from);
+    let factor = index
+        .and_then(|index| faults[index].effect.factor())
+        .map(|factor| factor.hundredths().into());
     let words = ("Slow it down", "One machine takes so many times as long.");
-    form.option(words, (factor, FACTOR.into(), FACTORS), move |edit, it| {
-        let (faults, effect) = (&mut edit.design.run.faults, Effect::Slow(it.unwrap_or(0) as u32));
+    form.option(words, (factor, FACTOR.hundredths().into(), FACTORS), move |edit, it| {
+        let (faults, effect) = (
+            &mut edit.design.run.faults,
+            Effect::Slow(Factor::of_hundredths(it.unwrap_or(0) as u32)),
+        );
         match index {
             Some(index) if it.is_none() => drop(faults.remove(index)),
             Some(index) => faults[index].effect = effect,
@@ -141,13 +146,17 @@ fn fault(form: &mut Form, index: usize) {
         });
     }
     if let Some(factor) = fault.effect.factor() {
-        form.number((&label("has the factor"), ""), (factor.into(), FACTORS), move |edit, it| {
-            if let Effect::Slow(factor) | Effect::Surge(factor) =
-                &mut edit.design.run.faults[index].effect
-            {
-                *factor = it as u32;
-            }
-        });
+        form.number(
+            (&label("has the factor"), ""),
+            (factor.hundredths().into(), FACTORS),
+            move |edit, it| {
+                if let Effect::Slow(factor) | Effect::Surge(factor) =
+                    &mut edit.design.run.faults[index].effect
+                {
+                    *factor = Factor::of_hundredths(it as u32);
+                }
+            },
+        );
     }
     let within = |least| Scale(Measure::Micros, least, u64::from(design.run.seconds) * SECOND);
     form.number((&label("begins at"), ""), (fault.at.as_micros(), within(0)), move |edit, it| {

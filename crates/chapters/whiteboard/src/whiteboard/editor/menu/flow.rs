@@ -6,7 +6,7 @@ use crate::whiteboard::editor::options::RETRIES;
 use design::edit::promises::Promise;
 use design::edit::task::{frees_retries, frees_timeout};
 use design::edit::{Edit, Place};
-use design::{ANY_REGION, Arrivals, Keys, Kind, Setting, Share};
+use design::{ANY_REGION, Arrivals, Keys, Kind, RateLimit, Setting, Share};
 use kernel::Span;
 
 pub(super) fn flow(form: &mut Form, index: usize) {
@@ -47,15 +47,15 @@ pub(super) fn flow(form: &mut Form, index: usize) {
     promises(form, index);
     form.is_minor = true;
     let limit = (
-        flow.limit.map(u64::from),
-        (2.0 * flow.rate).ceil() as u64,
-        Scale(Measure::Many, 1, 1_000_000),
+        flow.limit.map(|limit| limit.0),
+        RateLimit::per_second((2.0 * flow.rate).ceil() as u32).0,
+        Scale(Measure::Limit, 1, RateLimit::per_second(1_000_000).0),
     );
     form.option(
-        ("Rate limit", "Requests a second, of these clients alone."),
+        ("Rate limit", "The requests of these clients alone."),
         limit,
         move |edit, rate| {
-            edit.design.flows[index].limit = rate.map(|rate| rate as u32);
+            edit.design.flows[index].limit = rate.map(RateLimit);
         },
     );
     let lag = (flow.lag.map(Span::as_micros), 10_000 * MILLI, TIME);

@@ -4,7 +4,7 @@ use super::Form;
 use crate::whiteboard::editor::amount::{MILLI, Measure, SECOND, Scale};
 use crate::whiteboard::editor::gestures::catalogue::GATEWAY_LIMIT;
 use design::edit::Edit;
-use design::{Design, Kind, POLICIES, Part, Setting, Unit};
+use design::{Design, Kind, POLICIES, Part, RateLimit, Setting, Unit};
 
 /// Whether a setting can change anything in this design. One that the user has changed always shows.
 fn applies(design: &Design, part: &Part, setting: Setting) -> bool {
@@ -94,7 +94,7 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
         Setting::Limit if kind != Kind::Outside => {
             ("Rate limit", "Further calls a second are throttled.")
         }
-        Setting::Limit => ("Rate limit", "The calls a second for each key."),
+        Setting::Limit => ("Rate limit", "The calls for each key."),
         Setting::Connections if kind == Kind::Store => {
             ("Connection limit", "The most that it accepts.")
         }
@@ -167,9 +167,10 @@ pub(super) fn setting(form: &mut Form, index: usize, setting: Setting) {
                 Pool => (10, Scale(Measure::Many, 1, most)),
                 Attempts => (5, Scale(Measure::Tries, 1, most)),
                 Limit if part.kind == Kind::LoadBalancer => {
-                    (GATEWAY_LIMIT, Scale(Measure::Many, 1, most))
+                    (GATEWAY_LIMIT, Scale(Measure::Limit, 1, most))
                 }
-                Limit | Connections => (100, Scale(Measure::Many, 1, most)),
+                Limit => (RateLimit::per_second(100).0, Scale(Measure::Limit, 1, most)),
+                Connections => (100, Scale(Measure::Many, 1, most)),
                 Ttl => (10 * SECOND, Scale(Measure::Micros, 100, most)),
                 _ => (5 * SECOND, Scale(Measure::Micros, 100, most)),
             };

@@ -6,7 +6,7 @@ use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::options::{BREAKER, REPETITIONS, ROWS, Row};
 use crate::whiteboard::editor::wording::repetition;
 use design::edit::{Edit, Spot};
-use design::{Each, Excess, Group, Kind, Options, Spread, Step, StepOption, Verb};
+use design::{Each, Excess, Group, Kind, Options, RateLimit, Spread, Step, StepOption, Verb};
 use kernel::Span;
 
 pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
@@ -15,8 +15,8 @@ pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
     into_job(&mut form, spot);
     match &step.verb {
         Verb::Work { mean, spread } => work(&mut form, spot, *mean, *spread),
-        Verb::Limit { rate, is_per_key, excess } => {
-            limit(&mut form, spot, *rate, *is_per_key, *excess)
+        Verb::Limit { rate, burst, is_per_key, excess } => {
+            limit(&mut form, spot, *rate, *burst, *is_per_key, *excess)
         }
         Verb::Poll { every, .. } => {
             form.number(
@@ -87,13 +87,21 @@ fn work(form: &mut Form, spot: Spot, mean: Span, spread: Spread) {
     form.choice(("Varies", ""), name(spread), offers.into());
 }
 
-fn limit(form: &mut Form, spot: Spot, rate: u32, is_per_key: bool, excess: Excess) {
+fn limit(
+    form: &mut Form,
+    spot: Spot,
+    rate: RateLimit,
+    burst: Option<u32>,
+    is_per_key: bool,
+    excess: Excess,
+) {
     let set = move |edit: &mut Edit, rate, is_per_key, excess| {
-        edit.step(spot).verb = Verb::Limit { rate, is_per_key, excess };
+        let burst = burst.filter(|_| excess != Excess::Wait);
+        edit.step(spot).verb = Verb::Limit { rate, burst, is_per_key, excess };
     };
-    let rates = (rate.into(), Scale(Measure::Many, 1, 100_000));
-    form.number(("Requests a second", ""), rates, move |edit, it| {
-        set(edit, it as u32, is_per_key, excess)
+    let rates = (rate.0, Scale(Measure::Limit, 1, RateLimit::MAX.0));
+    form.number(("Requests", ""), rates, move |edit, it| {
+        set(edit, RateLimit(it), is_per_key, excess)
     });
     let words = ("For each key", "Each key has a limit of its own.");
     form.switch(words, is_per_key, &|edit, it| set(edit, rate, it, excess));
@@ -108,6 +116,13 @@ fn limit(form: &mut Form, spot: Spot, rate: u32, is_per_key: bool, excess: Exces
     let offers = [Some(Excess::Refuse), Some(Excess::Wait), requeue]
         .map(|it| it.and_then(|it| form.offer(name(it), &|edit| set(edit, rate, is_per_key, it))));
     form.choice(("The rest", ""), name(excess), offers.into());
+    if excess != Excess::Wait {
+        let tokens = (burst.map(u64::from), rate.calls(), Scale(Measure::Many, 1, 100_000));
+        form.option(("Burst", "So many may come at once."), tokens, move |edit, burst| {
+            edit.step(spot).verb =
+                Verb::Limit { rate, burst: burst.map(|burst| burst as u32), is_per_key, excess };
+        });
+    }
     if let Excess::Requeue(delay) = excess {
         form.number(("Retry after", ""), (delay.as_micros(), TIME), move |edit, it| {
             set(edit, rate, is_per_key, Excess::Requeue(Span::micros(it)));

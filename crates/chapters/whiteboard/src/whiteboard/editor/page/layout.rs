@@ -208,14 +208,14 @@ impl Drawing<'_> {
             Some((text, problem)) => (text.clone(), Some(problem)),
             None => (self.editor.history.present().text.clone(), None),
         };
-        let note = "The last text without a mistake counts. An edit on the board formats the file, and keeps its comments.";
+        let note = "The last text without a mistake counts. An edit on the board changes only its own lines.";
         tag!(div)
             .child(self.head(vec!["As text".into()], Some(Msg::Fold(Fold::Text))))
             .child(tag!(p, class: "editor-note").text(note))
             .child(text_editor(
                 "The design as text",
                 text.into(),
-                problem,
+                problem.map_or(&[], Vec::as_slice),
                 self.send.reform(Msg::Typed),
             ))
     }

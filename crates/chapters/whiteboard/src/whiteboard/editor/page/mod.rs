@@ -11,10 +11,9 @@ mod versions;
 
 use super::history::History;
 use super::hub::{Hub, Subscription, ToCharts, ToEditor};
-use super::text_editor::Problem;
 use super::viewpoint::{Menu, Viewpoint};
-use design::Design;
 use design::edit::Edit;
+use design::{Design, Mistake};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::timers::callback::Timeout;
 use lab_kit::web::library::{Saved, Warning};
@@ -97,7 +96,7 @@ pub struct Editor {
     /// The label of a field, and why its value was refused.
     complaint: Option<(String, String)>,
     /// A typed text that is no design.
-    typed: Option<(Rc<str>, Problem)>,
+    typed: Option<(Rc<str>, Vec<Mistake>)>,
     /// The timer of the last keystroke. While it is there, typing amends the present version.
     typing: Option<Timeout>,
     /// An earlier draft that the user may go on with.

@@ -5,7 +5,6 @@ use super::{Editor, Fold, Props, Version, focus};
 use crate::whiteboard::editor::board::Board;
 use crate::whiteboard::editor::history::History;
 use crate::whiteboard::editor::library;
-use crate::whiteboard::editor::text_editor::Problem;
 use crate::whiteboard::editor::viewpoint::Viewpoint;
 use design::edit::Edit;
 use design::{Design, Mistake};
@@ -58,8 +57,8 @@ impl Editor {
 
     /// Shows a half-typed text again.
     pub(super) fn restore(&mut self, props: &Props, typed: String) {
-        if let Err(problem) = self.parse(props, &typed) {
-            (self.typed, self.fold) = (Some((typed.into(), problem)), Some(Fold::Text));
+        if let Err(mistakes) = self.parse(props, &typed) {
+            (self.typed, self.fold) = (Some((typed.into(), mistakes)), Some(Fold::Text));
         }
     }
 
@@ -86,7 +85,13 @@ impl Editor {
         self.viewpoint = self.viewpoint.after(&before, &edit.design, edit.place);
         if edit.design != *before {
             let text = edit.design.rewrite(&self.history.present().text);
-            self.history.push(self.next(Rc::new(edit.design.clone()), text.into()));
+            // The text may have a new endpoint at another position.
+            let design = Design::read(&text).unwrap_or_else(|_| edit.design.clone());
+            if design.endpoints != edit.design.endpoints {
+                self.viewpoint =
+                    Viewpoint { menu: None, ..self.viewpoint }.after(&edit.design, &design, None);
+            }
+            self.history.push(self.next(Rc::new(design), text.into()));
             self.publish(props);
         }
     }
@@ -118,13 +123,12 @@ impl Editor {
         self.publish(props);
     }
 
-    fn parse(&self, props: &Props, text: &str) -> Result<Rc<Design>, Problem> {
-        let design =
-            Design::read(text).map_err(|Mistake { line, message }| Problem { line, message })?;
+    fn parse(&self, props: &Props, text: &str) -> Result<Rc<Design>, Vec<Mistake>> {
+        let design = Design::read_all(text)?;
         // The text of another brief leaves this task.
         let is_same_task = props.is_sketch || design.brief == self.design().brief;
         match self.board(props).foul(&design).filter(|_| is_same_task) {
-            Some(message) => Err(Problem { line: None, message }),
+            Some(message) => Err(vec![Mistake::new(message)]),
             None => Ok(Rc::new(design)),
         }
     }
@@ -132,7 +136,7 @@ impl Editor {
     /// Takes a keystroke. The last good design runs on while the text has a mistake.
     pub(super) fn read(&mut self, props: &Props, text: Rc<str>) {
         match self.parse(props, &text) {
-            Err(problem) => self.typed = Some((text, problem)),
+            Err(mistakes) => self.typed = Some((text, mistakes)),
             Ok(design) => {
                 let version = self.next(design, text.clone());
                 let add = if self.typing.is_some() { History::amend } else { History::push };

@@ -64,7 +64,7 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
             Colour::Lost,
         );
     }
-    let rate = amount((1e12 * f64::from(crowd.surge) / source.gap as f64).round() / 1e3) + "/s";
+    let rate = amount((1e12 * crowd.surge.value() / source.gap as f64).round() / 1e3) + "/s";
     let tally = &reading.gauges.reading.flows[usize::from(flow)];
     let partial = reading.gauges.total.flows[usize::from(flow)].partial;
     match tally.share().filter(|it| *it < 1.0) {
@@ -210,8 +210,9 @@ fn limit(plan: &Plan, group: &Group) -> Option<String> {
         Some(
             [
                 "limit ",
-                &count(limit.rule.limit),
-                if limit.is_per_key { "/s per key" } else { "/s" },
+                &count(limit.rate.calls()),
+                limit.rate.unit(),
+                if limit.is_per_key { " per key" } else { "" },
             ]
             .concat(),
         )

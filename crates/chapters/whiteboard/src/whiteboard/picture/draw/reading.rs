@@ -8,6 +8,7 @@ use crate::whiteboard::picture::hops::Failovers;
 use crate::whiteboard::picture::layout::Node;
 use crate::whiteboard::picture::rows;
 use crate::whiteboard::picture::symptoms::Moment;
+use design::Factor;
 use design_sim::causes::Guilt;
 use design_sim::engine::State;
 use design_sim::gauges::snapshot::{Snapshot, Status};
@@ -216,7 +217,7 @@ impl Group {
         })
     }
 
-    pub fn slowdown(&self) -> Option<u32> {
+    pub fn slowdown(&self) -> Option<Factor> {
         self.machines.iter().find_map(|it| it.slowdown)
     }
 }

@@ -11,7 +11,7 @@ use lab_kit::measure::numbers::counted;
 pub fn titles(model: &Simulation, id: PartId) -> Vec<String> {
     let part = &model.design.parts[usize::from(id)];
     let role = match part.kind {
-        Kind::LoadBalancer if model.plan.site(id).limit > 0 => Some("API gateway"),
+        Kind::LoadBalancer if model.plan.site(id).limit.is_some() => Some("API gateway"),
         Kind::LoadBalancer => Some(kind_label(part.kind)),
         _ if !part.subscribers.is_empty() => Some("topic"),
         _ if part.is_work_queue() => Some("work queue"),

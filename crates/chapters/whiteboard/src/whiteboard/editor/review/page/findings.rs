@@ -55,7 +55,24 @@ pub fn scope(listing: &Listing) -> Tag {
     let survived = tag!(details, class: if is_green { "review-survived" } else { "" }, hidden: report.survived.is_empty())
 .child(tag!(summary).text(report.survival() + so_far))
 .child(tag!(table).child(tag!(thead).child(heads)).child(tag!(tbody).children(rows)));
+    let accepted = Vec::from_iter(
+        report
+            .with_status("accepted")
+            .iter()
+            .map(|finding| format!("{}. {}", finding.title, finding.status().unwrap_or_default())),
+    );
     tag!(div, class: "review-scope", hidden: listing.is_stale)
+        .child(fold(
+            "",
+            format!("Accepted: {}", number_words::counted(accepted.len() as u64, "finding")),
+            accepted,
+        ))
+        .children(
+            report
+                .warnings()
+                .into_iter()
+                .map(|warning| tag!(p, class: "review-warning").text(warning)),
+        )
         .child(survived)
         .child(fold(
             "review-untried",

@@ -107,7 +107,7 @@ impl Component for Panel {
                 }
             }
             Msg::Undo => to_editor(ToEditor::Undo),
-            Msg::Export => self.export(&ctx.props().design.title),
+            Msg::Export => self.export(&ctx.props().design),
         }
         true
     }
@@ -222,11 +222,11 @@ impl Panel {
         self.listing.stop(phase);
     }
 
-    fn export(&self, title: &str) {
+    fn export(&self, design: &Design) {
         download::save(
-            &files::name(title, "review.md"),
+            &files::name(&design.title, "review.md"),
             "text/markdown",
-            &self.listing.report.markdown(title, &address),
+            &self.listing.report.markdown(design, &address, design_review::COMMENT_MAX),
         );
     }
 

@@ -3,14 +3,12 @@
 //! A text that two readers could understand in two ways is refused.
 
 /// A text that is read from its start.
+#[derive(Clone, Copy)]
 pub struct Reader<'a> {
     /// The latest digits, if they are written as `1.500`. Many countries write thousands in this way.
     pub doubtful: Option<&'a str>,
     pub rest: &'a str,
 }
-
-pub const TIMES: &[&str] = &["*", "x", "X", "×", "·"];
-pub const DIVIDED_BY: &[&str] = &["/", "÷", "in"];
 
 const RAISED: &str = "⁰¹²³⁴⁵⁶⁷⁸⁹";
 const FRACTIONS: [(&str, f64); 3] = [("½", 0.5), ("¼", 0.25), ("¾", 0.75)];
@@ -20,17 +18,51 @@ pub fn begins(text: &str) -> bool {
         || FRACTIONS.iter().any(|(sign, _)| text.starts_with(sign))
 }
 
+/// The message for digits that are not clear, with both meanings if they have two.
 pub fn ambiguous(digits: &str) -> String {
-    format!("“{digits}” is ambiguous. Write thousands as in 1,500, and a fraction as in 1.5.")
+    match digits.split_once([',', '.']).filter(|(_, rest)| rest.len() == 3) {
+        Some((lead, rest)) => {
+            let fraction = format!("{lead}.{rest}");
+            let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
+            format!(
+                "“{digits}” is ambiguous. Write {}{rest} or {fraction}.",
+                lead.trim_start_matches('0')
+            )
+        }
+        None => format!(
+            "“{digits}” is ambiguous. Write thousands as in 1,500, and a fraction as in 1.5."
+        ),
+    }
 }
 
-impl Reader<'_> {
-    /// Takes one of some signs, if a number follows it.
+/// A number times a power of a base. Unlike `powi`, it has the same last bit on each platform.
+pub fn scaled(number: f64, base: f64, exponent: i32) -> f64 {
+    let power = (0..exponent.unsigned_abs().min(2_000)).fold(1.0, |power, _| power * base);
+    if exponent < 0 { number / power } else { number * power }
+}
+
+impl<'a> Reader<'a> {
+    /// Takes one of some signs, if a number or a bracket follows it.
     pub fn take_operator(&mut self, signs: &[&str]) -> bool {
         let after = signs.iter().find_map(|sign| self.rest.trim_start().strip_prefix(sign));
-        let after = after.map(str::trim_start).filter(|after| begins(after));
+        let after =
+            after.map(str::trim_start).filter(|after| begins(after) || after.starts_with('('));
         self.rest = after.unwrap_or(self.rest);
         after.is_some()
+    }
+
+    pub fn take_sign(&mut self, sign: char) -> bool {
+        self.rest
+            .trim_start()
+            .strip_prefix(sign)
+            .inspect(|rest| self.rest = rest.trim_start())
+            .is_some()
+    }
+
+    /// The next word, which may be empty, and the text after it.
+    pub fn word(&self) -> (&'a str, &'a str) {
+        let text = self.rest.trim_start();
+        text.split_at(text.find(|sign: char| !sign.is_alphabetic()).unwrap_or(text.len()))
     }
 
     /// Takes a number with its exponent. The text [`begins`] with one.
@@ -48,12 +80,12 @@ impl Reader<'_> {
         self.rest = &self.rest[digits.len()..];
         let base = decimal(digits).ok_or_else(|| ambiguous(digits))?;
         if let Some(exponent) = self.exponent(&["e", "E"]) {
-            return Ok(base * 10f64.powi(exponent));
+            return Ok(scaled(base, 10.0, exponent));
         }
         if digits.split_once('.').is_some_and(|(lead, rest)| may_lead(lead) && rest.len() == 3) {
             self.doubtful = Some(digits);
         }
-        Ok(base.powi(self.exponent(&["^", "**"]).or_else(|| self.raised()).unwrap_or(1)))
+        Ok(scaled(1.0, base, self.exponent(&["^", "**"]).or_else(|| self.raised()).unwrap_or(1)))
     }
 
     /// Takes one of some signs, and a whole number after it.
@@ -107,5 +139,5 @@ fn decimal(text: &str) -> Option<f64> {
         }
     }
     let digits: u128 = (groups.concat() + fraction).parse().ok()?;
-    Some(digits as f64 / 10f64.powi(fraction.len() as i32))
+    Some(scaled(digits as f64, 10.0, -(fraction.len() as i32)))
 }
