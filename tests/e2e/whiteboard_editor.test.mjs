@@ -112,6 +112,7 @@ test("a mistake in the text stands at its line, and the draft outlives the page"
   await text.fill(wrong);
   await editor.getByText(/^Line 5: .*Did you mean “store”\?/).waitFor();
   assert.equal(await editor.locator(".is-wrong").textContent(), 'db = { kind = "stor" }');
+  assert.deepEqual(await editor.locator(".is-wrong u").allTextContents(), ["stor"]);
   assert.equal(design(page), good);
   assert.deepEqual(await violations(page, ".editor"), []);
 

@@ -53,7 +53,7 @@ impl Mistake {
 
 /// The first place at which a text has a word, and not a longer one.
 pub(super) fn find_word(text: &str, word: &str) -> Option<Range<usize>> {
-    let is_letter = |letter: char| letter.is_alphanumeric() || letter == '-';
+    let is_letter = |letter: char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
     let mut places = text.match_indices(word).map(|(at, _)| at..at + word.len());
     places.find(|at| {
         !at.is_empty()
@@ -147,7 +147,8 @@ pub(super) fn quoted(text: &str) -> String {
 
 /// The position of the known word of which another is probably a slip.
 pub(super) fn nearest(word: &str, known: &[&str]) -> Option<usize> {
-    let word = word.to_lowercase();
+    const LETTERS_MAX: usize = 100;
+    let word = String::from_iter(word.chars().take(LETTERS_MAX)).to_lowercase();
     let edits_max = (word.chars().count() / 3).clamp(1, 3);
     let edits = known.iter().map(|it| strsim::osa_distance(&word, &it.to_lowercase()));
     edits.zip(0..).min().filter(|(edits, _)| *edits <= edits_max).map(|(_, at)| at)

@@ -122,8 +122,7 @@ fn files_are_read_as_windows_saves_them() {
 #[test]
 fn a_file_that_cannot_be_used_is_no_verdict() {
     let slip = SHOP.replace("from db", "from bd");
-    let why =
-        "standard input: line 9: Step 1 of “shop.buy”: There is no part “bd”. Did you mean “db”?";
+    let why = "standard input: line 9: Step 1 of “shop.buy”: There is no component “bd”. Did you mean “db”?";
     for action in ["judge", "check"] {
         refused(&["design", action, "-"], slip.as_bytes(), why);
         refused(&["design", action, "no-such-design.toml"], b"", "no-such-design.toml");

@@ -30,10 +30,10 @@ pub enum Dimension {
 /// Where a text stands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// Its writer never sees how it was read, so what has two usual meanings is refused. A point is always decimal.
+    /// A design, in its file or on the board. What has two usual meanings is refused. A point is always decimal.
     File,
-    /// A field shows how it has read its text. So it takes the likelier meaning, and formulas as they are on paper.
-    Field,
+    /// Its field shows how it has read its text. So it takes the likelier meaning, and formulas as they are on paper.
+    Estimate,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -155,8 +155,9 @@ impl Parser<'_> {
             Dimension::Size => (0, 1),
             Dimension::Bandwidth => (-1, 1),
         };
-        let is_on_paper =
-            self.origin == Origin::Field && self.numbers > 1 && self.dimension != Dimension::Time;
+        let is_on_paper = self.origin == Origin::Estimate
+            && self.numbers > 1
+            && self.dimension != Dimension::Time;
         if term.bytes > 1 {
             return Err(Refusal::Explained(
                 "Only one number can be a size. Write a billion as “bn”.".to_owned(),
@@ -222,8 +223,9 @@ impl Parser<'_> {
             } else {
                 // On paper a day has 100,000 seconds.
                 let ratio = divisors * product.value / product.labelled;
-                self.converts_by_hand |=
-                    self.origin == Origin::Field && divisors >= 60.0 && (0.9..1.2).contains(&ratio);
+                self.converts_by_hand |= self.origin == Origin::Estimate
+                    && divisors >= 60.0
+                    && (0.9..1.2).contains(&ratio);
                 return Ok(product);
             }
         }
@@ -249,7 +251,7 @@ impl Parser<'_> {
             units::period(word).filter(|_| !is_name())
         } {
             Some(seconds) => one.over(Term::seconds(seconds)),
-            None if self.origin == Origin::Field
+            None if self.origin == Origin::Estimate
                 && (units::is_noun(word) || is_per && rest.is_empty() && word.is_empty()) =>
             {
                 one
@@ -289,7 +291,7 @@ impl Parser<'_> {
             term = term.times(size);
         }
         match doubtful
-            .filter(|_| self.origin == Origin::Field && term.value == digits && term.time == 0)
+            .filter(|_| self.origin == Origin::Estimate && term.value == digits && term.time == 0)
         {
             Some(digits) => Err(Refusal::Explained(notation::ambiguous(digits))),
             None => Ok(term),

@@ -67,7 +67,9 @@ impl<'a> Mistakes<'a> {
     ) -> Vec<Entry<'a>> {
         let mut fields: Vec<Entry<'a>> = Vec::new();
         self.mark(place, "", table);
-        for mut entry in self.note(place, "", table.entries()).unwrap_or_default() {
+        for mut entry in
+            self.note(place, "", table.entries()).into_iter().flatten().take(MISTAKES_MAX)
+        {
             let found =
                 recognize(what, entry.key, known).map_err(|why| self.add(entry.mistake(why)));
             let Some(at) = found.ok().or_else(|| Some(guess(entry.key, known)?.0)) else {

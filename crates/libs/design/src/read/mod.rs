@@ -11,7 +11,7 @@ pub(crate) mod toml_text;
 use crate::mistake::{Mistake, Place, is_control, quoted};
 use crate::schema::{
     Acceptance, Action, Address, Arrivals, DataSet, Design, Endpoint, Fault, Flow, Keys, Kind,
-    Location, Need, Part, Probe, Setting, Stack, Step, Verb,
+    Location, Need, Part, Probe, STEPS_MAX, Setting, Stack, Step, Verb,
 };
 use crate::values::{
     read_bandwidth, read_count, read_limit, read_number, read_rate, read_setting, read_share,
@@ -262,9 +262,10 @@ part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
         for (at, (address, list)) in lists.into_iter().enumerate() {
             self.mistakes.mark(Place::Endpoint(at), "", list);
             let (mut stages, mut count) = (Vec::new(), 0);
-            for stage in list.items() {
+            // One more than fits is enough for the refusal.
+            for stage in list.items().into_iter().take(STEPS_MAX + 1) {
                 let mut steps = Vec::new();
-                for step in stage.items() {
+                for step in stage.items().into_iter().take(STEPS_MAX + 1) {
                     let place = Place::Step(at, count);
                     self.mistakes.mark(place, "", step);
                     let idle = Verb::Work { mean: Span::ZERO, spread: Default::default() };

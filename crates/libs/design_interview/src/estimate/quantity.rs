@@ -45,7 +45,7 @@ impl Quantity {
             Quantity::Size => Dimension::Size,
             Quantity::Bandwidth => Dimension::Bandwidth,
         };
-        match quantity::read(text, dimension, Origin::Field) {
+        match quantity::read(text, dimension, Origin::Estimate) {
             Ok(amount) if amount.value > VALUE_MAX => Err(format!("“{text}” is too large.")),
             Ok(amount) if amount.has_unit && self == Quantity::Daily => {
                 Ok(amount.value * SECONDS_A_DAY)

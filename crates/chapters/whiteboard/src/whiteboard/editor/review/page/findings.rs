@@ -62,11 +62,7 @@ pub fn scope(listing: &Listing) -> Tag {
             .map(|finding| format!("{}. {}", finding.title, finding.status().unwrap_or_default())),
     );
     tag!(div, class: "review-scope", hidden: listing.is_stale)
-        .child(fold(
-            "",
-            format!("Accepted: {}", number_words::counted(accepted.len() as u64, "finding")),
-            accepted,
-        ))
+        .child(fold("", format!("Accepted findings: {}", accepted.len()), accepted))
         .children(
             report
                 .warnings()
