@@ -1,5 +1,6 @@
 //! The command `mcp`: a server of the Model Context Protocol.
 
+mod input;
 mod manual;
 mod tool;
 mod tools;
@@ -69,7 +70,7 @@ pub fn serve(
     let runtime =
         Builder::new_current_thread().enable_all().thread_stack_size(STACK_BYTES).build()?;
     let served = runtime.block_on(async {
-        match server.serve(rmcp::transport::stdio()).await {
+        match server.serve((input::bounded(), tokio::io::stdout())).await {
             Ok(session) => Ok(session.waiting().await.map(drop)?),
             Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
             Err(why) => Err(bad_input(why)),
@@ -103,6 +104,9 @@ impl ServerHandler for Server {
         request: CallToolRequestParams,
         context: RequestContext<RoleServer>,
     ) -> Result<CallToolResponse, ErrorData> {
+        if request.name == input::TOO_LONG {
+            return Err(ErrorData::invalid_request(input::TOO_LONG, None));
+        }
         let unknown = || ErrorData::invalid_params(format!("no tool “{}”", request.name), None);
         let tool = self.tools.iter().find(|tool| tool.name == request.name).ok_or_else(unknown)?;
         let (tool, arguments) = (tool.clone(), request.arguments.unwrap_or_default());

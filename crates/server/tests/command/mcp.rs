@@ -160,7 +160,7 @@ async fn a_long_review_blocks_no_ping_and_can_be_cancelled() {
 }
 
 #[tokio::test]
-async fn a_call_past_its_time_or_its_size_is_answered() {
+async fn a_call_past_its_time_is_answered() {
     let session = Session::with_limit(ClientLifecycleMode::Initialize, "1").await;
     let design = ALONE.replace("rate = 20", "rate = 200_000, p99 = '1s'").replace("10ms", "1us")
         + "[run]\nseconds = 3600";
@@ -173,15 +173,27 @@ async fn a_call_past_its_time_or_its_size_is_answered() {
             "{text}"
         );
     }
-    assert!(
-        session
-            .client
-            .call_tool(request("judge", json!({ "design": "#".repeat(17 << 20) })))
-            .await
-            .is_err()
-    );
+
     session.expect("format", json!({}), "## Flows").await;
     session.close().await;
+}
+
+#[test]
+fn a_message_past_the_limit_gets_an_error_even_if_its_id_comes_last() {
+    let hello = json!({ "protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": { "name": "test", "version": "1" } });
+    let call = json!({ "name": "judge", "arguments": { "design": "#".repeat(17 << 20) } });
+    let lines = [(1, "initialize", hello), (2, "tools/call", call), (3, "ping", json!({}))].map(
+        |(id, method, params)| {
+            format!(r#"{{"jsonrpc":"2.0","method":"{method}","params":{params},"id":{id}}}"#) + "\n"
+        },
+    );
+    let out = faultline(&["mcp"], lines.concat().as_bytes()).out;
+    assert!(
+        out.contains(r#""id":2,"error""#)
+            && out.contains("too long")
+            && out.contains(r#""id":3,"result""#),
+        "{out}"
+    );
 }
 
 #[test]
