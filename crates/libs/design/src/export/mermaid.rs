@@ -28,7 +28,11 @@ pub fn mermaid(design: &Design) -> String {
 pub(super) fn flowchart(design: &Design) -> String {
     let mut text = "flowchart LR\n".to_owned();
     for (at, flow) in design.flows.iter().enumerate() {
-        let rate = decimal::thousands(&decimal::plain(flow.rate));
+        let rate = decimal::thousands(&decimal::plain(if flow.rate < 0.01 {
+            flow.rate
+        } else {
+            (flow.rate * 1e3).round() / 1e3
+        }));
         let anywhere = if design.is_anycast(flow) { "<br>any region" } else { "" };
         let deadline = match flow.has_deadline {
             true => format!("<br>deadline {}", time_text(flow.timeout)),

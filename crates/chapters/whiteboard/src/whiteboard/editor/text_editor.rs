@@ -54,6 +54,6 @@ pub fn text_editor(
         .child(
             tag!(div, class: "text-editor-sheet").child(copy).child(area.value(text).typed(typed)),
         )
-        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: (mistakes.len() > 1).then_some("0")).children(said.map(|words| tag!(p).text(words))))
+        .child(tag!(div, id: "text-editor-problem", role: "status", tabindex: mistakes.first().map(|_| "0")).children(said.map(|words| tag!(p).text(words))))
         .into()
 }
