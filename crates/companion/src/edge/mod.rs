@@ -23,7 +23,8 @@ pub(crate) mod fields;
 mod fill;
 mod flags;
 mod flights;
-pub(crate) mod forwarding;
+#[doc(hidden)]
+pub mod forwarding;
 mod handover;
 mod head;
 mod hit;
