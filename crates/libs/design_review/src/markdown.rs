@@ -268,8 +268,9 @@ mod tests {
 
     #[test]
     fn a_report_that_must_be_short_loses_links_first_and_titles_last() {
-        let report = Report { findings: vec![report("db").findings.remove(1); 30], ..report("db") };
-        let shown = [1_000_000, super::COMMENT_MAX, 1_100, 200].map(|bytes| {
+        let open = Finding { standing: crate::Standing::Open, ..report("db").findings.remove(1) };
+        let report = Report { findings: vec![open; 30], ..report("db") };
+        let shown = [1_000_000, super::COMMENT_MAX, 1_000, 200].map(|bytes| {
             let page = report.markdown(&Design::default(), &|_, _| "é".repeat(2_000), bytes);
             assert!(page.len() <= bytes);
             ["Watch it fail", "Fix:", "```mermaid", "### 30. db", "shortened"]
