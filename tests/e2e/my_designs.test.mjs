@@ -38,7 +38,7 @@ test("a colleague's link becomes a second design, and the list manages both", as
   const { page, complaints } = await newTab(STILL);
   await openLink(page, file("Shop"));
   const shop = await edit(page);
-  assert.match(shop, /api = .* # Ours\./);
+  assert.ok(shop.startsWith(file("Shop")), shop);
   await openLink(page, file("Blog"));
   const blog = await edit(page);
   await press(page, "My designs");
