@@ -21,7 +21,7 @@ use crate::run;
 use crate::setup::{Packages, Toolbox};
 
 /// Everything that the site is made of.
-const INPUTS: [&str; 22] = [
+const INPUTS: [&str; 23] = [
     "Cargo.toml",
     "Cargo.lock",
     "build.rs",
@@ -40,6 +40,7 @@ const INPUTS: [&str; 22] = [
     "crates/lesson_macro",
     "crates/libs",
     "crates/on_call",
+    "crates/whiteboard",
     "crates/widgets",
     "bundler",
     "splitter",

@@ -83,7 +83,7 @@ pub fn alert(shift: &Shift, second: u32) -> Option<String> {
 mod tests {
     use super::*;
     use crate::tests::cases;
-    use labs_whiteboard::for_on_call::Playback;
+    use whiteboard_player::Playback;
 
     #[test]
     fn each_cause_shows_in_a_chart_of_a_component_by_the_alert() {

@@ -4,7 +4,7 @@ use design_sim::Report;
 use design_sim::case::{Case, Grafted};
 use design_sim::verdict::report::report;
 use design_sim::verdict::{Judge, Watcher};
-use labs_whiteboard::for_on_call::link_to;
+use labs_whiteboard::internal::link_to;
 
 /// A case that has a third act.
 pub struct Prevention(Case);

@@ -3,7 +3,7 @@
 use super::address::Address;
 use design_sim::case::{Ending, clock};
 use kernel::link::Notice;
-use labs_whiteboard::for_on_call::Playback;
+use whiteboard_player::Playback;
 
 /// Buttons of shipped cases, each with the text by which programs know its move.
 const MOVE_NAMES: [(&str, &str); 6] = [

@@ -8,7 +8,7 @@ use design_sim::case::{Case, SECOND};
 use kernel::Fingerprint;
 use kernel::link::Notice;
 use lab_kit::golden;
-use labs_whiteboard::for_on_call::Playback;
+use whiteboard_player::Playback;
 
 /// The case that the manual shows.
 pub(super) fn own() -> &'static str {

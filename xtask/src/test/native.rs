@@ -21,7 +21,7 @@ use crate::parts::timed;
 use crate::project::PINNED_RUST;
 
 /// The build of the models has all packages but these.
-const NO_MODELS: [&str; 11] = [
+const NO_MODELS: [&str; 13] = [
     "benches",
     "bundler",
     "faultline-app",
@@ -31,6 +31,8 @@ const NO_MODELS: [&str; 11] = [
     "released",
     "splitter",
     "start",
+    "whiteboard_board",
+    "whiteboard_interview",
     "widgets",
     "xtask",
 ];
@@ -39,8 +41,13 @@ const NO_MODELS: [&str; 11] = [
 const WITH_VIEWS: [&str; 2] = ["lab_kit", "labs"];
 
 /// Their folders.
-const FOLDERS_WITH_VIEWS: [&str; 4] =
-    ["crates/lab_kit/", "crates/labs/", "crates/chapters/", "crates/on_call/"];
+const FOLDERS_WITH_VIEWS: [&str; 5] = [
+    "crates/lab_kit/",
+    "crates/labs/",
+    "crates/chapters/",
+    "crates/on_call/",
+    "crates/whiteboard/",
+];
 
 /// Parts of the names of those of the companion's tests that start a server of others, or set a clock.
 const NEED_SERVERS: [&str; 13] = [
@@ -81,10 +88,11 @@ const LONG_IN_ONE_LAB: [&str; 4] = [
 const NEED_ENGINE: [&str; 5] = ["all", "own_protocol", "own-protocol", "script", "scripts"];
 
 /// The parts of the product by their folders, for the summary. The first that fits counts.
-const PARTS: [(&str, &str); 14] = [
+const PARTS: [(&str, &str); 15] = [
     ("crates/kernel/", "kernel"),
     ("crates/libs/", "libraries"),
     ("crates/chapters/", "the labs' own tests"),
+    ("crates/whiteboard/", "the labs' own tests"),
     ("crates/on_call/", "the labs' own tests"),
     ("crates/labs/tests/golden", "golden traces"),
     ("crates/lesson_macro/", "the kit, and the tests that every lab must pass"),
@@ -120,7 +128,7 @@ pub fn with_views(context: &Context<'_>, subcommand: &str) -> Command {
     cargo.args(packages.flat_map(|package| ["--package", package]));
     match &context.shared.subset {
         Some(subset) => cargo.args(subset.packages.iter().flat_map(|name| ["--package", name])),
-        None => cargo.args(["--package", "labs_*"]),
+        None => cargo.args(["--package", "labs_*", "--package", "whiteboard_*"]),
     };
     cargo
 }

@@ -47,9 +47,9 @@ impl Subset {
 
     fn design(project: &Project) -> Result<Subset> {
         let mut subset = Subset::chapter(project, "whiteboard")?;
-        let folders = ["libs/design", "design_cli/", "command_kit/", "on_call/"];
+        let folders = ["libs/design", "design_cli/", "command_kit/", "on_call/", "whiteboard/"];
         subset.folders.extend(folders.map(|folder| format!("crates/{folder}")));
-        subset.packages.push("labs_on_call".to_owned());
+        subset.packages.extend(["labs_on_call", "whiteboard_*"].map(str::to_owned));
         subset.commands = &["design", "mcp", "on_call", "readme", "review", "walk_throughs"];
         Ok(subset)
     }

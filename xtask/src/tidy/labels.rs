@@ -3,12 +3,13 @@
 use super::{Breach, Source};
 
 /// The code whose texts the page shows.
-const SHOWN: [&str; 6] = [
+const SHOWN: [&str; 7] = [
     "src/",
     "crates/chapters/",
     "crates/lab_kit/src/",
     "crates/libs/design_sim/src/",
     "crates/on_call/",
+    "crates/whiteboard/",
     "crates/widgets/src/",
 ];
 

@@ -1,14 +1,11 @@
 //! The chapter *Your own design*.
 
-// An internal module, so that the types which `for_on_call` hands out are internal too.
+// An internal module, so that the types which `internal` hands out are internal too.
 #[doc(hidden)]
 pub mod whiteboard;
 
-#[cfg(feature = "view")]
 #[doc(hidden)]
-pub use whiteboard::mock_interview;
-#[doc(hidden)]
-pub use whiteboard::{command, for_on_call, problems};
+pub use whiteboard::{command, internal, problems};
 
 lab_kit::chapter! {
     title: "Your own design",

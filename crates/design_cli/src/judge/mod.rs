@@ -14,7 +14,7 @@ use command_kit::text_file::TextFile;
 use design_sim::engine::Interrupt;
 use labs_on_call::{CASES, Prevented, Prevention};
 use labs_whiteboard::command::Report;
-use labs_whiteboard::whiteboard::for_cli::judge_watched;
+use labs_whiteboard::internal::judge_watched;
 use serde_json::Value;
 
 use crate::batch::{self, Format, Outcome, Unusable};

@@ -6,9 +6,13 @@ use design_sim::simulation::Simulation;
 use design_sim::system::events::Wrong;
 use kernel::Tone;
 use lab_kit::measure::numbers::counted;
-use labs_whiteboard::for_on_call::{
-    Board, Headline, Node, Reading, Thing, Topic, Whiteboard, controls, pins, rect,
-};
+use whiteboard_picture::draw::reading::{Reading, Topic};
+use whiteboard_picture::draw::stage::Board;
+use whiteboard_picture::draw::{controls, rect};
+use whiteboard_picture::graph::Thing;
+use whiteboard_picture::headline::Headline;
+use whiteboard_picture::layout::Node;
+use whiteboard_picture::places::pins;
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Colour, Rect, arrow, label};
 use widgets::path::length;
@@ -49,7 +53,7 @@ pub fn reading(shift: &Shift, explains: bool) -> Reading {
         None => (text, tone),
     };
     let reading = Reading::of_state(
-        &Whiteboard(shift.model.clone()),
+        &shift.model,
         &shift.state,
         Headline { text, tone, guilt: None },
         shift.now() as f64 / 1e9,

@@ -21,16 +21,18 @@ pub use still::{Still, stills};
 
 use super::address::Address;
 use desk::Desk;
-use labs_whiteboard::for_on_call::{STRIPS_STYLE, STYLE, Shared, player};
 use list::List;
 use std::rc::Rc;
+use whiteboard_picture::draw::stage::Shared;
+use whiteboard_picture::draw::{STYLE, strips};
+use whiteboard_player::controls;
 use widgets::tag;
 use yew::{Html, html};
 
 pub const STYLES: [&str; 4] = [
     STYLE,
-    STRIPS_STYLE,
-    player::STYLE,
+    strips::STYLE,
+    controls::STYLE,
     concat!(include_str!("style.css"), include_str!("side/style.css"), include_str!("stage.css")),
 ];
 

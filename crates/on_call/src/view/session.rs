@@ -6,8 +6,8 @@ use design_sim::case::review::Review;
 use design_sim::case::{ActionId, Case, Cause, Ending, MOVES_MAX, Move, SECOND, Stop};
 use design_sim::simulation::Simulation;
 use design_sim::verdict::SEEDS;
-use labs_whiteboard::for_on_call::player::Frames;
-use labs_whiteboard::for_on_call::{Playback, Track};
+use whiteboard_player::controls::Frames;
+use whiteboard_player::{Playback, Track};
 
 pub const SPEEDS: [u32; 3] = [1, 3, 10];
 

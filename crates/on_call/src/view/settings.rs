@@ -7,7 +7,7 @@ use design_sim::simulation::machine_label;
 use design_sim::system::controls::Duty;
 use kernel::Span;
 use lab_kit::measure::numbers::{amount, count, counted, duration, seconds};
-use labs_whiteboard::for_on_call::sentence;
+use whiteboard_editor::wording::sentence;
 use widgets::tag;
 use widgets::tag::Tag;
 

@@ -6,9 +6,9 @@ use design_sim::plan::Plan;
 use design_sim::system::call::{Outcome, RequestId};
 use design_sim::system::trace::Trace;
 use lab_kit::measure::numbers::duration;
-use labs_whiteboard::for_on_call::open_trace;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use whiteboard_picture::rows::open_trace;
 
 /// For so long a trace stays while the run plays, so that it can be read.
 const READING_TIME: u64 = 10 * SECOND;

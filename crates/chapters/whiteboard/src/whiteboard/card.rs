@@ -122,9 +122,7 @@ impl Lab for Whiteboard {
     }
 
     fn summary(&self, state: &State) -> String {
-        let bottleneck = || state.gauges.0.bottleneck.map(|it| causes::bottleneck_words(self, it));
-        let headline = causes::first(self, state).map(|guilt| guilt.headline).or_else(bottleneck);
-        headline.unwrap_or_else(|| "Nothing to report yet".to_owned()) + "."
+        causes::summary(self, state)
     }
 
     fn speed(&self) -> Option<f64> {
@@ -134,10 +132,9 @@ impl Lab for Whiteboard {
 
 #[cfg(feature = "view")]
 mod view {
-    use crate::whiteboard::editor::column::{SIDE, WORK};
-    use crate::whiteboard::editor::workspace::WORKSPACE;
+    use crate::whiteboard::column::{SIDE, WORK};
     use crate::whiteboard::model::Whiteboard;
-    use crate::whiteboard::picture::draw;
+    use crate::whiteboard::workspace::WORKSPACE;
     use kernel::Frame;
     use lab_kit::Chunk;
     use lab_kit::guide::TextJudge;
@@ -145,6 +142,7 @@ mod view {
     use lab_kit::view::workspace::Workspace;
     use lab_kit::view::{Scene, View};
     use lab_kit::web::real::Work;
+    use whiteboard_picture::draw;
     use widgets::diagram::Colour;
     use yew::Html;
 

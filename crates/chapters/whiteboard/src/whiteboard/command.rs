@@ -1,7 +1,7 @@
 //! What `faultline design` needs of the lab, as plain data.
 
 use super::briefs;
-use super::for_cli::judge_watched;
+use super::internal::judge_watched;
 use design::Design;
 
 pub use design_sim::{FlowReport, GoalReport, Report};

@@ -1,26 +1,22 @@
 //! The whiteboard: does your design stay fast, and does its data stay right?
 //!
 //! This is the lab. The crates `design`, `design_sim` and `design_import` have the file, the engine and the import.
+//! Those in `crates/whiteboard` have the picture and the editor.
 
-mod briefs;
+pub mod briefs;
 mod card;
-pub mod command;
-#[cfg(any(test, feature = "view"))]
-mod editor;
-pub mod for_cli;
-#[doc(hidden)]
-pub mod for_on_call;
-mod guide;
 #[cfg(feature = "view")]
+mod column;
+pub mod command;
+mod guide;
 #[doc(hidden)]
-pub mod mock_interview;
+pub mod internal;
 mod model;
-#[cfg(any(test, feature = "view"))]
-mod picture;
-mod player;
 #[doc(hidden)]
 pub mod problems;
 mod questions;
+#[cfg(feature = "view")]
+mod workspace;
 
 mod lesson {
     lab_kit::include_lesson!("src/whiteboard/lesson.md");

@@ -273,3 +273,10 @@ impl Case<'_> {
         })
     }
 }
+
+/// A run in one sentence, for a screen reader.
+pub fn summary(model: &Simulation, state: &State) -> String {
+    let bottleneck = || state.gauges.0.bottleneck.map(|part| bottleneck_words(model, part));
+    let headline = first(model, state).map(|guilt| guilt.headline).or_else(bottleneck);
+    headline.unwrap_or_else(|| "Nothing to report yet".to_owned()) + "."
+}

@@ -14,10 +14,7 @@ use design::Design;
 use estimates::{Figure, Measure};
 
 #[derive(Clone, Copy, Debug)]
-#[cfg_attr(
-    not(feature = "view"),
-    expect(dead_code, reason = "only the page shows estimates and labs")
-)]
+
 pub struct Brief {
     pub key: &'static str,
     /// The file of its naive design, with its title and its few lines.

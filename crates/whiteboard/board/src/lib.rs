@@ -1,0 +1,3 @@
+//! The board: a design that runs while you change it.
+
+#![doc(hidden)]

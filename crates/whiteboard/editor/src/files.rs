@@ -1,0 +1,36 @@
+//! Designs as files: choosing, reading, naming and saving one.
+
+use super::library::DESIGNS;
+use design::Design;
+use lab_kit::document;
+use lab_kit::web::file;
+use web_sys::File;
+
+pub use lab_kit::web::library::files::button;
+
+/// The attribute that tells the page the name of a picture to save. The ending is its format.
+pub const PICTURE_FILE: &str = "data-picture-file";
+
+/// The text of a file, if it is a design.
+pub async fn read(chosen: &File) -> Result<String, String> {
+    let text = file::read_text(chosen, document::TEXT_MAX).await?;
+    Design::read(&text).map_err(|why| why.to_string())?;
+    Ok(text)
+}
+
+/// Offers the text of a design as a file.
+pub fn save(title: &str, text: &str) {
+    DESIGNS.download(title, text);
+}
+
+/// The name of a file: the words of a title, and an ending.
+pub fn name(title: &str, ending: &str) -> String {
+    DESIGNS.file_name(title, ending)
+}
+
+/// The address of a link on this site, for an exported file.
+pub fn address(link: &str) -> String {
+    let here = gloo::utils::window().location().href().unwrap_or_default();
+    let site = here.split(['?', '#']).next().unwrap_or_default();
+    [site, "#/board?", link].concat()
+}

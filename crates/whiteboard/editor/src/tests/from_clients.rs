@@ -1,0 +1,110 @@
+//! Each design problem, drawn on a board that has only its clients.
+
+use super::*;
+use crate::gestures::hints::{gesture, hint};
+use crate::gestures::{Choices, Target};
+use design_interview::task::{bare, first_design, foul, gaps, rules, start};
+
+impl User {
+    fn candidate(given: &Design) -> User {
+        User::new(start(given), Some(bare(&rules(given))))
+    }
+
+    /// A candidate who has followed all hints.
+    pub fn hinted(key: &str) -> User {
+        let given = briefs::design(key).unwrap();
+        let mut user = User::candidate(&given);
+        user.follow_hints(&given);
+        user
+    }
+
+    /// Takes the first choice of a drop. Returns whether it has one.
+    fn take_first(&mut self, held: Held, target: &Target) -> bool {
+        let choices = Choices::of(&self.board, held, target, self.viewpoint.endpoint);
+        let edit = choices.all.iter().find_map(|choice| choices.edit(choice).ok());
+        edit.map(|edit| self.apply(&edit)).is_some()
+    }
+
+    /// Makes each hinted gesture until no gap is left, and returns the hints.
+    fn follow_hints(&mut self, given: &Design) -> Vec<String> {
+        let mut hints = Vec::new();
+        while let Some(gap) = gaps(&self.board.design, given).first() {
+            hints.push(hint(&self.board, gap));
+            let next = gesture(&self.board, gap).filter(|_| hints.len() <= 5);
+            let has_moved = next.is_some_and(|(held, target)| self.take_first(held, &target));
+            assert!(has_moved, "{gap:?} after {hints:?} in\n{}", self.board.design.write());
+        }
+        assert_eq!(foul(&self.board.design, given), None);
+        hints
+    }
+}
+
+fn problems() -> impl Iterator<Item = Design> {
+    briefs::ALL.iter().map(|brief| briefs::design(brief.key).unwrap())
+}
+
+#[test]
+fn five_hinted_drops_make_each_problem_work() {
+    for given in problems() {
+        assert_eq!(foul(&start(&given), &given), None);
+        assert!(User::candidate(&given).follow_hints(&given).len() >= 2);
+        assert_eq!(gaps(&first_design(&given), &given), []);
+    }
+}
+
+#[test]
+fn the_hints_lead_on_whichever_components_come_first() {
+    for given in problems() {
+        for first in 0..Kind::ALL.len() {
+            let mut user = User::candidate(&given);
+            user.take_first(Held::New(Kind::Service), &Target::Ground);
+            for kind in Kind::ALL.iter().cycle().skip(first).take(2) {
+                user.take_first(Held::New(*kind), &Target::Part(0));
+            }
+            user.follow_hints(&given);
+        }
+    }
+}
+
+#[test]
+fn a_drop_offers_what_the_flows_lack_before_all_else() {
+    let mut user = User::candidate(&briefs::design("short-links").unwrap());
+    user.put(Held::New(Kind::LoadBalancer), "open", "Send open and create through lb");
+    let choices = user.choices(Held::New(Kind::Store), "api");
+    let usual = &choices.all[..choices.all.len() - choices.rare];
+    assert_eq!(
+        Vec::from_iter(usual.iter().map(|choice| &choice.label)),
+        [
+            "Read link, add 1 to clicks and write a new link (3\u{a0}steps)",
+            "Read link, in open",
+            "Add 1 to clicks, in open",
+            "Write a new link, in create"
+        ]
+    );
+    user.add(Kind::Cache, "Read link").add(Kind::Store, "Read link, in").add(Kind::Queue, "Add 1");
+    user.has(r#"["work 2ms", "read link from cache else db", "send worker.count via jobs"]"#);
+}
+
+#[test]
+fn two_calls_share_a_worker_but_not_a_write_to_a_third_party() {
+    let given = briefs::design("webhooks").unwrap();
+    let mut user = User::candidate(&given);
+    user.put(Held::New(Kind::Service), "emit", "Send emit and").add(Kind::Queue, "new worker");
+    user.take_first(user.held("api"), &user.target("jobs"));
+    user.follow_hints(&given);
+    user.has(r#"worker.emit-acme = ["work 4ms", "write acme-event to acme"]"#);
+
+    let shared = user.board.design.write().replace("send worker.emit-acme", "send worker.process");
+    let found = gaps(&Design::read(&shared).unwrap(), &given);
+    assert_eq!(found[0].sentence, "emit-acme writes event, which belongs to another call.");
+}
+
+#[test]
+fn a_third_party_api_comes_from_the_palette_as_the_task_has_it_and_stays() {
+    let given = briefs::design("payments").unwrap();
+    let mut user = User::candidate(&given);
+    assert_eq!(user.follow_hints(&given)[1], "Drag “Third-party API” from “More” onto api.");
+    assert_eq!(user.board.design.part("bank"), given.part("bank"));
+    assert_eq!(Choices::removal(&user.board, &user.target("bank")).possible().count(), 0);
+    assert_eq!(user.choices(Held::Payments, "api").possible().count(), 0);
+}

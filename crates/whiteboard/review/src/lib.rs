@@ -1,0 +1,14 @@
+//! The review of the design on the board. `listing` and `player` know no browser, and `page` draws them.
+//!
+//! A finding plays in a run of its own. So the page's run, its address and the editor never see a finding's file.
+
+#![doc(hidden)]
+// Without a view, only the tests have a use for it. They run in the optimised build of the models.
+#![cfg(any(test, feature = "view"))]
+
+mod listing;
+#[cfg(feature = "view")]
+pub mod page;
+mod player;
+#[cfg(test)]
+mod tests;

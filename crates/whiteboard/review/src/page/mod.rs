@@ -1,0 +1,37 @@
+//! The tab *Review* of the column, and the stage that takes the board's place. They are a chunk of their own.
+
+mod chart;
+mod diagram;
+mod findings;
+mod panel;
+mod pool;
+mod stage;
+
+pub use diagram::Marks;
+pub use panel::{Props, Rules};
+pub use pool::{Pool, run_trial};
+pub use stage::Stage;
+
+use lab_kit::apart;
+use panel::Panel;
+use std::sync::Once;
+use web_sys::CssStyleSheet;
+use yew::{Html, html};
+
+pub const STYLES: [&str; 2] = [whiteboard_player::controls::STYLE, include_str!("style.css")];
+
+pub fn draw(props: Props) -> Html {
+    apart!(page_review_whiteboard, props, |props: Props| {
+        static ADOPTED: Once = Once::new();
+        ADOPTED.call_once(adopt_style);
+        html!(<Panel ..props />)
+    })
+}
+
+fn adopt_style() {
+    if let Ok(sheet) = CssStyleSheet::new()
+        && sheet.replace_sync(&STYLES.concat()).is_ok()
+    {
+        gloo::utils::document().adopted_style_sheets().push(&sheet);
+    }
+}
