@@ -31,7 +31,13 @@ pub struct Props {
     pub is_shown: bool,
     /// The number of times that the user has asked for a review.
     pub requests: u32,
+    /// The number of times that the user has asked for the report as a file.
+    pub exports: u32,
     pub rules: Rules,
+    /// The parts of the page's query that belong to the review, joined by `&`.
+    pub address: String,
+    /// Takes the new parts, and whether they make an entry in the history.
+    pub on_address: Callback<(String, bool)>,
 }
 
 /// Finds the design problem that a design names. A page has one such function.

@@ -196,7 +196,10 @@ impl Component for Column {
                 is_graded: self.start.is_some(),
                 is_shown: self.tab == Tab::Review,
                 requests: self.reviews,
+                exports: 0,
                 rules: review::page::Rules(judge::rules),
+                address: String::new(),
+                on_address: Callback::noop(),
             })
         });
         tag!(section, class: "board-side", "aria-label": "Design", "data-reviewing": self.tab == Tab::Review)
