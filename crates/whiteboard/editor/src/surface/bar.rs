@@ -30,8 +30,6 @@ pub enum BarMsg {
     Sidebar(Sidebar),
     Charts,
     Judge,
-    Review,
-    Templates,
 }
 
 impl Surface {
@@ -40,8 +38,6 @@ impl Surface {
             BarMsg::Sidebar(sidebar) => return self.sidebar = sidebar,
             BarMsg::Charts => return self.has_charts = !self.has_charts,
             BarMsg::Judge => self.hub.judge.listener(),
-            BarMsg::Review => self.hub.review.listener(),
-            BarMsg::Templates => self.hub.templates.listener(),
         };
         self.reveal_sidebar();
         listener.into_iter().for_each(|listener| listener.emit(()));
@@ -62,7 +58,7 @@ impl Surface {
 
     /// The room for title and buttons on each side of the headline, if all share a row.
     fn margin(&self) -> Option<f64> {
-        if self.is_sketch() {
+        if self.is_bare() {
             return Some(NOTE_BUTTON);
         }
         let margin = if self.sidebar == Sidebar::Beside { 240.0 } else { 420.0 };
@@ -106,21 +102,16 @@ impl Surface {
             style: self.margin().map(|margin| format!("max-width:{}px", length(margin - 8.0))))
         .text(own.unwrap_or("Add a title").to_owned());
         let is_folded = self.sidebar != Sidebar::Beside;
-        let is_own = self.hub.task.borrow().is_none();
-        let review = tag!(button, class: "go").text("Review").clicked(on(Msg::Bar(BarMsg::Review)));
-        let judge = tag!(button, class: (!is_own).then_some("go"))
-            .text("Judge")
-            .clicked(on(Msg::Bar(BarMsg::Judge)));
+        let judge = tag!(button, class: "go").text("Judge").clicked(on(Msg::Bar(BarMsg::Judge)));
         let note = tag!(button, class: "wb-add-note", "aria-label": "Add a note").text("+ Note");
         let note = note.clicked(on(Msg::Note(NoteMsg::Add)));
         let bar = tag!(div, class: "wb-bar", role: "toolbar", "aria-label": "Board",
             "data-folded": is_folded, "data-drawer": self.sidebar == Sidebar::Drawer,
             "data-chartless": !self.has_charts);
-        if self.is_sketch() {
+        if self.is_bare() {
             return bar.child(note);
         }
         bar.child(title.clicked(on(Msg::Note(NoteMsg::Edit(Subject::Title)))))
-            .maybe((is_folded && is_own).then_some(review))
             .maybe(is_folded.then_some(judge))
             .maybe(is_folded.then(|| sidebar("wb-fold-drawer", "Details", Sidebar::Drawer)))
             .child(note)
@@ -129,11 +120,11 @@ impl Surface {
     }
 
     /// The way from an empty board to the templates.
-    pub(super) fn template_offer(&self, send: &Callback<Msg>) -> Option<Tag> {
-        (self.map.hotspots.is_empty() && self.hub.task.borrow().is_none()).then(|| {
-            tag!(button, class: "wb-offer", style: super::overlays::at(self.room().centre()))
+    pub(super) fn template_offer(&self) -> Option<Tag> {
+        let is_own = self.hub.task.borrow().is_none() && !self.is_bare();
+        (self.map.hotspots.is_empty() && is_own).then(|| {
+            tag!(a, class: "button wb-offer", href: "#/board", style: super::overlays::at(self.room().centre()))
                 .text("Or start from a template, a file or traces")
-                .clicked(send.reform(|_| Msg::Bar(BarMsg::Templates)))
         })
     }
 }

@@ -44,6 +44,18 @@ pub const STYLE: &str = concat!(
     include_str!("bar.css")
 );
 
+/// The keys of the canvas, each with what it does.
+pub const KEYS: &[(&str, &str)] = &[
+    ("Enter", "Take, drop or open"),
+    ("Arrows", "Move the component, or the board"),
+    ("F2", "Rename"),
+    ("Delete", "Delete"),
+    ("Escape", "Cancel"),
+];
+
+/// The width of the settings that lie over the right side of a live board.
+const CARD: f64 = 340.0;
+
 /// The canvas with a reading. `act` gets actions of the run, such as `kill db 1`.
 pub fn draw(reading: Rc<Reading>, canvas: Canvas, act: Callback<String>) -> Html {
     html!(<Surface reading={Shared(reading)} {canvas} {act} />)
@@ -187,6 +199,7 @@ impl Component for Surface {
         self.reading = ctx.props().reading.0.clone();
         let (model, hotspots) = (&self.reading.model, self.map.hotspots.len());
         if Rc::ptr_eq(&model.plan, &before.model.plan)
+            && model.text == before.model.text
             && self.reading.failovers == before.failovers
             && canvas == old.canvas
         {
@@ -300,9 +313,9 @@ impl Component for Surface {
 }
 
 impl Surface {
-    /// Whether it has no run, and no page with charts and a verdict.
-    fn is_sketch(&self) -> bool {
-        self.reading.topic == Topic::Design
+    /// Whether it stands outside the lab, and so lacks the lab's bar.
+    fn is_bare(&self) -> bool {
+        matches!(self.reading.topic, Topic::Design | Topic::Live)
     }
 
     fn board(&self) -> Board {
@@ -338,10 +351,13 @@ impl Surface {
     }
 
     fn viewport(&self) -> Viewport {
-        let diagram = &self.map.diagram;
-        let whole =
-            || Viewport::fitting(self.map.extent(), self.room(), diagram.canvas.pick(1.3, 1.15));
-        self.viewport.unwrap_or_else(whole)
+        self.viewport.unwrap_or_else(|| {
+            let (extent, mut room) = (self.map.extent(), self.room());
+            if self.reading.topic == Topic::Live && room.width - CARD >= extent.width.max(CARD) {
+                room.width -= CARD;
+            }
+            Viewport::fitting(extent, room, self.map.diagram.canvas.pick(1.3, 1.15))
+        })
     }
 
     /// The middle of a node's shape, or of an arrow.

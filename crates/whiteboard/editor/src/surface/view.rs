@@ -59,19 +59,19 @@ impl Surface {
         )
         .map(|key| key.size(size).within(room.width - BUTTONS, 2));
         // The two share a corner.
-        let first_try = self.first_try().filter(|_| key.is_none() && !self.is_sketch());
+        let first_try = self.first_try().filter(|_| key.is_none() && !self.is_bare());
         let picture = tag!(svg, class: "picture", role: "group",
     "aria-label": self.reading.summary.clone(), width: width, height: height,
             viewBox: format!("0 0 {} {}", length(width), length(height)))
         .child(hotspots)
         .child(
             group("", view.origin, view.scale)
-                .child(self.map.diagram.draw(&self.reading, (!self.is_sketch()).then_some(act))),
+                .child(self.map.diagram.draw(&self.reading, (!self.is_bare()).then_some(act))),
         )
         .child(self.note_layer(group("", view.origin, view.scale), send))
         .child(self.banner())
         .maybe(key)
-        .maybe(self.map.hotspots.is_empty().then_some(invitation))
+        .maybe((self.map.hotspots.is_empty() && !self.is_bare()).then_some(invitation))
         .maybe(self.carried());
         // The question about a pressed arrow has taken the focus from that arrow.
         let asked = self.selected.filter(|_| matches!(self.mode, Mode::Asking(_)));
@@ -93,7 +93,7 @@ impl Surface {
         .child(self.buttons(send))
         .child(self.line())
         .maybe(first_try)
-        .maybe(self.template_offer(send))
+        .maybe(self.template_offer())
         .maybe(self.words_field(send))
         .maybe(self.question(send))
         .maybe(self.name_field(send))

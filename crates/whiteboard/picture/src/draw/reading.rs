@@ -37,6 +37,8 @@ pub enum Topic {
     Design,
     /// Nothing, and the diagram says only which machines serve. The reader is to find the cause.
     Symptoms,
+    /// Nothing, and the diagram has the present of a run without an end.
+    Live,
 }
 
 /// The machines that one shape stands for: those of a part, or those in one of its regions.
