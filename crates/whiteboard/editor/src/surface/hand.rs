@@ -339,7 +339,7 @@ impl Surface {
             self.unnamed.clear();
         }
         // On a phone, the keyboard would cover the hint for a sketch's next step.
-        let asks_names = self.map.diagram.canvas.is_wide || !self.is_sketch();
+        let asks_names = self.map.diagram.canvas.is_wide || !self.is_bare();
         self.is_naming = asks_names && !self.unnamed.is_empty();
         let new = match drop.filter(|it| it.1 == Target::Ground && !self.is_by_key) {
             // Several new things are laid out together.
