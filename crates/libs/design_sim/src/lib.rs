@@ -33,6 +33,7 @@
 //! | `model` | the engine as a model of the kernel, with laws, to play and to search |
 //! | `verdict` | the goals under five seeds and in a search, and the rules of a task |
 //! | `case` | a design as an outage to play: its words, a shift, and what each action changed |
+//! | `live` | an endless run that a person changes while it runs, with its past and its log |
 //!
 //! # What a new step option touches
 //!
@@ -41,6 +42,7 @@
 //! | `schema/options.rs` of `design` | a row: field, word and range. Reader, writer and plan follow from it. |
 //! | `validate/steps.rs` of `design` | a rule, if only some steps may have it |
 //! | `engine` | what it does. The rule reads `op.options`. |
+//! | `live/dials.rs` | nothing if its group is failure, work or chance. It can then change in a running system. |
 //! | `editor/options.rs` of the lab | a row: label, help and first value. Menu and outline follow from it. |
 //! | `docs/design-file.md` | its meaning |
 //!
@@ -67,6 +69,8 @@ pub mod engine;
 pub mod gauges;
 #[doc(hidden)]
 pub mod goals;
+#[doc(hidden)]
+pub mod live;
 #[doc(hidden)]
 pub mod model;
 #[doc(hidden)]

@@ -60,17 +60,21 @@ impl Simulation {
                     .into(),
             );
         }
-        let plan = Rc::new(Plan::new(&design, is_manual, load, fault_at));
-        Ok(Simulation {
+        let plan = Plan::new(&design, is_manual, load, fault_at);
+        Ok(Simulation::of_plan(text, design, plan))
+    }
+
+    pub(crate) fn of_plan(text: &str, design: Design, plan: Plan) -> Simulation {
+        Simulation {
             text: text.into(),
             design: Rc::new(design),
-            plan,
+            plan: Rc::new(plan),
             seed: 0,
             has_only_named_faults: false,
             forbids_dead_letters: false,
             fuel: None,
             state_bytes: Rc::default(),
-        })
+        }
     }
 
     /// The simulation of a text as it is written.
@@ -101,7 +105,9 @@ impl Simulation {
 
     /// A machine's number within its part, counted from 1.
     pub fn machine_number(&self, machine: MachineId) -> u16 {
-        machine - self.plan.site(self.plan.owner(machine)).machines.start + 1
+        let site = self.plan.site(self.plan.owner(machine));
+        let earlier_regions = u16::from(self.plan.region(machine)).min(site.spread - 1);
+        machine - site.machines.start - earlier_regions * site.reserve + 1
     }
 
     /// “db”, or “machine 2 of api” if the part has several.
@@ -109,7 +115,7 @@ impl Simulation {
         let part = self.plan.owner(machine);
         let unit = machine_label(self.plan.site(part).kind);
         let site = self.plan.site(part);
-        match site.machines.len() as u16 - site.reserve {
+        match site.machines.len() as u16 - site.reserve * site.spread {
             1 if machine == site.machines.start => self.part_name(part).to_owned(),
             _ => format!("{unit} {} of {}", self.machine_number(machine), self.part_name(part)),
         }

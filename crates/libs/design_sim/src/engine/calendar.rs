@@ -4,7 +4,7 @@ use super::event_queue::EventQueue;
 use crate::plan::{FlowId, OpId, PROBE_PERIOD, Plan, Source, nanos};
 use crate::system::call::WaitId;
 use crate::system::events::{End, Event};
-use design::Arrivals;
+use design::{Arrivals, Factor};
 use kernel::{Aside, Span, rng};
 use std::collections::VecDeque;
 use traffic_policies::autoscaler;
@@ -26,6 +26,8 @@ pub struct Calendar {
     /// Each flow has dice of its own, so all designs get the same requests under one seed.
     pub workload: Vec<Dice>,
     pub luck: Dice,
+    /// The factor by which a live run multiplies all rates.
+    pub load: Factor,
 }
 
 impl Calendar {
@@ -44,6 +46,7 @@ impl Calendar {
                 .collect(),
             workload: (0..plan.sources.len() as u64).map(|flow| dice(flow + 1)).collect(),
             luck: dice(0),
+            load: Factor::ONE,
         };
         for (flow, source) in (0..).zip(&plan.sources) {
             let gap = calendar.gap(flow, source);
@@ -61,7 +64,7 @@ impl Calendar {
             order.schedule.iter().for_each(|at| calendar.book(*at, Event::Order(nth)));
         }
         for (part, site) in (0..).zip(&plan.sites) {
-            let known = site.machines.start..site.machines.end - site.reserve;
+            let known = site.machines.clone().filter(|id| !site.is_among_last(*id, site.reserve));
             for machine in known.filter(|_| site.probe.is_some()) {
                 let first = rng::below(calendar.luck.bits(), nanos(PROBE_PERIOD));
                 calendar.book(first, Event::Probe(machine));
@@ -82,10 +85,28 @@ impl Calendar {
     /// The time until a flow's next request.
     #[inline]
     pub fn gap(&mut self, flow: FlowId, source: &Source) -> u64 {
+        let mean = self.mean_gap(source);
         match source.arrivals {
-            Arrivals::Poisson => self.workload[usize::from(flow)].exponential(source.gap),
-            Arrivals::Steady => source.gap,
+            Arrivals::Poisson => self.workload[usize::from(flow)].exponential(mean),
+            Arrivals::Steady => mean,
         }
+    }
+
+    #[inline]
+    pub fn mean_gap(&self, source: &Source) -> u64 {
+        if self.load == Factor::ONE { source.gap } else { self.load.divide(source.gap).max(1) }
+    }
+
+    /// Multiplies the time until each flow's next request, so that a new rate holds at once.
+    pub(super) fn stretch_gaps(&mut self, factor: &dyn Fn(FlowId) -> f64) {
+        let mut next = Vec::new();
+        for &(due, event) in self.booked.0.iter() {
+            if let Event::Request(flow) = event {
+                next.push((self.now + ((due - self.now) as f64 * factor(flow)) as u64, event));
+            }
+        }
+        self.cancel_where(&|event| matches!(event, Event::Request(_)));
+        next.into_iter().for_each(|(due, event)| self.book(due, event));
     }
 
     #[inline]

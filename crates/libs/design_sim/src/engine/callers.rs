@@ -82,7 +82,7 @@ impl Engine<'_> {
     }
 
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn set_deadline(&mut self, id: WaitId, at: OpId) {
+    pub(super) fn set_deadline(&mut self, id: WaitId, at: OpId) {
         let op = self.plan.op(at);
         let timeout = self.system.controls.0.of(at).timeout.or(op.timeout);
         if let (Some(timeout), Driver::Calendar(calendar)) = (timeout, &mut self.driver) {

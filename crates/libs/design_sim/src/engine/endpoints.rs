@@ -32,7 +32,7 @@ impl Engine<'_> {
     }
 
     /// Notes the thread that a call has just got, so that its end needs no scan of thousands.
-    fn note_thread(&mut self, id: CallId) {
+    pub(super) fn note_thread(&mut self, id: CallId) {
         if !self.plan.is_manual {
             let busy = self.system.machine(self.system.calls[id].machine).threads.serving.len();
             self.system.calls[id].thread.0 = busy as u32 - 1;

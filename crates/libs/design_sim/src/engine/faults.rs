@@ -18,10 +18,12 @@ impl Engine<'_> {
     pub(super) fn strike(&mut self, nth: u16) {
         let outage = self.plan.outages[usize::from(nth)];
         let (victim, slowdown) = match outage.trouble {
-            Trouble::Death(part) if !outage.is_all => (self.first_machine(part), None),
+            Trouble::Death(part) if !outage.is_all => {
+                (self.system.first_machine(self.plan, part), None)
+            }
             Trouble::ReplicaDeath(part) => (self.first_replica(part), None),
             Trouble::Slowdown(part, factor) if !outage.is_all => {
-                (self.first_machine(part), Some(factor))
+                (self.system.first_machine(self.plan, part), Some(factor))
             }
             Trouble::Deploy(part) => return self.begin_deploy(part),
             Trouble::Partition(region) => return self.partition(region, outage.lasts),
@@ -39,17 +41,6 @@ impl Engine<'_> {
                 self.after(lasts, end);
             }
         }
-    }
-
-    /// The live machine that a fault of one strikes: the first primary, or else the first that runs.
-    pub(super) fn first_machine(&self, part: PartId) -> Option<MachineId> {
-        let site = self.plan.site(part);
-        let primary = self
-            .system
-            .primary(self.plan, site.machines.start)
-            .filter(|_| site.kind != Kind::Cache || site.copies > 1);
-        let mut candidates = primary.map_or(site.machines.clone(), |id| id..id + 1);
-        candidates.find(|id| self.system.machine(*id).runs())
     }
 
     fn first_replica(&self, part: PartId) -> Option<MachineId> {

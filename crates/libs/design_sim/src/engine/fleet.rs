@@ -159,7 +159,10 @@ impl Engine<'_> {
     pub(super) fn scale(&mut self, part: PartId, count: u16) {
         let site = self.plan.site(part);
         for id in site.machines.clone() {
-            match (id - site.machines.start < count, self.system.machine(id).duty.0) {
+            match (
+                id - site.near(self.plan.region(id)).start < count,
+                self.system.machine(id).duty.0,
+            ) {
                 (true, Duty::Spare) => {
                     self.set_duty(id, Duty::Starting);
                     self.after(site.start_up, Event::Ready(id));

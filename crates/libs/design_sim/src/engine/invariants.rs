@@ -85,10 +85,16 @@ impl Engine<'_> {
 
         for (id, machine) in (0..).zip(&system.machines) {
             let site = plan.site(plan.owner(id));
-            assert_capacity(&machine.threads, site.threads);
+            // In a live run, the calls that a machine has taken stay when its limits fall.
+            let mut threads = site.threads;
+            if plan.is_endless() {
+                threads.machines = threads.machines.max(machine.threads.serving.len());
+                threads.room = usize::MAX;
+            }
+            assert_capacity(&machine.threads, threads);
             // A machine that has lost cores finishes the work on them.
             let mut cores = system.cores(plan, plan.owner(id));
-            if system.controls.0.cores.contains_key(&plan.owner(id)) {
+            if plan.is_endless() || system.controls.0.cores.contains_key(&plan.owner(id)) {
                 cores.machines = cores.machines.max(machine.cores.serving.len());
             }
             assert_capacity(&machine.cores, cores);

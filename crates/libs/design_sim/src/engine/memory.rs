@@ -46,9 +46,14 @@ fn trace_bytes(gauges: &Gauges) -> u64 {
 impl State {
     /// Whether a run under load is small enough to be kept as a checkpoint beside its copy.
     pub fn may_be_copied(&self, plan: &Plan) -> bool {
+        self.bytes(plan) <= CHECKPOINT_MAX
+    }
+
+    /// The estimated memory of a run under load.
+    pub fn bytes(&self, plan: &Plan) -> u64 {
         let run =
             self.calendar.as_ref().map_or(0, |calendar| run_bytes(plan, &self.system, calendar));
-        run + trace_bytes(&self.gauges.0) <= CHECKPOINT_MAX
+        run + trace_bytes(&self.gauges.0)
     }
 }
 

@@ -27,6 +27,7 @@ mod crawl;
 mod deadlines;
 mod deploys;
 mod driver;
+pub(crate) mod endless;
 mod endpoints;
 mod event_queue;
 mod faults;
@@ -50,6 +51,7 @@ mod quorums;
 mod reads;
 mod regions;
 mod replication;
+mod retune;
 mod routing;
 mod sagas;
 mod sessions;
@@ -269,13 +271,8 @@ impl<'a> Engine<'a> {
             .min(EVENTS_A_SECOND_MAX * (1 + 3 * until.div_ceil(nanos(Span::secs(1)))));
         let mut is_overrun =
             self.now == 0 && self.is_out_of_memory() || self.run_events(until, most);
-        self.now = until;
-        let ends_window = until.is_multiple_of(nanos(WINDOW));
-        self.plan.timed_deliveries.iter().for_each(|op| self.time_out_due(*op));
-        if ends_window && self.plan.has_aborts {
-            self.abort_overdue();
-        }
-        is_overrun |= self.system.calls.len() + self.stranded_writes() > OPEN_CALLS_MAX;
+        let ends_window = self.end_slice(until);
+        is_overrun |= self.has_too_many_calls();
         is_overrun |= self.calendar().is_some_and(|calendar| {
             calendar.redeliveries > REDELIVERIES_MAX.max(REDELIVERIES_EACH_MAX * calendar.requests)
         });
@@ -302,6 +299,21 @@ impl<'a> Engine<'a> {
             (calendar.now, calendar.end) = (until, end);
         }
         self.facts.extend(end.map(Fact::Ended));
+    }
+
+    /// Checks the timeouts that have no event. Returns whether a window of the gauges ends too.
+    fn end_slice(&mut self, until: u64) -> bool {
+        self.now = until;
+        let ends_window = until.is_multiple_of(nanos(WINDOW));
+        self.plan.timed_deliveries.iter().for_each(|op| self.time_out_due(*op));
+        if ends_window && self.plan.has_aborts {
+            self.abort_overdue();
+        }
+        ends_window
+    }
+
+    fn has_too_many_calls(&self) -> bool {
+        self.system.calls.len() + self.stranded_writes() > OPEN_CALLS_MAX
     }
 
     /// Handles the events before an instant. Returns whether it has stopped because the run has had the `most`, or

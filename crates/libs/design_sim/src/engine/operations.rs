@@ -3,7 +3,7 @@
 use super::{Driver, Engine};
 use crate::plan::{MachineId, OpId, PartId, Trouble, nanos};
 
-use crate::system::controls::Stall;
+use crate::system::controls::{Duty, Stall};
 use crate::system::events::{Event, Fact};
 
 use design::{Command, Factor, Kind, Share};
@@ -75,9 +75,18 @@ impl Engine<'_> {
         });
     }
 
-    fn slow_all(&mut self, part: PartId, factor: Option<Factor>) {
+    pub(crate) fn slow_all(&mut self, part: PartId, factor: Option<Factor>) {
         self.for_all(part, Fact::AllSlowed(part, factor), &|engine, id| {
-            engine.slow_down(id, factor)
+            let machine = engine.system.machine_mut(id);
+            // A live run has hundreds of idle spares, and they have no work to book again.
+            if engine.plan.is_endless()
+                && machine.duty.0 == Duty::Spare
+                && machine.cores.serving.is_empty()
+            {
+                machine.slowdown.0 = factor;
+            } else {
+                engine.slow_down(id, factor);
+            }
         });
     }
 
@@ -165,7 +174,7 @@ impl Engine<'_> {
     }
 
     /// The time-outs of an op must stay in order, so a shorter one also holds for the tries under way.
-    fn hasten_deadlines(&mut self, op: OpId, latest: u64) {
+    pub(super) fn hasten_deadlines(&mut self, op: OpId, latest: u64) {
         let Driver::Calendar(calendar) = &mut self.driver else { return };
         for (due, id) in calendar.deadlines[usize::from(op)].iter_mut().filter(|it| it.0 > latest) {
             if self.system.waits.get(*id).is_some_and(|wait| wait.deadline == *due) {

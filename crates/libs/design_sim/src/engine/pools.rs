@@ -18,6 +18,7 @@ impl Engine<'_> {
 
     /// Opens or closes connections, as far as the database accepts them.
     fn resize_pool(&mut self, machine: MachineId, store: PartId, size: u32) {
+        let size = size.max(self.pool(machine, store).busy);
         let (before, most) = (self.pool(machine, store).open, self.plan.site(store).connections);
         let all = self.system.controls.0.connections.entry(store).or_default();
         let others = *all - before;
@@ -131,7 +132,12 @@ impl Engine<'_> {
     }
 
     pub(super) fn release_connection(&mut self, machine: MachineId, store: PartId) {
-        self.pool(machine, store).busy -= 1;
+        let (most, pool) =
+            (self.plan.site(self.plan.owner(machine)).pool, self.pool(machine, store));
+        pool.busy -= 1;
+        if (1..pool.open).contains(&most) {
+            self.resize_pool(machine, store, most);
+        }
         if !self.system.machine(machine).is_dead {
             self.serve_pool(machine, store);
         }
@@ -139,6 +145,28 @@ impl Engine<'_> {
             || !self.system.machine(machine).runs()
         {
             self.close_idle(machine, store);
+        }
+    }
+
+    /// The size or the timeout of a pool has changed. A smaller pool closes its connections as they come back.
+    pub(super) fn retune_pool(&mut self, machine: MachineId, store: PartId) {
+        let (site, now) = (self.plan.site(self.plan.owner(machine)), self.now);
+        let pool = self.pool(machine, store);
+        for (_, due) in &mut pool.waiting {
+            *due = site.pooling.timeout.map_or(NEVER, |time| (now + time).min(*due));
+        }
+        let needed = pool.busy + pool.waiting.len() as u32;
+        pool.has_timer = site.pooling.timeout.is_some();
+        self.resize_pool(
+            machine,
+            store,
+            if site.pool > 0 { needed.min(site.pool) } else { needed },
+        );
+        self.serve_pool(machine, store);
+        self.stall(Stall::Unconnected(machine, store), false);
+        self.cancel_where(&|event| *event == Event::PoolTimeout(machine, store));
+        if site.pooling.timeout.is_some() {
+            self.after(0, Event::PoolTimeout(machine, store));
         }
     }
 

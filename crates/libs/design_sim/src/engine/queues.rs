@@ -223,7 +223,7 @@ impl Engine<'_> {
 
     /// Whether a job's present delivery is its last.
     pub(super) fn is_spent(&self, job: &Job) -> bool {
-        self.attempts(job).checked_sub(1) == Some(job.failures.0)
+        self.attempts(job).checked_sub(1).is_some_and(|last| job.failures.0 >= last)
     }
 
     pub(super) fn is_last_attempt(&self, delivery: Parent) -> bool {

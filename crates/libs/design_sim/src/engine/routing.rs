@@ -43,7 +43,12 @@ impl Engine<'_> {
         let (first, near) = (site.machines.start, site.near(route.origin));
         match &self.system.roles[usize::from(op.part)] {
             _ if site.machines.len() == 1 => first,
-            _ if site.reserve > 0 && self.system.known_machines(self.plan, op.part) == 1 => first,
+            _ if site.reserve > 0
+                && site.spread == 1
+                && self.system.known_machines(self.plan, op.part) == 1 =>
+            {
+                first
+            }
             Role::Service(..) => {
                 let tried = route.tried.filter(|id| near.contains(id));
                 let controls = &self.system.controls.0;
@@ -96,6 +101,7 @@ impl Engine<'_> {
         near: Range<MachineId>,
         tried: Option<MachineId>,
     ) -> Option<MachineId> {
+        let near = self.system.without_reserve(self.plan, near);
         let is_struck = |id: &MachineId| {
             !self.system.machine(*id).is_out
                 && (self.system.controls.0.stalls.0.iter().any(|stall| stall.stops(*id))

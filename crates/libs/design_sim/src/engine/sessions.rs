@@ -30,7 +30,8 @@ impl Engine<'_> {
     pub(super) fn populate(&mut self, flow: FlowId) {
         let source = self.plan.source(flow);
         let Some(sessions) = source.sessions else { return };
-        for _ in 0..sessions.stays / source.gap {
+        let gap = self.calendar().map_or(source.gap, |calendar| calendar.mean_gap(source));
+        for _ in 0..sessions.stays / gap {
             let draw = self.calendar().map_or(0, |it| it.workload[usize::from(flow)].bits() >> 32);
             let Some(user) = self.come_online(flow, draw as u32) else { return };
             if let Some(op) = sessions.connect {
@@ -83,9 +84,12 @@ impl Engine<'_> {
             return holder;
         }
         let load = |id: &MachineId| {
-            (self.system.machine(*id).is_dead, self.system.machine(*id).connections)
+            (!self.system.machine(*id).runs(), self.system.machine(*id).connections)
         };
-        site.near(origin).min_by_key(load).expect("a gateway has a machine")
+        self.system
+            .without_reserve(self.plan, site.near(origin))
+            .min_by_key(load)
+            .expect("a gateway has a machine")
     }
 
     /// Only the user's own request has a connection to hand to the gateway.
@@ -101,7 +105,7 @@ impl Engine<'_> {
     fn attach(&mut self, data: DataId, user: u32, gateway: MachineId) -> Outcome {
         self.detach(data, user);
         let (plan, machine) = (self.plan, self.system.machine(gateway));
-        if machine.is_dead || machine.connections.0 >= plan.site(plan.owner(gateway)).connections {
+        if !machine.runs() || machine.connections.0 >= plan.site(plan.owner(gateway)).connections {
             return Outcome::Refused;
         }
         if let Some(session) = self.session(data, user) {

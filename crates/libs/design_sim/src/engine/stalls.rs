@@ -8,6 +8,9 @@ use crate::system::events::{Event, Fact};
 use crate::system::timing::Waited;
 use design::Kind;
 
+/// The calls that a stopped machine of a live run keeps: the accept queue of Linux. Its stall may never end.
+const HELD_MAX: usize = 4_096;
+
 impl Engine<'_> {
     fn stalled_part(&self, stall: Stall) -> PartId {
         match stall {
@@ -41,7 +44,7 @@ impl Engine<'_> {
     }
 
     pub(super) fn freeze(&mut self, part: PartId, is_on: bool) {
-        match self.first_machine(part).filter(|_| is_on) {
+        match self.system.first_machine(self.plan, part).filter(|_| is_on) {
             Some(machine) => self.stall(Stall::Frozen(machine), true),
             None => self.end_stalls(part, |stall| matches!(stall, Stall::Frozen(_))),
         }
@@ -80,7 +83,11 @@ impl Engine<'_> {
             || controls.is_frozen(machine);
         let is_held =
             (is_stopped || self.blocker(call).is_some()) && !self.system.machine(machine).is_dead;
-        if is_held {
+        let is_full =
+            self.plan.is_endless() && self.system.machine(machine).held.0.len() >= HELD_MAX;
+        if is_held && is_full && call.phase == Phase::Travelling {
+            self.reply(id, Outcome::Refused);
+        } else if is_held {
             self.system.calls[id].timing.0.since = self.now;
             self.system.machine_mut(machine).held.0.push(event);
             self.cancel_statement(id);

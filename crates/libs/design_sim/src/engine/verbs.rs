@@ -14,7 +14,7 @@ impl Engine<'_> {
         Engine::new(plan, state, None, true).marking(|engine| engine.carry_out(operation));
     }
 
-    fn carry_out(&mut self, operation: Operation) {
+    pub(crate) fn carry_out(&mut self, operation: Operation) {
         let (plan, controls) = (self.plan, &mut self.system.controls.0);
         match operation {
             Operation::Restart(part) => self.restart_all(part),
@@ -89,7 +89,7 @@ impl Engine<'_> {
         }
     }
 
-    fn book_probes(&mut self, machines: Range<MachineId>) {
+    pub(super) fn book_probes(&mut self, machines: Range<MachineId>) {
         for id in machines {
             let micros = self.pick(PROBE_PERIOD.as_micros() as u32);
             self.after(u64::from(micros) * 1_000, Event::Probe(id));
@@ -104,7 +104,7 @@ impl Engine<'_> {
         }
     }
 
-    fn resume_autoscaler(&mut self, part: PartId) {
+    pub(super) fn resume_autoscaler(&mut self, part: PartId) {
         if self.system.controls.0.unscaled >> part & 1 == 1 {
             self.system.controls.0.unscaled ^= 1 << part;
             // Its next decision rests on one period, and not on all the time that it was off.

@@ -20,7 +20,8 @@ impl Engine<'_> {
                 && (machine.leases.0 as usize) < site.threads.machines
                 && !self.system.is_parted(self.plan, region, *id)
         };
-        site.machines.clone().filter(is_free).min_by_key(|id| self.system.machine(*id).leases)
+        let machines = self.system.without_reserve(self.plan, site.machines.clone());
+        machines.filter(is_free).min_by_key(|id| self.system.machine(*id).leases)
     }
 
     /// Lets the free threads of a service take jobs.

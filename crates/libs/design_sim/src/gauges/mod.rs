@@ -27,7 +27,7 @@ use recovery::Recovery;
 use snapshot::{Peak, Snapshot};
 use std::collections::VecDeque;
 use std::rc::Rc;
-use timeline::Timeline;
+use timeline::{Sample, Timeline};
 use traces::{OpenBars, replaces};
 
 /// The time between two readings.
@@ -323,6 +323,18 @@ impl Gauges {
         }
     }
 
+    /// Extends the reading to the present, and returns its figures. A live run shows a change before its window ends.
+    pub(crate) fn read_early(&mut self, plan: &Plan, system: &System, now: u64) -> Sample {
+        if now > self.opened {
+            (0..).zip(&system.machines).for_each(|(id, machine)| self.count_busy(id, machine, now));
+            self.reading = Tally { length: now - self.opened, ..self.open.clone() };
+            count_offered(plan, system, &mut self.reading);
+            self.reading.add(&self.timeline.latest);
+            self.bottleneck = bottleneck::find(plan, &self.reading, Some(system), &|_| true);
+        }
+        self.timeline.preview(plan, system, &self.reading, now)
+    }
+
     /// Ends a window, and tells how it went.
     pub fn close(
         &mut self,
@@ -335,12 +347,7 @@ impl Gauges {
         (0..).zip(&system.machines).for_each(|(id, machine)| self.count_busy(id, machine, now));
         let mut window = std::mem::replace(&mut self.open, Tally::new(plan));
         window.length = now - std::mem::replace(&mut self.opened, now);
-        for (id, machine) in (0..).zip(&system.machines) {
-            let (cores, busy) =
-                (system.cores(plan, plan.owner(id)).machines as u64, window.busy[usize::from(id)]);
-            window.offered[usize::from(id)] =
-                if machine.duty.0 == Duty::Running || busy > 0 { window.length * cores } else { 0 };
-        }
+        count_offered(plan, system, &mut window);
         let connections = system.machines.iter().map(|machine| u64::from(machine.connections.0));
         window.connections = connections.sum::<u64>() * (window.length / 1_000_000);
         let all = window.all_flows();
@@ -379,6 +386,20 @@ impl Gauges {
             }
         }
         (self.reading, self.bottleneck) = (window, found);
+    }
+}
+
+/// Notes the time of all cores that were in use in a window.
+fn count_offered(plan: &Plan, system: &System, window: &mut Tally) {
+    for (id, machine) in (0..).zip(&system.machines) {
+        let (cores, busy) =
+            (system.cores(plan, plan.owner(id)).machines as u64, window.busy[usize::from(id)]);
+        window.offered[usize::from(id)] = if machine.duty.0 == Duty::Running || busy > 0 {
+            // A live run may have had more cores earlier in the window.
+            (window.length * cores).max(if plan.is_endless() { busy } else { 0 })
+        } else {
+            0
+        };
     }
 }
 

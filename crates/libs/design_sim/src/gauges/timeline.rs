@@ -2,6 +2,8 @@
 //!
 //! Tries and answers end with the last request. They would fall to zero, which looks like an outage.
 
+mod endless;
+
 use super::tally::{FlowTally, Tally};
 use super::traces::replaces;
 use crate::plan::{Action, Caller, FlowId, Op, PartId, Plan, nanos};
@@ -34,7 +36,7 @@ pub struct Timeline {
 }
 
 /// The figures of one interval. One that does not exist is NaN.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Sample {
     pub end: u64,
     tries: f64,
@@ -48,7 +50,7 @@ pub struct Sample {
     parts: Vec<PartSample>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct FlowSample {
     tries: f64,
     answers: f64,
@@ -56,7 +58,7 @@ struct FlowSample {
     p99: f64,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct PartSample {
     waiting: f64,
     busy: f64,
@@ -279,10 +281,10 @@ impl Timeline {
     pub(super) fn new(plan: &Plan, window: u64) -> Timeline {
         let interval = plan.last_event.div_ceil(SAMPLES_MAX as u64 - 1).next_multiple_of(window);
         Timeline {
-            interval,
+            interval: if plan.is_endless() { window } else { interval },
             requests: vec![
                 None;
-                if plan.is_manual {
+                if plan.is_manual || plan.is_endless() {
                     0
                 } else {
                     plan.last_event.div_ceil(interval) as usize

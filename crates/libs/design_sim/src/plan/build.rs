@@ -7,6 +7,11 @@ use design::{DataSet, Design, Keys, RateLimit, Share};
 use kernel::Span;
 use traffic_policies::limits::Rule;
 
+/// The end of a run that has none. Times can still be added to it.
+const ENDLESS: u64 = 1 << 62;
+/// The growth by which each stateless component has room for the most instances.
+pub(super) const ANY_GROWTH: u16 = u16::MAX;
+
 impl Plan {
     /// `load` multiplies all rates. `fault_at` moves the first fault there, and the others with it.
     pub fn new(design: &Design, is_manual: bool, load: f64, fault_at: Option<Span>) -> Plan {
@@ -16,6 +21,16 @@ impl Plan {
     /// The plan under load in which verbs can scale each service to so many times its instances.
     pub(crate) fn with_reserve(design: &Design, growth: u16) -> Plan {
         Plan::build(design, false, 1.0, None, growth)
+    }
+
+    /// The plan of a live run. Its machines have the same ids for any number of instances.
+    pub(crate) fn endless(design: &Design) -> Plan {
+        let plan = Plan::with_reserve(design, ANY_GROWTH);
+        Plan { last_request: ENDLESS, last_event: ENDLESS, last_change: ENDLESS, ..plan }
+    }
+
+    pub fn is_endless(&self) -> bool {
+        self.last_request == ENDLESS
     }
 
     fn build(

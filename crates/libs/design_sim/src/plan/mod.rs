@@ -21,6 +21,7 @@ pub use build::{quota, token_bucket};
 pub use libraries::{Delivery, Pooling};
 pub use op::{Action, Caller, Change, Limit, Op};
 pub use operations::{Order, Outage, Trouble};
+pub use parts::is_stateless;
 pub use popularity::Popularity;
 pub use verbs::{Calls, Operation};
 
@@ -424,11 +425,6 @@ impl Plan {
 }
 
 impl Site {
-    /// The number of machines that run at the start.
-    pub fn first_size(&self) -> u16 {
-        self.machines.len() as u16 - self.spare
-    }
-
     /// The number of shares into which a cache divides its keys.
     #[inline]
     pub fn cache_shards(&self) -> u32 {

@@ -1,8 +1,9 @@
 //! The components of a plan, with their machines.
 
-use super::build::Builder;
+use super::build::{ANY_GROWTH, Builder};
 use super::{
-    BROKER_ROOM, DataSets, FSYNC, INSTANCES_MAX, PartId, Pooling, QUEUE_ROOM, RegionId, Site, nanos,
+    BROKER_ROOM, DataSets, FSYNC, INSTANCES_MAX, MachineId, PartId, Pooling, QUEUE_ROOM, RegionId,
+    Site, nanos,
 };
 use design::{
     Command, DataSet, Keys, Kind, Location, POLICIES, Part, QUORUM, Setting, Share, Subject,
@@ -17,13 +18,33 @@ const BALANCER_CONNECTIONS: usize = 10_000;
 /// The mean time that a queue works on a job.
 const QUEUE_WORK: Span = Span::micros(50);
 
+/// Whether its machines hold no data, so that a running system can gain and lose them.
+pub fn is_stateless(kind: Kind) -> bool {
+    matches!(kind, Kind::Service | Kind::LoadBalancer | Kind::Gateway)
+}
+
+impl Site {
+    /// The number of machines that run at the start, in each region.
+    pub fn first_size(&self) -> u16 {
+        self.near(0).len() as u16 - self.spare
+    }
+
+    /// Whether a machine is one of the last so many of its region.
+    pub fn is_among_last(&self, machine: MachineId, count: u16) -> bool {
+        count > 0 && (self.machines.end - 1 - machine) % (self.near(0).len() as u16) < count
+    }
+}
+
 impl Builder<'_> {
-    /// The `spare` and the `reserve` of a site.
+    /// The `spare` and the `reserve` of a site, in each of its regions.
     fn spare_machines(&self, part: &Part, running: u64, growth: u16) -> (u16, u16) {
         let set = |command| if let Command::Machines(count) = command { count.into() } else { 0 };
         let sizes = self.design.commands(Subject::Part(part.name.clone())).map(set);
         let most = sizes.fold(part.get(Setting::Autoscale).max(running), u64::max);
-        let can_grow = part.kind == Kind::Service && self.design.spread(part) == 1;
+        let can_grow = match growth {
+            ANY_GROWTH => is_stateless(part.kind),
+            _ => part.kind == Kind::Service && self.design.spread(part) == 1,
+        };
         let grown = if can_grow { running * u64::from(growth) } else { 0 };
         let reserve = grown.min(INSTANCES_MAX.into()).saturating_sub(most) as u16;
         (self.few(most - running, 0) as u16 + reserve, reserve)
@@ -54,10 +75,10 @@ impl Builder<'_> {
             Kind::Store => slices * copies,
             Kind::Outside | Kind::Blobs => 1,
             Kind::Cache | Kind::Gateway => {
-                spread * copies * self.few(part.get(Setting::Machines), 1) as u16
+                spread * (copies * self.few(part.get(Setting::Machines), 1) as u16 + spare)
             }
             Kind::Service | Kind::Queue | Kind::LoadBalancer => {
-                spread * self.few(running, 2) as u16 + spare
+                spread * (self.few(running, 2) as u16 + spare)
             }
         };
         let alike = self.plan.sites.iter().rfind(|site| site.kind == part.kind);

@@ -198,6 +198,19 @@ impl Cache {
         }
     }
 
+    /// The time to live has changed. Copies that would outlive it expire at even chances within it.
+    pub fn limit_expiries(&mut self, plan: &Plan, site: &Site, now: u64) {
+        if site.ttl == 0 {
+            self.expiries = DenseVersions::default();
+            return;
+        }
+        for slot in 0..dense_slots(plan, site) + self.touched_keys() as u32 {
+            if !(1..=millis(now + site.ttl)).contains(&self.expiries.get(slot)) {
+                self.expiries.set(slot, millis(now + 1 + rng::mix(slot.into()) % site.ttl));
+            }
+        }
+    }
+
     pub fn remove(&mut self, slot: u32) {
         match &mut self.sparse.0 {
             Some(sparse) => sparse.remove(slot),

@@ -34,6 +34,7 @@ use link::Link;
 use observer::Observer;
 use slab::Slab;
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 use storage::{Shared, clone_by_fields};
 use traffic_policies::limits::{Algorithm, Limiter};
 use traffic_policies::station::{Capacity, Station};
@@ -253,9 +254,10 @@ impl System {
     pub fn new(plan: &Plan, seed: u64, fits: bool) -> System {
         let role = |(part, site): (PartId, &crate::plan::Site)| match site.kind {
             Kind::Service | Kind::LoadBalancer => {
-                let known = site.near(0).len() - usize::from(site.reserve);
+                let unknown = if plan.is_endless() { 0 } else { site.reserve };
+                let known = site.near(0).len() - usize::from(unknown);
                 let mut balancer = Balancer::new(site.policy, (0..known).map(|_| 1));
-                for nth in (0..known).rev().take((site.spare - site.reserve).into()) {
+                for nth in (0..known).rev().take((site.spare - unknown).into()) {
                     balancer.checked(nth, false, AT_ONCE);
                 }
                 Role::Service(balancer.clone(), Added(vec![balancer; usize::from(site.spread) - 1]))
@@ -287,9 +289,7 @@ impl System {
                 .sites
                 .iter()
                 .flat_map(|site| {
-                    site.machines
-                        .clone()
-                        .map(move |id| machine(id + site.spare >= site.machines.end))
+                    site.machines.clone().map(move |id| machine(site.is_among_last(id, site.spare)))
                 })
                 .collect(),
             roles: Shared::new((0..).zip(&plan.sites).map(role).collect()),
@@ -342,6 +342,14 @@ impl System {
     pub fn known_machines(&self, plan: &Plan, part: PartId) -> u16 {
         let (site, is_extended) = (plan.site(part), self.controls.0.extended.0 >> part & 1 == 1);
         site.near(0).len() as u16 - if is_extended { 0 } else { site.reserve }
+    }
+
+    /// Some machines of a component, without the unused reserve at their end.
+    #[inline]
+    pub fn without_reserve(&self, plan: &Plan, machines: Range<MachineId>) -> Range<MachineId> {
+        let part = plan.owner(machines.start);
+        let is_extended = self.controls.0.extended.0 >> part & 1 == 1;
+        machines.start..machines.end - if is_extended { 0 } else { plan.site(part).reserve }
     }
 
     /// The balancer of a service's machine, and the machine's number there.
@@ -412,6 +420,16 @@ impl System {
             _ => (site.kind == Kind::Store)
                 .then(|| self.shards[usize::from(site.slices.start) + shard].primary),
         }
+    }
+
+    /// The live machine that a fault of one strikes: the first primary, or else the first that runs.
+    pub fn first_machine(&self, plan: &Plan, part: PartId) -> Option<MachineId> {
+        let site = plan.site(part);
+        let primary = self
+            .primary(plan, site.machines.start)
+            .filter(|_| site.kind != Kind::Cache || site.copies > 1);
+        let mut candidates = primary.map_or(site.machines.clone(), |id| id..id + 1);
+        candidates.find(|id| self.machine(*id).runs())
     }
 
     /// The messages that wait in outboxes.
