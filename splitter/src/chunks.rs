@@ -71,9 +71,10 @@ const STORY_WEIGHT: usize = 5;
 const LARGE_STORY_WEIGHT: usize = 30;
 
 /// What only one lab needs is called like the lab, behind one of these.
-const OF_LAB: [&str; 9] = [
+const OF_LAB: [&str; 10] = [
     "real_",
     "page_board_",
+    "page_live_",
     "page_judge_",
     "page_tools_",
     "page_review_",

@@ -68,6 +68,11 @@ impl Pair {
         let (entry, left) = (self.sides[0].entry(), self.sides[0].run().recipe());
         let text = match Route::read(address.trim().rsplit('#').next().unwrap_or_default()) {
             Route::Lab { slug, link, .. } if slug == entry.card.slug && !link.is_empty() => link,
+            Route::Board(query)
+                if entry.document == Some("design") && query.starts_with("design=") =>
+            {
+                query.split('&').next().unwrap_or_default().to_owned()
+            }
             _ => return Err("this is no link to a run of this lab: use “Copy link” in Play".into()),
         };
         let right = link::read(entry.knobs, entry.version, &text).map_err(|why| why.to_string())?;

@@ -15,9 +15,12 @@ const PULSE: &str = "M2 13h5l3-9l4 16l3-7h5";
 
 /// The four ways in.
 pub fn primary() -> Tag {
-    let review = shortcut(Role::DesignBoard).map(|(label, href)| {
-        way(DIAGRAM, label, "Draw or import a system, and see where it breaks.".into(), href)
-    });
+    let review = way(
+        DIAGRAM,
+        "Review my design",
+        "Draw or import a system, and see where it breaks.".into(),
+        Route::Board(String::new()).write(),
+    );
     let interview = way(
         SPEECH,
         "Practise an interview",
@@ -30,7 +33,7 @@ pub fn primary() -> Tag {
         "Mitigate eight real outages, and then prevent them.".into(),
         Route::OnCall(String::new()).write(),
     );
-    tag!(ul, class: "ways").child(learn()).maybe(review).child(interview).child(on_call)
+    tag!(ul, class: "ways").child(learn()).child(review).child(interview).child(on_call)
 }
 
 /// The links of the masthead.

@@ -1,5 +1,6 @@
 //! The app: which page is shown.
 
+use crate::board::BOARD_PAGE;
 use crate::compare::{COMPARE, CompareProps};
 use crate::gallery::Gallery;
 use crate::lab_page::{LAB_PAGE, LabPageProps};
@@ -85,6 +86,7 @@ impl Component for App {
         self.unshown.take().into_iter().for_each(browser::note_followed);
         let page = match (&self.route, lab_of(&self.route)) {
             (Route::Gallery, _) => html! { <Gallery /> },
+            (Route::Board(_), _) => self.list("Board", &BOARD_PAGE),
             (Route::Terms, _) => self.list("Terms", &TERMS_PAGE),
             (Route::Numbers, _) => self.list("Numbers", &NUMBERS_PAGE),
             (Route::Interview | Route::MockInterview(_) | Route::Cards, _) => {
@@ -139,6 +141,7 @@ impl App {
     /// Loads a page that shows no lab, where it is wanted and not here.
     fn fetch_list(&self, ctx: &Context<Self>) {
         let page = match self.route {
+            Route::Board(_) => &BOARD_PAGE,
             Route::Terms => &TERMS_PAGE,
             Route::Numbers => &NUMBERS_PAGE,
             Route::OnCall(_) => &ON_CALL_PAGE,

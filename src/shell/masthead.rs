@@ -28,7 +28,8 @@ pub fn lab_masthead(card: &Card) -> Tag {
     named(Some(tag!(h1, class: "title").text(card.title)))
 }
 
-fn named(title: Option<Tag>) -> Tag {
+/// The head up to any title.
+pub fn named(title: Option<Tag>) -> Tag {
     let brand = tag!(a, class: "brand", href: Route::Gallery.write(), title: "All labs")
         .child(icons::mark())
         .child(tag!(span).text("Faultline"));

@@ -4,6 +4,7 @@ pub mod app;
 pub mod arrival;
 pub mod browser;
 pub mod css;
+pub mod design_page;
 pub mod failure;
 pub mod head;
 pub mod help;

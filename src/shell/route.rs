@@ -7,6 +7,8 @@ use kernel::link::{is_of_page, unstuck};
 pub enum Route {
     /// The list of all labs.
     Gallery,
+    /// The board, with its query.
+    Board(String),
     /// The list of all terms.
     Terms,
     /// The labs' numbers beside those of their sources.
@@ -64,6 +66,8 @@ pub const TASK: &str = "task=";
 /// The key of a question of *Check*.
 pub const QUESTION: &str = "question=";
 
+/// The path of the board.
+const BOARD: &str = "board";
 /// The path of the list of terms.
 const TERMS: &str = "terms";
 /// The path of the list of numbers.
@@ -113,6 +117,7 @@ impl Route {
         }
         match path.strip_prefix("lab/") {
             _ if path.is_empty() => Route::Gallery,
+            _ if path == BOARD => Route::Board(query.to_owned()),
             _ if path == TERMS => Route::Terms,
             _ if path == NUMBERS => Route::Numbers,
             _ if path == INTERVIEW || MOCK.strip_suffix('/') == Some(path) => Route::Interview,
@@ -152,6 +157,9 @@ impl Route {
     pub fn write(&self) -> String {
         match self {
             Route::Gallery => "#/".to_owned(),
+            Route::Board(query) => {
+                ["#/", BOARD, if query.is_empty() { "" } else { "?" }, query].concat()
+            }
             Route::Terms => ["#/", TERMS].concat(),
             Route::Numbers => ["#/", NUMBERS].concat(),
             Route::Interview => ["#/", INTERVIEW].concat(),
@@ -253,6 +261,8 @@ mod tests {
         };
         let pages = [
             Route::Gallery,
+            Route::Board(String::new()),
+            Route::Board("design=abc&review".to_owned()),
             Route::Terms,
             Route::Numbers,
             Route::Interview,

@@ -1,15 +1,11 @@
 //! The app's side of the mock interview: the list of problems, and the loading of the interview's page.
 
 use super::lead;
-use crate::shell::arrival::{arrive, failure};
+use crate::shell::design_page::behind_whiteboard;
 use crate::shell::masthead::titled;
 use crate::shell::route::Route;
 use crate::shell::{browser, styles};
-use crate::worker;
-use lab_kit::Missing;
-use lab_kit::web::real::Hire;
 use labs::problems::{LIST, Listed};
-use labs::roles::{self, Role};
 use whiteboard_interview::{Host, PAGE, Props, Status};
 use widgets::tag;
 use widgets::tag::Tag;
@@ -75,48 +71,5 @@ pub fn page(address: String) -> Html {
     let name = problem.map(|problem| [": ", problem.name].concat()).unwrap_or_default();
     gloo::utils::document().set_title(&[TITLE, &name, " · Faultline"].concat());
     browser::window().scroll_to_with_x_and_y(0.0, 0.0);
-    html!(<Loader {address} host={HOST} />)
-}
-
-/// Loads the lab with the board, and then the page, whose code builds on the lab's.
-enum Loader {
-    Loading,
-    Loaded(Hire),
-    Failed(Missing),
-}
-
-impl Component for Loader {
-    type Message = Loader;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Loader {
-        let lab = roles::lab(Role::DesignBoard).expect("the list has a lab with a board");
-        let load = async move {
-            arrive(lab).await?;
-            PAGE.load(|_| ()).await?;
-            Ok(Hire { slug: lab.card.slug, start: worker::hire })
-        };
-        ctx.link().send_future(async { load.await.map_or_else(Loader::Failed, Loader::Loaded) });
-        Loader::Loading
-    }
-
-    fn update(&mut self, ctx: &Context<Self>, state: Loader) -> bool {
-        *self = if matches!(state, Loader::Loading) { Component::create(ctx) } else { state };
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let status = match (self, PAGE.here()) {
-            (Loader::Loaded(hire), Some(draw)) => {
-                return html!(<ContextProvider<Hire> context={*hire}>{draw(ctx.props().clone())}</ContextProvider<Hire>>);
-            }
-            (Loader::Failed(why), _) => {
-                failure("The interview", *why, ctx.link().callback(|_| Loader::Loading))
-            }
-            _ => tag!(p, role: "status").text("Loading…"),
-        };
-        let main =
-            tag!(main, class: "message", id: "main").child(tag!(h1).text(TITLE)).child(status);
-        tag!(div).child((HOST.masthead)(Vec::new())).child(main).into()
-    }
+    behind_whiteboard(TITLE, &PAGE, Props { address, host: HOST })
 }

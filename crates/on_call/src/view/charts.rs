@@ -30,6 +30,7 @@ pub fn draw(session: &Session, area: Rect, on_press: Callback<MouseEvent>) -> Ta
     };
     let end = shift.model.plan.last_request;
     let all = Strips {
+        start: 0,
         room: rows.len().max(2),
         rows,
         marks: marks(session),

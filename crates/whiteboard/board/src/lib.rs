@@ -1,3 +1,26 @@
-//! The board: a design that runs while you change it.
+//! The page `#/board`: a design that runs while you change it, and its review.
+//!
+//! `page` owns the run and the address. The editor owns the design's versions, and sends each new text. Canvas,
+//! settings and review are those of the lab and the interview.
 
 #![doc(hidden)]
+
+mod address;
+mod charts;
+mod dialogs;
+mod header;
+mod host;
+mod message;
+mod pace;
+mod page;
+mod run;
+mod start;
+mod transport;
+
+pub use host::{Host, Props};
+
+use lab_kit::view::lazy::Draw;
+use lab_kit::{Chunk, chunk};
+
+/// The page. The whiteboard must be loaded before it, and its context must have a `Hire`.
+pub static PAGE: Chunk<Draw<Props>> = chunk!(page_live_whiteboard: Draw<Props> = page::draw);

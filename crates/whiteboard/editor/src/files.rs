@@ -1,9 +1,9 @@
 //! Designs as files: choosing, reading, naming and saving one.
 
 use super::library::DESIGNS;
-use design::Design;
+use design::{Design, export};
 use lab_kit::document;
-use lab_kit::web::file;
+use lab_kit::web::{download, file};
 use web_sys::File;
 
 pub use lab_kit::web::library::files::button;
@@ -23,6 +23,10 @@ pub fn save(title: &str, text: &str) {
     DESIGNS.download(title, text);
 }
 
+pub fn save_mermaid(design: &Design) {
+    download::save(&name(&design.title, "mmd"), "text/plain", &export::mermaid(design));
+}
+
 /// The name of a file: the words of a title, and an ending.
 pub fn name(title: &str, ending: &str) -> String {
     DESIGNS.file_name(title, ending)
@@ -30,7 +34,11 @@ pub fn name(title: &str, ending: &str) -> String {
 
 /// The address of a link on this site, for an exported file.
 pub fn address(link: &str) -> String {
+    site() + "#/board?" + link
+}
+
+/// The address of this site, without a fragment.
+pub fn site() -> String {
     let here = gloo::utils::window().location().href().unwrap_or_default();
-    let site = here.split(['?', '#']).next().unwrap_or_default();
-    [site, "#/board?", link].concat()
+    here.split(['?', '#']).next().unwrap_or_default().to_owned()
 }

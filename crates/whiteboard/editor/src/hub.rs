@@ -21,6 +21,26 @@ pub enum ToEditor {
     /// Puts one of My designs on the board.
     Load(Saved),
     Undo,
+    Redo,
+    /// Opens a fold, or closes it.
+    Fold(Fold),
+}
+
+/// What a page needs to draw the editor's buttons itself.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub struct Status {
+    pub can_undo: bool,
+    pub can_redo: bool,
+    pub fold: Option<Fold>,
+    pub menu: Option<Menu>,
+}
+
+/// What stands behind a disclosure.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Fold {
+    Things,
+    Run,
+    Text,
 }
 
 /// A reason to draw again. Charts that come later miss nothing: they read the hub, and open on their first tab.
@@ -41,12 +61,13 @@ pub struct Hub {
     pub charts: Port<ToCharts>,
     /// Begins a verdict.
     pub judge: Port<()>,
-    /// Begins a review.
-    pub review: Port<()>,
+
     /// Puts a folded sidebar back beside the board.
     pub unfold: Port<()>,
-    /// Shows the templates.
-    pub templates: Port<()>,
+    /// Hears what the editor shows, after each change of that.
+    pub status: Port<Status>,
+    /// Set while the editor sends a text that is no edit of the one before.
+    pub is_other_design: Cell<bool>,
 }
 
 impl Hub {

@@ -19,12 +19,13 @@ pub mod hub;
 #[cfg(feature = "view")]
 pub mod library;
 mod menu;
+#[cfg(feature = "view")]
+pub mod my_designs;
 mod options;
 #[cfg(feature = "view")]
 mod page;
 #[cfg(feature = "view")]
 pub mod surface;
-pub mod templates;
 #[cfg(test)]
 mod tests;
 #[cfg(feature = "view")]

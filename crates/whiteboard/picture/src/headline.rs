@@ -41,6 +41,21 @@ impl Headline {
         })
     }
 
+    /// What is wrong at present, or no words at all. It gives no verdict.
+    pub fn of_present(model: &Simulation, state: &State) -> Headline {
+        let overload = (state.gauges.0.bottleneck)
+            .filter(|part| part.is_overloaded() && !is_by_design(model, state, *part))
+            .map(|part| sentence(model, &causes::bottleneck_words(model, part)));
+        let tone = if overload.is_some() { Tone::Lost } else { Tone::Plain };
+        let lack = model.design.flows.is_empty() && !model.design.parts.is_empty();
+        let lack = lack.then(|| "Add clients, to send requests".to_owned());
+        Headline {
+            text: lack.or(overload).or_else(|| news(model, state)).unwrap_or_default(),
+            tone,
+            guilt: None,
+        }
+    }
+
     /// `latest` is the newest fact, which single requests have as their headline.
     pub fn of(model: &Simulation, state: &State, latest: Option<Fact>) -> Headline {
         let plain = |text: &str, tone| Headline { text: text.to_owned(), tone, guilt: None };
@@ -79,24 +94,7 @@ impl Headline {
             return plain("The system is still down at the end", Tone::Lost);
         }
         let named = |it| sentence(model, &causes::bottleneck_words(model, it));
-        let heir =
-            took_over(model, state).map(|store| format!("A replica of {store} has taken over"));
-        let cut = hops::regions(state.system.cut_off.0).next();
-        let snapshot = Snapshot::of(&model.plan, &state.system);
-        let moment = Moment {
-            plan: &model.plan,
-            gauges,
-            snapshot: &snapshot,
-            now: state.calendar.as_ref().map_or(0, |calendar| calendar.now),
-        };
-        let dead = hops::regions(snapshot.dead_regions).next();
-        let news = cut
-            .map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text))
-            .or(dead.map(|region| format!("Region {} is down", model.region_name(region))))
-            .or_else(|| symptom(model, &moment, Moment::fault))
-            .or(heir)
-            .or_else(|| impaired(model, state))
-            .or_else(|| symptom(model, &moment, Moment::strain));
+        let news = news(model, state);
         let is_strained =
             gauges.bottleneck.is_some_and(|it| it.is_overloaded() && it.cause != Cause::Jobs);
         if let Some(news) = news.filter(|_| !state.is_over() && !is_strained) {
@@ -126,6 +124,27 @@ impl Headline {
             None => plain("The first requests arrive", Tone::Plain),
         }
     }
+}
+
+/// The fault or the symptom that the system has at present.
+fn news(model: &Simulation, state: &State) -> Option<String> {
+    let gauges = &state.gauges.0;
+    let heir = took_over(model, state).map(|store| format!("A replica of {store} has taken over"));
+    let cut = hops::regions(state.system.cut_off.0).next();
+    let snapshot = Snapshot::of(&model.plan, &state.system);
+    let moment = Moment {
+        plan: &model.plan,
+        gauges,
+        snapshot: &snapshot,
+        now: state.calendar.as_ref().map_or(0, |calendar| calendar.now),
+    };
+    let dead = hops::regions(snapshot.dead_regions).next();
+    cut.map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text))
+        .or(dead.map(|region| format!("Region {} is down", model.region_name(region))))
+        .or_else(|| symptom(model, &moment, Moment::fault))
+        .or(heir)
+        .or_else(|| impaired(model, state))
+        .or_else(|| symptom(model, &moment, Moment::strain))
 }
 
 /// The jobs of a crawl's busiest hosts pile up in every design. Batches grow until their store just keeps up.

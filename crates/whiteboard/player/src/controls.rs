@@ -63,6 +63,20 @@ pub fn listen_to_space(selector: &'static str, on_space: Callback<()>) -> EventL
     EventListener::new_with_options(&gloo::utils::document(), "keydown", options, on_key)
 }
 
+/// The button that pauses, or else plays under this name.
+pub fn play_button(is_playing: bool, name: &'static str, on_toggle: Callback<()>) -> Tag {
+    let (name, shape) = if is_playing {
+        ("Pause", "M4.5 3h2v10h-2zM9.5 3h2v10h-2z")
+    } else {
+        (name, "M5 3l8 5-8 5z")
+    };
+    let icon = tag!(svg, class: "icon-shape", viewBox: "0 0 16 16", "aria-hidden": "true")
+        .child(tag!(path, d: shape));
+    tag!(button, class: "icon", "aria-label": name, title: name)
+        .child(icon)
+        .clicked(on_toggle.reform(|_| ()))
+}
+
 pub struct Transport<'a> {
     pub track: &'a dyn Track,
     pub is_playing: bool,
@@ -78,15 +92,11 @@ impl Transport<'_> {
     pub fn draw(self) -> Tag {
         let Transport { track, margins: (left, right), step, .. } = self;
         let (position, end) = ((track.position() / step).floor() * step, track.end());
-        let (name, shape) = match self.is_playing {
-            true => ("Pause", "M4.5 3h2v10h-2zM9.5 3h2v10h-2z"),
-            false => (if position >= end { "Play again" } else { "Play" }, "M5 3l8 5-8 5z"),
-        };
-        let icon = tag!(svg, class: "icon-shape", viewBox: "0 0 16 16", "aria-hidden": "true")
-            .child(tag!(path, d: shape));
-        let button = tag!(button, class: "icon", "aria-label": name, title: name)
-            .child(icon)
-            .clicked(self.on_toggle.reform(|_| ()));
+        let button = play_button(
+            self.is_playing,
+            if position >= end { "Play again" } else { "Play" },
+            self.on_toggle,
+        );
         let words = |position: f64| match track.is_by_steps() {
             true => format!("step {} of {}", position as u32, end as u32),
             false => clock(position as u32),

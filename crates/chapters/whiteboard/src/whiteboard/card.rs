@@ -52,8 +52,7 @@ impl Lab for Whiteboard {
     };
     const PICTURE: &'static str =
         "Requests flow through a design that you draw, and its bottleneck shows.";
-    const ROLES: &'static [Role] =
-        &[Role::DesignBoard, Role::Shortcut("Review my design", "?example=empty&seed=1")];
+    const ROLES: &'static [Role] = &[Role::DesignBoard];
     const KNOBS: &'static [Knob] = Knobs::KNOBS;
     const EDITED_KNOBS: usize = 1;
     const DOCUMENT: Option<&'static str> = Some("design");

@@ -2,6 +2,7 @@
 
 pub use super::briefs::judge::{begin, link_to, rules};
 pub use super::model::examples::Example;
+pub use super::templates::TEMPLATES;
 
 use design_sim::Report;
 use design_sim::verdict::Watcher;

@@ -15,6 +15,7 @@ mod model;
 #[doc(hidden)]
 pub mod problems;
 mod questions;
+mod templates;
 #[cfg(feature = "view")]
 mod workspace;
 

@@ -75,6 +75,8 @@ pub struct Field {
     pub control: Control,
     /// Whether it stands behind “More”.
     pub is_minor: bool,
+    /// Whether a live board has a button for the same purpose.
+    pub has_twin: bool,
 }
 
 /// The menu of a part, flow, data set or endpoint.
@@ -106,12 +108,13 @@ struct Form<'a> {
     fields: Vec<Field>,
     /// Whether the next fields are only shown.
     is_fixed: bool,
+    has_twin: bool,
     is_minor: bool,
 }
 
 impl<'a> Form<'a> {
     fn new(board: &'a Board) -> Form<'a> {
-        Form { board, fields: Vec::new(), is_fixed: false, is_minor: false }
+        Form { board, fields: Vec::new(), is_fixed: false, is_minor: false, has_twin: false }
     }
 
     fn is_task(&self) -> bool {
@@ -119,7 +122,13 @@ impl<'a> Form<'a> {
     }
 
     fn push(&mut self, (label, help): Words, control: Control) {
-        self.fields.push(Field { label: label.to_owned(), help, control, is_minor: self.is_minor });
+        self.fields.push(Field {
+            label: label.to_owned(),
+            help,
+            control,
+            is_minor: self.is_minor,
+            has_twin: self.has_twin,
+        });
     }
 
     fn attempt(&self, change: &dyn Fn(&mut Edit)) -> Option<Rc<Edit>> {

@@ -86,6 +86,7 @@ pub(super) fn part(form: &mut Form, index: usize) {
     form.is_minor = part.probe.is_none();
     probe(form, index);
     (form.is_fixed, form.is_minor) = (form.is_task(), false);
+    form.has_twin = true;
     fault::slow_down(form, &part.name);
     (form.is_fixed, form.is_minor) = (form.is_task() && is_outside, true);
 

@@ -15,6 +15,11 @@ fn typed(event: &Event) -> String {
 
 impl Drawing<'_> {
     pub fn fields(&self, fields: Vec<Field>) -> Tag {
+        self.fields_around(fields, None)
+    }
+
+    /// The usual fields, something else, and the fold with the other fields.
+    pub fn fields_around(&self, fields: Vec<Field>, between: Option<Tag>) -> Tag {
         let (minor, major): (Vec<_>, Vec<_>) = fields.into_iter().partition(|it| it.is_minor);
         let rows =
             |fields: Vec<Field>| tag!(div).children(fields.into_iter().map(|it| self.field(it)));
@@ -23,7 +28,11 @@ impl Drawing<'_> {
             tag!(button, id: "editor-more", class: "editor-fold", "aria-expanded": truth(is_open));
         tag!(div, class: "editor-fields")
             .child(rows(major))
-            .maybe((!minor.is_empty()).then(|| more.text("More").clicked(self.on(Msg::More))))
+            .child(tag!(div).maybe(between))
+            .maybe((!minor.is_empty()).then(|| {
+                more.text(if self.props.is_card { "More settings" } else { "More" })
+                    .clicked(self.on(Msg::More))
+            }))
             .maybe(is_open.then(|| rows(minor)))
     }
 

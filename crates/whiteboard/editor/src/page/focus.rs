@@ -5,6 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 pub const HEADING: &str = "editor-heading";
+pub const TEXT: &str = "editor-text-heading";
 pub const ADD: &str = "editor-add";
 pub const NEXT: &str = "editor-next";
 
@@ -27,6 +28,14 @@ pub fn present() -> Option<String> {
 pub fn give(ids: &[String]) {
     if let Some(found) = ids.iter().find_map(|id| element(id)) {
         let _ = found.unchecked_into::<HtmlElement>().focus();
+    }
+}
+
+/// Gives the focus to what is selected on the canvas, or else to its ground.
+pub fn give_to_canvas() {
+    let find = |selector| gloo::utils::document().query_selector(selector).ok()?;
+    if let Some(found) = find(".is-selected > .press").or_else(|| find(".wb-ground")) {
+        let _ = found.unchecked_into::<web_sys::SvgElement>().focus();
     }
 }
 

@@ -78,7 +78,9 @@ impl Drawing<'_> {
 
     pub fn editor(&self) -> Html {
         let body = match (self.editor.fold, self.editor.viewpoint.menu) {
-            (Some(Fold::Text), _) => self.text().key("text"),
+            (Some(Fold::Text), _) => self
+                .text(self.head(vec!["As text".into()], Some(Msg::Fold(Fold::Text))))
+                .key("text"),
             (_, Some(Menu::Panel(thing))) => {
                 tag!(div).maybe(self.endpoints()).child(self.panel(thing)).key("panel")
             }
@@ -104,26 +106,36 @@ impl Drawing<'_> {
 
     /// The row with a heading, undo and redo, and a button that leads back.
     pub fn head(&self, words: Vec<Html>, back: Option<Msg>) -> Tag {
+        let row = tag!(div, class: "editor-head")
+            .child(tag!(h2, id: focus::HEADING, tabindex: "-1").children(words));
+        if self.props.is_card {
+            return row.child(self.sign(
+                "editor-close".to_owned(),
+                "Close".to_owned(),
+                "×",
+                Some(Msg::CloseCard),
+            ));
+        }
         let Editor { history, typed, .. } = self.editor;
         let undo = (history.can_undo() || typed.is_some()).then_some(Msg::Undo);
         let redo = history.can_redo().then_some(Msg::Redo);
         let done = |msg| {
             tag!(button, id: "editor-done", class: "small").text("Done").clicked(self.on(msg))
         };
-        tag!(div, class: "editor-head")
-            .child(tag!(h2, id: focus::HEADING, tabindex: "-1").children(words))
-            .child(self.sign("editor-undo".to_owned(), "Undo".to_owned(), "↶", undo))
+        row.child(self.sign("editor-undo".to_owned(), "Undo".to_owned(), "↶", undo))
             .child(self.sign("editor-redo".to_owned(), "Redo".to_owned(), "↷", redo))
             .maybe(back.map(done))
     }
 
     /// A warning about saving, or else the offer of the latest design.
-    fn notice(&self) -> Option<Tag> {
+    pub fn notice(&self) -> Option<Tag> {
         let hide = |label: &str| {
             self.sign("editor-dismiss".to_owned(), label.to_owned(), "×", Some(Msg::Dismiss))
         };
         let Some(warning) = &self.editor.warning else {
-            let load = Msg::Board(ToEditor::Load(self.editor.draft.clone()?));
+            let load = Msg::Board(ToEditor::Load(
+                self.editor.draft.clone().filter(|_| !self.props.is_card)?,
+            ));
             let offer = tag!(button).text("Open your last saved design").clicked(self.on(load));
             return Some(
                 tag!(div, class: "editor-draft").child(offer).child(hide("Hide this offer")),
@@ -185,7 +197,7 @@ impl Drawing<'_> {
     }
 
     /// The names of all parts, flows and data sets.
-    fn things(&self) -> Tag {
+    pub fn things(&self) -> Tag {
         let design = &self.board.design;
         let link = |name: &str, thing| self.link("", name, Msg::Open(Menu::Panel(thing)));
         let flows = design.flows.iter().enumerate().map(|(at, it)| link(&it.name, Thing::Flow(at)));
@@ -203,20 +215,17 @@ impl Drawing<'_> {
         }))
     }
 
-    fn text(&self) -> Tag {
+    pub fn text(&self, head: Tag) -> Tag {
         let (text, problem) = match &self.editor.typed {
             Some((text, problem)) => (text.clone(), Some(problem)),
             None => (self.editor.history.present().text.clone(), None),
         };
         let note = "The last text without a mistake counts. An edit on the board changes only its own lines.";
-        tag!(div)
-            .child(self.head(vec!["As text".into()], Some(Msg::Fold(Fold::Text))))
-            .child(tag!(p, class: "editor-note").text(note))
-            .child(text_editor(
-                "The design as text",
-                text.into(),
-                problem.map_or(&[], Vec::as_slice),
-                self.send.reform(Msg::Typed),
-            ))
+        tag!(div).child(head).child(tag!(p, class: "editor-note").text(note)).child(text_editor(
+            "The design as text",
+            text.into(),
+            problem.map_or(&[], Vec::as_slice),
+            self.send.reform(Msg::Typed),
+        ))
     }
 }

@@ -1,5 +1,6 @@
 //! The editor's component: its state, and what each press does to it.
 
+mod card;
 mod fields;
 pub mod focus;
 mod layout;
@@ -10,7 +11,7 @@ mod saving;
 mod versions;
 
 use super::history::History;
-use super::hub::{Hub, Subscription, ToCharts, ToEditor};
+use super::hub::{Fold, Hub, Status, Subscription, ToCharts, ToEditor};
 use super::viewpoint::{Menu, Viewpoint};
 use design::edit::Edit;
 use design::{Design, Mistake};
@@ -38,6 +39,12 @@ pub struct Props {
     /// Whether it stands outside the lab, without a run. It then saves nothing, and offers no missing step.
     #[prop_or_default]
     pub is_sketch: bool,
+    /// Whether it is a card over the canvas, which shows only what is selected.
+    #[prop_or_default]
+    pub is_card: bool,
+    /// The faults that the card offers for its component. `act` gets the one that is pressed.
+    #[prop_or_default]
+    pub faults: Vec<&'static str>,
 }
 
 /// A design with the text from which it was read.
@@ -54,14 +61,6 @@ thread_local! {
     static KEPT: Cell<Option<History<Version>>> = const { Cell::new(None) };
 }
 
-/// What stands behind a disclosure.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Fold {
-    Things,
-    Run,
-    Text,
-}
-
 #[derive(Clone)]
 pub enum Msg {
     /// A change from a button or a choice. The focus stays if it can.
@@ -73,6 +72,7 @@ pub enum Msg {
     Show(usize),
     Open(Menu),
     Close,
+    CloseCard,
     Board(ToEditor),
     Fold(Fold),
     More,
@@ -90,6 +90,8 @@ pub struct Editor {
     viewpoint: Viewpoint,
     fold: Option<Fold>,
     shows_more: bool,
+    /// Whether the card shows the steps, also without an open menu.
+    shows_steps: bool,
 
     /// The machine that “Kill” means, from 1.
     machine: u64,
@@ -148,6 +150,7 @@ impl Component for Editor {
             viewpoint: Viewpoint::default(),
             fold: None,
             shows_more: false,
+            shows_steps: false,
 
             machine: 1,
             complaint: None,
@@ -178,7 +181,7 @@ impl Component for Editor {
                 }
             }
         }
-        props.task != old.task
+        props.task != old.task || props.faults != old.faults
     }
 
     fn update(&mut self, cx: &Context<Editor>, msg: Msg) -> bool {
@@ -200,18 +203,23 @@ impl Component for Editor {
             }
             Msg::Set(label, _, Err(why)) => self.complaint = Some((label, why)),
             Msg::Show(endpoint) => {
-                self.viewpoint = Viewpoint { endpoint, menu: None };
+                (self.viewpoint, self.shows_steps) = (Viewpoint { endpoint, menu: None }, true);
                 self.focus.extend(focus::present().filter(|id| id.starts_with("editor-show")));
                 self.focus.push(focus::HEADING.to_owned());
             }
-            Msg::Open(menu) if self.viewpoint.menu != Some(menu) => self.open(menu),
+            Msg::Open(menu) if self.viewpoint.menu != Some(menu) => self.open(props, menu),
             Msg::Open(_) | Msg::Close => self.close(),
             Msg::Board(ToEditor::Apply(edit)) => self.apply_drawn(props, &edit),
-            Msg::Board(ToEditor::Open(menu, takes_focus)) => self.follow(menu, takes_focus),
+            Msg::Board(ToEditor::Open(menu, takes_focus)) => self.follow(props, menu, takes_focus),
             Msg::Board(ToEditor::Replace(text)) => self.replace(props, text),
-            Msg::Board(ToEditor::Close) => self.viewpoint.menu = None,
+            Msg::Board(ToEditor::Close) => self.deselect(props),
+            Msg::CloseCard => {
+                self.deselect(props);
+                focus::give_to_canvas();
+            }
+            Msg::Board(ToEditor::Redo) => return Component::update(self, cx, Msg::Redo),
             Msg::Board(ToEditor::Undo) => return Component::update(self, cx, Msg::Undo),
-            Msg::Fold(fold) => self.unfold(fold),
+            Msg::Fold(fold) | Msg::Board(ToEditor::Fold(fold)) => self.unfold(props, fold),
             Msg::More => self.shows_more = !self.shows_more,
             Msg::Machine(machine) => self.machine = machine,
             Msg::Undo if self.typed.is_some() => self.travel(props, |_| {}, "Undone"),
@@ -230,8 +238,13 @@ impl Component for Editor {
 
     fn view(&self, cx: &Context<Editor>) -> Html {
         let send = cx.link().callback(|msg| msg);
-        layout::Drawing { editor: self, board: self.board(cx.props()), props: cx.props(), send }
-            .editor()
+        let drawing = layout::Drawing {
+            editor: self,
+            board: self.board(cx.props()),
+            props: cx.props(),
+            send,
+        };
+        if cx.props().is_card { drawing.card() } else { drawing.editor() }
     }
 
     fn rendered(&mut self, cx: &Context<Editor>, _: bool) {
@@ -240,6 +253,14 @@ impl Component for Editor {
             && let Some(charts) = self.hub.charts.listener()
         {
             charts.emit(ToCharts::ViewpointChanged);
+        }
+        if let Some(page) = self.hub.status.listener() {
+            page.emit(Status {
+                can_undo: self.history.can_undo() || self.typed.is_some(),
+                can_redo: self.history.can_redo(),
+                fold: self.fold,
+                menu: self.viewpoint.menu,
+            });
         }
         focus::give(&std::mem::take(&mut self.focus));
         if let Some(selector) = self.reveal.take() {

@@ -1,6 +1,6 @@
 //! Opening and closing menus, and where the focus goes then.
 
-use super::{Editor, Fold, focus, layout};
+use super::{Editor, Fold, Props, focus, layout};
 use crate::viewpoint::Menu;
 
 use design::edit::{Place, Spot, Thing};
@@ -23,15 +23,26 @@ impl Editor {
         self.focus.push(focus::HEADING.to_owned());
     }
 
-    pub(super) fn open(&mut self, menu: Menu) {
+    pub(super) fn open(&mut self, props: &Props, menu: Menu) {
         self.viewpoint.menu = Some(menu);
-        (self.fold, self.shows_more, self.machine) = (None, false, 1);
+        if let Menu::Step(spot) = menu {
+            self.viewpoint.endpoint = spot.endpoint;
+        }
+        // The text has room beside a card.
+        self.fold.take_if(|fold| !props.is_card || *fold != Fold::Text);
+        (self.shows_more, self.shows_steps, self.machine) =
+            (false, !matches!(menu, Menu::Panel(_)), 1);
         self.focus.push(match menu {
             Menu::Step(spot) => self.step_id(spot),
             Menu::Add => focus::ADD.to_owned(),
             Menu::Panel(_) => focus::HEADING.to_owned(),
         });
         self.reveal = Some(".editor-panel, .editor li:has(.editor-menu), .editor-menu");
+    }
+
+    pub(super) fn deselect(&mut self, props: &Props) {
+        (self.viewpoint.menu, self.shows_steps) = (None, false);
+        self.fold.take_if(|fold| props.is_card && *fold != Fold::Text);
     }
 
     pub(super) fn close(&mut self) {
@@ -44,12 +55,14 @@ impl Editor {
         };
     }
 
-    pub(super) fn unfold(&mut self, fold: Fold) {
+    pub(super) fn unfold(&mut self, props: &Props, fold: Fold) {
         let was_text = self.fold == Some(Fold::Text);
         self.fold = (self.fold != Some(fold)).then_some(fold);
         self.reveal = self.fold.map(|_| "div:has(> .editor-folds)");
-        (self.viewpoint.menu, self.shows_more) = (None, false);
+        (self.viewpoint.menu, self.shows_more, self.shows_steps) = (None, false, false);
         match self.fold {
+            Some(Fold::Text) if props.is_card => self.focus.push(focus::TEXT.to_owned()),
+            Some(_) if props.is_card => self.focus.push(focus::HEADING.to_owned()),
             Some(Fold::Text) => self.focus.push(focus::HEADING.to_owned()),
             _ if was_text => self.focus.push(layout::fold_id(Fold::Text).to_owned()),
             _ => {}
@@ -57,7 +70,7 @@ impl Editor {
     }
 
     /// Opens the menu of what was pressed on the board, beside the steps that it belongs to.
-    pub(super) fn follow(&mut self, menu: Menu, takes_focus: bool) {
+    pub(super) fn follow(&mut self, props: &Props, menu: Menu, takes_focus: bool) {
         let (design, shown) = (self.design(), self.viewpoint.endpoint);
         let is_own = |at: &usize| {
             design.endpoints.get(*at).is_some_and(|it| match menu {
@@ -78,7 +91,7 @@ impl Editor {
         if is_there {
             self.viewpoint.endpoint =
                 [shown].into_iter().chain(0..design.endpoints.len()).find(is_own).unwrap_or(shown);
-            self.open(menu);
+            self.open(props, menu);
             self.focus.retain(|_| takes_focus);
         }
     }

@@ -86,7 +86,7 @@ impl Drawing<'_> {
         }))
     }
 
-    fn next(&self) -> Html {
+    pub fn next(&self) -> Html {
         let next = match self.props.is_sketch {
             true => menu::loose_end(&self.board),
             false => menu::next(&self.board, self.editor.viewpoint.endpoint),

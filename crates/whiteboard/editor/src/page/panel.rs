@@ -40,11 +40,20 @@ impl Drawing<'_> {
         };
         let name = tag!(b, class: part.map(|_| colour(design, name).class())).text(name.clone());
 
-        tag!(div, class: "editor-panel")
-            .child(self.head(vec![name.into(), format!(" · {kind}").into()], Some(Msg::Close)))
-            .maybe(part.filter(|part| part.kind != Kind::Outside).map(|part| self.machines(part)))
-            .child(self.fields(menu::panel(&self.board, thing)))
+        let panel = tag!(div, class: "editor-panel")
+            .child(self.head(vec![name.into(), format!(" · {kind}").into()], Some(Msg::Close)));
+        let machines =
+            part.filter(|part| part.kind != Kind::Outside).map(|part| self.machines(part));
+        let mut fields = menu::panel(&self.board, thing);
+        if !self.props.is_card {
+            return panel.maybe(machines).child(self.fields(fields)).maybe(guess.map(note));
+        }
+        fields.iter_mut().for_each(|field| field.is_minor |= field.has_twin);
+        panel
+            .child(self.fields_around(fields, Some(self.steps_of(thing))))
+            .maybe(machines.filter(|_| self.editor.shows_more))
             .maybe(guess.map(note))
+            .maybe(part.map(|_| self.faults()))
     }
 
     /// The price of a part, and the buttons that kill and restart one of its machines.
@@ -57,7 +66,7 @@ impl Drawing<'_> {
         });
         let row = tag!(div, class: "editor-machines").child(tag!(p).child(dollars).maybe(all));
         let machines = design.machines(part);
-        if machines == 0 || self.props.is_sketch {
+        if machines == 0 || self.props.is_sketch || self.props.is_card {
             return row;
         }
         let machine = self.editor.machine.min(machines);

@@ -90,6 +90,8 @@ impl Editor {
         let text = text.into();
         let document = Document::new(&text, Some(saved));
         self.history.push(Version { design: Rc::new(design), text, document });
+        self.shows_steps = false;
+        self.hub.is_other_design.set(true);
         self.send(props);
         typed.into_iter().for_each(|typed| self.restore(props, typed));
     }

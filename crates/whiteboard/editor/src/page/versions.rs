@@ -36,7 +36,7 @@ impl Editor {
         // The judge adds the needs of a task. The open menu outlives that.
         let (old, new) = (&present.design, &props.design);
         if old.parts != new.parts || old.endpoints != new.endpoints {
-            self.viewpoint = Viewpoint::default();
+            (self.viewpoint, self.shows_steps) = (Viewpoint::default(), false);
         }
         self.viewpoint = self.viewpoint.after(old, new, None);
         if props.task.is_some() && present.document.is_saved_in(&slot) && differs_in_needs(old, new)
@@ -114,7 +114,9 @@ impl Editor {
 
     pub(super) fn travel(&mut self, props: &Props, go: fn(&mut History<Version>), said: &str) {
         let before = self.design();
+        let document = self.history.present().document.clone();
         go(&mut self.history);
+        self.hub.is_other_design.set(!Rc::ptr_eq(&document, &self.history.present().document));
         self.viewpoint = self.viewpoint.after(&before, &self.design(), None);
         said.clone_into(&mut self.said);
         if let Some(id) = focus::present() {

@@ -31,6 +31,8 @@ pub struct Strips {
     pub marks: Vec<(u64, Tone, String)>,
     pub now: u64,
     pub last_request: u64,
+    /// The axis. No sample ends before its start.
+    pub start: u64,
     pub end: u64,
     pub has_buttons: bool,
     /// What stands in the place of rows, while there are none.
@@ -54,6 +56,12 @@ pub struct Line {
     pub tone: Tone,
     /// What stands before its value.
     pub prefix: &'static str,
+}
+
+impl Strips {
+    pub fn axis(&self, area: Rect) -> Scale {
+        Scale { from: self.start as f64, ..axis(area, self.end) }
+    }
 }
 
 impl Row {
@@ -91,7 +99,7 @@ impl Row {
         )
     }
 
-    fn colour(&self, line: &Line) -> Colour {
+    pub fn colour(&self, line: &Line) -> Colour {
         if line.tone == Tone::Plain { self.colour } else { line.tone.into() }
     }
 }
@@ -122,7 +130,7 @@ fn rule(class: &'static str, x: f64, top: f64, bottom: f64) -> Tag {
 }
 
 pub fn draw(all: &Strips, area: Rect, press: Callback<MouseEvent>) -> Tag {
-    let (x, canvas) = (axis(area, all.end), Canvas::of(area.width as u32));
+    let (x, canvas) = (all.axis(area), Canvas::of(area.width as u32));
     // On a laptop the names of faults stand beside the buttons.
     let top = if canvas.is_wide || !all.has_buttons { HEAD + 14.0 } else { HEAD + 34.0 };
     let stack = Rect::new(x.start, top, x.end - x.start, area.height - top - 2.0);
@@ -155,12 +163,12 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
     let layer = |line: &Line| {
         // A value holds for its whole interval, so it shows between two gaps too.
         let samples = line.until(all.end);
-        let starts = [0].into_iter().chain(samples.iter().map(|it| it.end));
+        let starts = [all.start].into_iter().chain(samples.iter().map(|it| it.end));
         let values = samples.iter().map(|it| line.quantity.of(it)).chain([f64::NAN]);
         Layer::toned("", line.tone, Shape::Steps(starts.map(|it| it as f64).zip(values).collect()))
     };
     // A wash ties the first line to its own zero, and not to the strip above.
-    let mut start = 0;
+    let mut start = all.start;
     let wash = row.lines[0].until(all.end).iter().flat_map(|sample| {
         [std::mem::replace(&mut start, sample.end), sample.end]
             .map(|at| (at as f64, 0.0, quantity.of(sample)))
@@ -189,7 +197,7 @@ fn strip(all: &Strips, row: &Row, x: Scale, area: Rect, canvas: Canvas) -> Tag {
     let last = all.last_request as f64;
     let goal = row
         .goal
-        .map(|it| Layer::toned("", Tone::Ok, Shape::Reference(vec![(0.0, it), (last, it)])));
+        .map(|it| Layer::toned("", Tone::Ok, Shape::Reference(vec![(x.from, it), (last, it)])));
     let plot = Plot {
         x: Axis::even(""),
         y: Axis { reach: Some((0.0, least)), ..Axis::even("") },

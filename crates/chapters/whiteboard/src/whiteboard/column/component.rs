@@ -1,7 +1,6 @@
 //! The column's own state: the judgement that is under way, the latest verdict, and the version before.
 
 use super::estimate::Estimate;
-use super::my_designs::my_designs;
 use super::standing::{Standing, in_words, standing};
 use super::tools::Tools;
 use crate::whiteboard::briefs::judge;
@@ -20,6 +19,7 @@ use whiteboard_editor::board::Board;
 use whiteboard_editor::files;
 use whiteboard_editor::hub::{Hub, Subscription, ToCharts, ToEditor};
 use whiteboard_editor::library::{LIBRARY, rescue_solution};
+use whiteboard_editor::my_designs::my_designs;
 use whiteboard_review as review;
 use widgets::tag;
 use widgets::tag::Tag;
@@ -56,7 +56,7 @@ pub struct ColumnProps {
 
 pub struct Column {
     hub: Rc<Hub>,
-    _presses: [Subscription<()>; 2],
+    _presses: Subscription<()>,
     tab: Tab,
     /// The number of times that the user has asked for a review. Its code comes with the first.
     reviews: u32,
@@ -86,8 +86,6 @@ pub enum Tab {
 
 pub enum Msg {
     Show(Tab),
-    Review,
-
     /// Begins to judge, or cancels that.
     Press,
     JudgeOn,
@@ -107,10 +105,7 @@ impl Component for Column {
         let of_brief = |it: &Brief| Some((Rc::new(Design::read(it.text).ok()?), it.text.into()));
         Column {
             hub: Hub::of(ctx),
-            _presses: [
-                Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
-                Hub::of(ctx).review.listen(ctx.link().callback(|()| Msg::Review)),
-            ],
+            _presses: Hub::of(ctx).judge.listen(ctx.link().callback(|()| Msg::Press)),
             tab: Tab::Design,
             reviews: 0,
             brief,
@@ -163,7 +158,6 @@ impl Component for Column {
         match (msg, self.judging.take()) {
             (Msg::Show(Tab::Design), judging) => (self.tab, self.judging) = (Tab::Design, judging),
             (Msg::Show(Tab::Review), _) => self.show_review(self.reviews.max(1)),
-            (Msg::Review, _) => self.show_review(self.reviews + 1),
             (Msg::Press, None) => self.begin(ctx),
             (Msg::JudgeOn, Some((mut judge, _))) => match work(&mut judge) {
                 Some(verdict) => self.announce(props, &judge, verdict),
@@ -204,7 +198,7 @@ impl Component for Column {
         });
         tag!(section, class: "board-side", "aria-label": "Design", "data-reviewing": self.tab == Tab::Review)
             .child(tag!(h2).text(title.to_owned()))
-            .child(self.tabs(ctx)).child(about.text(asked.about.clone()))
+            .maybe(self.start.is_some().then(|| self.tabs(ctx))).child(about.text(asked.about.clone()))
             .child(standing)
             .child(html! {
                 <Editor {design} text={text.clone()} task={self.start.as_ref().map(|it| it.0.clone())}
@@ -324,19 +318,26 @@ impl Column {
             .maybe(button)
     }
 
-    /// The main buttons and the tools. In a task the verdict comes first, and else the review.
+    /// The main buttons and the tools. In a task the verdict comes first, and else the way to the board.
     fn foot(&self, ctx: &Context<Self>) -> Tag {
         let props = ctx.props();
-        let review = self.start.is_none().then(|| {
-            tag!(button, class: "go").text("Review").clicked(ctx.link().callback(|_| Msg::Review))
+        let to_board = self.start.is_none().then(|| {
+            let text = props.text.clone();
+            tag!(button, class: "go", title: "Change it while it runs, and review it")
+                .text("Open on board")
+                .on_click(move |_| {
+                    _ = gloo::utils::window()
+                        .location()
+                        .set_hash(&["#/board?design=", &document::pack(&text)].concat());
+                })
         });
         let button = match &self.judging {
             Some((judge, _)) => {
                 let percent = (judge.progress() * 100.0) as u32;
-                tag!(button, class: if review.is_some() { "judging" } else { "go judging" }, style: format!("--judged:{percent}%"))
+                tag!(button, class: if to_board.is_some() { "judging" } else { "go judging" }, style: format!("--judged:{percent}%"))
                     .text("Cancel judging")
             }
-            None => tag!(button, class: review.is_none().then_some("go"), style: None::<String>)
+            None => tag!(button, class: to_board.is_none().then_some("go"), style: None::<String>)
                 .text("Run and judge"),
         };
         let (design, text) = (props.design.clone(), props.text.clone());
@@ -356,7 +357,7 @@ impl Column {
                 tag!(p, class: "error", role: "alert").text(format!("It cannot be judged: {why}."))
             }))
             .child(
-                tag!(div, class: "board-main").maybe(review)
+                tag!(div, class: "board-main").maybe(to_board)
                     .child(button.clicked(ctx.link().callback(|_| Msg::Press)))
                     .child(my_designs(text.clone(), props.task.clone(), self.hub.clone())),
             )

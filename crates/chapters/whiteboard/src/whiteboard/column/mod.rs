@@ -5,7 +5,6 @@
 mod agreement;
 mod component;
 mod estimate;
-mod my_designs;
 mod standing;
 mod tools;
 mod worker;
@@ -27,7 +26,7 @@ use yew::prelude::*;
 
 pub static SIDE: Chunk<Side> = chunk!(page_tools_whiteboard: Side = Side {
     draw,
-    styles: &[whiteboard_editor::STYLE, include_str!("style.css"), dialog::STYLE, whiteboard_editor::traces::STYLE],
+    styles: &[whiteboard_editor::STYLE, include_str!("style.css"), dialog::STYLE],
     differences: between,
 });
 

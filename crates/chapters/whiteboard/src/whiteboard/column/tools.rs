@@ -3,9 +3,8 @@
 use super::component::Written;
 use whiteboard_editor::files;
 use whiteboard_editor::focus;
-use whiteboard_editor::hub::{Hub, Subscription};
-use whiteboard_editor::templates::TEMPLATES;
-use whiteboard_editor::traces::{self, Import, Next};
+
+use whiteboard_editor::traces;
 
 use design::edit::task::empty_board;
 use design::{Design, export};
@@ -45,8 +44,6 @@ pub enum Fold {
     Export,
 }
 
-const FIRST_TEMPLATE: &str = "board-template";
-
 const FOLDS: [(Fold, &str); 5] = [
     (Fold::Hint, "Hint"),
     (Fold::Estimate, "Estimate"),
@@ -62,20 +59,14 @@ pub struct Tools {
     button: NodeRef,
     /// Why the latest file was not opened.
     complaint: Option<String>,
-    /// The file that is being imported.
-    traces: Option<File>,
+
     _listeners: Vec<EventListener>,
-    /// Whether the first template gets the focus after the next drawing.
-    leads_to_templates: bool,
-    _offers: Subscription<()>,
 }
 
 #[derive(Clone)]
 pub enum Msg {
     Toggle(Fold),
-    /// The templates lie over the board, and give way to it.
-    BoardPressed,
-    ShowTemplates,
+
     Close,
     /// The board is to have the start of the task, or to be empty.
     Start {
@@ -83,8 +74,7 @@ pub enum Msg {
     },
     OpenDesign(File),
     Read(Result<String, String>),
-    OpenTraces(File),
-    Imported(Option<(String, Next)>),
+
     Compare(Rc<str>),
     Save(Format),
 }
@@ -103,46 +93,27 @@ impl Component for Tools {
     type Properties = ToolsProps;
 
     fn create(ctx: &Context<Self>) -> Tools {
-        let on_file = ctx.link().callback(|file: File| {
-            let is_design = file.name().to_ascii_lowercase().ends_with(".toml");
-            if is_design { Msg::OpenDesign(file) } else { Msg::OpenTraces(file) }
-        });
-        let mut listeners = traces::listen_for_drops(&on_file);
-        listeners.push(listen_to_board(ctx.link().callback(|()| Msg::BoardPressed)));
         Tools {
-            _listeners: listeners,
-            _offers: Hub::of(ctx).templates.listen(ctx.link().callback(|()| Msg::ShowTemplates)),
+            _listeners: traces::listen_for_drops(&ctx.link().callback(Msg::OpenDesign)),
             ..Tools::default()
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
-        (self.complaint, self.traces) = (None, None);
+        self.complaint = None;
         let opens_design = matches!(msg, Msg::Read(Ok(_)));
         match msg {
             Msg::Toggle(fold) => {
                 self.open = Some(fold).filter(|fold| self.open != Some(*fold));
                 return true;
             }
-            Msg::BoardPressed => return self.open.take_if(|fold| *fold == Fold::New).is_some(),
-            Msg::ShowTemplates => {
-                (self.open, self.leads_to_templates) = (Some(Fold::New), true);
-                return true;
-            }
+
             Msg::Read(Err(why)) => {
                 (self.open, self.complaint) = (Some(Fold::New), Some(why));
                 return true;
             }
-            Msg::OpenTraces(file) if props.start.is_none() => {
-                self.traces = Some(file);
-                return true;
-            }
-            Msg::OpenTraces(file) => {
-                let why =
-                    "a task takes only a design file. Import traces on an empty board of Play";
-                return Component::update(self, ctx, refusal(&file, why));
-            }
+
             Msg::OpenDesign(file) => {
                 ctx.link().send_future(async move {
                     files::read(&file)
@@ -151,15 +122,7 @@ impl Component for Tools {
                 });
                 return true;
             }
-            Msg::Imported(Some((text, next))) => {
-                props.on_text.emit(text);
-                if next == Next::Review
-                    && let Some(column) = Hub::of(ctx).review.listener()
-                {
-                    column.emit(());
-                }
-            }
-            Msg::Imported(None) | Msg::Close => {}
+            Msg::Close => {}
             Msg::Start { is_empty } => props.on_text.emit(match (&props.start, is_empty) {
                 (Some((_, text)), false) => text.to_string(),
                 (Some((design, _)), true) => empty_board(design).write(),
@@ -176,12 +139,6 @@ impl Component for Tools {
             focus::reveal(".board-side > h2");
         }
         true
-    }
-
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if std::mem::take(&mut self.leads_to_templates) {
-            focus::give(&[FIRST_TEMPLATE.to_owned()]);
-        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -202,14 +159,10 @@ impl Component for Tools {
             tag!(div).key(name).child(button).maybe(contents)
         });
         let escape = |event: KeyboardEvent| (event.key() == "Escape").then_some(Msg::Close);
-        let folds = tag!(div, class: "board-folds")
+        tag!(div, class: "board-folds")
             .pressed(ctx.link().batch_callback(escape))
-            .children(folds);
-        let import = self
-            .traces
-            .clone()
-            .map(|file| html! { <Import {file} on_end={ctx.link().callback(Msg::Imported)} /> });
-        [Html::from(folds), import.unwrap_or_default()].into_iter().collect::<Html>()
+            .children(folds)
+            .into()
     }
 }
 
@@ -228,18 +181,12 @@ impl Tools {
                 Some(button("Start from an empty board", Msg::Start { is_empty: true })),
                 start
                     .map(|_| button("Go back to the first design", Msg::Start { is_empty: false })),
-                props.start.is_none().then(|| templates(ctx)),
                 Some(files::button("Open a design file", ctx.link().callback(Msg::OpenDesign))),
                 props.start.is_none().then(|| {
-                    files::button("Make a design from traces", ctx.link().callback(Msg::OpenTraces))
+                    tag!(a, class: "button", href: "#/board")
+                        .text("Templates and traces, on the board")
                 }),
-                match self.complaint.clone() {
-                    Some(why) => Some(tag!(p, class: "error", role: "alert").text(why)),
-                    None => props
-                        .start
-                        .is_none()
-                        .then(|| tag!(p, class: "board-aside").text(traces::OFFER)),
-                },
+                self.complaint.clone().map(|why| tag!(p, class: "error", role: "alert").text(why)),
             ],
             Fold::Compare => {
                 let compare = |name, text: &Rc<str>| button(name, Msg::Compare(text.clone()));
@@ -261,28 +208,6 @@ impl Tools {
     }
 }
 
-/// A button for each template, with the first sentence of its `about`. It opens as a file does, as a new design.
-fn templates(ctx: &Context<Tools>) -> Tag {
-    let buttons = TEMPLATES.into_iter().enumerate().filter_map(|(nth, text)| {
-        let Design { title, about, .. } = Design::read(text).ok()?;
-        let line = tag!(small).text(about.split_inclusive(". ").next()?.to_owned());
-        let button = tag!(button, id: (nth == 0).then_some(FIRST_TEMPLATE)).text(title).child(line);
-        Some(button.clicked(ctx.link().callback(move |_| Msg::Read(Ok(text.to_owned())))))
-    });
-    tag!(div, class: "board-templates", role: "group", "aria-label": "Templates")
-        .child(tag!(small).text("Or from a template. Your edits stay in My designs."))
-        .children(buttons)
-}
-
-fn listen_to_board(on_press: Callback<()>) -> EventListener {
-    EventListener::new(&gloo::utils::document(), "pointerdown", move |event| {
-        let target = event.target_dyn_into::<web_sys::Element>();
-        if target.and_then(|target| target.closest(".wb-board").ok()?).is_some() {
-            on_press.emit(());
-        }
-    })
-}
-
 fn refusal(file: &File, why: &str) -> Msg {
     Msg::Read(Err(format!("{}: {why}", file.name())))
 }
@@ -296,13 +221,9 @@ fn save(props: &ToolsProps, format: Format) {
                 .set_attribute(files::PICTURE_FILE, &files::name(&design.title, ending));
             props.request.emit(Request::SavePicture);
         }
-        Format::Mermaid => download::save(
-            &files::name(&design.title, "mmd"),
-            "text/plain",
-            &export::mermaid(design),
-        ),
+        Format::Mermaid => files::save_mermaid(design),
         Format::Markdown => {
-            let address = files::address(&["design=", &document::pack(text)].concat());
+            let address = files::site() + "#/lab/whiteboard?design=" + &document::pack(text);
             let markdown = export::markdown(design, &props.goals, &address);
             download::save(&files::name(&design.title, "md"), "text/markdown", &markdown);
         }

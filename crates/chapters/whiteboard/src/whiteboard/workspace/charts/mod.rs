@@ -159,6 +159,7 @@ impl Component for Charts {
                     ctx.link().callback(|event: MouseEvent| Msg::Press(event.client_x().into()));
                 let peak = self.peak(moment);
                 let all = Strips {
+                    start: 0,
                     rows: rows::rows(&self.tracks, self.hub.chosen()),
                     room: rows::ROWS,
                     now: peak.as_ref().map_or(moment.now, |(at, ..)| *at),

@@ -2,13 +2,22 @@
 
 macro_rules! system {
     ($name:literal) => {
-        include_str!(concat!("../../../chapters/whiteboard/designs/systems/", $name, ".toml"))
+        include_str!(concat!("../../designs/systems/", $name, ".toml"))
     };
 }
 
-/// The texts of the designs under *New*.
-pub const TEMPLATES: [&str; 5] =
-    [system!("rails"), system!("outbox"), system!("saga"), system!("webhooks"), system!("zones")];
+/// The texts of the designs that the board offers.
+pub const TEMPLATES: [&str; 9] = [
+    system!("rails"),
+    system!("outbox"),
+    system!("retry"),
+    system!("saga"),
+    system!("webhooks"),
+    system!("zones"),
+    system!("llm"),
+    system!("deploy"),
+    system!("cron"),
+];
 
 #[cfg(test)]
 mod tests {

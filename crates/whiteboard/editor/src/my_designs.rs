@@ -1,15 +1,14 @@
 //! The button “My designs”.
 
-use super::component::Written;
+use crate::hub::{Hub, ToEditor};
+use crate::library::{DESIGNS, slot};
 use design::Design;
 use lab_kit::web::library::dialog::{Dialog, Words};
 use std::rc::Rc;
-use whiteboard_editor::hub::{Hub, ToEditor};
-use whiteboard_editor::library::{DESIGNS, slot};
 use yew::prelude::*;
 
 /// In a task, the list has only the designs for that task.
-pub fn my_designs(text: Rc<str>, task: Option<Written>, hub: Rc<Hub>) -> Html {
+pub fn my_designs(text: Rc<str>, task: Option<(Rc<Design>, Rc<str>)>, hub: Rc<Hub>) -> Html {
     let (task, start) = task.unzip();
     let start = start.unwrap_or_else(|| Design::default().write().into());
     let title = if task.is_some() { "My designs for this task" } else { "My designs" };
@@ -19,7 +18,7 @@ pub fn my_designs(text: Rc<str>, task: Option<Written>, hub: Rc<Hub>) -> Html {
         Ok(slot(&Design::read(&text).map_err(|why| why.to_string())?, task.as_deref()))
     };
     let on_open = move |saved| {
-        hub.editor.listener().expect("the column draws the editor").emit(ToEditor::Load(saved));
+        hub.editor.listener().expect("the page draws the editor").emit(ToEditor::Load(saved));
     };
     html!(<Dialog kind={&DESIGNS} {words} {text} {start} {within} {slot_of} {on_open} />)
 }

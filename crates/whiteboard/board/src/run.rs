@@ -1,0 +1,96 @@
+//! The live run in real time, and what the canvas shows of it.
+
+use crate::address::{Address, SEED};
+use crate::pace::Pace;
+use design::Design;
+use design_sim::case::SECOND;
+use design_sim::live::{Applied, Live};
+use lab_kit::web::browser::now_ms;
+use std::rc::Rc;
+use whiteboard_picture::draw::reading::{Reading, Topic};
+use whiteboard_picture::headline::Headline;
+
+/// The milliseconds of a frame that go to the simulation: while it keeps up, and once it is behind.
+const BUDGETS: (f64, f64) = (8.0, 30.0);
+/// The playhead of a heavy design waits at this distance from the simulation.
+const LEAD_MAX: u64 = SECOND / 4;
+
+pub struct Run {
+    pub live: Live,
+    /// The latest design. The past may have other settings.
+    pub design: Rc<Design>,
+    pub is_playing: bool,
+    pub pace: Pace,
+}
+
+impl Run {
+    /// A link with a moment waits there.
+    pub fn open(address: &Address) -> Result<Run, String> {
+        let text = address.text()?;
+        let mut live = Live::open(&text, address.seed.unwrap_or(SEED), &address.log)?;
+        live.seek(address.at.unwrap_or(0));
+        Ok(Run {
+            live,
+            design: read(&text)?,
+            is_playing: address.at.is_none(),
+            pace: Pace::default(),
+        })
+    }
+
+    pub fn edit(&mut self, text: &str) -> Result<Applied, String> {
+        self.design = read(text)?;
+        self.live.edit(text)
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.design.flows.is_empty() && self.design.parts.is_empty() && self.design.notes.is_empty()
+    }
+
+    pub fn has_traffic(&self) -> bool {
+        !self.design.flows.is_empty()
+    }
+
+    fn lead(&self) -> u64 {
+        self.live.target().saturating_sub(self.live.now())
+    }
+
+    /// Whether the simulation is on its way to a distant moment.
+    pub fn is_seeking(&self) -> bool {
+        self.lead() > LEAD_MAX && self.live.has_work()
+    }
+
+    pub fn needs_frames(&self) -> bool {
+        self.has_traffic()
+            && (self.live.has_work() || self.is_playing && self.live.limit().is_none())
+    }
+
+    /// Simulates a frame that stands for so many real seconds.
+    pub fn advance(&mut self, seconds: f64) {
+        let (before, is_in_time) = (self.live.now(), self.is_playing && !self.is_seeking());
+        if is_in_time {
+            self.live.seek((self.live.target() + (seconds * 1e9) as u64).min(before + LEAD_MAX));
+        }
+        let until = now_ms() + if self.lead() < LEAD_MAX / 3 { BUDGETS.0 } else { BUDGETS.1 };
+        while self.live.has_work() && now_ms() < until {
+            self.live.step();
+        }
+        if is_in_time {
+            self.pace.count(seconds, self.live.now().saturating_sub(before) as f64 / 1e9);
+        }
+    }
+
+    pub fn reading(&self, is_still: bool) -> Rc<Reading> {
+        let (model, state) = (self.live.model(), self.live.state());
+        let seconds = if is_still { 0.0 } else { self.live.target() as f64 / 1e9 };
+        let mut reading =
+            Reading::of_state(model, state, Headline::of_present(model, state), seconds);
+        // A gesture edits the latest design, also while the picture shows the past.
+        (reading.model.design, reading.model.text) = (self.design.clone(), self.live.text());
+        reading.summary = ["Your design. ", &reading.headline.text].concat();
+        Rc::new(Reading { topic: Topic::Live, ..reading })
+    }
+}
+
+fn read(text: &str) -> Result<Rc<Design>, String> {
+    Design::read(text).map(Rc::new).map_err(|mistake| mistake.to_string())
+}
