@@ -5,14 +5,14 @@ import { test } from "node:test";
 import { gunzipSync } from "node:zlib";
 
 import { violations } from "./support/axe.mjs";
-import { openLab } from "./support/lab.mjs";
+import { design } from "./support/board.mjs";
 import { newTab } from "./support/tabs.mjs";
 
 const SHOP = readFileSync(new URL("../reality/traces/shop.jsonl.gz", import.meta.url));
 
 // Drops a file that has a text so many times.
 const drop = (page, text, times) =>
-  page.locator(".stage").evaluate(
+  page.locator(".own-canvas").evaluate(
     (stage, [text, times]) => {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File(Array(times).fill(new Blob([text])), "dropped.json"));
@@ -23,11 +23,10 @@ const drop = (page, text, times) =>
 
 test("traces are reported and corrected before they become the design, and a cancel or refusal leaves it alone", async () => {
   const { page, complaints } = await newTab({ reducedMotion: "reduce" });
-  const [dialog, title] = [page.locator("dialog.import"), page.locator(".board-side > h2", { hasText: "A design from" })];
+  const [dialog, title] = [page.locator("dialog.import"), page.locator("h1", { hasText: "A design from" })];
   const press = (name) => dialog.getByRole("button", { name }).first().click();
-  await openLab(page, process.env.FAULTLINE_URL, "tab=play", "whiteboard");
-  await page.locator(".board-folds").getByRole("button", { name: "New" }).click();
-  await page.getByLabel("Make a design from traces").setInputFiles({ name: "shop.gz", mimeType: "", buffer: SHOP });
+  await page.goto(`${process.env.FAULTLINE_URL}#/board`);
+  await page.locator(".own-start").getByLabel("Import traces").setInputFiles({ name: "shop.gz", mimeType: "", buffer: SHOP });
   await dialog.getByText(/hit ratio of 75/).waitFor();
   assert.equal(await title.count(), 0);
   await dialog.getByLabel("postgres", { exact: true }).selectOption("is a third-party API");
@@ -39,8 +38,8 @@ test("traces are reported and corrected before they become the design, and a can
   assert.deepEqual(await violations(page), []);
   await press("Open the design");
   await title.waitFor();
-  await page.locator(".stage svg", { hasText: "postgres" }).first().waitFor();
-  assert.doesNotMatch(await page.locator(".board-side").textContent(), /mailer/);
+  await page.locator(".wb-board svg", { hasText: "postgres" }).first().waitFor();
+  assert.doesNotMatch(design(page), /mailer/);
 
   const before = await title.textContent();
   const hired = page.waitForEvent("worker");

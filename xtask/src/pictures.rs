@@ -37,6 +37,7 @@ pub fn time_first(project: &Project, tools: &Toolbox) -> Result<()> {
         "design_verdicts.mjs",
         "design_reviews.mjs",
         "board_drag.mjs",
+        "board_live.mjs",
         "script_checks.mjs",
     ]
     .into_iter()

@@ -30,6 +30,9 @@ const EDGE_WORKER: &str = "edge.js";
 const BOARD: &str = "whiteboard";
 const BOARD_CHUNKS: [&str; 3] = [split::CONTROLS, "page_board_whiteboard", "page_tools_whiteboard"];
 
+/// The chunks of the page `#/board`.
+const OWN_BOARD_CHUNKS: [&str; 3] = ["page_own_design", BOARD, "page_live_whiteboard"];
+
 /// The labs that bring an engine for the user's own work. They have the limit of the board.
 const WITH_ENGINE: [&str; 2] = [BOARD, "own_protocol"];
 
@@ -145,6 +148,13 @@ fn judge(project: &Project, in_detail: bool) -> Result<()> {
         weights.print_each(&parts, "each part adds");
     }
     within("a first visit", weights.sum(&first).gzip, budget.first_visit)?;
+    let mut own_board = BTreeSet::from_iter(first);
+    for name in OWN_BOARD_CHUNKS {
+        own_board.extend(
+            needs.get(name).with_context(|| format!("the site has no chunk {name}"))?.clone(),
+        );
+    }
+    within("the board", weights.sum(&Vec::from_iter(own_board)).gzip, budget.board)?;
     let mut editable = playable;
     for name in BOARD_CHUNKS {
         let (files, more) = editable

@@ -38,6 +38,7 @@ const MAIN_PATHS: [&[&str]; 3] = [
         "whiteboard",
         "whiteboard_board",
         "whiteboard_review",
+        "whiteboard_live",
         "whiteboard_outage",
         "my_designs",
         "released",

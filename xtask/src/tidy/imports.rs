@@ -11,13 +11,14 @@ use crate::chapters::{CHAPTERS, module_of};
 const KIT: &str = "crates/lab_kit/src/";
 
 /// The whiteboard's top folders, each with the path by which its files name it.
-const WHITEBOARD: [(&str, &str); 7] = [
+const WHITEBOARD: [(&str, &str); 8] = [
     ("crates/libs/design/src/", "crate::"),
     ("crates/libs/design_interview/src/", "crate::"),
     ("crates/libs/design_review/src/", "crate::"),
     ("crates/libs/design_sim/src/", "crate::"),
     ("crates/libs/design_import/src/", "crate::"),
     ("crates/chapters/whiteboard/src/whiteboard/", "crate::whiteboard::"),
+    ("crates/whiteboard/board/src/", "crate::"),
     ("crates/on_call/src/", "crate::"),
 ];
 

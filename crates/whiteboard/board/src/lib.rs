@@ -9,6 +9,7 @@ mod address;
 mod charts;
 mod dialogs;
 mod header;
+mod headline;
 mod host;
 mod message;
 mod pace;

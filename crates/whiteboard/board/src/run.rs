@@ -1,6 +1,7 @@
 //! The live run in real time, and what the canvas shows of it.
 
 use crate::address::{Address, SEED};
+use crate::headline::headline;
 use crate::pace::Pace;
 use design::Design;
 use design_sim::case::SECOND;
@@ -8,7 +9,6 @@ use design_sim::live::{Applied, Live};
 use lab_kit::web::browser::now_ms;
 use std::rc::Rc;
 use whiteboard_picture::draw::reading::{Reading, Topic};
-use whiteboard_picture::headline::Headline;
 
 /// The milliseconds of a frame that go to the simulation: while it keeps up, and once it is behind.
 const BUDGETS: (f64, f64) = (8.0, 30.0);
@@ -82,8 +82,7 @@ impl Run {
     pub fn reading(&self, is_still: bool) -> Rc<Reading> {
         let (model, state) = (self.live.model(), self.live.state());
         let seconds = if is_still { 0.0 } else { self.live.target() as f64 / 1e9 };
-        let mut reading =
-            Reading::of_state(model, state, Headline::of_present(model, state), seconds);
+        let mut reading = Reading::of_state(model, state, headline(&self.live), seconds);
         // A gesture edits the latest design, also while the picture shows the past.
         (reading.model.design, reading.model.text) = (self.design.clone(), self.live.text());
         reading.summary = ["Your design. ", &reading.headline.text].concat();

@@ -109,14 +109,18 @@ pub fn notes(Step { verb, options }: &Step) -> String {
 
 /// A step with its options, as one text.
 pub fn sentence(step: &Step) -> String {
+    match (action(step), notes(step)) {
+        (said, notes) if notes.is_empty() => said,
+        (said, notes) => format!("{said} ({notes})"),
+    }
+}
+
+/// The same without its options.
+pub fn action(step: &Step) -> String {
     let plain = |word| match word {
         Word::Text(text) => text,
         Word::Part(name) | Word::Data(name) => name.to_owned(),
         Word::Endpoint(address) => address.name.clone(),
     };
-    let said: String = words(&step.verb).into_iter().map(plain).collect();
-    match notes(step) {
-        notes if notes.is_empty() => said,
-        notes => format!("{said} ({notes})"),
-    }
+    words(&step.verb).into_iter().map(plain).collect()
 }

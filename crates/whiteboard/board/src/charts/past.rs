@@ -84,10 +84,10 @@ impl Past {
         let slo = model.plan.source(self.flow.unwrap_or(0)).p99.filter(|slo| {
             self.flow.is_some() || model.plan.sources.iter().all(|source| source.p99 == Some(*slo))
         });
-        let latency = Row {
-            goal: slo.map(|slo| nanos(slo) as f64 / 1e6),
-            ..row(owner, Quantity::P99(self.flow))
-        };
+        let (quantity, goal) = (Quantity::P99(self.flow), slo.map(|slo| nanos(slo) as f64 / 1e6));
+        let note =
+            goal.map(|goal| format!("SLO {} · peak ", quantity.write(goal))).unwrap_or_default();
+        let latency = Row { goal, note, ..row(owner, quantity) };
         let third = match self.part {
             None => row(owner, Quantity::ErrorRate(self.flow)),
             Some(part) if model.plan.site(part).kind == Kind::Cache => {
@@ -110,7 +110,7 @@ impl Past {
 fn window(now: u64, head: u64, is_whole: bool) -> (u64, u64) {
     match head.checked_sub(RECENT) {
         Some(start) if !is_whole && now >= start => (start, start + 2 * MINUTE),
-        _ => (0, (head + head / 5 + 1).next_multiple_of(MINUTE)),
+        _ => (0, (head + head / 5 + 1).next_multiple_of(MINUTE / 2)),
     }
 }
 
@@ -124,7 +124,7 @@ mod tests {
             let (start, end) = window(now * SECOND, head * SECOND, is_whole);
             (start / SECOND, end / SECOND)
         };
-        assert_eq!([seconds(0, 0, false), seconds(60, 60, false)], [(0, 60), (0, 120)]);
+        assert_eq!([seconds(0, 0, false), seconds(60, 60, false)], [(0, 30), (0, 90)]);
         assert_eq!(seconds(590, 590, false), (490, 610));
         assert_eq!([seconds(590, 590, true), seconds(5, 590, false)], [(0, 720); 2]);
     }

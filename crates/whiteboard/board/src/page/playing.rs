@@ -83,7 +83,12 @@ impl Page {
                     .for_each(|fault| live.inject(&part, fault));
             }
         }
-        self.write_address_soon();
+        // A slider sends many messages.
+        if was_playing && !self.run.is_playing {
+            self.write_address(false)
+        } else {
+            self.write_address_soon()
+        }
     }
 
     pub(super) fn take_edit(&mut self, text: &str) {

@@ -30,8 +30,8 @@ pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
             );
         }
         _ => {
-            group(&mut form, spot, Group::Effect);
             group(&mut form, spot, Group::Failure);
+            group(&mut form, spot, Group::Effect);
             fallback(&mut form, spot);
         }
     }

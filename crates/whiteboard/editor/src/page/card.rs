@@ -4,7 +4,7 @@ use super::layout::Drawing;
 use super::{Fold, Msg, focus};
 use crate::menu;
 use crate::viewpoint::Menu;
-use crate::wording::{notes, sentence};
+use crate::wording::{action, notes};
 use design::Kind;
 use design::edit::{Spot, Thing};
 use lab_kit::web::browser::command_key;
@@ -86,7 +86,7 @@ impl Drawing<'_> {
             let steps = spots.into_iter().map(|spot| {
                 let step = spot.step(design);
                 tag!(button, class: "editor-use")
-                    .text(sentence(step))
+                    .text(action(step))
                     .child(tag!(small).text(notes(step)))
                     .clicked(self.on(Msg::Open(Menu::Step(spot))))
             });

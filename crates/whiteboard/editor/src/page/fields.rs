@@ -39,9 +39,10 @@ impl Drawing<'_> {
     fn field(&self, Field { label, help, control, .. }: Field) -> Tag {
         let id = format!("editor-field-{}", label.replace(' ', "_"));
         let help_id = (!help.is_empty()).then(|| format!("{id}-help"));
+        let tip = Some(help).filter(|help| self.props.is_card && !help.is_empty());
         let words = |name: Tag| {
             let help = help_id.clone().map(|id| tag!(small, id: id).text(help));
-            tag!(div, class: "editor-words").child(name.text(label.clone())).maybe(help)
+            tag!(div, class: "editor-words", title: tip).child(name.text(label.clone())).maybe(help)
         };
         let labelled =
             || tag!(div, class: "editor-field").child(words(tag!(label, "for": id.clone())));

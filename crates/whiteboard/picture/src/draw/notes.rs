@@ -246,7 +246,8 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
     let hits = reads.hit_ratio(plan, |it| it == part).map(percentage);
     match (site.kind, hits, link) {
         (Kind::Outside, ..) => {
-            let calls = gauges.total.of_ops(|op| plan.op(op).part == part);
+            let tally = if reading.topic == Topic::Live { &gauges.reading } else { &gauges.total };
+            let calls = tally.of_ops(|op| plan.op(op).part == part);
             let failed = percentage(share(calls.failed, calls.ended));
             titled("error rate", &failed, &[" errors", " fail"])
         }
