@@ -128,9 +128,9 @@ test("a verdict opens on its charts, a press shows a moment, and a moved part re
   assert.ok(!(await isAbove()));
   const { x, width } = await onBoard(page, "db,").boundingBox();
   await page.mouse.move(900, 450);
-  await page.mouse.down();
+  await page.mouse.down({ button: "middle" });
   await page.mouse.move(800, 450);
-  await page.mouse.up();
+  await page.mouse.up({ button: "middle" });
   assert.equal(Math.round(x - (await onBoard(page, "db,").boundingBox()).x), 100);
   await onBoard(page, "Zoom in").click();
   assert.ok((await onBoard(page, "db,").boundingBox()).width > width * 1.2);

@@ -46,6 +46,8 @@ pub struct Sheet {
     pub is_endless: bool,
     /// Whether it is an endless one for a document, with room for all words.
     pub is_printed: bool,
+    /// Whether an endless one has large shapes with notes. Without it, the number of things decides.
+    pub is_roomy: Option<bool>,
     /// Whether a waterfall stands below the diagram.
     pub has_waterfall: bool,
     /// The one flow that is shown.
@@ -163,7 +165,7 @@ impl Node {
 impl Sizes {
     /// The sizes on an endless sheet, which gets the width of its grid.
     fn endless(sheet: &mut Sheet, grid: &Grid, margins: Margins) -> Sizes {
-        let has_notes = grid.places.len() < CROWDED || sheet.is_printed;
+        let has_notes = sheet.is_roomy.unwrap_or(grid.places.len() < CROWDED) || sheet.is_printed;
         let (pitch, side, label) = match (sheet.is_wide, has_notes) {
             _ if sheet.is_printed => ([216.0, 124.0], 52.0, [152.0, NAME_AND_NOTE]),
             (true, true) => ([150.0, 104.0], 52.0, [126.0, NAME_AND_NOTE]),

@@ -1,6 +1,6 @@
 //! The tools of the palette, what each adds, and the search among them.
 
-use super::Held;
+use super::{Held, Purpose};
 use design::edit::Edit;
 use design::{Kind, Part, Product, RateLimit, Setting};
 use design_sim::simulation::kind_label;
@@ -22,7 +22,7 @@ pub struct Tool {
     synonyms: &'static str,
 }
 
-const GENERAL: [Tool; 15] = [
+const GENERAL: [Tool; 21] = [
     Tool {
         held: Held::NewClients,
         name: "Clients",
@@ -88,17 +88,17 @@ const GENERAL: [Tool; 15] = [
         synonyms: "blobs, blob storage, bucket, files, GCS, MinIO",
     },
     Tool {
-        held: Held::Payments,
+        held: Held::Provider(Purpose::Payments),
         name: "Payment provider",
         about: "a third-party API that charges",
-        synonyms: "Stripe, PayPal, Adyen, PSP, bank, payments, payment gateway",
+        synonyms: "Stripe, PayPal, Adyen, Braintree, Klarna, Mollie, PSP, bank, billing, pay, \
+            payment, payments, payment gateway",
     },
     Tool {
         held: Held::New(Kind::Outside),
         name: "Third-party API",
-        about: "mail, maps, or the web",
-        synonyms: "external, outside, provider, email, mail, SMS, maps, Twilio, SendGrid, LLM, \
-            OpenAI, webhook",
+        about: "any service that others run",
+        synonyms: "external, outside, provider, vendor, partner, SaaS",
     },
     Tool {
         held: Held::Worker,
@@ -119,6 +119,44 @@ const GENERAL: [Tool; 15] = [
         about: "any free worker takes a job",
         synonyms: "Sidekiq, Celery, BullMQ, Resque, job queue, task queue, dead letter queue, \
             DLQ",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Mail),
+        name: "Email provider",
+        about: "sends email",
+        synonyms: "mail, email, SMTP, SendGrid, SES, Mailgun, Mailchimp, Postmark, Resend",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Messages),
+        name: "SMS or push provider",
+        about: "notifies phones",
+        synonyms: "SMS, push, notifier, notification, Twilio, Vonage, APNs, FCM, OneSignal, \
+            WhatsApp",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Llm),
+        name: "LLM API",
+        about: "generates text or embeddings",
+        synonyms: "LLM, AI, language model, OpenAI, GPT, ChatGPT, Anthropic, Claude, Gemini, \
+            Mistral, Bedrock",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Maps),
+        name: "Maps API",
+        about: "looks up addresses and routes",
+        synonyms: "map, maps, Google Maps, Mapbox, geocoder, geocoding, directions",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Webhooks),
+        name: "Webhook receiver",
+        about: "a server of others that gets your events",
+        synonyms: "webhook, callback, Slack, Discord, Zapier",
+    },
+    Tool {
+        held: Held::Provider(Purpose::Web),
+        name: "Web sites",
+        about: "pages to fetch or crawl",
+        synonyms: "web, site, internet, crawl, scrape",
     },
 ];
 
@@ -155,6 +193,13 @@ impl Tool {
 
     pub(super) fn is_called(&self, name: &str) -> bool {
         self.terms().any(|term| letters(term) == letters(name))
+    }
+
+    /// Whether a component's name has one of its terms, as `ses-eu` and `mailer` do. A short term must be a whole word.
+    pub(super) fn is_named_in(&self, name: &str) -> bool {
+        let mut words = name.split(|sign: char| !sign.is_ascii_alphabetic());
+        words.any(|word| self.is_called(word))
+            || self.terms().any(|term| term.len() > 3 && letters(name).contains(&letters(term)))
     }
 }
 
@@ -195,7 +240,7 @@ impl Held {
             Held::Product(product) => product.kind(),
             Held::Cdn => Kind::Cache,
             Held::ApiGateway => Kind::LoadBalancer,
-            Held::Payments => Kind::Outside,
+            Held::Provider(_) => Kind::Outside,
             Held::Worker => Kind::Service,
             Held::Topic | Held::WorkQueue => Kind::Queue,
             Held::NewClients | Held::Flow(_) | Held::Part(_) => return None,
@@ -222,7 +267,7 @@ impl Held {
             Held::Product(product) => edit.new_part_named(product.name(), kind),
             Held::Cdn => edit.new_part_named("cdn", kind),
             Held::ApiGateway => edit.new_part_named("gateway", kind),
-            Held::Payments => edit.new_part_named("payments", kind),
+            Held::Provider(purpose) => edit.new_part_named(purpose.stem(), kind),
             Held::Worker => edit.new_part_named("worker", kind),
             Held::Topic => edit.new_part_named("events", kind),
             _ => edit.new_part(kind),

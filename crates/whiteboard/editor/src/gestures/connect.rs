@@ -45,7 +45,7 @@ impl Choices {
         })
     }
 
-    /// A new worker, topic or payment provider on a service. Each has one meaning there.
+    /// A new worker or topic on a service. Each has one meaning there.
     pub(super) fn attach(&mut self, held: Held, service: usize, wanted: usize) {
         let Some(endpoint) = self.choose_endpoint(service, wanted) else { return };
         match held {
@@ -56,16 +56,10 @@ impl Choices {
                     edit.append(endpoint, Step::plain(Verb::Send { to, via }));
                 });
             }
-            Held::Topic => {
+            _ => {
                 offer!(self, "Publish an event", [] move |edit| {
                     let to = held.add(edit);
                     edit.append(endpoint, Step::plain(Verb::Publish { to }));
-                });
-            }
-            _ => {
-                offer!(self, "Charge a payment", [] move |edit| {
-                    let (provider, charge) = (held.add(edit), edit.new_data("charge", endpoint));
-                    edit.append(endpoint, Promise::Write.step(&charge, provider));
                 });
             }
         }
@@ -93,6 +87,9 @@ impl Choices {
             Kind::Queue => self.messages(service, endpoint, index),
             Kind::Gateway => self.pushes(&design, endpoint, &part.name),
             Kind::Cache => self.cache_steps(endpoint, &part.name),
+            Kind::Outside if self.board.task.is_none() => {
+                self.provider_calls(&design, endpoint, part)
+            }
             Kind::Store | Kind::Blobs | Kind::Outside => {
                 sets.for_each(|data| self.accesses(&design, endpoint, data, part));
                 self.new_data(endpoint, part);
@@ -151,7 +148,7 @@ impl Choices {
         });
     }
 
-    fn accesses(
+    pub(super) fn accesses(
         &mut self,
         design: &Design,
         endpoint: usize,
@@ -231,7 +228,6 @@ impl Choices {
                 ("Download a new kind of file", Read, "file"),
                 ("Upload a new kind of file", Write, "file"),
             ],
-            (Kind::Outside, _) => &[("Call it, as for a payment", Write, "charge")],
             (_, true) => &[
                 ("Read an item", Read, "item"),
                 ("Write an item", Write, "item"),
@@ -251,9 +247,6 @@ impl Choices {
                 }
                 edit.append(endpoint, promise.step(&data, name.clone()));
             });
-        }
-        if kind == Kind::Outside {
-            offer!(self, "Crawl its pages", [name] move |edit| edit.new_crawl(endpoint, &name));
         }
     }
 }

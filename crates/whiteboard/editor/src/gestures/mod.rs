@@ -6,13 +6,18 @@ mod arrows;
 mod caches;
 pub mod catalogue;
 mod connect;
+pub mod copies;
 mod due;
 mod front;
 pub mod hints;
 pub mod naming;
+pub mod placing;
+mod providers;
 mod queues;
+pub mod selection;
 
 pub use arrows::Arrow;
+pub use providers::Purpose;
 
 use super::board::Board;
 use design::edit::promises::Promise;
@@ -28,7 +33,7 @@ pub enum Held {
     Product(Product),
     Cdn,
     ApiGateway,
-    Payments,
+    Provider(Purpose),
     Worker,
     Topic,
     WorkQueue,
@@ -122,7 +127,7 @@ impl Choices {
             _ if held.kind() == Some(Kind::Outside) && !board.missing_providers().is_empty() => {
                 choices.provider(target, wanted)
             }
-            (Held::Worker | Held::Payments | Held::Topic, &Target::Part(part))
+            (Held::Worker | Held::Topic, &Target::Part(part))
                 if design.parts[part].kind == Kind::Service =>
             {
                 choices.attach(held, part, wanted)

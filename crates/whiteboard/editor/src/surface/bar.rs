@@ -34,6 +34,8 @@ pub enum BarMsg {
 
 impl Surface {
     pub(super) fn update_bar(&mut self, msg: BarMsg) {
+        // Folding is a request for more room, so the design takes it.
+        self.viewport.take_if(|_| !matches!(msg, BarMsg::Judge | BarMsg::Sidebar(Sidebar::Drawer)));
         let listener = match msg {
             BarMsg::Sidebar(sidebar) => return self.sidebar = sidebar,
             BarMsg::Charts => return self.has_charts = !self.has_charts,

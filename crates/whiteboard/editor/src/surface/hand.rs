@@ -1,11 +1,14 @@
 //! What each gesture does: take, carry, drop, choose, rename and delete.
 
 use super::input::GROUND;
-use super::map::{Map, contains};
+use super::map::{Map, contains, snapped};
+use super::notes::Subject;
 use super::viewport::Viewport;
-use super::{Grip, Mode, Surface};
+use super::{Grip, Mode, Pointer, Surface};
 use crate::board::Board;
 use crate::gestures::naming::new_things;
+use crate::gestures::placing;
+use crate::gestures::selection::Item;
 use crate::gestures::{Choices, Held, Target};
 use crate::hub::ToEditor;
 use crate::viewpoint::Menu;
@@ -13,9 +16,12 @@ use design::Kind;
 use design::edit::{self, Edit};
 use lab_kit::view::drag::Drag;
 use std::rc::Rc;
+use whiteboard_picture::draw::reading::Topic;
+use whiteboard_picture::draw::rect;
 use whiteboard_picture::graph::Thing;
-use whiteboard_picture::places::pins;
+use whiteboard_picture::layout::Area;
 use widgets::circle::Place;
+use widgets::diagram::Rect;
 
 /// The pixels from an arrow within which it is pressed, and within which it takes a drop.
 const REACH: (f64, f64) = (12.0, 22.0);
@@ -65,13 +71,19 @@ pub(super) fn selector(hotspot: usize) -> String {
 }
 
 impl Surface {
-    pub(super) fn put_down(&mut self, tool: Option<Held>, pixel: Place) {
+    pub(super) fn put_down(&mut self, tool: Option<Held>, pixel: Place, pointer: Pointer) {
         let (at, scale) = (self.viewport().place(pixel), self.viewport().scale);
         let plus = (0..self.map.hotspots.len())
             .find(|it| self.plus(*it).is_some_and(|plus| contains(plus, at)));
         let hit = || self.map.hit(at, REACH.0 / scale, &|_| true).map(Grip::Hotspot);
+        let note = self.map.stickies().iter().position(|it| it.area.contains([at.x, at.y]));
+        self.pointer = pointer;
         self.down = Some((
-            tool.map(Grip::Tool).or(plus.map(Grip::Plus)).or_else(hit).unwrap_or(Grip::Ground),
+            tool.map(Grip::Tool)
+                .or(note.map(Grip::Note))
+                .or(plus.map(Grip::Plus))
+                .or_else(hit)
+                .unwrap_or(Grip::Ground),
             pixel,
         ));
         // The field of a name loses the focus, which ends it.
@@ -83,7 +95,14 @@ impl Surface {
         match drag {
             Drag::Move(_, to) => return self.carry(grip, first, self.size.within(to)),
             Drag::Press => self.press(grip, Some(first)),
-            Drag::Drop(_) => match std::mem::take(&mut self.mode) {
+            Drag::Drop(to) => match std::mem::take(&mut self.mode) {
+                Mode::Framing(..) => self.select_group(self.selection.clone()),
+                Mode::Moving(start) => {
+                    let [from, to] =
+                        [first, self.size.within(to)].map(|it| self.viewport().place(it));
+                    self.lay_out();
+                    self.finish_move(&self.map.moved(*start, &self.selection, from, to));
+                }
                 Mode::Holding(ref holding @ Holding { over: Some((pixel, ref target)), .. })
                     if contains(self.room().inset(-8.0, -36.0), pixel) =>
                 {
@@ -97,23 +116,28 @@ impl Surface {
                 }
                 _ => self.lay_out(),
             },
-            _ => self.cancel(),
+            _ => self.end_gesture(),
         }
         self.down = None;
     }
 
-    fn lay_out(&mut self) {
-        self.map =
-            Map::new(&self.reading, self.map.diagram.canvas, &pins(&self.reading.model.design));
+    pub(super) fn lay_out(&mut self) {
+        let diagram = &self.map.diagram;
+        self.map = Map::new(&self.reading, diagram.canvas, Some(diagram.layout.has_notes));
+    }
+
+    /// Lets go of what is in the hand. The selection stays.
+    pub(super) fn end_gesture(&mut self) {
+        (self.mode, self.down, self.refusal, self.search) = (Mode::Idle, None, None, None);
+        self.lay_out();
     }
 
     pub(super) fn cancel(&mut self) {
         let renamed =
             if let Mode::Renaming(thing) = self.mode { self.node_of(thing) } else { None };
         self.focus = Some(renamed.map_or(GROUND.into(), selector));
-        (self.mode, self.down, self.refusal, self.selected, self.search) =
-            (Mode::Idle, None, None, None, None);
-        self.lay_out();
+        self.deselect();
+        self.end_gesture();
     }
 
     /// Takes a thing into the hand, and finds out what each target would do with it.
@@ -125,7 +149,7 @@ impl Surface {
                 Target::Part(part) => (Held::Part(part), self.middle(nth)),
                 _ => return,
             },
-            Grip::Ground => return,
+            Grip::Ground | Grip::Note(_) => return,
         };
         let (board, targets) = (self.board(), self.map.hotspots.iter().map(|it| &it.target));
         // A line from a plus leads to a part.
@@ -140,8 +164,12 @@ impl Surface {
         });
         self.mode =
             Mode::Holding(Holding { held, grip, hints: hints.collect(), over: None, start });
-        (self.selected, self.focus) =
-            (None, Some(if self.is_by_key { ".is-lit > .press" } else { GROUND }.into()));
+        self.deselect();
+        // The settings would cover what is dropped below them.
+        if self.reading.topic == Topic::Live {
+            self.send(ToEditor::Close);
+        }
+        self.focus = Some(if self.is_by_key { ".is-lit > .press" } else { GROUND }.into());
     }
 
     fn target_at(&self, holding: &Holding, pixel: Place) -> Target {
@@ -156,26 +184,57 @@ impl Surface {
         lit.or_else(other).map_or(Target::Ground, |nth| self.map.hotspots[nth].target.clone())
     }
 
+    fn begin_drag(&mut self, grip: Grip, at: Place) {
+        let item = self.item(grip);
+        let is_in_group =
+            item.is_some_and(|it| self.selection.len() > 1 && self.selection.contains(&it));
+        match grip {
+            _ if is_in_group => {}
+            Grip::Note(nth) => self.select_note(nth),
+            Grip::Ground | Grip::Hotspot(_) if item.is_none() => {
+                return self.mode =
+                    match (self.is_adding || self.pointer.has_shift, self.pointer.is_finger) {
+                        (true, _) => Mode::Framing(self.selection.clone(), Rect::default()),
+                        (_, false) => Mode::Framing(Vec::new(), Rect::default()),
+                        _ => Mode::Panning(at),
+                    };
+            }
+            _ => return self.take(grip),
+        }
+        self.mode = Mode::Moving(Box::new(self.before_move(&self.selection, true)));
+    }
+
     fn carry(&mut self, grip: Grip, first: Place, pixel: Place) {
         let view = self.viewport();
-        if !matches!(self.mode, Mode::Panning(_) | Mode::Holding(Holding { over: Some(_), .. })) {
-            self.mode = Mode::Panning(view.place(first));
-            self.take(grip);
+        let (from, to) = (view.place(first), view.place(pixel));
+        if !matches!(
+            self.mode,
+            Mode::Panning(_)
+                | Mode::Framing(..)
+                | Mode::Moving(_)
+                | Mode::Holding(Holding { over: Some(_), .. })
+        ) {
+            self.begin_drag(grip, from);
         }
         let mut mode = std::mem::take(&mut self.mode);
         match &mut mode {
             Mode::Panning(held) => {
                 self.viewport = Some(Viewport::showing(*held, pixel, view.scale))
             }
+            Mode::Framing(kept, frame) => {
+                *frame = rect(Area::between([from.x, from.y], [to.x, to.y]));
+                self.set_selection(self.framed(kept.clone(), *frame));
+            }
+            Mode::Moving(start) => {
+                let moved = self.map.moved(*start.clone(), &self.selection, from, to);
+                self.map.follow(&self.reading, &moved);
+            }
             Mode::Holding(holding) => {
                 if let Grip::Hotspot(nth) = grip {
-                    let to = holding
-                        .start
-                        .moved((pixel.x - first.x) / view.scale, (pixel.y - first.y) / view.scale);
-                    let node = &self.map.diagram.layout.nodes[nth];
-                    let pins = self.map.pins(node.thing, self.map.cell(to, Some(node)));
-                    self.viewport = Some(view);
-                    self.map.follow(&self.reading, &pins);
+                    let to = holding.start.moved(to.x - from.x, to.y - from.y);
+                    let (node, mut moved) = (&self.map.diagram.layout.nodes[nth], self.pinned());
+                    placing::pin(&mut moved, node.thing, self.map.cell(to, Some(node)));
+                    self.map.follow(&self.reading, &moved);
                 }
                 holding.over = Some((pixel, self.target_at(holding, pixel)));
             }
@@ -209,7 +268,15 @@ impl Surface {
                     self.room().centre(),
                 );
             }
+            (Mode::Placing, _) if !matches!(grip, Grip::Tool(_)) => {
+                pixel.into_iter().for_each(|it| self.move_selection(self.viewport().place(it)))
+            }
             (_, Grip::Tool(_) | Grip::Plus(_)) => self.take(grip),
+            _ if self.is_adding || self.pointer.has_shift && !self.is_by_key => self.toggle(grip),
+            (_, Grip::Note(nth)) if self.is_by_key || self.selection == [Item::Note(nth)] => {
+                self.begin_typing(Subject::Note(nth))
+            }
+            (_, Grip::Note(nth)) => self.select_note(nth),
             (_, Grip::Hotspot(nth))
                 if self.selected == Some(nth)
                     && !self.is_by_key
@@ -219,14 +286,15 @@ impl Surface {
                 self.begin_renaming(nth)
             }
             (_, Grip::Hotspot(nth)) => self.select(nth),
-            (_, Grip::Ground) => {
-                self.selected = None;
-                self.send(ToEditor::Close);
-            }
+            (_, Grip::Ground) => self.select_group(Vec::new()),
         }
     }
 
     fn select(&mut self, nth: usize) {
+        self.set_selection(Vec::from_iter(self.map.hotspots[nth].item()));
+        if self.reading.topic == Topic::Live {
+            self.reveal(self.map.hotspots[nth].area, self.room_beside_card(0.0));
+        }
         self.has_left = false;
         (self.selected, self.focus) = (Some(nth), (!self.is_by_key).then(|| selector(nth)));
         match &self.map.hotspots[nth].target {
@@ -257,24 +325,20 @@ impl Surface {
 
     fn move_to(&mut self, nth: usize, to: Place) {
         let Some(node) = self.map.diagram.layout.nodes.get(nth) else { return };
-        let edit = self.board().edit(&|edit| {
-            self.map.pin(&mut edit.design, node.thing, self.map.cell(to, Some(node)))
-        });
-        (self.viewport, self.focus) = (Some(self.viewport()), Some(selector(nth)));
-        self.apply(edit);
+        let mut moved = self.pinned();
+        placing::pin(&mut moved, node.thing, snapped(self.map.cell(to, Some(node))));
+        self.focus = Some(selector(nth));
+        self.finish_move(&moved);
     }
 
     pub(super) fn nudge(&mut self, grip: Grip, right: f64, down: f64) {
-        let view = self.viewport();
+        let (items, by) = (self.subjects(grip), Place::new(right * NUDGE, down * NUDGE));
         match grip {
-            Grip::Hotspot(nth) if matches!(self.mode, Mode::Idle) => {
-                self.move_to(nth, self.middle(nth).moved(right * NUDGE, down * NUDGE))
-            }
-            Grip::Ground => {
-                self.viewport = Some(Viewport {
-                    origin: view.origin.moved(-right * NUDGE, -down * NUDGE),
-                    ..view
-                })
+            Grip::Tool(_) => {}
+            Grip::Ground if items.is_empty() => self.pan(-by.x, -by.y),
+            _ if !items.is_empty() && matches!(self.mode, Mode::Idle | Mode::Placing) => {
+                let start = self.before_move(&items, false);
+                self.finish_move(&self.map.moved(start, &items, Place::new(0.0, 0.0), by));
             }
             _ => {}
         }
@@ -321,15 +385,16 @@ impl Surface {
         let board = self.board();
         let nothing =
             || Err("It has no use there. While you hold it, its places light up.".to_owned());
-        let mut edit = answers.into_iter().nth(nth).map_or_else(nothing, |it| it.1);
+        let edit = answers.into_iter().nth(nth).map_or_else(nothing, |it| it.1);
         let opened =
             edit.as_ref().ok().filter(|it| it.design == *board.design).and_then(|it| it.place);
         self.focus = self.selected.filter(|_| !self.is_by_key).map(selector);
         match opened {
             Some(edit::Place::Step(spot)) => return self.open(Menu::Step(spot)),
             Some(edit::Place::Panel(thing)) => return self.open(Menu::Panel(thing)),
-            _ => (self.selected, self.focus) = (None, Some(GROUND.into())),
+            _ => self.focus = Some(GROUND.into()),
         }
+        self.deselect();
         self.unnamed =
             edit.as_ref().map(|made| new_things(&board.design, &made.design)).unwrap_or_default();
         // A task has named its third-party APIs.
@@ -341,48 +406,42 @@ impl Surface {
         // On a phone, the keyboard would cover the hint for a sketch's next step.
         let asks_names = self.map.diagram.canvas.is_wide || !self.is_bare();
         self.is_naming = asks_names && !self.unnamed.is_empty();
-        let new = match drop.filter(|it| it.1 == Target::Ground && !self.is_by_key) {
-            // Several new things are laid out together.
-            _ if self
-                .unnamed
-                .iter()
-                .filter(|thing| matches!(thing, edit::Thing::Part(_) | edit::Thing::Flow(_)))
-                .count()
-                > 1 =>
-            {
-                None
+        let on_ground = drop.filter(|it| it.1 == Target::Ground && !self.is_by_key);
+        let dropped = on_ground.map(|it| (it.0, self.viewport().place(pixel)));
+        self.apply(edit.and_then(|made| self.with_places(made, dropped)));
+    }
+
+    /// A change in which all old things stay. What was dropped on the ground lies there, and other new things near by.
+    fn with_places(&self, made: Edit, dropped: Option<(Held, Place)>) -> Result<Edit, String> {
+        let Board { design: before, task } = self.steady_board();
+        let dropped = dropped.and_then(|(held, at)| {
+            let mut parts = before.parts.len()..made.design.parts.len();
+            let thing = match held.kind() {
+                Some(kind) => {
+                    Thing::Part(parts.find(|it| made.design.parts[*it].kind == kind)? as u8)
+                }
+                None => Thing::Client((before.flows.len()..made.design.flows.len()).next()? as u8),
+            };
+            Some((thing, at))
+        });
+        Board { design: Rc::new(made.design), task }.edit(&|edit| {
+            (edit.design.places, edit.place) = (before.places.clone(), made.place);
+            if let Some((thing, at)) = dropped {
+                self.map.put_new(&mut edit.design, thing, at);
             }
-            Some((held, _)) if held.kind().is_some() => {
-                Some(Thing::Part(board.design.parts.len() as u8))
+            if !self.map.diagram.layout.has_bands() {
+                self.free_room().place_new(&mut edit.design);
             }
-            Some(_) if !self.map.hotspots.is_empty() => {
-                Some(Thing::Client(board.design.flows.len() as u8))
-            }
-            _ => None,
-        };
-        if let (Some(new), Ok(made)) = (new, edit.clone()) {
-            self.viewport = Some(self.viewport());
-            edit = Board { design: Rc::new(made.design), ..board }.edit(&|edit| {
-                self.map.put_new(&mut edit.design, new, self.viewport().place(pixel));
-                edit.place = made.place;
-            });
-        } else if let Ok(made) = edit.clone()
-            && made.design.parts.len() < board.design.parts.len()
-        {
-            // A new layout would scatter the parts that have lost their callers.
-            self.viewport = Some(self.viewport());
-            edit = Board { design: Rc::new(made.design), ..board.clone() }.edit(&|edit| {
-                edit.design.places = self.map.places(&board.design);
-                edit.place = made.place;
-            });
-        }
-        self.apply(edit);
+        })
     }
 
     pub(super) fn apply(&mut self, edit: Result<Edit, String>) {
         self.refusal = None;
         match edit {
-            Ok(edit) => self.send(ToEditor::Apply(Rc::new(edit))),
+            Ok(edit) => {
+                self.keeps_view = (edit.design != *self.reading.model.design).then_some(true);
+                self.send(ToEditor::Apply(Rc::new(edit)));
+            }
             Err(why) => self.refusal = Some(why),
         }
     }

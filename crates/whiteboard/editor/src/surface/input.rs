@@ -1,7 +1,7 @@
 //! From the browser's events to the board's messages.
 
-use super::notes::NoteMsg;
-use super::{Grip, Msg};
+use super::selecting::Command;
+use super::{Grip, Msg, Pointer};
 use crate::gestures::catalogue::{PINNED, tools};
 use gloo::events::{EventListener, EventListenerOptions};
 use lab_kit::view::drag;
@@ -11,10 +11,15 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, PointerEvent, SvgElement, WheelEvent};
 use widgets::circle::Place;
 use widgets::tag::Tag;
+use yew::html::onfocus;
 use yew::{Callback, Event, KeyboardEvent, MouseEvent};
 
 /// The selector of the empty ground, which has the focus when nothing else on the board can.
 pub const GROUND: &str = ".wb-ground";
+/// The bit of the middle button in `buttons`.
+const MIDDLE: u16 = 4;
+/// The pixels of a wheel that counts lines.
+const LINE: f64 = 24.0;
 
 fn place(event: &Event) -> Place {
     let event: &MouseEvent = event.unchecked_ref();
@@ -28,39 +33,50 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
     let tools = pinned
         .chain(tools().map(|tool| (".wb-search", tool)))
         .map(|(list, tool)| (format!("{list} > [data-tool='{}']", tool.name), Some(tool.held)));
-    for (selector, tool) in tools.chain([(".wb-hotspots".to_owned(), None)]) {
+    for (selector, tool) in
+        tools.chain([".wb-hotspots", ".wb-notes"].map(|it| (it.to_owned(), None)))
+    {
         let (Ok(Some(element)), send) = (root.query_selector(&selector), send.clone()) else {
             continue;
         };
         listeners.extend(drag::listen(&element, send.reform(Msg::Drag)));
         listeners.push(EventListener::new(&element, "pointerdown", move |event| {
-            if drag::is_drag_pointer(event.unchecked_ref()) {
-                send.emit(Msg::Down(tool, place(event)));
+            let down: &PointerEvent = event.unchecked_ref();
+            if drag::is_drag_pointer(down) && down.button() == 0 {
+                let pointer = Pointer {
+                    has_shift: down.shift_key(),
+                    is_finger: down.pointer_type() == "touch",
+                };
+                send.emit(Msg::Down(tool, place(event), pointer));
             }
         }));
     }
-    if let Ok(Some(notes)) = root.query_selector(".wb-notes") {
-        let send = send.reform(Msg::Note);
-        listeners.extend(drag::listen(&notes, send.reform(NoteMsg::Drag)));
-        listeners.push(EventListener::new(&notes, "pointerdown", move |event| {
-            if drag::is_drag_pointer(event.unchecked_ref()) {
-                send.emit(NoteMsg::Down(place(event)));
-            }
-        }));
-    }
+    let Ok(Some(picture)) = root.query_selector(".picture") else { return listeners };
     let (options, send) = (EventListenerOptions::enable_prevent_default(), send.clone());
-    listeners.push(EventListener::new_with_options(root, "wheel", options, move |event| {
-        // A pinch on a touchpad is a wheel with Ctrl. The wheel alone scrolls the page.
-        let wheel: &WheelEvent = event.unchecked_ref();
-        if wheel.ctrl_key() || wheel.meta_key() {
+    listeners.push(EventListener::new_with_options(&picture, "wheel", options, move |event| {
+        event.prevent_default();
+        send.emit(by_wheel(event.unchecked_ref()));
+    }));
+    // On Linux, the middle button would paste.
+    listeners.push(EventListener::new_with_options(&picture, "mouseup", options, |event| {
+        if event.unchecked_ref::<MouseEvent>().button() == 1 {
             event.prevent_default();
-            send.emit(Msg::Zoom(
-                1.0 - wheel.delta_y().clamp(-20.0, 20.0) / 100.0,
-                Some(place(event)),
-            ));
         }
     }));
     listeners
+}
+
+/// A pinch on a touchpad is a wheel with Ctrl.
+fn by_wheel(wheel: &WheelEvent) -> Msg {
+    let (right, down) = (wheel.delta_x(), wheel.delta_y());
+    let unit = if wheel.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { -1.0 } else { -LINE };
+    if wheel.ctrl_key() || wheel.meta_key() {
+        Msg::Zoom(1.0 + (down * unit).clamp(-20.0, 20.0) / 100.0, Some(place(wheel)))
+    } else if wheel.shift_key() {
+        Msg::Pan((right + down) * unit, 0.0)
+    } else {
+        Msg::Pan(right * unit, down * unit)
+    }
 }
 
 /// Reports a press or a focus outside the board.
@@ -76,7 +92,7 @@ fn departures(root: &Element, send: &Callback<Msg>) -> [EventListener; 2] {
     })
 }
 
-/// Reports the moves of two fingers.
+/// Reports the moves of two fingers, and those with the middle button.
 fn pinches(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
     let fingers = Rc::new(RefCell::new(Vec::<(i32, Place)>::new()));
     let listener = |kind: &'static str| {
@@ -91,6 +107,8 @@ fn pinches(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
                 ("pointermove", Some(from)) => {
                     if let [(_, other)] = down[..] {
                         send.emit(Msg::Pinch([other, from, here]));
+                    } else if pointer.buttons() == MIDDLE {
+                        send.emit(Msg::Pan(here.x - from.x, here.y - from.y));
                     }
                     down.push((id, here));
                 }
@@ -106,8 +124,9 @@ fn pinches(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
 pub fn keyed(tag: Tag, grip: Grip, send: &Callback<Msg>) -> Tag {
     let by_key = move |event: KeyboardEvent| {
         let msg = match (event.key().as_str(), grip) {
-            ("Enter", _) => Msg::Press(grip),
-            ("Delete" | "Backspace", Grip::Hotspot(nth)) => Msg::Delete(nth),
+            ("Enter", _) if event.shift_key() => Msg::Toggle(grip),
+            ("Enter", _) | ("F2", Grip::Note(_)) => Msg::Press(grip),
+            ("Delete" | "Backspace", _) => Msg::Command(Command::Delete, Some(grip)),
             ("F2", Grip::Hotspot(nth)) => Msg::Rename(nth),
             ("ArrowLeft", _) => Msg::Nudge(grip, -1.0, 0.0),
             ("ArrowRight", _) => Msg::Nudge(grip, 1.0, 0.0),
@@ -119,7 +138,13 @@ pub fn keyed(tag: Tag, grip: Grip, send: &Callback<Msg>) -> Tag {
         Some(msg)
     };
     let by_click = move |event: MouseEvent| (event.detail() == 0).then_some(Msg::Press(grip));
-    tag.pressed(some(send, by_key)).clicked(some(send, by_click))
+    let tag = tag.pressed(some(send, by_key)).clicked(some(send, by_click));
+    match grip {
+        Grip::Hotspot(_) | Grip::Note(_) => {
+            tag.on(Rc::new(onfocus::Wrapper::new(send.reform(move |_| Msg::Focused(grip)))))
+        }
+        _ => tag,
+    }
 }
 
 /// A listener that sends a message for some events.

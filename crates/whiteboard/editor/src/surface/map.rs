@@ -1,7 +1,9 @@
 //! The diagram with what can be pressed in it, and the places that its things get in the file.
 
+use crate::gestures::placing::{self, BODY, Room};
+use crate::gestures::selection::{self, Item};
 use crate::gestures::{Arrow, Target};
-use design::{Design, Kind, Location, PLACE_MAX, Places};
+use design::{Design, Kind, Location};
 use design_sim::simulation::kind_label;
 use whiteboard_picture::draw::reading::Reading;
 use whiteboard_picture::draw::rect;
@@ -22,6 +24,8 @@ pub struct Map {
     pub diagram: Board,
     /// Those of the nodes come first, in the same order.
     pub hotspots: Vec<Hotspot>,
+    /// The room of the diagram with its handles and notes.
+    pub extent: Rect,
 }
 
 pub struct Hotspot {
@@ -32,6 +36,29 @@ pub struct Hotspot {
     pub way: Option<usize>,
     /// The handle from which a service is connected.
     pub plus: Option<Rect>,
+}
+
+impl Hotspot {
+    pub fn item(&self) -> Option<Item> {
+        match self.target {
+            Target::Flow(at) => Some(Item::Flow(at)),
+            Target::Part(at) => Some(Item::Part(at)),
+            Target::Ground | Target::Arrow(_) => None,
+        }
+    }
+
+    /// Its area with its handle.
+    pub fn whole(&self) -> Rect {
+        rect(area(self.area).with(area(self.plus.unwrap_or(self.area))))
+    }
+}
+
+pub fn area(rect: Rect) -> Area {
+    Area { min: [rect.x, rect.y], max: [rect.right(), rect.bottom()] }
+}
+
+pub fn snapped(cell: Point) -> Point {
+    cell.map(|it| (it * SNAPS).round() / SNAPS)
 }
 
 pub fn contains(area: Rect, at: Place) -> bool {
@@ -56,14 +83,14 @@ fn target(node: &Node) -> Target {
 }
 
 impl Map {
-    pub fn new(reading: &Reading, canvas: Canvas, pins: &[(Thing, Point)]) -> Map {
-        Map::of(reading, Board::endless(reading, pins, canvas))
+    pub fn new(reading: &Reading, canvas: Canvas, is_roomy: Option<bool>) -> Map {
+        Map::of(reading, Board::edited(reading, &reading.model.design, canvas, is_roomy))
     }
 
     /// Follows a drag. Arrows between things that stay keep their ways, or they would dodge what is dropped on them.
-    pub fn follow(&mut self, reading: &Reading, pins: &[(Thing, Point)]) {
-        let (mut new, old) =
-            (Board::endless(reading, pins, self.diagram.canvas), &mut self.diagram);
+    pub fn follow(&mut self, reading: &Reading, moved: &Design) {
+        let old = &mut self.diagram;
+        let mut new = Board::edited(reading, moved, old.canvas, Some(old.layout.has_notes));
         let middle = |board: &Board, node: usize| rect(board.layout.nodes[node].shape).centre();
         for nth in 0..new.ways.len().min(old.ways.len()) {
             let [before, after] = [&*old, &new].map(|board| {
@@ -120,20 +147,35 @@ impl Map {
             plus: None,
         });
 
-        Map { hotspots: nodes.iter().map(of_node).chain(arrows).collect(), diagram }
+        let hotspots: Vec<Hotspot> = nodes.iter().map(of_node).chain(arrows).collect();
+        let handles = hotspots.iter().filter_map(|hotspot| hotspot.plus.map(area));
+        Map { extent: rect(handles.fold(diagram.layout.extent, Area::with)), hotspots, diagram }
     }
 
     pub fn stickies(&self) -> &[Sticky] {
         &self.diagram.layout.stickies
     }
 
-    /// The room of the diagram with its handles and notes.
-    pub fn extent(&self) -> Rect {
-        let handles = self.hotspots.iter().filter_map(|hotspot| hotspot.plus);
-        let handles =
-            handles.map(|plus| Area::between([plus.x, plus.y], [plus.right(), plus.bottom()]));
+    /// What can be selected, with its area. A component in several regions comes several times.
+    pub fn items(&self) -> Vec<(Item, Rect)> {
+        let nodes = self.hotspots.iter().filter_map(|it| Some((it.item()?, it.whole())));
+        let notes = self.stickies().iter().enumerate();
+        nodes.chain(notes.map(|(nth, it)| (Item::Note(nth), rect(it.area)))).collect()
+    }
 
-        rect(handles.fold(self.diagram.layout.extent, Area::with))
+    /// The room for new things, of which an area of the diagram is in sight.
+    pub fn room(&self, mut sight: Area) -> Room {
+        // A place is the middle of a shape. Its label is on one side of it, and its handle on the other.
+        let (across, [right, down]) = self.diagram.canvas.pick((1, [0.0, 17.0]), (0, [37.0, 0.0]));
+        sight.min[across] += TOUCH / 2.0;
+        let cells = |Area { min, max }| {
+            let [min, max] =
+                [min, max].map(|[x, y]| self.cell(Place::new(x - right, y - down), None));
+            Area { min, max }
+        };
+        let nodes = self.diagram.layout.nodes.iter().map(|it| Area::around(it.place, BODY));
+        let notes = self.stickies().iter().map(|it| cells(it.area));
+        Room { sight: cells(sight), taken: nodes.chain(notes).collect() }
     }
 
     /// Where a place of the file is in the diagram.
@@ -172,10 +214,16 @@ impl Map {
         [0, 1].map(|axis| cell[axis] + (turned([at.x, at.y])[axis] - origin[axis]) / pitch[axis])
     }
 
-    /// The places of all things, with one at a new place. So the others stay where they are.
-    pub fn pins(&self, moved: Thing, to: Point) -> Vec<(Thing, Point)> {
-        let others = self.diagram.layout.nodes.iter().filter(|it| it.thing != moved);
-        others.map(|it| (it.thing, it.place)).chain([(moved, to)]).collect()
+    /// A design in which items have gone as far as from one place of the diagram to another.
+    pub fn moved(&self, mut design: Design, items: &[Item], from: Place, to: Place) -> Design {
+        let [from, to] = [from, to].map(|it| self.cell(it, None));
+        let by = [to[0] - from[0], to[1] - from[1]];
+        selection::shift(
+            &mut design,
+            items,
+            if let [Item::Note(_)] = items { by } else { snapped(by) },
+        );
+        design
     }
 
     /// Gives a new thing its place, and the region whose band is there.
@@ -190,35 +238,7 @@ impl Map {
         }
         // A new thing may widen its band, and the old places would not fit the others any more.
         if !self.diagram.layout.has_bands() {
-            self.pin(design, new, self.cell(at, None));
+            placing::pin(design, new, snapped(self.cell(at, None)));
         }
     }
-
-    /// Writes those places into a design.
-    pub fn pin(&self, design: &mut Design, moved: Thing, to: Point) {
-        design.places = places(design, self.pins(moved, to.map(|it| (it * SNAPS).round() / SNAPS)));
-    }
-
-    /// Where all things of the diagram's design stand.
-    pub fn places(&self, design: &Design) -> Places {
-        places(design, self.diagram.layout.nodes.iter().map(|it| (it.thing, it.place)).collect())
-    }
-}
-
-/// Places as a file has them.
-fn places(design: &Design, pins: Vec<(Thing, Point)>) -> Places {
-    let mut places = Places::default();
-    for (thing, cell) in pins {
-        let cell = cell.map(|it| ((it * UNIT).round() as i16).clamp(-PLACE_MAX, PLACE_MAX));
-        match thing {
-            Thing::Client(at) => {
-                places.flows.push((design.flows[usize::from(at)].name.clone(), cell))
-            }
-            Thing::Part(at) => {
-                places.parts.push((design.parts[usize::from(at)].name.clone(), cell))
-            }
-            Thing::Next => {}
-        }
-    }
-    places
 }

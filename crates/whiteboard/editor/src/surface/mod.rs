@@ -12,28 +12,32 @@ mod notes;
 mod overlays;
 mod palette;
 mod printout;
+mod selecting;
+mod shortcuts;
+mod sight;
 mod view;
 mod viewport;
 
 use crate::board::Board;
+use crate::gestures::selection::Item;
 use crate::gestures::{Held, Target};
 use crate::hub::{Hub, Subscription, ToEditor};
 use crate::viewpoint::Menu;
 use bar::{BarMsg, Sidebar};
-use design::Places;
 use design::edit::Thing;
+use design::{Design, Places};
 use gloo::events::EventListener;
 use hand::{Holding, Question};
 use lab_kit::view::drag::Drag;
-use map::{Map, contains};
+use map::Map;
 use notes::{NoteMsg, Notes};
+use selecting::Command;
 use std::rc::Rc;
 use viewport::Viewport;
-use whiteboard_picture::draw::place;
 use whiteboard_picture::draw::reading::{Reading, Topic};
 use whiteboard_picture::draw::size::Measured;
 use whiteboard_picture::draw::stage::Shared;
-use whiteboard_picture::places::pins;
+use whiteboard_picture::draw::{place, rect};
 use widgets::circle::Place;
 use widgets::diagram::{Canvas, Rect};
 use yew::prelude::*;
@@ -47,10 +51,17 @@ pub const STYLE: &str = concat!(
 /// The keys of the canvas, each with what it does.
 pub const KEYS: &[(&str, &str)] = &[
     ("Enter", "Take, drop or open"),
-    ("Arrows", "Move the component, or the board"),
+    ("Shift+click, Shift+Enter", "Add to the selection, or take out of it"),
+    ("Drag on the ground", "Select with a frame"),
+    ("Ctrl+A", "Select all"),
+    ("Arrows", "Move the selection, or the board"),
+    ("Ctrl+C, Ctrl+X, Ctrl+V", "Copy, cut, paste"),
+    ("Ctrl+D", "Duplicate"),
     ("F2", "Rename"),
     ("Delete", "Delete"),
-    ("Escape", "Cancel"),
+    ("Escape", "Cancel, and select nothing"),
+    ("Wheel, middle button", "Move the board"),
+    ("Ctrl+wheel", "Zoom"),
 ];
 
 /// The width of the settings that lie over the right side of a live board.
@@ -68,13 +79,21 @@ struct Props {
     act: Callback<String>,
 }
 
-/// What a pointer or a key has got hold of. The numbers are those of hotspots.
+/// What a pointer or a key has got hold of. The numbers are those of hotspots, or of notes.
 #[derive(Clone, Copy, PartialEq)]
 enum Grip {
     Ground,
     Tool(Held),
     Hotspot(usize),
     Plus(usize),
+    Note(usize),
+}
+
+/// How a pointer has gone down.
+#[derive(Clone, Copy, Default)]
+struct Pointer {
+    has_shift: bool,
+    is_finger: bool,
 }
 
 #[derive(Default)]
@@ -83,6 +102,12 @@ enum Mode {
     Idle,
     /// With the place of the diagram that is under the pointer.
     Panning(Place),
+    /// With the selection that it adds to, and its area in the diagram.
+    Framing(Vec<Item>, Rect),
+    /// The selection is dragged. With the design before that.
+    Moving(Box<Design>),
+    /// The next press says where the selection goes.
+    Placing,
     Holding(Holding),
     Asking(Question),
     Renaming(Thing),
@@ -92,12 +117,15 @@ enum Mode {
 enum Msg {
     Resized,
     /// A pointer goes down at a place of the window: on a tool, or else on the diagram.
-    Down(Option<Held>, Place),
+    Down(Option<Held>, Place, Pointer),
     Drag(Drag),
     /// A press by the keyboard or by a screen reader.
     Press(Grip),
     Nudge(Grip, f64, f64),
-    Focused(usize),
+    Toggle(Grip),
+    Command(Command, Option<Grip>),
+    Paste(Rc<str>),
+    Focused(Grip),
     Tabbed,
     Connect(usize),
     Move(usize),
@@ -119,6 +147,8 @@ enum Msg {
     Zoom(f64, Option<Place>),
     /// Places of the window: of one finger, and of another before and after its move.
     Pinch([Place; 3]),
+    /// By so many pixels.
+    Pan(f64, f64),
     Fit,
     Bar(BarMsg),
     Note(NoteMsg),
@@ -130,10 +160,21 @@ struct Surface {
     size: Measured,
     /// Without it, the whole diagram is shown.
     viewport: Option<Viewport>,
+    /// Whether the view stays for the next design, if that comes from a gesture.
+    keeps_view: Option<bool>,
     mode: Mode,
     /// What the pointer is down on, and at which pixel.
     down: Option<(Grip, Place)>,
+    pointer: Pointer,
+    selection: Vec<Item>,
+    /// The hotspot of an arrow that is selected, or of the only selected item.
     selected: Option<usize>,
+    /// See [`Command::More`].
+    is_adding: bool,
+    /// What was last done with the selection, in words.
+    done: Option<&'static str>,
+    /// The selection and those words, once the design has the copies.
+    pasted: Option<(Vec<Item>, Option<&'static str>)>,
     /// Whether the user has left the board since selecting. A second press then opens the settings again.
     has_left: bool,
     /// Why the latest gesture did nothing.
@@ -167,13 +208,19 @@ impl Component for Surface {
         let reading = ctx.props().reading.0.clone();
         let hub = Hub::of(ctx);
         Surface {
-            map: Map::new(&reading, ctx.props().canvas, &pins(&reading.model.design)),
+            map: Map::new(&reading, ctx.props().canvas, None),
             reading,
             size: Measured::default(),
             viewport: None,
             mode: Mode::Idle,
             down: None,
+            keeps_view: None,
+            pointer: Pointer::default(),
+            selection: Vec::new(),
             selected: None,
+            is_adding: false,
+            done: None,
+            pasted: None,
             has_left: false,
             refusal: None,
             search: None,
@@ -205,15 +252,17 @@ impl Component for Surface {
         {
             return true;
         }
-        self.map = Map::new(&self.reading, canvas, &pins(&model.design));
-        self.resume(model.text != before.model.text, hotspots == self.map.hotspots.len());
-        if hotspots != self.map.hotspots.len() || canvas != old.canvas {
-            self.selected = None;
-            // A new part must not appear out of sight.
-            if (0..self.map.diagram.layout.nodes.len()).any(|it| !self.is_in_sight(it)) {
-                self.viewport = None;
-            }
+        let is_edited = model.text != before.model.text;
+        if canvas != old.canvas {
+            self.deselect();
+            self.fit(canvas);
+        } else if is_edited {
+            self.follow_design(&before.model.design);
+        } else {
+            self.lay_out();
         }
+        self.resume(is_edited, hotspots == self.map.hotspots.len());
+        self.follow_selection(&before.model.design, hotspots == self.map.hotspots.len());
         self.follow_notes(before.model.design.notes.len());
         true
     }
@@ -222,13 +271,13 @@ impl Component for Surface {
         self.has_left |= matches!(msg, Msg::Left);
         self.is_touched |=
             matches!(msg, Msg::Note(_) | Msg::Search | Msg::Down(..) | Msg::Press(_));
-        if matches!(msg, Msg::Down(..) | Msg::Press(_) | Msg::Cancel) {
-            self.leave_note();
+        if matches!(msg, Msg::Down(..) | Msg::Press(_)) {
+            self.hold_view();
         }
         // The drawer stays while one component after the other is pressed.
         if matches!(
             msg,
-            Msg::Down(Some(_), _)
+            Msg::Down(Some(_), ..)
                 | Msg::Drag(Drag::Move(..))
                 | Msg::Connect(_)
                 | Msg::Note(_)
@@ -237,20 +286,21 @@ impl Component for Surface {
             self.close_drawer();
         }
         match msg {
-            Msg::Resized => {
-                self.size.measure();
-                self.viewport = None;
-            }
-            Msg::Down(tool, at) => self.put_down(tool, self.size.within(at)),
+            Msg::Resized => self.resize(),
+            Msg::Down(tool, at, pointer) => self.put_down(tool, self.size.within(at), pointer),
             Msg::Drag(drag) => self.drag(drag),
             Msg::Press(grip) => self.press(grip, None),
             Msg::Nudge(grip, right, down) => self.nudge(grip, right, down),
-            Msg::Focused(nth) if !self.is_by_key || self.is_in_sight(nth) => return false,
-            Msg::Focused(nth) => {
-                let middle = self.map.hotspots[nth].area.centre();
-                self.viewport =
-                    Some(Viewport::showing(middle, self.room().centre(), self.viewport().scale));
+            Msg::Toggle(grip) => self.toggle(grip),
+            Msg::Command(command, focus) => self.command(command, focus),
+            Msg::Paste(text) => self.paste(&text),
+            Msg::Focused(Grip::Hotspot(nth)) if self.is_by_key => {
+                self.reveal(self.map.hotspots[nth].whole(), self.room())
             }
+            Msg::Focused(Grip::Note(nth)) if self.is_by_key => {
+                self.reveal(rect(self.map.stickies()[nth].area), self.room())
+            }
+            Msg::Focused(_) => return false,
             Msg::Connect(part) => {
                 self.mode = Mode::Idle;
                 let found = self.map.hotspots.iter().position(|it| it.target == Target::Part(part));
@@ -277,8 +327,8 @@ impl Component for Surface {
             Msg::Left if matches!(self.mode, Mode::Asking(_)) => self.mode = Mode::Idle,
             Msg::Left => return self.search.take().is_some(),
             Msg::Tidy => {
-                self.viewport = None;
                 self.apply(self.board().edit(&|edit| edit.design.places = Places::default()));
+                self.keeps_view = self.keeps_view.and(Some(false));
             }
             Msg::Undo => self.send(ToEditor::Undo),
             Msg::Zoom(factor, at) => {
@@ -289,7 +339,8 @@ impl Component for Surface {
                 self.viewport =
                     Some(self.viewport().pinched(places.map(|it| self.size.within(it))));
             }
-            Msg::Fit => self.viewport = None,
+            Msg::Pan(right, down) => self.pan(right, down),
+            Msg::Fit => self.fit(self.map.diagram.canvas),
             Msg::Bar(msg) => self.update_bar(msg),
             Msg::Note(msg) => self.update_notes(msg),
         }
@@ -305,6 +356,7 @@ impl Component for Surface {
         if is_first {
             self.size.observe(ctx.link().callback(|()| Msg::Resized));
             self.listeners = input::listen(&root, &ctx.link().callback(|msg| msg));
+            self.listeners.extend(shortcuts::listen(&root, ctx.link()));
         }
         if let Some(selector) = self.focus.take() {
             input::focus(&root, &selector);
@@ -338,28 +390,6 @@ impl Surface {
         }
     }
 
-    /// The pixels that headline, palette and buttons leave.
-    fn room(&self) -> Rect {
-        let (left, top, bottom) = self.map.diagram.canvas.pick((96.0, 8.0, 40.0), (4.0, 0.0, 88.0));
-        let top = top + self.bar_height();
-        Rect::new(
-            left,
-            top,
-            (self.size.area.width - left - 4.0).max(1.0),
-            (self.size.area.height - top - bottom).max(1.0),
-        )
-    }
-
-    fn viewport(&self) -> Viewport {
-        self.viewport.unwrap_or_else(|| {
-            let (extent, mut room) = (self.map.extent(), self.room());
-            if self.reading.topic == Topic::Live && room.width - CARD >= extent.width.max(CARD) {
-                room.width -= CARD;
-            }
-            Viewport::fitting(extent, room, self.map.diagram.canvas.pick(1.3, 1.15))
-        })
-    }
-
     /// The middle of a node's shape, or of an arrow.
     fn middle(&self, nth: usize) -> Place {
         self.map
@@ -377,18 +407,5 @@ impl Surface {
             _ => self.map.diagram.layout.has_notes || self.selected == Some(nth),
         };
         self.map.hotspots[nth].plus.filter(|_| is_shown)
-    }
-
-    fn is_in_sight(&self, nth: usize) -> bool {
-        let hotspot = &self.map.hotspots[nth];
-        self.shows(hotspot.area) && hotspot.plus.is_none_or(|plus| self.shows(plus))
-    }
-
-    /// Whether an area of the diagram is seen whole.
-    fn shows(&self, area: Rect) -> bool {
-        let (room, view) = (self.room().inset(-4.0, -8.0), self.viewport());
-        [area.at(0.0, 0.0), area.at(1.0, 1.0)]
-            .into_iter()
-            .all(|corner| contains(room, view.pixel(corner)))
     }
 }

@@ -53,7 +53,7 @@ impl Surface {
         let next = self.unnamed.first().copied().filter(|_| is_naming);
         let goes_on = match self.mode {
             Mode::Renaming(_) => !is_edited,
-            Mode::Asking(_) => false,
+            Mode::Asking(_) | Mode::Moving(_) => false,
             // The press that has ended a name is the start of the next gesture.
             _ => is_naming && next.is_none() && has_same_hotspots,
         };

@@ -1,7 +1,11 @@
 //! What lies over the board: its buttons, the line that says what a drop does, and a question.
 
 use super::bar::Sidebar;
+use super::hand::Holding;
+use super::notes::{NoteMsg, Subject};
+use super::selecting::{Command, copied};
 use super::{Grip, Mode, Msg, Surface, input};
+use crate::gestures::selection::Item;
 use crate::gestures::{Target, endpoints};
 use design::{Kind, Places, Setting};
 use kernel::Tone;
@@ -17,6 +21,41 @@ pub fn at(pixel: Place) -> String {
 }
 
 impl Surface {
+    /// What can be done with the selection. One thing alone has the usual ones.
+    fn actions(&self) -> Vec<(&'static str, Msg)> {
+        let command = |name, command| (name, Msg::Command(command, None));
+        let mut actions = match (&self.mode, self.selected, &self.selection[..]) {
+            (Mode::Placing | Mode::Holding(Holding { over: None, .. }), ..) => {
+                return vec![("Cancel", Msg::Cancel)];
+            }
+            (_, Some(arrow), []) => return vec![("Delete", Msg::Delete(arrow))],
+            (.., []) => return Vec::new(),
+            (_, Some(nth), _) if !self.is_adding => {
+                vec![("Rename", Msg::Rename(nth)), ("Move", Msg::Move(nth))]
+            }
+            (.., &[Item::Note(nth)]) if !self.is_adding => vec![
+                ("Edit", Msg::Note(NoteMsg::Edit(Subject::Note(nth)))),
+                command("Move", Command::Move),
+            ],
+            _ => vec![
+                command("Select all", Command::All),
+                command("Move", Command::Move),
+                command("Cut", Command::Cut),
+            ],
+        };
+        actions.extend([
+            command("Copy", Command::Copy),
+            command("Duplicate", Command::Duplicate),
+            command("Delete", Command::Delete),
+            if self.is_adding {
+                ("Done", Msg::Cancel)
+            } else {
+                command("Select more", Command::More)
+            },
+        ]);
+        actions
+    }
+
     pub(super) fn buttons(&self, send: &Callback<Msg>) -> Tag {
         let button = |name: &'static str, face: &'static str, msg: Option<Msg>| {
             tag!(button, "aria-label": name, title: name,
@@ -26,20 +65,9 @@ impl Surface {
             .clicked(input::some(send, move |_| msg.clone()))
         };
         let plain = |name, msg| button(name, name, Some(msg));
-        let own = match self.selected {
-            _ if self.holding().is_some_and(|it| it.over.is_none()) => {
-                vec![plain("Cancel", Msg::Cancel)]
-            }
-            Some(nth) if self.map.hotspots[nth].way.is_some() => {
-                vec![plain("Delete", Msg::Delete(nth))]
-            }
-            Some(nth) => vec![
-                plain("Rename", Msg::Rename(nth)),
-                plain("Move", Msg::Move(nth)),
-                plain("Delete", Msg::Delete(nth)),
-            ],
-            None => self.note_actions().into_iter().map(|(name, msg)| plain(name, msg)).collect(),
-        };
+        let own = self.actions().into_iter().map(|(name, msg)| plain(name, msg));
+        let paste = copied().map(|text| plain("Paste", Msg::Paste(text)));
+        let count = self.has_group().then(|| format!("{} selected", self.selection.len()));
         let settings = self
             .selected
             .filter(|_| self.sidebar == Sidebar::Folded)
@@ -50,10 +78,16 @@ impl Surface {
             button("Tidy up", "Tidy up", is_placed.then_some(Msg::Tidy)),
             button("Zoom out", "−", Some(Msg::Zoom(0.8, None))),
             button("Zoom in", "+", Some(Msg::Zoom(1.25, None))),
-            button("Fit the whole design", "Fit", self.viewport.map(|_| Msg::Fit)),
+            button(
+                "Fit the whole design",
+                "Fit",
+                self.viewport.filter(|it| *it != self.whole()).map(|_| Msg::Fit),
+            ),
         ];
         tag!(div, class: "wb-buttons")
+            .child(tag!(p, role: "status").maybe(self.done.map(str::to_owned).or(count)))
             .child(tag!(div, class: "wb-own").children(settings.into_iter().chain(own)))
+            .child(tag!(div).maybe(paste))
             .child(tag!(div).children(general))
     }
 
@@ -87,7 +121,9 @@ impl Surface {
             };
             Some(Ok(words.to_owned()))
         });
-        let said = said.or(self.refusal.clone().map(Err)).or(self.note_hint().map(Ok));
+        let placing = matches!(self.mode, Mode::Placing)
+            .then(|| "Press where the selection should go".to_owned());
+        let said = said.or(self.refusal.clone().map(Err)).or(placing.map(Ok));
         tag!(p, class: "wb-line", role: "status", style: over.map(|it| at(it.0)),
             "data-refused": matches!(said, Some(Err(_))))
         .maybe(said.map(|(Ok(words) | Err(words))| words))

@@ -50,9 +50,13 @@ pub fn shape(held: Held) -> Tag {
 pub fn draw(in_hand: Option<Held>, sought: Option<&str>, send: &Callback<Msg>) -> Tag {
     let button = |Tool { held, name, .. }: Tool, about: Option<&'static str>, is_hidden: bool| {
         let button = tag!(button, "data-tool": name, hidden: is_hidden,
-            "aria-pressed": (in_hand == Some(held)).to_string())
-        .maybe((!is_hidden).then(|| framed(shape(held))))
-        .child(tag!(span).text(name).maybe(about.map(|about| tag!(small).text(about))));
+            "aria-pressed": if in_hand == Some(held) { "true" } else { "false" });
+        if is_hidden {
+            return button;
+        }
+        let button = button
+            .child(framed(shape(held)))
+            .child(tag!(span).text(name).maybe(about.map(|about| tag!(small).text(about))));
         input::keyed(button, Grip::Tool(held), send)
     };
     let found = sought.map(search).unwrap_or_default();

@@ -3,9 +3,9 @@
 use super::hand::Holding;
 use super::map::Hotspot;
 use super::{Grip, Mode, Msg, Surface, input, palette, printout};
+use crate::gestures::selection::Item;
 use kernel::decimal::fixed;
 use lab_kit::web::browser::command_key;
-use std::rc::Rc;
 use whiteboard_picture::draw::notes::{flow_note, part_note};
 use whiteboard_picture::draw::stage::key;
 use whiteboard_picture::graph::Thing;
@@ -15,7 +15,6 @@ use widgets::path::{length, path};
 use widgets::tag;
 use widgets::tag::Tag;
 use widgets::way::Way;
-use yew::html::onfocus;
 use yew::{Callback, KeyboardEvent};
 
 /// The width of the buttons beside the key.
@@ -29,6 +28,11 @@ fn group(class: &'static str, origin: Place, scale: f64) -> Tag {
 impl Surface {
     pub(super) fn holding(&self) -> Option<&Holding> {
         if let Mode::Holding(holding) = &self.mode { Some(holding) } else { None }
+    }
+
+    /// The `aria-pressed` of an item, which tells a screen reader whether it is selected.
+    pub(super) fn pressed(&self, item: Item) -> &'static str {
+        if self.selection.contains(&item) { "true" } else { "false" }
     }
 
     pub(super) fn draw(&self, send: &Callback<Msg>, act: &Callback<String>) -> Tag {
@@ -76,7 +80,8 @@ impl Surface {
         // The question about a pressed arrow has taken the focus from that arrow.
         let asked = self.selected.filter(|_| matches!(self.mode, Mode::Asking(_)));
         tag!(div, class: "scene wb-picture wb-board", "data-narrow": !canvas.is_wide,
-            "data-keys": self.is_by_key, "data-holding": self.holding().is_some())
+            "data-keys": self.is_by_key, "data-holding": self.holding().is_some(),
+            "data-group": self.has_group())
         .node_ref(self.size.node.clone())
         .pressed(input::some(send, move |event: KeyboardEvent| {
             match command_key(&event).as_str() {
@@ -102,7 +107,7 @@ impl Surface {
     fn hotspot(
         &self,
         nth: usize,
-        Hotspot { target, name, area, way, .. }: &Hotspot,
+        hotspot @ Hotspot { target, name, area, way, .. }: &Hotspot,
         send: &Callback<Msg>,
     ) -> Tag {
         let (holding, reading) = (self.holding(), &self.reading);
@@ -110,10 +115,13 @@ impl Surface {
         let ends = way
             .map(|it| &self.map.diagram.layout.arrows[it].0)
             .map_or([nth; 3], |it| [nth, it.from, it.to]);
+        let pressed = hotspot.item().map(|item| self.pressed(item));
         let class = match holding.and_then(|it| it.over.as_ref()) {
             Some((_, over)) if over == target && hint.is_some() => "is-lit is-over",
             _ if hint.is_some() => "is-lit",
-            _ if self.selected.is_some_and(|it| ends.contains(&it)) => "is-selected",
+            _ if pressed == Some("true") || self.selected.is_some_and(|it| ends.contains(&it)) => {
+                "is-selected"
+            }
             _ => "",
         };
         let note = self.map.diagram.layout.nodes.get(nth).and_then(|node| match node.thing {
@@ -126,11 +134,10 @@ impl Surface {
         // With a thing in the hand, Tab goes only to its targets.
         let order = if holding.is_some() && hint.is_none() { "-1" } else { "0" };
         let button = tag!(rect, class: "press", role: "button", tabindex: order,
-            "data-hotspot": nth, "aria-label": name.clone(),
+            "data-hotspot": nth, "aria-label": name.clone(), "aria-pressed": pressed,
             "aria-description": hint, x: area.x, y: area.y, width: area.width, height: area.height, rx: 8.0);
         // The picture shows the note, so only a screen reader needs it.
         let button = button.maybe(note.map(|it| tag!(desc).text(it)));
-        let focused = Rc::new(onfocus::Wrapper::new(send.reform(move |_| Msg::Focused(nth))));
         let plus = self.plus(nth).map(|area| {
             let (at, said) = (area.centre(), ["Connect ", &name.replace(", service", "")].concat());
             let lines = path(&[
@@ -152,12 +159,16 @@ impl Surface {
         });
         tag!(g, class: class)
             .maybe(way.map(|it| tag!(path, class: "wb-reach", d: self.map.diagram.ways[it].draw())))
-            .child(input::keyed(button.on(focused), Grip::Hotspot(nth), send))
+            .child(input::keyed(button, Grip::Hotspot(nth), send))
             .maybe(plus)
     }
 
-    /// What follows the pointer: a new part, or a line from a service.
+    /// What follows the pointer: a frame, a new part, or a line from a service.
     fn carried(&self) -> Option<Tag> {
+        if let Mode::Framing(_, frame) = self.mode {
+            let view = self.viewport();
+            return Some(group("", view.origin, view.scale).child(frame.draw("wb-frame", 2.0)));
+        }
         let (holding, view) = (self.holding()?, self.viewport());
         let pixel = holding.over.as_ref()?.0;
         match holding.grip {

@@ -25,6 +25,16 @@ impl Viewport {
         Viewport { origin: pixel.moved(-place.x * scale, -place.y * scale), scale }
     }
 
+    /// The nearest one that has an area within a room. It zooms out only if the area is too large.
+    pub fn including(self, area: Rect, room: Rect) -> Viewport {
+        let (scale, at) =
+            (Viewport::fitting(area, room, self.scale).scale, self.pixel(area.centre()));
+        let free = room.inset(area.width * scale / 2.0, area.height * scale / 2.0);
+        let to =
+            Place::new(at.x.min(free.right()).max(free.x), at.y.min(free.bottom()).max(free.y));
+        Viewport::showing(area.centre(), to, scale)
+    }
+
     pub fn pixel(self, place: Place) -> Place {
         self.origin.moved(place.x * self.scale, place.y * self.scale)
     }

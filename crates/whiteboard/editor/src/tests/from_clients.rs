@@ -106,5 +106,5 @@ fn a_third_party_api_comes_from_the_palette_as_the_task_has_it_and_stays() {
     assert_eq!(user.follow_hints(&given)[1], "Drag “Third-party API” from “More” onto api.");
     assert_eq!(user.board.design.part("bank"), given.part("bank"));
     assert_eq!(Choices::removal(&user.board, &user.target("bank")).possible().count(), 0);
-    assert_eq!(user.choices(Held::Payments, "api").possible().count(), 0);
+    assert_eq!(user.choices(Held::Provider(Purpose::Payments), "api").possible().count(), 0);
 }

@@ -4,12 +4,14 @@ mod additions;
 mod drawing;
 mod from_clients;
 mod planted;
+mod providers;
 mod reach;
+mod selections;
 mod solutions;
 mod systems;
 
 use super::board::Board;
-use super::gestures::Held;
+use super::gestures::{Held, Purpose};
 use super::menu::{self, Control, Field, Number};
 use super::viewpoint::{Menu, Viewpoint};
 use super::wording::sentence;

@@ -6,7 +6,12 @@ use design_review::{Scope, review};
 type Plant = fn(&mut User) -> &mut User;
 
 /// The finding, the gestures that draw a design without it, and those that plant it.
-const CASES: [(&str, Plant, Plant); 5] = [
+const CASES: [(&str, Plant, Plant); 6] = [
+    (
+        "duplicate",
+        |user| user.put(Held::Provider(Purpose::Mail), "api", "email").last().turn_on("Timeout"),
+        |user| user.turn_on("Retries"),
+    ),
     (
         "duplicate",
         |user| user.add(Kind::Outside, "Call").last().turn_on("Timeout"),
@@ -32,7 +37,7 @@ impl User {
         self.open(Menu::Step(spots[spots.len() - 1]))
     }
 
-    fn has_finding(&self, kind: &str) -> bool {
+    pub fn has_finding(&self, kind: &str) -> bool {
         let report = review(&self.board.design.write(), Scope::Findings).unwrap();
         report.each_finding().any(|finding| finding.kind.key() == kind)
     }

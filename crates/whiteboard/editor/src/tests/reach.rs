@@ -113,7 +113,7 @@ fn a_setting_appears_when_it_matters() {
     assert!(!user.show("visit").sees("Cost of traffic") && !user.sees("Late messages or pages"));
     user.choose("Regions", "Add a region").add(Kind::Blobs, "Upload");
     user.add(Kind::Gateway, "inbox").has("receives = \"inbox\"");
-    user.add(Kind::Outside, "Crawl").has("fetches = \"page\"");
+    user.put(Held::Provider(Purpose::Web), "api", "Crawl").has("fetches = \"page\"");
     assert!(user.part("db").sees("Bandwidth") && user.sees("Region"));
     user.show("visit").press("Cost of traffic").press("Late messages or pages");
     assert_eq!(user.next(), None);

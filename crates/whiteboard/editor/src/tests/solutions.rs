@@ -177,7 +177,7 @@ impl User {
 #[test]
 fn gestures_and_menus_reach_each_solution_from_the_clients() {
     let (mut drawn, mut unscripted) = (0, Vec::new());
-    for entry in std::fs::read_dir("designs/solutions").unwrap() {
+    for entry in std::fs::read_dir("../../chapters/whiteboard/designs/solutions").unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy();
         let solution = Design::read(&std::fs::read_to_string(&path).unwrap()).unwrap();

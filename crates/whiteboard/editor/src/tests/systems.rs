@@ -45,7 +45,7 @@ fn the_search_knows_products_and_their_other_names() {
         ("postg", Held::Product(Product::Postgres)),
         ("Amazon S3", Held::Product(Product::S3)),
         (" api-gateway", Held::ApiGateway),
-        ("stripe", Held::Payments),
+        ("stripe", Held::Provider(Purpose::Payments)),
         ("workers", Held::Worker),
         ("pub sub", Held::Topic),
         ("Sidekiq", Held::WorkQueue),
@@ -130,7 +130,7 @@ fn a_subscriber_may_be_drawn_before_its_publisher() {
 #[test]
 fn a_cache_holds_data_of_its_own_and_has_a_short_menu() {
     let mut user = User::with_a_store();
-    user.connect("db", "Write other").drop_on(Held::Payments, "api");
+    user.connect("db", "Write other").drop_on(Held::Provider(Purpose::Payments), "api");
     let choices = user.choices(Held::New(Kind::Cache), "api");
     assert_eq!(choices.all.len() - choices.rare, 5);
     for (first, second) in [("Write data", "read session"), ("Read data", "write session")] {

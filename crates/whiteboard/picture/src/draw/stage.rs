@@ -8,7 +8,7 @@ use crate::focus;
 use crate::graph::Thing;
 use crate::layout::{Layout, Point, Sheet};
 use crate::places::pins;
-use design::Note;
+use design::{Design, Note};
 use design_sim::plan::{FlowId, PartId, Plan, RegionId};
 use lab_kit::measure::numbers::duration;
 use lab_kit::view::Scene;
@@ -78,6 +78,7 @@ fn Stage(props: &StageProps) -> Html {
         is_wide: canvas.is_wide,
         is_endless: false,
         is_printed: false,
+        is_roomy: None,
         has_waterfall: reading.topic != Topic::Diagram,
         only: (!shows_all && centre.is_none()).then_some(flow),
         centre,
@@ -144,19 +145,32 @@ impl Board {
 
     /// The diagram of all things, on a sheet without edges.
     pub fn endless(reading: &Reading, pins: &[(Thing, Point)], canvas: Canvas) -> Board {
-        Board::whole(reading, pins, canvas, false)
+        Board::whole(reading, pins, &reading.model.design.notes, canvas, false, None)
+    }
+
+    /// The same with the places and notes of a design that is being edited. See [`Sheet::is_roomy`].
+    pub fn edited(
+        reading: &Reading,
+        design: &Design,
+        canvas: Canvas,
+        is_roomy: Option<bool>,
+    ) -> Board {
+        Board::whole(reading, &pins(design), &design.notes, canvas, false, is_roomy)
     }
 
     /// The same for a document.
     pub fn printed(reading: &Reading) -> Board {
-        Board::whole(reading, &pins(&reading.model.design), Canvas::WIDE, true)
+        let design = &reading.model.design;
+        Board::whole(reading, &pins(design), &design.notes, Canvas::WIDE, true, None)
     }
 
     fn whole(
         reading: &Reading,
         pins: &[(Thing, Point)],
+        notes: &[Note],
         canvas: Canvas,
         is_printed: bool,
+        is_roomy: Option<bool>,
     ) -> Board {
         let sheet = Sheet {
             width: canvas.width,
@@ -164,13 +178,14 @@ impl Board {
             is_wide: canvas.is_wide,
             is_endless: true,
             is_printed,
+            is_roomy,
             has_waterfall: false,
             only: None,
             centre: None,
             regions: reading.model.design.run.regions.len() as RegionId,
             failovers: reading.failovers,
         };
-        Board::new(&reading.model.plan, sheet, pins, &reading.model.design.notes, canvas)
+        Board::new(&reading.model.plan, sheet, pins, notes, canvas)
     }
 
     fn new(

@@ -26,6 +26,7 @@ const FOOD: &str = include_str!("food-delivery.toml");
 const WIDE: Sheet = Sheet {
     is_endless: false,
     is_printed: false,
+    is_roomy: None,
     width: 700.0,
     height: 520.0,
     is_wide: true,
@@ -159,7 +160,7 @@ fn guilty_rows(example: Example, slices: usize, room: usize) -> (Vec<Row>, usize
 }
 
 fn shipped() -> Vec<String> {
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/designs");
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../chapters/whiteboard/designs");
     let folders = ["solutions", "textbook", "systems"].map(|folder| format!("{root}/{folder}"));
     let files = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
     let mut files: Vec<_> = files
