@@ -6,8 +6,8 @@ use crate::system::events::Event;
 use design::Factor;
 use kernel::Span;
 
-/// The events of one step. They take about a millisecond in a browser.
-const STEP_EVENTS: u64 = 3_000;
+/// The events of one step. They take about a millisecond.
+const STEP_EVENTS: u64 = 2_000;
 /// No counter overflows within this time and these requests.
 pub const TIME_MAX: u64 = nanos(Span::secs(86_400));
 const REQUESTS_MAX: u32 = 2_000_000_000;

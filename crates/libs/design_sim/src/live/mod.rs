@@ -9,6 +9,8 @@ mod faults;
 mod log;
 mod marks;
 mod past;
+#[cfg(test)]
+mod random_tests;
 mod structure;
 #[cfg(test)]
 mod tests;

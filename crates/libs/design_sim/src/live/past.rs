@@ -13,7 +13,10 @@ pub const SAMPLES_MAX: usize = 1_300;
 
 const CHECKPOINT_PERIOD: u64 = nanos(Span::secs(5));
 pub const CHECKPOINTS_MAX: usize = 32;
-/// The estimated bytes of one checkpoint, whose copy must fit into a frame, and of all.
+/// The estimated bytes that are copied within a few milliseconds. A larger state is copied once a minute.
+const QUICK_BYTES: u64 = 12_000_000;
+const MINUTE: u64 = nanos(Span::secs(60));
+/// The most bytes of one checkpoint, whose copy then takes about a frame, and of all.
 const BYTES_EACH_MAX: u64 = 32_000_000;
 const BYTES_MAX: u64 = 128_000_000;
 
@@ -63,7 +66,7 @@ impl Past {
             return;
         }
         let (bytes, all) = (moment.state.bytes(plan), &mut self.checkpoints);
-        if bytes > BYTES_EACH_MAX {
+        if bytes > BYTES_EACH_MAX || bytes > QUICK_BYTES && !now.is_multiple_of(MINUTE) {
             return;
         }
         all.insert(all.partition_point(|it| it.0.now < now), (moment.clone(), bytes));

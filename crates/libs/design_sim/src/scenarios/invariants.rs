@@ -8,7 +8,7 @@ use crate::simulation::Simulation;
 use crate::{causes, verdict};
 use kernel::{Deed, Machine, Model, Nature, Run, Time, World, rng};
 
-pub(super) fn seeds(usual: u64) -> std::ops::Range<u64> {
+pub(crate) fn seeds(usual: u64) -> std::ops::Range<u64> {
     0..std::env::var("DESIGNS").map_or(usual, |count| count.parse().expect("DESIGNS is a number"))
 }
 

@@ -13,6 +13,8 @@ macro_rules! shipped {
     };
 }
 
+pub(crate) use {invariants::seeds, shipped};
+
 mod atomic;
 mod bytes;
 mod cache_copies;
