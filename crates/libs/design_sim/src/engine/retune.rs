@@ -77,7 +77,7 @@ impl Engine<'_> {
 
     fn retune_fleet(&mut self, part: PartId, before: &Site) {
         let site = self.plan.site(part);
-        if site.policy != before.policy {
+        if (site.policy, site.reserve) != (before.policy, before.reserve) {
             self.renew_balancers(part);
         }
         let size = |it: &Site| (it.spare, it.autoscale, it.min_machines);
@@ -119,9 +119,10 @@ impl Engine<'_> {
 
     fn renew_balancers(&mut self, part: PartId) {
         let site = self.plan.site(part);
+        let known = self.system.known_machines(self.plan, part);
         for id in site.machines.clone() {
             if let Some((balancer, 0)) = self.system.balancer(self.plan, id) {
-                *balancer = Balancer::new(site.policy, site.near(0).map(|_| 1));
+                *balancer = Balancer::new(site.policy, (0..known).map(|_| 1));
             }
             self.count_open(id);
             self.set_out(id, self.system.machine(id).is_out);

@@ -254,10 +254,9 @@ impl System {
     pub fn new(plan: &Plan, seed: u64, fits: bool) -> System {
         let role = |(part, site): (PartId, &crate::plan::Site)| match site.kind {
             Kind::Service | Kind::LoadBalancer => {
-                let unknown = if plan.is_endless() { 0 } else { site.reserve };
-                let known = site.near(0).len() - usize::from(unknown);
+                let known = site.near(0).len() - usize::from(site.reserve);
                 let mut balancer = Balancer::new(site.policy, (0..known).map(|_| 1));
-                for nth in (0..known).rev().take((site.spare - unknown).into()) {
+                for nth in (0..known).rev().take((site.spare - site.reserve).into()) {
                     balancer.checked(nth, false, AT_ONCE);
                 }
                 Role::Service(balancer.clone(), Added(vec![balancer; usize::from(site.spread) - 1]))
@@ -352,13 +351,17 @@ impl System {
         machines.start..machines.end - if is_extended { 0 } else { plan.site(part).reserve }
     }
 
-    /// The balancer of a service's machine, and the machine's number there.
+    /// The balancer of a service's machine, and the machine's number there. No balancer knows an unused reserve.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn balancer(&mut self, plan: &Plan, machine: MachineId) -> Option<(&mut Balancer, usize)> {
         let (part, region) = (plan.owner(machine), plan.region(machine));
+        let nth = machine - plan.site(part).near(region).start;
+        if plan.site(part).reserve > 0 && nth >= self.known_machines(plan, part) {
+            return None;
+        }
         let Role::Service(first, others) = &mut self.roles[usize::from(part)] else { return None };
         let other = usize::from(region).checked_sub(1).and_then(|at| others.0.get_mut(at));
-        Some((other.unwrap_or(first), usize::from(machine - plan.site(part).near(region).start)))
+        Some((other.unwrap_or(first), nth.into()))
     }
 
     /// Whether a failover, a restart or the end of a partition is still to come.
