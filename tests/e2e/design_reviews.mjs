@@ -6,7 +6,6 @@ import { fileURLToPath } from "node:url";
 
 import { linkTo } from "./support/board.mjs";
 import { launch, open } from "./support/chromium.mjs";
-import { openLab } from "./support/lab.mjs";
 
 const DESIGNS = fileURLToPath(new URL("../../crates/libs/design_review/benches/designs/", import.meta.url));
 
@@ -18,7 +17,7 @@ async function review() {
     while (!isThere() && !find(".review-progress[hidden]")) await new Promise((resolve) => setTimeout(resolve, 20));
     return (performance.now() - begun) / 1000;
   };
-  find(".board-main > .go").click();
+  find("#own-review").click();
   const first = await secondsUntil(() => find(".review-finding"));
   const all = await secondsUntil(() => find(".review progress")?.value >= 50);
   find(".review-finding > button")?.click();
@@ -42,8 +41,8 @@ const usual = readdirSync(DESIGNS).filter((name) => name.endsWith(".toml"));
 for (const path of named.length > 0 ? named : usual.map((name) => DESIGNS + name)) {
   const browser = await launch();
   const { page } = await open(browser, { everyFrame: true });
-  await openLab(page, process.env.FAULTLINE_URL, linkTo(readFileSync(path)), "whiteboard");
-  await page.locator(".board-main").waitFor();
+  await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(readFileSync(path))}`);
+  await page.locator("#own-review").waitFor();
   console.log(`${basename(path)}: ${(await page.evaluate(review)).join(", ")}, peak memory ${await peakMemory(browser)}`);
   await browser.close();
 }

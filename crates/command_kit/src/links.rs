@@ -1,16 +1,19 @@
 //! Links that a person can click. JSON and CSV have a link from its `#` on, which fits every host.
 
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
-use std::sync::OnceLock;
+use std::sync::{Once, OnceLock};
 
 use clap::Args;
 
-use crate::output::print;
+use crate::output::{note, print};
 
 /// Where `faultline serve` listens by default.
 pub const LISTEN: &str = "127.0.0.1:3000";
 /// The variable that changes it.
 pub const LISTEN_VARIABLE: &str = "FAULTLINE_LISTEN";
+
+/// The beginning of a link to the board.
+pub const BOARD: &str = "#/board?";
 
 static BASE: OnceLock<String> = OnceLock::new();
 static DEFAULT_BASE: OnceLock<String> = OnceLock::new();
@@ -85,7 +88,23 @@ fn served_url() -> String {
 
 fn linked(text: &str, base: &str) -> String {
     let words = text.split_inclusive(char::is_whitespace);
-    words.flat_map(|word| [if word.starts_with("#/lab/") { base } else { "" }, word]).collect()
+    let is_link = |word: &str| word.starts_with("#/lab/") || word.starts_with(BOARD);
+    words.flat_map(|word| [if is_link(word) { base } else { "" }, word]).collect()
+}
+
+/// The design and the seed of a link to the board, as a link of the lab `whiteboard` has them.
+pub fn design_on_board(given: &str) -> Option<String> {
+    static NOTED: Once = Once::new();
+    let query = kernel::link::unstuck(given.trim().split_once(BOARD)?.1);
+    let has = |key| query.split('&').any(|part| part.starts_with(key));
+    if has("review=") || has("live=") {
+        NOTED.call_once(|| {
+            note("Only the design of this link is used. To see its finding or its live changes, open it in a browser.");
+        });
+    }
+    let kept =
+        query.split('&').filter(|part| part.starts_with("design=") || part.starts_with("seed="));
+    has("design=").then(|| Vec::from_iter(kept).join("&"))
 }
 
 #[cfg(test)]
@@ -98,6 +117,14 @@ mod tests {
         let text = linked("#/lab/cdn\n  http://b.test/#/lab/cdn\n", &base);
         assert_eq!(text, "https://a.test/labs/#/lab/cdn\n  http://b.test/#/lab/cdn\n");
         assert!(parse_base("a.test").is_err());
+    }
+
+    #[test]
+    fn a_link_to_the_board_gives_its_design() {
+        let link = linked("#/board?design=AB&review&seed=2&original=CD", "https://a.test/");
+        assert!(link.starts_with("https://a.test/#"));
+        assert_eq!(design_on_board(&link).unwrap(), "design=AB&seed=2");
+        assert_eq!(design_on_board("#/board?review"), None);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use clap::error::{ContextKind, ContextValue};
 
+use crate::links::BOARD;
 use crate::output::{BadInput, bad_input};
 use crate::program::Program;
 
@@ -20,7 +21,7 @@ pub enum Input {
 impl Input {
     pub fn of(given: &Path) -> Option<Input> {
         let given = given.to_string_lossy().to_lowercase();
-        if given.contains("#/lab/") {
+        if given.contains("#/lab/") || given.contains(BOARD) {
             return Some(Input::Link);
         }
         match given.trim_end_matches(".gz").rsplit_once('.')?.1 {

@@ -83,7 +83,7 @@ fn the_workflow_fails_a_pull_request_only_for_what_it_adds() {
         assert_eq!(done.status.code(), Some(code), "{done:?}");
         let report = std::fs::read_to_string(summary).unwrap();
         assert!(
-            report.contains(words) && report.contains("```mermaid") && !report.contains("#/lab/"),
+            report.contains(words) && report.contains("```mermaid") && !report.contains("#/"),
             "{report}"
         );
     }

@@ -13,7 +13,6 @@ use serde::Deserialize;
 
 use super::INCOMPLETE;
 use super::tool::{Texts, Watch};
-use crate::link::link;
 use crate::review::{self, links, text};
 use crate::{file, judge};
 
@@ -31,7 +30,7 @@ pub struct Judge {
 }
 
 /// Find where a design breaks: data loss, retry storms, cascading failures, single points of failure and overload. It
-/// needs no faults or SLOs. Returns ranked findings with tested fixes, links that play them, and the capacity. Every
+/// needs no faults or SLOs. Returns ranked findings with tested fixes, links that open them, and the capacity. Every
 /// request is simulated, so a heavy design gets the findings so far, marked as incomplete.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -84,12 +83,13 @@ pub fn review(Review { design, fix }: Review, watch: Watch<'_>) -> Texts {
             "pass the returned design again"
         };
         let notice = notice(fixed.report.is_done, "review FILE --fix", next);
-        let (fixes, link) = (text::fixes(&fixed, FINDINGS_MAX), link(&fixed.text, 1, None)?);
+        let (fixes, link) =
+            (text::fixes(&fixed, FINDINGS_MAX), links::fixed(&fixed.text, &file.text));
         return Ok(vec![format!("{notice}{fixes}\n{}\n", with_base(&link)), fixed.text]);
     }
     let report = review::review(&file, None, Scope::FindingsAndFixes, watch)?;
     let shown = &report.findings[..report.findings.len().min(FINDINGS_MAX)];
-    let links = with_base(&links::list(&file.text, shown, LINK_BYTES)?);
+    let links = with_base(&links::list(&file.text, shown, LINK_BYTES));
     let notice = notice(report.is_done, "review FILE", "review fewer flows at a time");
     Ok(vec![notice + &text::report("", &report, FINDINGS_MAX, true) + &links])
 }

@@ -1,11 +1,13 @@
 //! A review as a program reads it. `docs/cli.md` lists the keys.
 
-use design_review::{Bottleneck, Capacity, Finding, Fix, Report, Survived};
+use design_review::{Bottleneck, Capacity, Finding, Fix, Report, Survived, Target};
 use serde_json::{Value, json};
 
 use super::links;
 
-pub fn report(title: &str, report: &Report) -> Value {
+pub fn report(title: &str, design: &str, report: &Report) -> Value {
+    let finding = |found| finding(design, found);
+    let set_aside = |status| Value::from_iter(report.with_status(status).into_iter().map(finding));
     json!({
         "title": title,
         "capacity": report.capacity.as_ref().map(capacity),
@@ -13,21 +15,17 @@ pub fn report(title: &str, report: &Report) -> Value {
         "survived": Value::from_iter(report.survived.iter().map(Survived::words)),
         "not_tried": report.not_tried,
         "unfinished": report.unfinished,
-        "accepted": set_aside(report, "accepted"),
+        "accepted": set_aside("accepted"),
         "unmatched_acceptances": report.unmatched,
         "warnings": report.warnings(),
         "baseline": report.comparison.as_ref().map(|earlier| json!({
             "fixed": Value::from_iter(earlier.fixed.iter().map(mention)),
-            "unchanged": set_aside(report, "unchanged"),
+            "unchanged": set_aside("unchanged"),
             "capacity": earlier.capacity.as_ref().map(capacity),
             "cost": { "before": earlier.costs[0], "after": earlier.costs[1] },
             "complete": earlier.is_complete,
         })),
     })
-}
-
-fn set_aside(report: &Report, status: &str) -> Value {
-    report.with_status(status).into_iter().map(finding).collect()
 }
 
 fn mention(Finding { key, kind, part, title, .. }: &Finding) -> Value {
@@ -46,7 +44,7 @@ fn bottleneck(Bottleneck { factor, part, resource }: &Bottleneck) -> Value {
     json!({ "factor": factor, "part": part, "resource": resource.label() })
 }
 
-fn finding(finding: &Finding) -> Value {
+fn finding(design: &str, finding: &Finding) -> Value {
     json!({
         "id": finding.key,
         "status": finding.standing.key(),
@@ -58,6 +56,7 @@ fn finding(finding: &Finding) -> Value {
         "why": finding.why,
         "needs_silent_host": finding.needs_silent_host,
         "link": links::playing(&finding.failing, &finding.playback),
+        "review_link": links::opening(design, Some(Target::of(finding, false))),
         "failing": finding.failing,
         "fixed": finding.fix.found().map(|fix| &fix.fixed),
         "fix": finding.fix.found().map(fix),

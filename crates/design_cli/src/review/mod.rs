@@ -27,7 +27,7 @@ const INCOMPLETE: u8 = 2;
 /// The design needs no faults and no SLOs. The review kills, slows and stalls its components, sends
 /// surges, model-checks its writes, and judges any SLOs that it has.
 /// It prints the findings, the worst first, and the capacity.
-/// Each finding has a link that plays it. The same design always gets the same review.
+/// Each finding has a link that opens it. The same design always gets the same review.
 ///
 /// Every request is simulated, on all cores. So a very heavy design takes minutes.
 ///
@@ -115,8 +115,11 @@ impl Review {
             (0, _) => (INCOMPLETE, "incomplete"),
             _ => (1, "FAILED"),
         };
-        let json =
-            if self.json { json::report(&file::read(&file)?.title, &report) } else { json!({}) };
+        let json = if self.json {
+            json::report(&file::read(&file)?.title, &file.text, &report)
+        } else {
+            json!({})
+        };
         Ok(Outcome { code, word, text, json })
     }
 
@@ -139,7 +142,7 @@ impl Review {
             return Ok(String::new());
         }
         if !self.markdown {
-            let links = links::list(&file.text, &report.findings, usize::MAX)?;
+            let links = links::list(&file.text, &report.findings, usize::MAX);
             return Ok(
                 text::report(&design.title, report, usize::MAX, self.survived) + &with_base(&links)
             );
@@ -150,9 +153,8 @@ impl Review {
                 if design.title.is_empty() { name } else { format!("{} ({name})", design.title) };
         }
         // Without a base, a link would lead to the page of the comment.
-        let link = |design: &str, playback: &_| {
-            links::playing(design, playback)
-                .map(|link| with_base(&link))
+        let link = |target| {
+            Some(with_base(&links::opening(&file.text, Some(target))))
                 .filter(|link| !link.starts_with('#'))
                 .unwrap_or_default()
         };

@@ -1,13 +1,24 @@
 //! What one design has and another has not, in a few words. *Compare* writes them above each picture.
 
-use crate::schema::{Design, Endpoint, Part, Product, Step};
+use crate::schema::{Design, Endpoint, Flow, Part, Product, Step};
 use crate::values::{setting_text, share_text, size_text, time_text};
+use kernel::{Span, decimal};
 
 /// The most differences that are named.
 const NAMED_MAX: usize = 4;
 
 /// The differences as `own` has them, with ` · ` between them.
 pub fn differences(own: &Design, other: &Design) -> String {
+    let mut words = each(own, other);
+    if words.len() > NAMED_MAX + 1 {
+        let more = words.split_off(NAMED_MAX).len();
+        words.push(format!("{more} more differences"));
+    }
+    words.join(" · ")
+}
+
+/// All differences as `own` has them.
+pub fn each(own: &Design, other: &Design) -> Vec<String> {
     let title = (own.title != other.title && !own.title.is_empty()).then(|| own.title.clone());
     let mut words = Vec::from_iter(title);
     words.extend(own.endpoints.iter().filter_map(|endpoint| of_endpoint(endpoint, other)));
@@ -18,11 +29,7 @@ pub fn differences(own: &Design, other: &Design) -> String {
     let missing = other.endpoints.iter().filter(|it| own.endpoint(&it.address).is_none());
     let missing = missing.filter(|it| own.part(&it.address.service).is_some());
     words.extend(missing.map(|endpoint| format!("without {}", endpoint.address)));
-    if words.len() > NAMED_MAX + 1 {
-        let more = words.split_off(NAMED_MAX).len();
-        words.push(format!("{more} more differences"));
-    }
-    words.join(" · ")
+    words
 }
 
 /// The differences of the flows, the data and the run.
@@ -41,6 +48,11 @@ fn of_world(own: &Design, other: &Design) -> Vec<String> {
             );
             flow.via.clone_from(&theirs.via);
         }
+        for (own, theirs) in client_settings(flow).iter().zip(client_settings(theirs)) {
+            words.extend((*own != theirs).then(|| [&flow.name, ": ", own].concat()));
+        }
+        (flow.rate, flow.timeout, flow.retries) = (theirs.rate, theirs.timeout, theirs.retries);
+        (flow.backoff, flow.backoff_cap) = (theirs.backoff, theirs.backoff_cap);
         if flow.has_deadline != theirs.has_deadline {
             words.push(format!("{}: deadline = {}", flow.name, flow.has_deadline));
             flow.has_deadline = theirs.has_deadline;
@@ -96,6 +108,24 @@ fn of_world(own: &Design, other: &Design) -> Vec<String> {
     words
 }
 
+fn client_settings(flow: &Flow) -> [String; 4] {
+    [
+        ["rate = ", &decimal::plain(flow.rate)].concat(),
+        ["timeout = ", &time_text(flow.timeout)].concat(),
+        format!("retries = {}", flow.retries),
+        backoff(flow.backoff, flow.backoff_cap),
+    ]
+}
+
+fn backoff(base: Option<Span>, cap: Option<Span>) -> String {
+    let times = Vec::from_iter(base.into_iter().chain(cap).map(time_text));
+    if times.is_empty() {
+        "no backoff".to_owned()
+    } else {
+        ["backoff = ", &times.join(" to ")].concat()
+    }
+}
+
 /// The name of a region. Without one, it is the first.
 fn region<'a>(design: &'a Design, name: Option<&'a str>) -> &'a str {
     name.or(design.run.regions.first().map(String::as_str)).unwrap_or("the only region")
@@ -131,12 +161,7 @@ fn of_part(own: &Part, design: &Design, other: &Design) -> Option<String> {
         words.extend(subscribers.map(|address| format!("{word} the subscriber {address}")));
     }
     if (own.backoff, own.backoff_cap) != (theirs.backoff, theirs.backoff_cap) {
-        let times = Vec::from_iter(own.backoff.into_iter().chain(own.backoff_cap).map(time_text));
-        words.push(if times.is_empty() {
-            "no backoff".to_owned()
-        } else {
-            ["backoff = ", &times.join(" to ")].concat()
-        });
+        words.push(backoff(own.backoff, own.backoff_cap));
     }
     if own.probe != theirs.probe {
         words.push(if own.probe.is_some() { "its own probe" } else { "no probe" }.to_owned());
@@ -201,7 +226,10 @@ mod tests {
             both_ways(&[("\"work 4ms\", \"write", "\"write")]),
             ["api.create: without “work 4ms”", "api.create: “work 4ms”"]
         );
-        assert_eq!(both_ways(&[("rate = 10,", "rate = 20,")]), ["other flows", "other flows"]);
+        assert_eq!(
+            both_ways(&[("rate = 10,", "rate = 20,")]),
+            ["create: rate = 20", "create: rate = 10"]
+        );
     }
 
     #[test]

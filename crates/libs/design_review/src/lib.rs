@@ -11,6 +11,7 @@
 //! | --- | --- |
 //! | `standing` | whether a finding fails, and when it is worse than before |
 //! | `report` | the result, in words and figures |
+//! | `address` | the link to a review or a finding |
 //! | `markdown` | a report for a pull request |
 //! | `trial` | one run or search, and what is observed in it |
 //! | `schedule` | lets the modules below await trials, and runs none twice |
@@ -33,6 +34,7 @@
 
 #![doc(hidden)]
 
+mod address;
 pub mod baseline;
 pub mod capacity;
 pub mod experiments;
@@ -58,6 +60,7 @@ pub mod trial;
 pub mod wiring;
 pub mod wording;
 
+pub use address::{Address, Target};
 pub use markdown::COMMENT_MAX;
 pub use progress::Scope;
 pub use report::*;

@@ -1,6 +1,7 @@
 //! A report as Markdown, for a pull request. What a user wrote stays text.
 
-use crate::report::{CAVEAT, Finding, Fix, Fixing, Playback, Report, Survived};
+use crate::address::Target;
+use crate::report::{CAVEAT, Finding, Fix, Fixing, Report, Survived};
 use design::Design;
 use design::export::{destination, diagram, escape};
 
@@ -10,7 +11,7 @@ pub const COMMENT_MAX: usize = 65_536;
 const SHORTENED: &str =
     "*This report is shortened to fit a comment. The review in a terminal has all of it.*";
 
-type Link<'a> = &'a dyn Fn(&str, &Playback) -> String;
+type Link<'a> = &'a dyn Fn(Target) -> String;
 
 /// How much a report shows.
 #[derive(Clone, Copy)]
@@ -36,7 +37,7 @@ impl Extent {
 }
 
 impl Report {
-    /// The report on a design, in at most so many bytes. `link` gives the address that plays a design file, or an empty text.
+    /// The report on a design, in at most so many bytes. `link` gives the address that opens a finding, or an empty text.
     pub fn markdown(&self, design: &Design, link: Link<'_>, bytes_max: usize) -> String {
         let all = self.findings.len();
         let mut extent = Extent { linked: all, explained: all, has_table: true, has_diagram: true };
@@ -82,7 +83,7 @@ impl Report {
             if number <= extent.explained {
                 blocks.extend(finding_blocks(
                     finding,
-                    if number <= extent.linked { link } else { &|_, _| String::new() },
+                    if number <= extent.linked { link } else { &|_| String::new() },
                 ));
             }
         }
@@ -128,8 +129,8 @@ fn titles(findings: &mut dyn Iterator<Item = &Finding>) -> String {
 }
 
 fn finding_blocks(finding: &Finding, link: Link<'_>) -> Vec<String> {
-    let Finding { label, harm, why, also, failing, playback, .. } = finding;
-    let watch = anchor("Watch it fail", &link(failing, playback));
+    let Finding { label, harm, why, also, .. } = finding;
+    let watch = anchor("Watch it fail", &link(Target::of(finding, false)));
     let mut blocks = vec![format!("**{label}: {}.** {}{watch}", escape(harm), escape(why))];
     blocks.push(if finding.members.is_empty() {
         identity(finding)
@@ -143,16 +144,13 @@ fn finding_blocks(finding: &Finding, link: Link<'_>) -> Vec<String> {
         Fixing::NotAsked => {}
         Fixing::Searching => blocks.push("The search for a fix is not finished.".to_owned()),
         Fixing::NotFound(why) => blocks.push(escape(why)),
-        Fixing::Found(fix) => blocks.extend(fix_blocks(fix, link)),
+        Fixing::Found(fix) => blocks.extend(fix_blocks(fix, &link(Target::of(finding, true)))),
     }
     blocks
 }
 
-fn fix_blocks(fix: &Fix, link: Link<'_>) -> Vec<String> {
-    let watch = match fix.playback {
-        Playback::Run { .. } => anchor("Watch it with the fix", &link(&fix.fixed, &fix.playback)),
-        Playback::Counterexample { .. } => String::new(),
-    };
+fn fix_blocks(fix: &Fix, link: &str) -> Vec<String> {
+    let watch = anchor("Watch it with the fix", link);
     let mut blocks = vec![
         format!("**Fix: {}.** {}{watch}", escape(&fix.name), escape(&fix.effect())),
         Vec::from_iter(fix.changes.iter().map(|change| {
@@ -248,7 +246,7 @@ mod tests {
         let name = "<b>[a](b)\n# @all";
         let page = report(name).markdown(
             &Design { title: name.to_owned(), ..Design::default() },
-            &|_, _| String::new(),
+            &|_| String::new(),
             usize::MAX,
         );
         let rest = page.replace(r"\<b\>\[a\](b) \# \@all", "");
@@ -259,7 +257,7 @@ mod tests {
     fn a_finding_and_its_fix_have_their_own_links() {
         let page = report("db").markdown(
             &Design::default(),
-            &|design, _| format!("/{design}>"),
+            &|target| if target.with_fix { "/fixed>" } else { "/failing>" }.to_owned(),
             usize::MAX,
         );
         assert!(page.contains("[Watch it fail](</failing%3E>)"), "{page}");
@@ -271,7 +269,7 @@ mod tests {
         let open = Finding { standing: crate::Standing::Open, ..report("db").findings.remove(1) };
         let report = Report { findings: vec![open; 30], ..report("db") };
         let shown = [1_000_000, super::COMMENT_MAX, 1_000, 200].map(|bytes| {
-            let page = report.markdown(&Design::default(), &|_, _| "é".repeat(2_000), bytes);
+            let page = report.markdown(&Design::default(), &|_| "é".repeat(2_000), bytes);
             assert!(page.len() <= bytes);
             ["Watch it fail", "Fix:", "```mermaid", "### 30. db", "shortened"]
                 .map(|words| page.matches(words).count())
@@ -284,7 +282,7 @@ mod tests {
         for is_done in [false, true] {
             let page = Report { is_done, ..Report::default() }.markdown(
                 &Design::default(),
-                &|_, _| String::new(),
+                &|_| String::new(),
                 usize::MAX,
             );
             assert_eq!(page.contains("not finished"), !is_done);

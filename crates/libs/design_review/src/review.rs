@@ -10,7 +10,7 @@ use crate::own_slos::{self, OwnSlos};
 use crate::progress::{Progress, Scope, Search, Subject};
 use crate::repair::{Failure, Problem, Repair};
 use crate::report::{Fix, Fixing, Report};
-use crate::schedule::{Task, Trials, join};
+use crate::schedule::{Recall, Task, Trials, join};
 use crate::survey::{self, Outcome};
 use crate::symptom::{Cause, Symptom};
 use crate::triage::{Earlier, Triage};
@@ -56,6 +56,16 @@ impl Review {
         rules: Rules,
     ) -> Result<Review, String> {
         Review::with_trials(text, scope, rules, Trials::default(), earlier.map(Rc::new))
+    }
+
+    /// Begins a review that hands out no trial whose observation `recall` has.
+    pub fn recalling(
+        recall: Recall,
+        text: &str,
+        scope: Scope,
+        rules: Rules,
+    ) -> Result<Review, String> {
+        Review::with_trials(text, scope, rules, Trials::recalling(recall), None)
     }
 
     /// Begins another review, which repeats no trial of this one. After a fix, most have been run.
@@ -122,7 +132,7 @@ impl Review {
         self.poll();
     }
 
-    /// Looks for the fix of this finding before the others.
+    /// Looks first for the fix of the finding with this `id`, or for the finding that has it as its `key`.
     pub fn prefer(&mut self, id: &str) {
         id.clone_into(&mut self.preferred);
     }
@@ -157,8 +167,8 @@ impl Shared {
         }
         let verdict = async {
             if own_slos::has_any(&self.design) {
-                let own =
-                    OwnSlos::judge(&self.trials, &self.design, (self.rules)(&self.design)).await;
+                let trials = self.trials.likely_to_find(&["slo"], "");
+                let own = OwnSlos::judge(&trials, &self.design, (self.rules)(&self.design)).await;
                 self.progress.borrow_mut().own_slos = Some(own);
             }
         };

@@ -13,18 +13,49 @@ use std::task::Poll;
 
 pub type Task<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
 
+/// Gives the observation of a trial that was run before.
+pub type Recall = Rc<dyn Fn(&Trial) -> Option<Observation>>;
+
+/// A design without what no trial depends on.
+pub fn essence(design: &Design) -> Design {
+    let (title, places, notes, accepted) = Default::default();
+    Design { title, places, notes, accepted, ..design.clone() }
+}
+
 /// A handle on all trials of a review.
 #[derive(Clone, Default)]
 pub struct Trials {
     ledger: Rc<RefCell<Ledger>>,
-    /// The id of the finding for which this handle asks.
-    owner: Rc<str>,
+    purpose: Rc<Purpose>,
+    recall: Option<Recall>,
+}
+
+/// What a handle asks for. It decides only the order of trials.
+#[derive(Default)]
+enum Purpose {
+    #[default]
+    Other,
+    /// The first words and the last word of the users' ids that an experiment is likely to find.
+    Finding(&'static [&'static str], String),
+    /// The id of the finding to fix.
+    Fix(String),
+}
+
+impl Purpose {
+    fn rank(&self, preferred: &str) -> u8 {
+        let (cause, subject) = preferred.split_once(' ').unwrap_or((preferred, ""));
+        match self {
+            Purpose::Finding(causes, own) if causes.contains(&cause) => u8::from(own != subject),
+            Purpose::Finding(..) | Purpose::Other => 2,
+            Purpose::Fix(id) => 3 + u8::from(id != preferred),
+        }
+    }
 }
 
 #[derive(Default)]
 struct Ledger {
     entries: Vec<Entry>,
-    wanted: Vec<(usize, Rc<str>)>,
+    wanted: Vec<(usize, Rc<Purpose>)>,
 }
 
 struct Entry {
@@ -36,8 +67,16 @@ struct Entry {
 }
 
 impl Trials {
+    pub fn recalling(recall: Recall) -> Trials {
+        Trials { recall: Some(recall), ..Trials::default() }
+    }
+
     pub fn for_finding(&self, id: &str) -> Trials {
-        Trials { ledger: self.ledger.clone(), owner: id.into() }
+        Trials { purpose: Rc::new(Purpose::Fix(id.to_owned())), ..self.clone() }
+    }
+
+    pub fn likely_to_find(&self, causes: &'static [&'static str], subject: &str) -> Trials {
+        Trials { purpose: Rc::new(Purpose::Finding(causes, subject.to_owned())), ..self.clone() }
     }
 
     pub fn run(
@@ -50,13 +89,17 @@ impl Trials {
     }
 
     pub fn observe(&self, design: &Design, method: Method) -> Task<'_, Rc<Observation>> {
-        let (trial, entries) =
-            (Trial { method, text: design.write() }, &mut self.ledger.borrow_mut().entries);
+        let (trial, entries) = (
+            Trial { method, text: essence(design).write() },
+            &mut self.ledger.borrow_mut().entries,
+        );
         let id = entries.iter().position(|entry| entry.trial == trial).unwrap_or(entries.len());
         match entries.get_mut(id) {
             Some(entry) => entry.is_used = true,
             None => {
-                entries.push(Entry { trial, is_started: false, is_used: true, observation: None })
+                let observation =
+                    self.recall.as_ref().and_then(|recall| recall(&trial)).map(Rc::new);
+                entries.push(Entry { trial, is_started: false, is_used: true, observation })
             }
         }
         Box::pin(poll_fn(move |_| {
@@ -64,17 +107,16 @@ impl Trials {
             if let Some(observation) = &ledger.entries[id].observation {
                 return Poll::Ready(observation.clone());
             }
-            ledger.wanted.push((id, self.owner.clone()));
+            ledger.wanted.push((id, self.purpose.clone()));
             Poll::Pending
         }))
     }
 
-    /// Hands out the first trial that waits. Fixes come last, and among them that of the `preferred` finding first.
+    /// Hands out the first trial that waits. Fixes come last. Among experiments and fixes, those of `preferred` come first.
     pub fn start_next(&self, preferred: &str) -> Option<Trial> {
         let Ledger { entries, wanted } = &mut *self.ledger.borrow_mut();
         let waiting = wanted.iter().filter(|(id, _)| !entries[*id].is_started);
-        let (id, _) =
-            waiting.min_by_key(|(_, owner)| (!owner.is_empty(), **owner != *preferred))?;
+        let (id, _) = waiting.min_by_key(|(_, purpose)| purpose.rank(preferred))?;
         entries[*id].is_started = true;
         Some(entries[*id].trial.clone())
     }
@@ -100,7 +142,7 @@ impl Trials {
             .retain_mut(|entry| std::mem::take(&mut entry.is_used) && entry.observation.is_some());
         Trials {
             ledger: Rc::new(RefCell::new(Ledger { entries, wanted: Vec::new() })),
-            owner: Rc::default(),
+            ..self.clone()
         }
     }
 }

@@ -115,10 +115,6 @@ fn is_same_outage(old: &Finding, own: &Finding) -> bool {
         && (old.kind, &old.part) == (own.kind, &own.part)
 }
 
-fn accepts(acceptance: &Acceptance, finding: &Finding) -> bool {
-    acceptance.id.to_lowercase().split_whitespace().eq(finding.key.to_lowercase().split(' '))
-}
-
 /// Whether a finding is an earlier one. `keys` are those of all of today's findings.
 fn continues(earlier: &[Finding], old: &Finding, own: &Finding, keys: &[String]) -> bool {
     let have_no_partner =
@@ -166,7 +162,7 @@ impl Triage {
 
     pub fn standing(&self, finding: &Finding, keys: &[String]) -> Standing {
         if let Some(acceptance) =
-            self.accepted.iter().find(|acceptance| accepts(acceptance, finding))
+            self.accepted.iter().find(|acceptance| finding.has_key(&acceptance.id))
         {
             return Standing::Accepted(acceptance.reason.clone());
         }
@@ -191,7 +187,7 @@ impl Triage {
         let unmatched = self
             .accepted
             .iter()
-            .filter(|acceptance| is_gone(&|finding| accepts(acceptance, finding)));
+            .filter(|acceptance| is_gone(&|finding| finding.has_key(&acceptance.id)));
         let comparison = self.earlier.as_ref().map(|earlier| {
             let mut comparison = earlier.clone();
             comparison

@@ -2,12 +2,16 @@
 
 use std::path::Path;
 
+use command_kit::links::design_on_board;
 use command_kit::output::bad_input;
 use command_kit::recipe::DataFile;
 use lab_kit::Entry;
 
 /// The lab's slug and the link's own text, of an address or a part of one.
 pub fn address(given: &str, lab: Option<&str>) -> anyhow::Result<(String, String)> {
+    if let Some(text) = design_on_board(given) {
+        return Ok(("whiteboard".to_owned(), text));
+    }
     let in_lab = || {
         let query = given.rsplit('#').next()?.trim().trim_start_matches(['/', '?']);
         labs::marking::split(&["lab/", lab?, "?", query].concat())

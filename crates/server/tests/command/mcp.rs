@@ -65,7 +65,8 @@ impl Session {
         let texts = self.call(tool, arguments, false).await;
         let (text, link) = (&texts[0], texts[0].split_whitespace().last().unwrap());
         assert!(text.len() < 24_000 && text.contains(words), "{text}");
-        assert!(link.starts_with("https://a.test/#/lab/"), "{text}");
+        let page = if tool == "review" { "board?design=" } else { "lab/" };
+        assert!(link.starts_with(&format!("https://a.test/#/{page}")), "{text}");
         assert_eq!(faultline(&["replay", link], b"").code, Some(0), "{link}");
         texts
     }

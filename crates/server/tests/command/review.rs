@@ -61,6 +61,14 @@ fn a_finding_has_the_promised_keys_and_opens_before_its_fault() {
     let link = finding["link"].as_str().unwrap();
     assert!(finding["failing"].as_str().unwrap().contains("kill api at 5s"), "{finding}");
     assert!(link.contains(".4000000&"), "{link}");
+    let link = finding["review_link"].as_str().unwrap();
+    assert!(link.starts_with("#/board?design=") && link.ends_with("&review=single-point.api"));
+    let replayed = faultline(&["replay", link], b"");
+    assert!(
+        replayed.code == Some(0) && replayed.err.contains("Only the design"),
+        "{}",
+        replayed.err
+    );
 
     for (format, title) in
         [(&[][..], "Café <b>\n"), (&["--markdown"], r"## Design review: Café \<b\>")]

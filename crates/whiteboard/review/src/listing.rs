@@ -1,7 +1,10 @@
 //! A report as the column lists it: the order of its findings, and how far it can be trusted.
 
-use design_review::{Finding, Fixing, Report};
+use design_review::{Finding, Fixing, Report, Standing, Target};
 use kernel::Tone;
+
+/// The most characters that are shown of the id in an address.
+const KEY_MAX: usize = 80;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Phase {
@@ -19,6 +22,8 @@ pub struct Listing {
     pub phase: Phase,
     /// Whether the design has changed since.
     pub is_stale: bool,
+    /// The finding that is open, or that opens once it is found.
+    pub target: Option<Target>,
     /// The id of the open finding.
     open: Option<String>,
     /// The ids of the rows down to the open one. They keep their places, so nothing moves under the hand.
@@ -31,6 +36,55 @@ impl Listing {
             self.phase = Phase::Done;
         }
         self.report = report;
+        self.resolve();
+    }
+
+    /// Opens the finding of an address, now or once it is found.
+    pub fn seek(&mut self, target: Option<Target>) {
+        if target != self.target {
+            (self.target, self.open, self.held) = (target, None, Vec::new());
+            self.resolve();
+        }
+    }
+
+    /// Follows the target into a group, and the open finding to the key that a worse run has given it.
+    fn resolve(&mut self) {
+        let Some(target) = &self.target else { return };
+        if let Some(entry) = self.report.findings.iter().find(|entry| target.is_in(entry)) {
+            let earlier = self.open.replace(entry.id.clone());
+            if earlier != self.open && self.held.pop().is_some() && !self.held.contains(&entry.id) {
+                self.held.push(entry.id.clone());
+            }
+        } else if let Some(open) = self.open() {
+            self.target = Some(Target::of(open, target.with_fix));
+        }
+    }
+
+    /// What the review should work on first.
+    pub fn preferred(&self) -> &str {
+        self.open.as_deref().or(self.target.as_ref().map(|target| &*target.key)).unwrap_or_default()
+    }
+
+    /// Why the finding of the address is not open.
+    pub fn absence(&self) -> Option<String> {
+        let key = &self.target.as_ref().filter(|_| self.open().is_none() && !self.is_stale)?.key;
+        let aside = self.report.set_aside.iter().find(|finding| finding.has_key(key));
+        let key = String::from_iter(key.chars().take(KEY_MAX));
+        Some(match (aside, &self.phase) {
+            (Some(Finding { title, standing: Standing::Accepted(reason), .. }), _) => {
+                format!("The finding “{title}” is accepted. Reason: {reason}")
+            }
+            (Some(Finding { title, .. }), _) => {
+                format!("{title}. That may be their purpose, so it is only a warning here.")
+            }
+            (None, Phase::Running) => {
+                format!("Looking for the finding “{key}”. It opens when an experiment shows it.")
+            }
+            (None, Phase::Done) if self.report.is_complete => format!(
+                "This design has no finding “{key}”. It may be fixed, or the link may be wrong."
+            ),
+            (None, _) => format!("The review ended before it found “{key}”."),
+        })
     }
 
     /// Ends a review that still runs.
@@ -54,6 +108,7 @@ impl Listing {
     /// Opens a finding, or closes the open one.
     pub fn toggle(&mut self, id: &str) {
         self.open = (self.open.as_deref() != Some(id)).then(|| id.to_owned());
+        self.target = self.open().map(|finding| Target::of(finding, false));
         let mut ids = Vec::from_iter(self.rows().iter().map(|finding| finding.id.clone()));
         let place = ids.iter().position(|id| Some(id) == self.open.as_ref());
         ids.truncate(place.map_or(0, |place| place + 1));

@@ -306,6 +306,11 @@ impl Finding {
         if self.members.is_empty() { std::slice::from_ref(self) } else { &self.members }
     }
 
+    /// Whether an id that a user wrote is its own.
+    pub fn has_key(&self, id: &str) -> bool {
+        id.to_lowercase().split_whitespace().eq(self.key.to_lowercase().split(' '))
+    }
+
     /// “New”, “Worse: …”, the reason of its acceptance, or nothing.
     pub fn status(&self) -> Option<String> {
         match &self.standing {

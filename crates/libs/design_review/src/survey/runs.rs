@@ -38,10 +38,25 @@ pub async fn own_load(trials: &Trials, baseline: &Baseline) -> Outcome {
 
 /// Model checking and each fault, for a design that serves its own load.
 pub fn tasks<'a>(trials: &'a Trials, baseline: &'a Baseline) -> Vec<Task<'a, Outcome>> {
-    let runs = experiments::all(baseline)
-        .into_iter()
-        .map(|experiment| Box::pin(run(trials, baseline, experiment)) as Task<'a, Outcome>);
+    let runs = experiments::all(baseline).into_iter().map(|experiment| {
+        let subject = experiment.runaway().or(experiment.part()).unwrap_or_default();
+        let trials = trials.likely_to_find(usual_causes(&experiment), subject);
+        Box::pin(async move { run(&trials, baseline, experiment).await }) as Task<'a, Outcome>
+    });
     model_checking(trials, baseline).into_iter().chain(runs).collect()
+}
+
+/// The first words of the ids that an experiment tends to find. Harm to data needs none: model checking runs first.
+fn usual_causes(experiment: &Experiment) -> &'static [&'static str] {
+    match experiment.demand {
+        _ if experiment.celebrity.is_some() => &["fan-out"],
+        _ if experiment.runaway().is_some() => &["noisy-neighbour"],
+        _ if experiment.is_freeze() => &["frozen-instance"],
+        Demand::Redundancy => &["single-point", "one-region", "sync-replica", "few-attempts"],
+        Demand::Isolation => &["no-timeout", "cascade", "shared-fallback", "health-check"],
+        Demand::Goodput | Demand::Nothing => &["no-recovery", "scale-in"],
+        Demand::Figure => &[],
+    }
 }
 
 pub fn probe<'a>(

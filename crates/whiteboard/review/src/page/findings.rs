@@ -29,13 +29,13 @@ pub fn capacity(listing: &Listing, design: &Design) -> Tag {
         .child(tag!(p, role: "status").maybe(listing.status().filter(|_| !is_running)))
         .children(listing.report.unfinished.iter().filter(|_| !listing.is_stale).map(
             |experiment| {
-                tag!(p, class: "board-warning").text(format!("Not finished: {experiment}."))
+                tag!(p, class: "review-warning").text(format!("Not finished: {experiment}."))
             },
         ))
         .child(capacity)
 }
 
-pub fn scope(listing: &Listing) -> Tag {
+pub fn scope(listing: &Listing, accepted: Tag) -> Tag {
     let report = &listing.report;
     let so_far = if report.is_done { "" } else { " so far" };
     let rows = report.survived.iter().map(|survived| {
@@ -55,14 +55,8 @@ pub fn scope(listing: &Listing) -> Tag {
     let survived = tag!(details, class: if is_green { "review-survived" } else { "" }, hidden: report.survived.is_empty())
 .child(tag!(summary).text(report.survival() + so_far))
 .child(tag!(table).child(tag!(thead).child(heads)).child(tag!(tbody).children(rows)));
-    let accepted = Vec::from_iter(
-        report
-            .with_status("accepted")
-            .iter()
-            .map(|finding| format!("{}. {}", finding.title, finding.status().unwrap_or_default())),
-    );
     tag!(div, class: "review-scope", hidden: listing.is_stale)
-        .child(fold("", format!("Accepted findings: {}", accepted.len()), accepted))
+        .child(accepted)
         .children(
             report
                 .warnings()
@@ -99,6 +93,7 @@ pub struct Rows<'a> {
     pub listing: &'a Listing,
     /// It stands in the open finding, where a phone shows it and the keyboard finds it.
     pub stage: &'a Html,
+    pub tools: Option<Html>,
     pub on_toggle: Callback<String>,
     pub on_apply: Callback<MouseEvent>,
 }
@@ -129,6 +124,7 @@ impl Rows<'_> {
                 .child(fold("", "Other faults that show it".to_owned(), finding.also.clone()))
                 .child(self.stage.clone())
                 .child(self.fixing(&finding.fix))
+                .maybe(self.tools.clone())
         });
         tag!(li, class: "review-finding", "data-open": is_open)
             .key(finding.id.clone())
@@ -189,7 +185,7 @@ impl Rows<'_> {
                     let (label, value) = errors.figure();
                     figure(&label, value)
                 })),
-            tag!(p, class: "board-warning", hidden: fix.warnings().is_empty())
+            tag!(p, class: "review-warning", hidden: fix.warnings().is_empty())
                 .text(fix.warnings().join(" ")),
             tag!(div, class: "review-actions")
                 .child(tag!(button, class: "go").text("Apply fix").clicked(self.on_apply.clone()))

@@ -1,11 +1,14 @@
-//! The tab *Review* of the column, and the stage that takes the board's place. They are a chunk of their own.
+//! The panel of a review, and the stage that takes the board's place. They are a chunk of their own.
 
+mod cache;
 mod chart;
+mod decisions;
 mod diagram;
 mod findings;
 mod panel;
 mod pool;
 mod stage;
+mod tools;
 
 pub use diagram::Marks;
 pub use panel::{Props, Rules};

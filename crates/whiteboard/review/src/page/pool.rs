@@ -1,5 +1,6 @@
 //! The workers of a review. Each answer brings the next order at once, so a tab in the background goes on.
 
+use super::cache::Cache;
 use design_interview::deep_dive::Session;
 use design_review::{Observation, Review, Runner, Trial};
 use js_sys::Uint8Array;
@@ -24,6 +25,7 @@ impl Workload for Review {
     }
 
     fn record(&mut self, trial: &Trial, observation: Observation) {
+        Cache::of_tab().put(trial, &observation);
         self.record(trial, observation);
     }
 

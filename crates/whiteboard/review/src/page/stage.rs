@@ -21,8 +21,7 @@ use widgets::tag::Tag;
 use yew::prelude::*;
 
 /// The elements on which Space plays and pauses.
-const PLAYS: &str =
-    "body, main, .side, .dive h2, .wb-player input, .review-finding[data-open] > button";
+const PLAYS: &str = "body, main, .side, .own-review, .dive h2, .wb-player input, .review-finding[data-open] > button";
 /// The most real seconds of a run that answers a question.
 const ANSWER_SECONDS: f64 = 12.0;
 
@@ -35,6 +34,11 @@ pub struct Props {
     /// The same run with a fix, which may come later.
     pub fixed: Option<Rc<Replay>>,
     pub has_switch: bool,
+    /// The position of the switch, where the owner keeps it.
+    #[prop_or_default]
+    pub with_fix: Option<bool>,
+    #[prop_or_default]
+    pub on_switch: Callback<bool>,
     pub marks: Marks,
     pub caption: AttrValue,
     /// Whether the run answers a question. It then plays fast, rests in its fault, and has a neutral colour.
@@ -83,6 +87,13 @@ impl Component for Stage {
             self.read(props);
         } else if let Some(player) = &mut self.player {
             player.take_fix(props.fixed.as_deref());
+            if let Some(with_fix) = props.with_fix
+                && player.fixed.is_some()
+                && with_fix != (player.variant == Variant::Fixed)
+            {
+                player.show(if with_fix { Variant::Fixed } else { Variant::Designed });
+                self.read(props);
+            }
         }
         true
     }
@@ -107,7 +118,10 @@ impl Component for Stage {
             (_, None) => return false,
             (Msg::Toggle, Some(player)) => player.toggle(),
             (Msg::Seek(position), Some(player)) => player.seek(position),
-            (Msg::Show(variant), Some(player)) => player.show(variant),
+            (Msg::Show(variant), Some(player)) => {
+                player.show(variant);
+                ctx.props().on_switch.emit(variant == Variant::Fixed);
+            }
         }
         self.read(ctx.props());
         if self.player.as_ref().is_some_and(|player| player.is_at_end() && !player.is_behind()) {
@@ -237,6 +251,8 @@ fn player(props: &Props) -> Option<Player> {
     player.take_fix(props.fixed.as_deref());
     if props.is_answer {
         player.seconds_max = ANSWER_SECONDS;
+    }
+    if props.is_answer || props.with_fix == Some(true) {
         player.show(Variant::Fixed);
     }
     Some(player)

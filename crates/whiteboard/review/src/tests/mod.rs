@@ -1,10 +1,13 @@
+mod addresses;
+mod edits;
+
 use super::listing::{Listing, Phase};
 use super::player::{Player, Source, Variant};
 use design_review::{Finding, Fix, Fixing, Playback, Report, Review, Runner, Scope, Weakness};
 use design_sim::engine::State;
 use kernel::Tone;
 
-const SEATS: &str = r#"format = 1
+pub const SEATS: &str = r#"format = 1
 [parts]
 api = { kind = "service", machines = 1 }
 db = { kind = "store" }
@@ -126,7 +129,10 @@ fn a_counterexample_ends_with_its_harm_and_plays_again() {
 fn the_open_finding_keeps_its_place_until_it_is_closed() {
     let (outage, mut listing) = (outage(), Listing::default());
     let report = |ids: &str| Report {
-        findings: ids.chars().map(|id| Finding { id: id.into(), ..outage.clone() }).collect(),
+        findings: ids
+            .chars()
+            .map(|id| Finding { id: id.into(), key: id.into(), ..outage.clone() })
+            .collect(),
         ..Report::default()
     };
     let order = |listing: &Listing| String::from_iter(listing.rows().iter().map(|row| &*row.id));
