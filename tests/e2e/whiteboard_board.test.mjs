@@ -49,7 +49,8 @@ for (const [hand, press, options] of [["a mouse"], ["a finger", tap, PHONE], ["t
     }
     await runs(page, "write new item to db");
     assert.match(design(page), /replicas = 1.*from cache else db", "send worker.process via jobs.*add count to db/s);
-    assert.deepEqual([await page.locator(".goals li").count(), complaints], [5, []]);
+    assert.match(design(page), /p99 = "200ms".*lost = 0/s);
+    assert.deepEqual(complaints, []);
     await close();
   });
 }

@@ -111,7 +111,7 @@ test("a finger selects several, and copies, pastes, moves and deletes them", asy
   assert.deepEqual(await violations(page, ".wb-board"), []);
   const before = await boxes(page);
   await onBoard(page, "Move").tap();
-  await page.touchscreen.tap(70, (await middle(page, "api,"))[1]);
+  await page.touchscreen.tap(100, (await middle(page, "api,"))[1]);
   await until(async () => (await movedSince(page, before)) === "visit-2,api-2");
   await onBoard(page, "Delete").tap();
   await onBoard(page, "api-2,").waitFor({ state: "detached" });

@@ -57,11 +57,13 @@ pub fn listen(root: &Element, send: &Callback<Msg>) -> Vec<EventListener> {
         event.prevent_default();
         send.emit(by_wheel(event.unchecked_ref()));
     }));
-    // On Linux, the middle button would paste.
-    listeners.push(EventListener::new_with_options(&picture, "mouseup", options, |event| {
-        if event.unchecked_ref::<MouseEvent>().button() == 1 {
-            event.prevent_default();
-        }
+    // On Linux, the middle button would paste. Chromium does so after the first event, and Firefox after the second.
+    listeners.extend(["mouseup", "auxclick"].map(|kind| {
+        EventListener::new_with_options(&picture, kind, options, |event| {
+            if event.unchecked_ref::<MouseEvent>().button() == 1 {
+                event.prevent_default();
+            }
+        })
     }));
     listeners
 }
