@@ -18,6 +18,7 @@ const PICTURES = [
   { path: "docs/cdn.png", ...DOCS, show: story("cdn", 2) },
   { path: "docs/chat.png", ...DOCS, show: chat },
   { path: "docs/whiteboard.png", ...DOCS, show: judgedDesign },
+  { path: "docs/board.png", ...DOCS, show: retryStorm },
   { path: "docs/review.png", ...DOCS, show: reviewedDesign },
   { path: "docs/interview.png", ...DOCS, show: deepDive },
   { path: "docs/scripts.png", ...DOCS, show: refutedScript },
@@ -50,10 +51,16 @@ async function judgedDesign(page) {
   await settled(page);
 }
 
+async function retryStorm(page) {
+  const text = readFileSync(new URL("crates/chapters/whiteboard/designs/systems/retry.toml", root));
+  await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(text)}&live=1~1200:300~800:100&at=45000`);
+  await page.getByRole("timer").filter({ hasText: "0:45" }).waitFor();
+  await page.getByRole("button", { name: /^db,/ }).click();
+}
+
 async function reviewedDesign(page) {
   const text = readFileSync(new URL("examples/shop.toml", root));
-  await openLab(page, process.env.FAULTLINE_URL, linkTo(text), "whiteboard");
-  await page.locator(".board-main > button.go").click();
+  await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(text)}&review`);
   await page.locator(".review[data-done]").waitFor({ timeout: 300_000 });
   await page.getByRole("button", { name: /Cascading failure/ }).first().click();
   await page.locator(".review-stage:not([data-behind]) .review-fixed").waitFor({ state: "attached" });

@@ -221,14 +221,11 @@ test("a folded board has the window, and notes and a title keep its verdict", as
 
   await page.getByRole("button", { name: "New", exact: true }).click();
   await page.getByRole("button", { name: "Start from an empty board" }).click();
-  await onBoard(page, "Or start from a template, a file or traces").click();
-  assert.equal(await page.locator(".board-templates button").count(), 5);
-  await page.keyboard.press("Enter");
-  await onBoard(page, "Title: Web app").waitFor();
-  const offer = page.getByRole("button", { name: "Open your last saved design" });
-  await offer.waitFor();
+  await page.getByRole("button", { name: "Open your last saved design" }).waitFor();
+  await page.getByRole("link", { name: "Or start from a template, a file or traces" }).click();
+  await page.getByRole("button", { name: "Web app with jobs" }).click();
   await onBoard(page, "web,").press("ArrowDown");
-  await offer.waitFor({ state: "detached" });
+  await page.locator("h1 button").click();
   await page.getByRole("button", { name: "My designs" }).click();
   await page.locator(".library").getByText("Our shop").waitFor();
   assert.deepEqual(complaints, []);

@@ -43,14 +43,14 @@
 //! | `validate/steps.rs` of `design` | a rule, if only some steps may have it |
 //! | `engine` | what it does. The rule reads `op.options`. |
 //! | `live/dials.rs` | nothing if its group is failure, work or chance. It can then change in a running system. |
-//! | `editor/options.rs` of the lab | a row: label, help and first value. Menu and outline follow from it. |
+//! | `options.rs` of `whiteboard_editor` | a row: label, help and first value. Menu and outline follow from it. |
 //! | `docs/design-file.md` | its meaning |
 //!
 //! State that a rule needs goes into an `Added` of `system`, so that old links keep their fingerprints.
 //!
 //! # Where other additions go
 //!
-//! | a new | in `design` | here | in the lab's `editor` |
+//! | a new | in `design` | here | in `whiteboard_editor` |
 //! | --- | --- | --- | --- |
 //! | step | `Verb`, with `read`, `validate` and `write` | `plan::Action`, `engine/machines.rs` | `gestures/connect.rs` |
 //! | fault | `Fault`, with the same three | `plan::Trouble`, `engine/faults.rs`, `model/faults.rs` | `menu/fault.rs` |

@@ -1,4 +1,4 @@
-//! The query of `#/board`. `docs/whiteboard.md` has its keys, which links keep for ever.
+//! The query of `#/board`. `docs/board.md` has its keys, which links keep for ever.
 
 use design::Design;
 use lab_kit::document;

@@ -3,9 +3,10 @@
 use crate::address::{Address, SEED};
 use crate::headline::headline;
 use crate::pace::Pace;
-use design::Design;
+use design::{Design, Fault, SECONDS_MAX};
 use design_sim::case::SECOND;
 use design_sim::live::{Applied, Live};
+use kernel::Span;
 use lab_kit::web::browser::now_ms;
 use std::rc::Rc;
 use whiteboard_picture::draw::reading::{Reading, Topic};
@@ -90,6 +91,38 @@ impl Run {
     }
 }
 
+/// Writes faults of a live run into a design, whose run has an end. They move to its start, and keep their distances.
+pub fn add_faults(design: &mut Design, faults: &[Fault]) {
+    const MARGIN: Span = Span::secs(5);
+    let first = faults.iter().map(|fault| fault.at).min().unwrap_or(Span::ZERO);
+    for fault in faults {
+        let at = Span::micros(fault.at.as_micros() - first.as_micros()) + MARGIN;
+        let end = (at + fault.lasts.unwrap_or(Span::ZERO) + MARGIN).as_micros().div_ceil(1_000_000);
+        design.run.seconds = design.run.seconds.max(end as u32).min(SECONDS_MAX);
+        design.run.faults.push(Fault { at, ..fault.clone() });
+    }
+}
+
 fn read(text: &str) -> Result<Rc<Design>, String> {
     Design::read(text).map(Rc::new).map_err(|mistake| mistake.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn late_faults_move_into_the_run_of_the_design() {
+        let design = |run: &str| {
+            Design::read(&format!("format = 1\nparts.db.kind = 'store'\n[run]\n{run}")).unwrap()
+        };
+        let late =
+            design("seconds = 900\nfaults = ['pause db at 600s for 20s', 'kill db at 630s']");
+        let mut own = design("seconds = 10");
+        add_faults(&mut own, &late.run.faults);
+        assert_eq!(
+            own,
+            design("seconds = 40\nfaults = ['pause db at 5s for 20s', 'kill db at 35s']")
+        );
+    }
 }

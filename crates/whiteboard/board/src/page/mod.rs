@@ -9,7 +9,7 @@ use crate::address::Address;
 use crate::charts::Past;
 use crate::host::{Host, Props};
 use crate::message::{Dialog, FileMsg, Msg, Notice, PlayMsg};
-use crate::run::Run;
+use crate::run::{Run, add_faults};
 use design::edit::Edit;
 use design_sim::plan::PartId;
 use gloo::events::EventListener;
@@ -146,7 +146,7 @@ impl Component for Page {
             Msg::Title(title) => self.edit(&|edit| title.trim().clone_into(&mut edit.design.title)),
             Msg::KeepFaults => {
                 let faults = self.run.live.hand_faults();
-                self.edit(&|edit| edit.design.run.faults.extend(faults.iter().cloned()));
+                self.edit(&|edit| add_faults(&mut edit.design, &faults));
                 self.tell_editor(ToEditor::Fold(Fold::Run));
             }
             Msg::ToggleReview => self.show_review(!self.is_reviewing()),

@@ -76,6 +76,7 @@ pub struct Field {
     /// Whether it stands behind “More”.
     pub is_minor: bool,
     /// Whether a live board has a button for the same purpose.
+    #[cfg_attr(not(feature = "view"), expect(dead_code, reason = "only the card reads it"))]
     pub has_twin: bool,
 }
 

@@ -1,8 +1,4 @@
 //! The numbers that an estimate on paper gives for a brief's first design, and how a run measures each.
-#![cfg_attr(
-    not(any(test, feature = "view")),
-    expect(dead_code, reason = "only the page shows them")
-)]
 
 use design_sim::engine::State;
 use design_sim::gauges::cost;
