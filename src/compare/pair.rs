@@ -5,6 +5,7 @@ use crate::session::{Autoplay, Msg, Session};
 use crate::shell::route::{CONTRAST, Route};
 use kernel::{Playhead, Recipe, Time, link};
 use lab_kit::{Entry, Unbuildable};
+use labs::roles::{self, Role};
 
 /// Two runs, left and right.
 pub struct Pair {
@@ -69,7 +70,9 @@ impl Pair {
         let text = match Route::read(address.trim().rsplit('#').next().unwrap_or_default()) {
             Route::Lab { slug, link, .. } if slug == entry.card.slug && !link.is_empty() => link,
             Route::Board(query)
-                if entry.document == Some("design") && query.starts_with("design=") =>
+                if roles::lab(Role::DesignBoard)
+                    .is_some_and(|lab| lab.card.slug == entry.card.slug)
+                    && query.starts_with("design=") =>
             {
                 query.split('&').next().unwrap_or_default().to_owned()
             }

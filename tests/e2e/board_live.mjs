@@ -3,7 +3,7 @@
 import { linkTo, onBoard } from "./support/board.mjs";
 import { launch, open } from "./support/chromium.mjs";
 
-const system = (rate) => `format = 1
+const SYSTEM = `format = 1
 [parts]
 lb = { kind = "nginx", cores = 16 }
 api = { kind = "service", machines = 8, cores = 16 }
@@ -26,8 +26,8 @@ catalog.get = ["read item from hot else items"]
 orders.put = ["write order to db", "send worker.notify via jobs"]
 worker.notify = ["write receipt to mail"]
 [flows]
-browse = { to = "api.show", via = "lb", rate = ${rate * 0.9}, reads = "item" }
-buy = { to = "api.buy", via = "lb", rate = ${rate * 0.1}, writes = "order" }`;
+browse = { to = "api.show", via = "lb", rate = 4500, reads = "item" }
+buy = { to = "api.buy", via = "lb", rate = 500, writes = "order" }`;
 
 async function frames(seconds) {
   const times = [];
@@ -47,7 +47,10 @@ async function delay(control, [place, pattern, value]) {
   } else {
     control.click();
   }
-  while (!new RegExp(pattern).test(document.querySelector(place).textContent) && performance.now() < start + 5000) {
+  while (!new RegExp(pattern).test(document.querySelector(place).textContent)) {
+    if (performance.now() > start + 5000) {
+      throw new Error(`${pattern} does not show`);
+    }
     await new Promise(requestAnimationFrame);
   }
   await new Promise(requestAnimationFrame);
@@ -55,25 +58,33 @@ async function delay(control, [place, pattern, value]) {
 }
 
 const browser = await launch();
-for (const rate of [5_000, 50_000]) {
-  const { page, close } = await open(browser, { everyFrame: true, viewport: { width: 1280, height: 800 } });
-  console.log(`an empty page: ${await page.evaluate(frames, 2)}`);
-  await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(system(rate))}`);
-  await page.getByRole("timer").filter({ hasText: "0:05" }).waitFor();
-  console.log(`${rate} requests a second: ${await page.evaluate(frames, 15)}. ${await page.locator(".own-pace").textContent()}`);
-  const [load, button] = [page.getByRole("slider", { name: "Load" }), (name) => page.getByRole("button", { name })];
-  const delays = { load: [], instances: [], kill: [] };
-  for (let round = 0; round < 5; round += 1) {
-    delays.load.push(await load.evaluate(delay, [".wb-diagram", `buy${(rate / 20).toLocaleString("en")}/s`, "2"]));
-    await load.fill("4");
-    await onBoard(page, "api,").click();
-    delays.instances.push(await button("Instances: more").evaluate(delay, [".wb-time", `${9 + round} instances`]));
-    await onBoard(page, "db,").click();
-    delays.kill.push(await button("Kill").evaluate(delay, [".wb-diagram", "dead"]));
-    await button("Recover").click();
-    await page.locator(".wb-diagram", { hasText: `buy${(rate / 10).toLocaleString("en")}/s` }).waitFor();
-  }
-  console.log(`  milliseconds until it shows: ${JSON.stringify(delays)}`);
-  await close();
+const { page } = await open(browser, { everyFrame: true, viewport: { width: 1280, height: 800 } });
+const [load, button] = [page.getByRole("slider", { name: "Load" }), (name) => page.getByRole("button", { name })];
+const report = async (name) => console.log(`${name}: ${await page.evaluate(frames, 10)} ${await page.locator(".own-pace").allTextContents()}`);
+await report("an empty page");
+await page.goto(`${process.env.FAULTLINE_URL}#/board?${linkTo(SYSTEM)}&at=120000`);
+await page.getByRole("timer").filter({ hasText: "2:00" }).waitFor();
+await button("Play").click();
+await report("5,000 requests a second, with full charts");
+
+const delays = { "load, in the chart's attempts": [], "instances, as a mark": [], "kill, in the diagram": [] };
+const [loads, instances, kills] = Object.values(delays);
+for (let round = 0; round < 5; round += 1) {
+  // Noise stays below 5,500.
+  loads.push(await load.evaluate(delay, [".wb-strip", String.raw`/s(5,[5-9]|[6-9],|\d\d,)`, "9"]));
+  await load.fill("4");
+  await onBoard(page, "api,").click();
+  instances.push(await button("Instances: more").evaluate(delay, [".wb-time", `${9 + round} instances`]));
+  await onBoard(page, "db,").click();
+  kills.push(await button("Kill").evaluate(delay, [".wb-diagram", "dead"]));
+  await button("Recover").click();
+  await page.locator(".wb-diagram", { hasText: "buy500/s" }).waitFor();
+  await page.locator(".wb-strip", { hasText: "/s4," }).waitFor();
 }
+console.log("milliseconds until a change shows:", delays);
+
+await load.fill("12");
+await report("50,000 requests a second");
+await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: 4 });
+await report("the same with a quarter of the CPU");
 await browser.close();

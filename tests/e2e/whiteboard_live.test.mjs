@@ -68,6 +68,8 @@ test("settings and faults reach the run, a chart leads back, a link replays, and
   const { page, complaints } = await newTab(STILL);
   await page.goto(`${site}#/board?${linkTo(SHOP)}&at=10000`);
   await until(async () => (await second(page)) === 10);
+  await page.getByRole("slider", { name: "Load" }).press("ArrowRight");
+  await shows(page, ".wb-board", "get50/s");
   await onBoard(page, "api,").click();
   await press(page, "Instances: more");
   await onBoard(page, "db,").click();
@@ -97,7 +99,19 @@ test("settings and faults reach the run, a chart leads back, a link replays, and
 
   await drag(page, "Cache", "Arrow from api to db");
   await page.getByText("the run starts again").waitFor();
-  assert.deepEqual([link(page).get("live"), complaints], [null, []]);
+  assert.equal(link(page).get("live"), "1~0:125", "only the load stays");
+
+  await press(page, "Review");
+  await press(page, "Back to the board");
+  await onBoard(page, "api,").click();
+  await press(page, "Instances: more");
+  await press(page, "Pause");
+  await page.reload();
+  await onBoard(page, "api,").waitFor();
+  await page.goBack();
+  await page.locator(".review").waitFor();
+  assert.match(design(page), /machines = 4/, "Back undoes no edit, also after a reload");
+  assert.deepEqual(complaints, []);
 });
 
 test("on a phone, the title's menu leads to text, SLOs, files and designs, and Back to the design before", async () => {

@@ -1,24 +1,52 @@
 //! The line above the diagram. An overload and its recovery look alike for a long time, so it says which this is.
 
-use design_sim::case::SECOND;
+use design_sim::case::{SECOND, clock};
+use design_sim::gauges::bottleneck::Cause;
+use design_sim::gauges::snapshot::{Snapshot, Status};
 use design_sim::gauges::timeline::Quantity;
 use design_sim::live::Live;
 use design_sim::plan::PartId;
+use design_sim::system::controls::Duty;
 use kernel::Tone;
 use whiteboard_picture::headline::Headline;
 
 /// A queue drains if it has shrunk in each of so many seconds.
 const TREND_SECONDS: u64 = 3;
 
+/// In the past it names the moment, because the settings beside it are the latest.
 pub fn headline(live: &Live) -> Headline {
+    let mut headline = of_moment(live);
+    if is_in_past(live) {
+        let joint = if headline.text.is_empty() { "" } else { " · " };
+        headline.text =
+            format!("Replay at {}{joint}{}", clock((live.now() / SECOND) as u32), headline.text);
+    }
+    headline
+}
+
+pub fn is_in_past(live: &Live) -> bool {
+    live.target() + SECOND / 2 < live.head()
+}
+
+fn of_moment(live: &Live) -> Headline {
     let (model, gauges) = (live.model(), &live.state().gauges.0);
     let mut headline = Headline::of_present(model, live.state());
     let overloaded = gauges.bottleneck.filter(|_| headline.tone == Tone::Lost);
     let Some(part) = overloaded.map(|bottleneck| bottleneck.part) else { return headline };
     let calls = gauges.reading.of_ops(|op| model.plan.op(op).part == part);
+    let is_impaired = |machine: &Status| {
+        machine.duty != Duty::Spare && (machine.is_dead || machine.is_paused || machine.is_hung)
+    };
+    let is_behind_without_fault = overloaded
+        .is_some_and(|bottleneck| bottleneck.cause == Cause::Jobs)
+        && !Snapshot::of(&model.plan, &live.state().system).machines.iter().any(is_impaired);
+    let own = &model.design.parts[usize::from(part)];
     if is_draining(live, part) {
         headline.text = format!("The queue of {} is draining", model.part_name(part));
         headline.tone = Tone::Wait;
+    } else if is_behind_without_fault && !own.is_work_queue() {
+        // More workers would not help.
+        headline.text = format!("{} is ordered, and its partitions cannot keep up", own.name);
     } else if 3 * calls.in_retries > calls.sent {
         headline.text += ", and retries add to its load";
     }
@@ -45,6 +73,22 @@ mod tests {
             live.step();
         }
         headline(live).text
+    }
+
+    #[test]
+    fn it_names_the_order_of_a_queue_a_stall_and_the_past() {
+        let text = "format = 1
+            parts = { api.kind = 'service', jobs = { kind = 'queue', partitions = 1 } }
+            endpoints.api = { go = ['send api.work via jobs'], work = ['work 50ms'] }
+            flows.go = { to = 'api.go', rate = 10 }";
+        let live = &mut Live::new(text, 1).unwrap();
+        after(live, 2);
+        live.set_load(1_000);
+        assert_eq!(after(live, 20), "jobs is ordered, and its partitions cannot keep up");
+        live.seek(0);
+        assert_eq!(after(live, 1), "Replay at 0:01");
+        live.inject("api", design_sim::live::Fault::Stall);
+        assert_eq!(after(live, 1), "api is stalled, and its calls wait");
     }
 
     #[test]

@@ -87,7 +87,11 @@ impl Run {
         // A gesture edits the latest design, also while the picture shows the past.
         (reading.model.design, reading.model.text) = (self.design.clone(), self.live.text());
         reading.summary = ["Your design. ", &reading.headline.text].concat();
-        Rc::new(Reading { topic: Topic::Live, ..reading })
+        Rc::new(Reading {
+            topic: Topic::Live,
+            load: f64::from(self.live.load()) / 100.0,
+            ..reading
+        })
     }
 }
 

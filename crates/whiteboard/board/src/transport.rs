@@ -1,5 +1,6 @@
 //! The bar at the bottom: play, the clock, the load, and the price.
 
+use crate::headline::is_in_past;
 use crate::message::{Msg, PlayMsg, button};
 use crate::run::Run;
 use design_sim::case::{SECOND, clock};
@@ -17,7 +18,7 @@ const LOADS: [u16; 13] = [10, 25, 50, 75, 100, 125, 150, 200, 250, 300, 500, 700
 
 pub fn draw(run: &Run, send: &Callback<Msg>) -> Tag {
     let live = &run.live;
-    let (label, msg) = match live.target() + SECOND / 2 < live.head() {
+    let (label, msg) = match is_in_past(live) {
         true => ("Back to now", PlayMsg::Resume),
         false => ("Restart", PlayMsg::Restart),
     };

@@ -139,9 +139,12 @@ fn news(model: &Simulation, state: &State) -> Option<String> {
         now: state.calendar.as_ref().map_or(0, |calendar| calendar.now),
     };
     let dead = hops::regions(snapshot.dead_regions).next();
+    let stalled =
+        (0..model.plan.sites.len() as PartId).find(|part| state.system.controls.0.is_paused(*part));
     cut.map(|it| sentence(model, &model.fact_words(Fact::Partitioned(it)).text))
         .or(dead.map(|region| format!("Region {} is down", model.region_name(region))))
         .or_else(|| symptom(model, &moment, Moment::fault))
+        .or(stalled.map(|part| format!("{} is stalled, and its calls wait", model.part_name(part))))
         .or(heir)
         .or_else(|| impaired(model, state))
         .or_else(|| symptom(model, &moment, Moment::strain))

@@ -5,7 +5,7 @@ use crate::report::Resource;
 use crate::symptom::{Cause, Harmed};
 use crate::wiring;
 use design::edit::Spot;
-use design::{Kind, Part, Probe, Setting, Share, Verb};
+use design::{Kind, Part, Probe, Setting, Share, Step, Verb};
 use kernel::Span;
 use number_words::duration;
 
@@ -56,6 +56,16 @@ impl Draft<'_> {
                 callees.extend(wiring::callees(&step).map(str::to_owned));
                 chosen.push(timeout);
             }
+        }
+        if is_tight {
+            // These words replace those of an earlier edit, whose other timeouts stay.
+            let is_named = |step: &&Step| {
+                let mut own = wiring::callees(step).peekable();
+                own.peek().is_some() && own.all(|name| callees.iter().any(|callee| callee == name))
+            };
+            chosen.extend(
+                self.design().steps().filter(is_named).filter_map(|step| step.options.timeout),
+            );
         }
         let words = |timeout: &Span| duration(timeout.as_micros() as f64 / 1e6);
         let (least, most) = (words(chosen.iter().min()?), words(chosen.iter().max()?));

@@ -270,3 +270,20 @@ fn the_file_of_a_late_collapse_fails() {
     let collapse = subject.first(&|found| found.is_collapse()).unwrap();
     assert!(!design_sim::judge(&collapse.file(&subject.design).write()).unwrap().is_met);
 }
+
+#[test]
+fn a_fix_that_shortens_one_of_its_timeouts_still_names_the_other() {
+    let text = "format = 1
+        parts.api = { kind = 'service', machines = 3, threads = 8 }
+        parts.db.kind = 'store'
+        parts.cache.kind = 'cache'
+        data.item.keys = 1000
+        endpoints.api = { get = ['read item from cache else db'], put = ['write new item to db'] }
+        flows.get = { to = 'api.get', rate = 60, reads = 'item', p99 = '200ms' }
+        flows.put = { to = 'api.put', rate = 10, writes = 'item', p99 = '200ms' }";
+    let report = crate::review(text, crate::Scope::FindingsAndFixes).unwrap();
+    let finding = report.findings.iter().find(|finding| finding.key == "no-timeout api").unwrap();
+    let fix = finding.fix.found().unwrap();
+    assert_eq!(fix.changes[0].edit, "Calls to cache and db: timeouts of 100 ms to 500 ms");
+    assert!(fix.design.contains("timeout 100ms") && fix.design.contains("timeout 500ms"));
+}

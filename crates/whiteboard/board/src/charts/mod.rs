@@ -133,7 +133,7 @@ fn values(all: &Strips, axis: Scale, at: u64) -> Tag {
     let x = axis.at(at as f64);
     let lines = all.rows.iter().flat_map(|row| {
         row.lines.iter().map(|line| {
-            let sample = line.timeline.samples.iter().find(|sample| sample.end >= at);
+            let sample = line.timeline.at(at);
             let value =
                 line.quantity.write(sample.map_or(f64::NAN, |sample| line.quantity.of(sample)));
             tag!(p)

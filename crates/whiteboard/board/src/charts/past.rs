@@ -54,7 +54,7 @@ impl Past {
         Strips {
             room: rows.len(),
             rows,
-            marks: marks.map(|(at, words)| (*at, Tone::Plain, words.clone())).collect(),
+            marks: marks.map(|(at, words)| (*at, Tone::Lock, words.clone())).collect(),
             now: self.now,
             last_request: end,
             start,

@@ -6,18 +6,48 @@ use crate::header;
 use crate::message::{Msg, Notice};
 use crate::run::Run;
 use gloo::timers::callback::Timeout;
+use kernel::Fingerprint;
+use lab_kit::web::browser::session_storage;
 use whiteboard_editor::focus;
 
 /// The pause between two addresses of a run that plays. Safari allows 100 in 30 seconds.
 const WRITE_MS: u32 = 1_000;
 
+const STORED: &str = "faultline.board.history";
+
 #[derive(Default)]
 pub struct Trail {
     /// The query in the address bar.
     shown: String,
-    /// The other entries of the history that belong to this design. *Back* to one of them undoes no edit.
+    /// The digests of this design's entries in the history. *Back* to one of them undoes no edit.
     own: Vec<String>,
     timer: Option<Timeout>,
+}
+
+impl Trail {
+    fn has(&self, query: &str) -> bool {
+        self.own.contains(&digest(query))
+    }
+
+    /// The history outlives a reload, so the tab keeps these entries with the query that is shown.
+    fn store(&self) {
+        let value = [digest(&self.shown), self.own.join(" ")].join(" ");
+        _ = session_storage().map(|storage| storage.set_item(STORED, &value));
+    }
+
+    fn restore(&mut self) {
+        let value = session_storage()
+            .and_then(|storage| storage.get_item(STORED).ok()?)
+            .unwrap_or_default();
+        let mut digests = value.split_whitespace().map(str::to_owned);
+        if digests.next() == Some(digest(&self.shown)) {
+            self.own = digests.collect();
+        }
+    }
+}
+
+fn digest(query: &str) -> String {
+    Fingerprint::of(&query).to_string()
 }
 
 impl Page {
@@ -25,13 +55,14 @@ impl Page {
     pub(super) fn follow(&mut self, query: &str) {
         let (left, address) =
             (std::mem::replace(&mut self.trail.shown, query.to_owned()), Address::read(query));
-        if left != query && self.trail.own.iter().any(|own| own == query) {
-            self.trail.own.push(left);
+        if left != query && self.trail.has(query) {
+            self.trail.own.push(digest(&left));
             self.address.review.set_view(address.review.view());
             self.reviews += u32::from(self.is_reviewing());
             self.write_address(false);
         } else if left != query {
             self.start_or_explain(address);
+            self.trail.restore();
         }
         self.name_tab();
     }
@@ -69,6 +100,7 @@ impl Page {
         }
         self.write_address(true);
         self.trail.own.clear();
+        self.trail.store();
         focus::give(&["main".to_owned()]);
     }
 
@@ -94,11 +126,12 @@ impl Page {
         let left = std::mem::replace(&mut self.trail.shown, query.clone());
         self.trail.timer = None;
         if left != query && is_step {
-            self.trail.own.push(left);
+            self.trail.own.push(digest(&left));
             (self.host.push_address)(query);
         } else if left != query {
             (self.host.replace_address)(query);
         }
+        self.trail.store();
         self.name_tab();
     }
 

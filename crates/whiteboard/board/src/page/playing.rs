@@ -92,8 +92,12 @@ impl Page {
     }
 
     pub(super) fn take_edit(&mut self, text: &str) {
-        let has_run = self.run.live.head() > 0 && !self.is_reviewing();
+        let has_run = self.run.live.head() > 0;
         match self.run.edit(text) {
+            // The run behind a review is that of the design before its fix.
+            Ok(Applied::Restarted | Applied::Tuned) if self.is_reviewing() => {
+                self.play(PlayMsg::Restart)
+            }
             Ok(Applied::Restarted) => {
                 self.strained = None;
                 if has_run && self.run.has_traffic() {

@@ -68,7 +68,7 @@ pub(super) fn flow(form: &mut Form, index: usize) {
     );
     clients(form, index);
 
-    form.is_minor = false;
+    (form.is_minor, form.has_twin) = (false, true);
     form.button((&format!("Remove {}", flow.name), ""), &|edit| edit.remove_flow(index));
 }
 

@@ -103,7 +103,10 @@ impl Drawing<'_> {
 
     pub fn faults(&self) -> Tag {
         const ALL: [(&str, &str); 4] = [
-            ("Kill", "One instance dies, or the primary"),
+            (
+                "Kill",
+                "One instance dies, or the primary. What a provider runs cannot be killed: stall it",
+            ),
             ("Stall", "It takes calls, and does not reply"),
             ("Slow", "It takes much longer for each call"),
             ("Recover", "End what you did to it"),

@@ -24,10 +24,10 @@ impl Surface {
         )
     }
 
-    /// The same without the settings of a live board, if that leaves a width.
+    /// The same without the settings of a live board, if that leaves nearly a width.
     pub(super) fn room_beside_card(&self, width: f64) -> Rect {
         let mut room = self.room();
-        if self.reading.topic == Topic::Live && room.width - CARD >= width.max(CARD) {
+        if self.reading.topic == Topic::Live && room.width - CARD >= (0.85 * width).max(CARD) {
             room.width -= CARD;
         }
         room

@@ -125,7 +125,7 @@ impl<'a> Line<'a> {
         let own = reading.colour(link.part);
         let (bytes, width, colour) = match link.traffic {
             Traffic::Calls => {
-                let bytes = board.payloads.rate(plan, &reading.gauges.total, link.part, &link.ops);
+                let bytes = board.payloads.rate(plan, reading.sums(), link.part, &link.ops);
                 let width = if bytes > 0.0 { (bytes / 1e5).cbrt().clamp(3.0, 12.0) } else { 0.0 };
                 (bytes, width, if is_guilty { Colour::Lost } else { usual })
             }

@@ -46,7 +46,7 @@ pub fn draw(reading: &Reading, board: &Board) -> Tag {
 
 /// The note of a flow. On a phone it has the bytes, for which the arrows have no room.
 fn client_note(reading: &Reading, board: &Board, flow: FlowId) -> Note {
-    let (layout, (plan, total)) = (&board.layout, (&reading.model.plan, &reading.gauges.total));
+    let (layout, (plan, total)) = (&board.layout, (&reading.model.plan, reading.sums()));
     let own =
         layout.arrows.iter().filter(|it| layout.nodes[it.0.from].thing == Thing::Client(flow));
     let rate: f64 = own.map(|(it, _)| board.payloads.rate(plan, total, it.part, &it.ops)).sum();
@@ -92,6 +92,8 @@ fn ring(reading: &Reading, group: &Group, shape: Rect) -> Option<Tag> {
         && (group.is_whole(&reading.model.plan) || reading.is_suspect(group.region));
     let alarm = (is_guilty || reading.is_overloaded(group)).then_some(Colour::Lost);
     let fault = reading.moment().fault(group.part, &group.machines).map(severity);
-    let colour = alarm.or(fault).or(group.slowdown().map(|_| Colour::Wait))?;
+    let is_slow =
+        group.slowdown().is_some() || group.machines.iter().any(|machine| machine.is_paused);
+    let colour = alarm.or(fault).or(is_slow.then_some(Colour::Wait))?;
     Some(spotlight(shape.inset(1.5, 1.5), colour))
 }

@@ -64,7 +64,9 @@ pub fn flow_note(reading: &Reading, flow: FlowId) -> Note {
             Colour::Lost,
         );
     }
-    let rate = amount((1e12 * crowd.surge.value() / source.gap as f64).round() / 1e3) + "/s";
+    let rate =
+        amount((1e12 * reading.load * crowd.surge.value() / source.gap as f64).round() / 1e3)
+            + "/s";
     let tally = &reading.gauges.reading.flows[usize::from(flow)];
     let partial = reading.gauges.total.flows[usize::from(flow)].partial;
     match tally.share().filter(|it| *it < 1.0) {
@@ -124,7 +126,9 @@ pub fn part_note(reading: &Reading, group: &Group) -> Note {
     } else if dead > 0 {
         (vec![format!("{dead} of {machines} dead"), format!("{dead} dead")], Colour::Lost)
     } else if group.machines[0].is_paused {
-        (vec!["paused".to_owned()], Colour::Wait)
+        // On call, a pause is the operator's action.
+        let word = if reading.topic == Topic::Symptoms { "paused" } else { "stalled" };
+        (vec![word.to_owned()], Colour::Wait)
     } else if out > 0 {
         (vec![format!("{out} of {machines} unhealthy"), "unhealthy".to_owned()], Colour::Lost)
     } else if starting > 0 {
@@ -246,8 +250,7 @@ fn figures(reading: &Reading, group: &Group) -> Vec<String> {
     let hits = reads.hit_ratio(plan, |it| it == part).map(percentage);
     match (site.kind, hits, link) {
         (Kind::Outside, ..) => {
-            let tally = if reading.topic == Topic::Live { &gauges.reading } else { &gauges.total };
-            let calls = tally.of_ops(|op| plan.op(op).part == part);
+            let calls = reading.sums().of_ops(|op| plan.op(op).part == part);
             let failed = percentage(share(calls.failed, calls.ended));
             titled("error rate", &failed, &[" errors", " fail"])
         }

@@ -55,6 +55,8 @@ pub struct Reading {
     pub headline: Headline,
     pub gauges: Rc<Gauges>,
     pub seconds: f64,
+    /// The multiple of the plan's rates that the clients send.
+    pub load: f64,
     pub is_over: bool,
     pub failovers: Failovers,
     pub snapshot: Snapshot,
@@ -117,6 +119,7 @@ impl Reading {
             headline,
             gauges,
             seconds,
+            load: 1.0,
             is_over: state.is_over(),
             failovers,
             snapshot: peak.map_or_else(|| Snapshot::of(plan, system), |it| it.snapshot.clone()),
@@ -125,6 +128,11 @@ impl Reading {
             traces: Vec::new(),
             messages: Vec::new(),
         }
+    }
+
+    /// The sums behind a mean: those of the whole run, or the latest where the load may change at any time.
+    pub fn sums(&self) -> &Tally {
+        if self.topic == Topic::Live { &self.gauges.reading } else { &self.gauges.total }
     }
 
     pub fn moment(&self) -> Moment<'_> {

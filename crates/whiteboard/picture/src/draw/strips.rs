@@ -245,7 +245,12 @@ fn figures(row: &Row, now: u64, area: Rect, canvas: Canvas) -> Tag {
     // Values with long names stand below each other.
     let is_list = row.lines[0].prefix.len() > 2;
     let size = match canvas.is_wide {
-        true if !is_list && area.height >= 36.0 => Size::Large,
+        true if !is_list
+            && area.height >= 36.0
+            && Size::Large.fitting(&[&texts.join(" ")], area.width).is_some() =>
+        {
+            Size::Large
+        }
         true => Size::Normal,
         false => Size::Small,
     };
@@ -295,45 +300,47 @@ fn line_names(row: &Row, end: u64, x: Scale, y: Scale) -> Vec<Label> {
 }
 
 /// A line for each fault and recovery. Faults get their names first, in two rows. The upper one begins at `free`.
+/// Among the user’s own changes, the latest come first.
 fn marks(all: Vec<(u64, Tone, String)>, x: Scale, stack: Rect, free: f64) -> Tag {
     let lines = Vec::from_iter(all.iter().map(|it| x.at(it.0 as f64)));
     let mut taken: Vec<(Rect, Rect)> = Vec::new();
-    let marks = order::sorted(all, |it| ((it.1 == Tone::Ok).into(), it.0)).into_iter().map(
-        |(at, tone, text)| {
-            let (at, name) =
-                (x.at(at as f64), |at| label(at, text.clone()).note().halo().colour(tone.into()));
-            let width = name(stack.centre()).width() + 6.0;
-            let room = |(row, side): (f64, f64)| {
-                Rect::new(at + side * width, stack.y - 3.0 - 14.0 * row, width, 13.0)
-            };
-            let stem = |room: &Rect| Rect::new(at, room.bottom(), 0.0, stack.y - room.bottom());
-            let places =
-                [(1.0, -1.0), (2.0, 0.0), (1.0, 0.0), (2.0, -1.0), (2.0, -0.5), (1.0, -0.5)];
-            let fits = |place: &(f64, f64)| {
-                room(*place).x >= if place.0 > 1.0 { free } else { 8.0 }
-                    && room(*place).right() <= x.end + 12.0
-            };
-            // A name is clearest right above its line, if no other is near.
-            let is_alone = lines.iter().filter(|it| (**it - at).abs() < width / 2.0).count() == 1;
-            let above = [(1.0, -0.5), (2.0, -0.5)].into_iter().filter(|_| is_alone);
-            let rooms = above
-                .chain(places)
-                .filter(fits)
-                .map(room)
-                .filter(|it| !taken.iter().any(|other| other.0.covers(it)));
-            let room = rooms.min_by_key(|it| {
-                taken.iter().filter(|other| other.0.covers(&stem(it)) || other.1.covers(it)).count()
-            });
-            taken.extend(room.map(|it| (it, stem(&it))));
-            let top = room.map_or(stack.y - 3.0, |it| it.bottom());
-            let leader = room.map(|it| path(&[('M', &[it.x, top]), ('H', &[it.right()])]));
-            let line = tag!(g, class: Colour::from(tone).class())
-                .child(tag!(title).text(text.clone()))
-                .child(rule("wb-mark", at, top, stack.bottom()))
-                .maybe(leader.map(|it| tag!(path, class: "wb-mark", d: it)));
-            (line, room.map(|it| name(it.centre())))
-        },
-    );
+    let marks = order::sorted(all, |it| {
+        ((it.1 == Tone::Ok).into(), if it.1 == Tone::Lock { !it.0 } else { it.0 })
+    })
+    .into_iter()
+    .map(|(at, tone, text)| {
+        let (at, name) =
+            (x.at(at as f64), |at| label(at, text.clone()).note().halo().colour(tone.into()));
+        let width = name(stack.centre()).width() + 6.0;
+        let room = |(row, side): (f64, f64)| {
+            Rect::new(at + side * width, stack.y - 3.0 - 14.0 * row, width, 13.0)
+        };
+        let stem = |room: &Rect| Rect::new(at, room.bottom(), 0.0, stack.y - room.bottom());
+        let places = [(1.0, -1.0), (2.0, 0.0), (1.0, 0.0), (2.0, -1.0), (2.0, -0.5), (1.0, -0.5)];
+        let fits = |place: &(f64, f64)| {
+            room(*place).x >= if place.0 > 1.0 { free } else { 8.0 }
+                && room(*place).right() <= x.end + 12.0
+        };
+        // A name is clearest right above its line, if no other is near.
+        let is_alone = lines.iter().filter(|it| (**it - at).abs() < width / 2.0).count() == 1;
+        let above = [(1.0, -0.5), (2.0, -0.5)].into_iter().filter(|_| is_alone);
+        let rooms = above
+            .chain(places)
+            .filter(fits)
+            .map(room)
+            .filter(|it| !taken.iter().any(|other| other.0.covers(it)));
+        let room = rooms.min_by_key(|it| {
+            taken.iter().filter(|other| other.0.covers(&stem(it)) || other.1.covers(it)).count()
+        });
+        taken.extend(room.map(|it| (it, stem(&it))));
+        let top = room.map_or(stack.y - 3.0, |it| it.bottom());
+        let leader = room.map(|it| path(&[('M', &[it.x, top]), ('H', &[it.right()])]));
+        let line = tag!(g, class: Colour::from(tone).class())
+            .child(tag!(title).text(text.clone()))
+            .child(rule("wb-mark", at, top, stack.bottom()))
+            .maybe(leader.map(|it| tag!(path, class: "wb-mark", d: it)));
+        (line, room.map(|it| name(it.centre())))
+    });
     let (lines, names): (Vec<_>, Vec<_>) = marks.unzip();
     tag!(g).child(tag!(g).children(lines)).children(names.into_iter().flatten())
 }

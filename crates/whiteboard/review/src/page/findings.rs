@@ -183,7 +183,9 @@ impl Rows<'_> {
                 .child(figure("errors without a fault", fix.added_errors()))
                 .maybe(fix.stall.as_ref().map(|errors| {
                     let (label, value) = errors.figure();
-                    figure(&label, value)
+                    tag!(div, class: "tone-wait")
+                        .child(tag!(dt).text(format!("It adds {label}")))
+                        .child(tag!(dd).text(value))
                 })),
             tag!(p, class: "review-warning", hidden: fix.warnings().is_empty())
                 .text(fix.warnings().join(" ")),
