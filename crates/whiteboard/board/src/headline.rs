@@ -40,6 +40,9 @@ fn of_moment(live: &Live) -> Headline {
     let is_behind_without_fault = overloaded
         .is_some_and(|bottleneck| bottleneck.cause == Cause::Jobs)
         && !Snapshot::of(&model.plan, &live.state().system).machines.iter().any(is_impaired);
+    // A call is counted when it ends, which may be long after retries were turned off.
+    let has_retries = model.design.steps().any(|step| step.options.retries > 0)
+        || model.design.flows.iter().any(|flow| flow.retries > 0);
     let own = &model.design.parts[usize::from(part)];
     if is_draining(live, part) {
         headline.text = format!("The queue of {} is draining", model.part_name(part));
@@ -47,7 +50,7 @@ fn of_moment(live: &Live) -> Headline {
     } else if is_behind_without_fault && !own.is_work_queue() {
         // More workers would not help.
         headline.text = format!("{} is ordered, and its partitions cannot keep up", own.name);
-    } else if 3 * calls.in_retries > calls.sent {
+    } else if has_retries && 3 * calls.in_retries > calls.ended {
         headline.text += ", and retries add to its load";
     }
     headline

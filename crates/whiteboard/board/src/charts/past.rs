@@ -10,6 +10,7 @@ use design_sim::system::events::Wrong;
 use kernel::Tone;
 use std::rc::Rc;
 use whiteboard_picture::draw::strips::{Line, Row, Strips};
+use widgets::diagram::Colour;
 
 const MINUTE: u64 = 60 * SECOND;
 /// The past that the axis has room for before it scrolls. A sixth of it stays free for the lines' names.
@@ -89,7 +90,7 @@ impl Past {
             goal.map(|goal| format!("SLO {} · peak ", quantity.write(goal))).unwrap_or_default();
         let latency = Row { goal, note, ..row(owner, quantity) };
         let third = match self.part {
-            None => row(owner, Quantity::ErrorRate(self.flow)),
+            None => Row { colour: Colour::Ink, ..row(owner, Quantity::ErrorRate(self.flow)) },
             Some(part) if model.plan.site(part).kind == Kind::Cache => {
                 row(Some(model.part_name(part)), Quantity::HitRatio(part))
             }
