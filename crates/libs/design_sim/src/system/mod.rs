@@ -355,13 +355,11 @@ impl System {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn balancer(&mut self, plan: &Plan, machine: MachineId) -> Option<(&mut Balancer, usize)> {
         let (part, region) = (plan.owner(machine), plan.region(machine));
-        let nth = machine - plan.site(part).near(region).start;
-        if plan.site(part).reserve > 0 && nth >= self.known_machines(plan, part) {
-            return None;
-        }
+        let known = (plan.site(part).reserve > 0).then(|| self.known_machines(plan, part));
         let Role::Service(first, others) = &mut self.roles[usize::from(part)] else { return None };
+        let nth = machine - plan.site(part).near(region).start;
         let other = usize::from(region).checked_sub(1).and_then(|at| others.0.get_mut(at));
-        Some((other.unwrap_or(first), nth.into()))
+        known.is_none_or(|known| nth < known).then(|| (other.unwrap_or(first), nth.into()))
     }
 
     /// Whether a failover, a restart or the end of a partition is still to come.
