@@ -80,10 +80,16 @@ pub fn read_time(text: &str) -> Result<Span, String> {
 
 /// A size such as `100MB`, `1.5 GiB` or `512Mi`. Only 0 needs no unit.
 pub fn read_size(text: &str) -> Result<u64, String> {
-    const EXPECTED: &str = "a size with its unit: B, kB, MB or GB";
+    const EXPECTED: &str = "a size with its unit: B, kB, MB, GB or TB";
     let Amount { value, has_unit } = amount(text, Dimension::Size, EXPECTED)?;
     let is_clear = has_unit || value == 0.0 || text.trim().ends_with(['k', 'K', 'M', 'G']);
-    is_clear.then_some((value * NUDGE) as u64).ok_or_else(|| must_be(text, EXPECTED))
+    // From a petabyte on, the error of a float is more than a byte. So large sizes are whole megabytes.
+    let bytes = if value < 1e14 {
+        (value * NUDGE) as u64
+    } else {
+        ((value / 1e6).round() as u64).saturating_mul(1_000_000)
+    };
+    is_clear.then_some(bytes).ok_or_else(|| must_be(text, EXPECTED))
 }
 
 /// The bytes a second of a bandwidth such as `125MB/s`, `1 Gbit/s` or `100Mbps`.
@@ -160,8 +166,8 @@ fn advice(setting: Setting) -> &'static str {
         Setting::Machines | Setting::MinMachines | Setting::Autoscale => {
             "Write fewer and larger ones: multiply their “cores” and “threads” by the same factor."
         }
-        Setting::Shards => "Write fewer, and multiply their “cores” by the same factor.",
-        Setting::Replicas => "Write 5, and give them the “cores” of the others.",
+        Setting::Shards => "Write fewer, and give a database more “cores” by the same factor.",
+        Setting::Replicas => "Write 15, and give them the “cores” of the others.",
         Setting::Cores => "Write more instances or shards.",
         Setting::Ttl => "Leave it out, and entries never expire.",
         Setting::Entries => "Divide it and the “keys” of its data by the same factor.",
@@ -210,10 +216,12 @@ pub fn time_text(time: Span) -> String {
 
 /// A size in the greatest unit that gives it exactly, with up to three places.
 pub fn size_text(bytes: u64) -> String {
-    let units = [(1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "kB")];
+    let units = [(6, "EB"), (5, "PB"), (4, "TB"), (3, "GB"), (2, "MB"), (1, "kB")]
+        .map(|(power, unit)| (1_000_u64.pow(power), unit));
     let fits = |(one, _): &(u64, &str)| bytes >= *one && bytes.is_multiple_of(one / 1_000);
     let (one, unit) = units.into_iter().find(fits).unwrap_or((1, "B"));
-    decimal::plain(bytes as f64 / one as f64) + unit
+    let fraction = decimal::plain((bytes % one) as f64 / one as f64);
+    format!("{}{}{unit}", bytes / one, &fraction[1..])
 }
 
 pub fn share_text(share: Share) -> String {

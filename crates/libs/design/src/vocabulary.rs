@@ -66,6 +66,8 @@ const SYNONYMS: &str = "\
     rate rps qps
     to endpoint
     keys rows records
+    stored storage
+    brokers shards
     failed failed-requests
     lost lost-writes data-loss
     duplicates duplicate-writes

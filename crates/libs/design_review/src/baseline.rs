@@ -19,6 +19,8 @@ const WINDOW_MAX: f64 = 700.0;
 pub const SATURATED: f64 = 0.97;
 /// The seconds of a run that decides whether a busy design keeps up.
 const SOAK: u32 = 40;
+/// The most seconds of a heavy design that a trial runs. They are too few for a fault.
+pub const HEAVY_SECONDS: u32 = 2;
 
 pub struct Baseline {
     /// The system alone: no faults, no goals and no task.
@@ -85,6 +87,11 @@ impl Baseline {
         let rarest = design.flows.iter().map(|flow| flow.rate).fold(f64::MAX, f64::min);
         let longest = (IDLE_EVENTS / design.events_a_second()).clamp(affordable, WINDOW_MAX);
         let window = (SAMPLE / rarest).clamp(3.0, longest).ceil() as u32;
+        if design.is_heavy() {
+            design.run.seconds = HEAVY_SECONDS;
+            let run = trials.run(&design, SEED, None).await;
+            return Baseline { design, given: given.clone(), run, window };
+        }
         design.run.seconds = 2 * WARM_UP.max(window).max(affordable as u32);
         let mut run = trials.run(&design, SEED, None).await;
         if settling_time(&design, &run) > design.run.seconds {
@@ -126,10 +133,10 @@ impl Baseline {
         self.run.usage.first().map_or(1.0, |top| (0.5 / top.share).min(1.0))
     }
 
-    /// Whether the run has passed the simulator's limits without a sign of overload.
+    /// Whether the design is heavy or its run has passed the simulator's limits, without a sign of overload.
     pub fn is_too_large(&self) -> bool {
         let run = &self.run;
-        run.is_past_limits
+        (run.is_past_limits || self.design.is_heavy())
             && saturation(run).is_none()
             && run.totals.iter().all(|(counts, _)| counts.failed == 0)
     }

@@ -7,7 +7,7 @@ use crate::standing::{Harm, Standing};
 use crate::trial::{JudgedSlo, Judgement, Method, Observation};
 use design::{Design, Victim};
 use design_sim::goals;
-use design_sim::system::events::OVERRUN;
+use design_sim::verdict::STOPPED;
 use number_words::list;
 use std::rc::Rc;
 
@@ -60,7 +60,7 @@ impl OwnSlos {
         self.verdict
             .foul
             .as_ref()
-            .filter(|foul| foul.contains(OVERRUN))
+            .filter(|foul| foul.contains(STOPPED))
             .map(|_| format!("{WORDS} (past the simulator’s limits)"))
     }
 

@@ -214,6 +214,7 @@ impl Shared {
 
     async fn survey(&self, subject: &Rc<Subject>, own_load: Outcome) {
         let tasks = match subject.baseline.is_too_large()
+            || subject.baseline.design.is_heavy()
             || own_load.overload().is_some() && subject.premise.is_none()
         {
             true => survey::model_checking(&self.trials, &subject.baseline).into_iter().collect(),

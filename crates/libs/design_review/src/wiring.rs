@@ -291,7 +291,7 @@ pub fn has_spare(design: &Design, part: &Part) -> bool {
         _ if part.is_managed() && !part.kind.is_managed() => true,
         Kind::Store | Kind::Cache => copies > 1 + u64::from(part.get(Setting::Sync) == QUORUM),
 
-        _ => part.machines().max(part.get(Setting::MinMachines)) > 1,
+        _ => part.get(Setting::Machines).max(part.get(Setting::MinMachines)) > 1,
     }
 }
 

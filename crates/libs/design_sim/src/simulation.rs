@@ -54,13 +54,15 @@ impl Simulation {
         load: f64,
         fault_at: Option<Span>,
     ) -> Result<Simulation, String> {
-        if !is_manual && design.events_a_second() * load > EVENTS_A_SECOND_MAX as f64 {
+        let plan = Plan::new(&design, is_manual, load, fault_at);
+        if !is_manual && design.events_a_second() * load > EVENTS_A_SECOND_MAX as f64
+            || load > 1.0 && plan.too_long().is_some()
+        {
             return Err(
                 "At this load the design needs more than a million events a second. Lower “Load”."
                     .into(),
             );
         }
-        let plan = Plan::new(&design, is_manual, load, fault_at);
         Ok(Simulation::of_plan(text, design, plan))
     }
 

@@ -13,7 +13,7 @@ use design_sim::simulation::{Simulation, machine_label};
 
 use design_sim::system::Machine;
 use design_sim::system::controls::Duty;
-use design_sim::system::events::{End, Fact, OVERRUN};
+use design_sim::system::events::{End, Fact};
 use design_sim::system::observer::{Anomalies, Harm};
 use kernel::Tone;
 
@@ -68,7 +68,7 @@ impl Headline {
         let (guilt, is_met) = judge(model, state);
         if state.calendar.as_ref().is_some_and(|it| it.end == Some(End::Overrun)) {
             let guilt = Some(Guilt {
-                why: format!("The run is too large: {OVERRUN}."),
+                why: format!("The run is too large: {}.", model.plan.overrun()),
                 ..guilt.unwrap_or_default()
             });
             return Headline { guilt, ..plain("The run stopped early", Tone::Lost) };

@@ -119,8 +119,8 @@ fn size(design: &Design, part: &Part) -> String {
     for (setting, least) in counts {
         let count = part.get(setting);
         if count >= least {
-            let noun =
-                if count == 1 { setting.name().trim_end_matches('s') } else { setting.name() };
+            let key = part.kind.key(setting);
+            let noun = if count == 1 { key.trim_end_matches('s') } else { key };
             text += &format!("<br>{count} {noun}");
         }
     }

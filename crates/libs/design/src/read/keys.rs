@@ -40,7 +40,7 @@ pub const CASE: [&str; 18] = [
     "labs",
     "prevent",
 ];
-pub const DATA: [&str; 13] = [
+pub const DATA: [&str; 14] = [
     "keys",
     "per",
     "of",
@@ -51,6 +51,7 @@ pub const DATA: [&str; 13] = [
     "unique",
     "fresh",
     "size",
+    "stored",
     "durable",
     "links",
     "guess",
@@ -113,6 +114,6 @@ pub fn of_part(kind: Kind) -> Vec<&'static str> {
         Kind::Queue => &["subscribers", "backoff"],
         _ => &[],
     };
-    let settings = kind.settings().iter().map(|(setting, _)| setting.name());
+    let settings = kind.settings().iter().map(|(setting, _)| kind.key(*setting));
     settings.chain(["kind", "region", "guess"]).chain(own.iter().copied()).collect()
 }

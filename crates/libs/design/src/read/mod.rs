@@ -191,9 +191,10 @@ impl<'a> Reader<'a> {
         }
         self.each_field(place, fields, &mut |_, field| {
             if let Some(&(setting, _)) =
-                part.kind.settings().iter().find(|(setting, _)| setting.name() == field.key)
+                part.kind.settings().iter().find(|(setting, _)| part.kind.key(*setting) == field.key)
             {
-                let value = field.text().and_then(|text| read_setting(setting, text).map_err(|why| field.mistake(why)));
+                let refusal = |why: String| field.mistake(why.replace(setting.name(), field.key));
+                let value = field.text().and_then(|text| read_setting(setting, text).map_err(refusal));
 let meaning = if setting == Setting::Autoscale { " “autoscale” is the most instances, and “min-instances” the fewest. The target is 50 % CPU." } else { "" };
 part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
             } else if field.key == "region" {
@@ -226,6 +227,7 @@ part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
                 ("unique", _) => data.is_unique = field.read(read_switch)?,
                 ("fresh", _) => data.fresh = field.read(read_time)?,
                 ("size", _) => data.size = field.read(read_size)?,
+                ("stored", _) => data.stored = field.read(read_size)?,
                 ("durable", _) => data.is_durable = field.read(read_switch)?,
                 ("links", _) => data.links = field.read(read_number)?,
                 ("guess", _) => data.is_guess = field.read(read_switch)?,

@@ -19,8 +19,8 @@ const PERIODS: [(u64, &str, &str); 4] = [
 pub struct RateLimit(pub u64);
 
 impl RateLimit {
-    /// The most of a step or a component.
-    pub const MAX: RateLimit = RateLimit::per_second(100_000);
+    /// The most of a step, a flow or a component.
+    pub const MAX: RateLimit = RateLimit::per_second(1_000_000);
 
     pub const fn per_second(calls: u32) -> RateLimit {
         RateLimit(calls as u64 * DAY)

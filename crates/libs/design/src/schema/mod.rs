@@ -38,7 +38,11 @@ pub const REGIONS_MAX: usize = 4;
 pub const STEPS_MAX: usize = 500;
 pub const RETRIES_MAX: u32 = 1_000;
 pub const SECONDS_MAX: u32 = 3_600;
-pub const EVENTS_A_SECOND_MAX: u64 = 1_000_000;
+pub const EVENTS_A_SECOND_MAX: u64 = 10_000_000;
+/// Above so many events a second a design is heavy, and its whole run has a limit.
+pub const HEAVY_EVENTS_A_SECOND: u64 = 1_000_000;
+pub const HEAVY_RUN_EVENTS_MAX: u64 = 30_000_000;
+pub const ONLINE_MAX: u32 = 1_000_000;
 
 /// A share in millionths. The file has it in percent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -106,6 +110,8 @@ pub struct DataSet {
     pub fresh: Span,
     /// The bytes of one record. At 0, a record needs no bandwidth.
     pub size: u64,
+    /// The bytes of one copy of all records, or 0 if they are unknown. No run depends on them.
+    pub stored: u64,
     /// `durable`: whether a write must reach a store. Otherwise a cache is enough.
     pub is_durable: bool,
     /// The mean number of new links that a fetch of one record finds.
@@ -123,6 +129,7 @@ impl DataSet {
             is_unique: false,
             fresh: Span::ZERO,
             size: 0,
+            stored: 0,
             is_durable: true,
             links: 0.0,
             is_guess: false,

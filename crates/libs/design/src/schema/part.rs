@@ -120,6 +120,11 @@ impl Kind {
         setting.is_given() && (self, setting) != (Kind::LoadBalancer, Setting::Limit)
     }
 
+    /// The key of one of its settings in the file.
+    pub fn key(self, setting: Setting) -> &'static str {
+        if (self, setting) == (Kind::Queue, Setting::Shards) { "brokers" } else { setting.name() }
+    }
+
     /// Whether it can have machines in each region.
     pub fn can_spread(self) -> bool {
         !self.is_managed() && self != Kind::Queue
@@ -188,6 +193,7 @@ impl Kind {
             ],
             Kind::Queue => &[
                 (Machines, 1),
+                (Shards, 1),
                 (Partitions, 16),
                 (Batch, 1),
                 (Keyed, 1),
@@ -228,11 +234,11 @@ impl Setting {
     /// Its unit, and its least and greatest value.
     pub fn range(self) -> (Unit, u64, u64) {
         match self {
-            Setting::Machines | Setting::MinMachines => (Unit::Count, 1, 200),
+            Setting::Machines | Setting::MinMachines => (Unit::Count, 1, 2_000),
             Setting::Attempts => (Unit::Count, 0, 1_000),
-            Setting::Autoscale => (Unit::Count, 0, 200),
-            Setting::Shards => (Unit::Count, 1, 100),
-            Setting::Replicas => (Unit::Count, 0, 5),
+            Setting::Autoscale => (Unit::Count, 0, 2_000),
+            Setting::Shards => (Unit::Count, 1, 1_000),
+            Setting::Replicas => (Unit::Count, 0, 15),
             Setting::Cores => (Unit::Count, 1, 128),
             Setting::Threads => (Unit::Count, 1, 100_000),
             Setting::Backlog | Setting::Pool => (Unit::Count, 0, 10_000),
@@ -251,7 +257,8 @@ impl Setting {
             Setting::Limit => (Unit::Limit, 0, RateLimit::MAX.0),
             Setting::Connections => (Unit::Count, 0, 100_000),
             Setting::Entries => (Unit::Count, 1, KEYS_MAX as u64),
-            Setting::Partitions | Setting::Batch => (Unit::Count, 1, 1_000),
+            Setting::Partitions => (Unit::Count, 1, 10_000),
+            Setting::Batch => (Unit::Count, 1, 1_000),
             Setting::Work | Setting::Put | Setting::Jitter | Setting::Lag | Setting::Stall => {
                 (Unit::Micros, 0, 60 * SECOND)
             }
@@ -402,6 +409,7 @@ impl Part {
     pub fn machines(&self) -> u64 {
         match self.kind {
             Kind::Store => self.get(Setting::Shards) * (1 + self.get(Setting::Replicas)),
+            Kind::Queue => self.get(Setting::Shards) * self.get(Setting::Machines),
             _ => self.get(Setting::Machines) * (1 + self.get(Setting::Replicas)),
         }
     }

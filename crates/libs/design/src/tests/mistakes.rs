@@ -76,7 +76,7 @@ fn what_is_no_format_1_is_named() {
 #[test]
 fn numbers_keep_their_ranges() {
     let changes = [
-        ("machines = 2", "machines = 201", "from 1 to 200"),
+        ("machines = 2", "machines = 2001", "from 1 to 2000"),
         ("keys = 1000", "keys = '3B'", "divide them and the “entries”"),
         ("zipf = 0.8", "zipf = 3.1", "from 0 to 3"),
         ("followers = 20", "followers = 1000", "from 0 to 999"),
@@ -92,7 +92,7 @@ fn numbers_keep_their_ranges() {
         ("retries 2", "retries 65536", "from 0 to 1000"),
         ("split 8", "split 0", "“split” must"),
         ("rate = 10,", "rate = 0,", "“rate” must"),
-        ("rate = 10,", "rate = 1e99,", "a million events a second"),
+        ("rate = 10,", "rate = 1e99,", "10 million events a second"),
         ("timeout = \"1s\"", "timeout = 0", "more than 0s"),
         ("seconds = 30", "seconds = 3601", "from 1 to 3600"),
         ("for 10s", "for 0s", "more than 0s"),
@@ -281,7 +281,7 @@ fn underlined(text: &str) -> Vec<&str> {
 fn all_mistakes_are_underlined_at_once_and_none_that_only_follows() {
     let changes = [
         ("[parts]", "[compnents]", "compnents"),
-        ("machines = 3", "instances = 900", "instances = 900"),
+        ("machines = 3", "instances = 9000", "instances = 9000"),
         ("threads", "treads", "treads"),
         ("\"cache\"", "\"cahce\"", "cahce"),
         ("\"2ms\"", "2 ms", "2 ms"),

@@ -137,7 +137,7 @@ fn a_design_without_a_file_is_told_the_place_of_its_mistake() {
     let expected = "Step 2 of “api.open”: There is no component “db”. Did you mean “dbs”?";
     assert_eq!(design.validate().unwrap_err().to_string(), expected);
     design.parts[0].set(Setting::Machines, 0);
-    let expected = "Component “api”: “machines” must be from 1 to 200.";
+    let expected = "Component “api”: “machines” must be from 1 to 2000.";
     assert_eq!(design.validate().unwrap_err().to_string(), expected);
 }
 

@@ -2,7 +2,8 @@
 
 use crate::mistake::{Flaw, Place};
 use crate::schema::{
-    Address, DENSE_KEYS, Design, EVENTS_A_SECOND_MAX, Each, Flow, Keys, Step, Verb,
+    Address, DENSE_KEYS, Design, EVENTS_A_SECOND_MAX, Each, Flow, HEAVY_EVENTS_A_SECOND, Keys,
+    Step, Verb,
 };
 use kernel::Span;
 
@@ -21,6 +22,11 @@ impl Design {
     /// An estimate of the events in a simulated second. It counts no retries, and a cycle of sends once.
     pub fn events_a_second(&self) -> f64 {
         self.flows.iter().map(|flow| self.events_of(flow)).sum()
+    }
+
+    /// Whether it has so many events that only a run of some seconds is affordable.
+    pub fn is_heavy(&self) -> bool {
+        self.events_a_second() > HEAVY_EVENTS_A_SECOND as f64
     }
 
     /// The events a second of a flow's requests, of the links that they find, and of its users' polls.
@@ -60,7 +66,7 @@ impl Design {
             if events > EVENTS_A_SECOND_MAX as f64 {
                 let factor = (self.events_a_second() / EVENTS_A_SECOND_MAX as f64).ceil() as u64;
                 let rule = format!(
-                    "The flows would cause more than a million events a second. Write one cell of the system: divide each “rate”, and the instances and shards, by {factor} or more. A hot key then gets less than its real load."
+                    "The flows would cause more than 10 million events a second. Write one cell of the system: divide each “rate”, and the instances and shards, by {factor} or more. A hot key then gets less than its real load."
                 );
                 return Err(place.flaw("rate", rule));
             }

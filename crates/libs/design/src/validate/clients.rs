@@ -2,7 +2,7 @@
 
 use crate::mistake::{Flaw, Place};
 use crate::schema::{
-    DENSE_KEYS, DataSet, Design, Endpoint, Flow, Keys, Kind, Options, Setting, Verb,
+    DataSet, Design, Endpoint, Flow, Keys, Kind, ONLINE_MAX, Options, Setting, Verb,
 };
 use crate::values::check_setting;
 use kernel::Span;
@@ -64,8 +64,8 @@ impl Design {
                 "“rate” times “stays” users are online. Their data needs more “keys” than that.";
             let online: f64 = alike.map(Flow::online).sum();
             place.demand(key, online < keys.into(), rule)?;
-            let rule = "“rate” times “stays” users are online, and they must be fewer than 100,000. Write one cell of the system: divide the rates and the instances by the same factor.";
-            place.demand(key, online < DENSE_KEYS.into(), rule)?;
+            let rule = "“rate” times “stays” users are online, and they must be at most a million. Write one cell of the system: divide the rates and the instances by the same factor.";
+            place.demand(key, online.round() <= ONLINE_MAX.into(), rule)?;
         }
         let users = flow.data().next().and_then(|name| self.plain_keys(self.data_set(name)?));
         let has_users = users.is_some_and(|count| count as usize >= self.run.regions.len());

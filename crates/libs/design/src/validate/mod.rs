@@ -23,6 +23,7 @@ const ENDPOINTS_MAX: usize = 100;
 const TITLE_MAX: usize = 200;
 const ABOUT_MAX: usize = 4_000;
 const REASON_MAX: usize = 500;
+const STORED_MAX: u64 = 10_000_000_000_000_000_000;
 const SIZE_MAX: u64 = 10_000_000_000;
 
 impl Place {
@@ -107,7 +108,7 @@ fn check_names(
 
 fn check_part(place: Place, part: &Part) -> Result<(), Flaw> {
     for &setting in Setting::ALL {
-        let (key, value) = (setting.name(), part.get(setting));
+        let (key, value) = (part.kind.key(setting), part.get(setting));
         if part.kind.settings().iter().any(|(own, _)| *own == setting) {
             check_setting(setting, value).map_err(|why| place.flaw(key, why))?;
         } else if value != 0 {
@@ -266,6 +267,7 @@ impl Design {
             data.size <= SIZE_MAX,
             "“size” must be at most 10GB. It is the size of one record.",
         )?;
+        place.demand("stored", data.stored <= STORED_MAX, "“stored” must be at most 10EB.")?;
         let rule = "“links” must be from 0 to 0.95, so that a crawl ends.";
         place.demand("links", (0.0..=0.95).contains(&data.links), rule)?;
         place.demand(
@@ -357,9 +359,7 @@ impl Design {
             flow.answered <= Some(Share::ALL),
             "“answered” is at most 100%.",
         ));
-        note(
-            flow.limit.map_or(Ok(()), |limit| place.limit(limit, RateLimit::per_second(1_000_000))),
-        );
+        note(flow.limit.map_or(Ok(()), |limit| place.limit(limit, RateLimit::MAX)));
         note(place.time("lag", flow.lag));
         note(place.time("p99", flow.p99));
     }

@@ -7,9 +7,12 @@ use crate::schema::{Design, Setting};
 /// The subscribers of all topics together. Each has its own partitions.
 const SUBSCRIBERS_MAX: usize = 32;
 
+/// The partitions of all queues and subscribers. A run numbers them with 16 bits.
+const PARTITIONS_MAX: u64 = 64_000;
+
 impl Design {
     pub(super) fn check_queues(&self, note: Note<'_>) {
-        let mut count = 0;
+        let (mut count, mut partitions) = (0, 0);
         for (at, part) in self.parts.iter().enumerate() {
             let place = Place::Part(at);
             note(place.backoff(part.backoff, part.backoff_cap));
@@ -24,6 +27,13 @@ impl Design {
                 return note(Err(
                     place.flaw("subscribers", "A design has at most 32 subscribers.".to_owned())
                 ));
+            }
+            if !part.is_work_queue() {
+                partitions += part.get(Setting::Partitions) * (1 + part.subscribers.len() as u64);
+            }
+            if partitions > PARTITIONS_MAX {
+                let rule = "A design has at most 64,000 partitions. Those of a topic count again for each subscriber.";
+                return note(Err(place.flaw("partitions", rule.to_owned())));
             }
             for (nth, subscriber) in part.subscribers.iter().enumerate() {
                 note(self.known_endpoint(subscriber).map_err(|why| place.flaw("subscribers", why)));

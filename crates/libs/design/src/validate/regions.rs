@@ -3,10 +3,12 @@
 use super::Note;
 use super::names;
 use crate::mistake::{Place, quoted, unknown};
-use crate::schema::{Design, Location, REGIONS_MAX, Setting};
+use crate::schema::{Command, Design, Location, REGIONS_MAX, Setting, Subject};
 
 /// The machines of all parts in all regions.
 const MACHINES_MAX: u64 = 20_000;
+/// A run has room for each service to grow to this size. A greater one counts in full.
+const FREE_GROWTH: u64 = 200;
 
 impl Design {
     pub(super) fn known_region(&self, name: &str) -> Result<(), String> {
@@ -43,7 +45,16 @@ impl Design {
             let rule = "“homes” needs region = \"each\".";
             note(place.demand("homes", is_spread || part.get(Setting::Homes) == 0, rule));
             let fitted = machines <= MACHINES_MAX;
-            machines += self.machines(part);
+            let set =
+                |command| if let Command::Machines(count) = command { count.into() } else { 0 };
+            let sizes = self.commands(Subject::Part(part.name.clone())).map(set);
+            let most = sizes
+                .fold(part.get(Setting::Autoscale).max(part.get(Setting::MinMachines)), u64::max);
+            machines += self.machines(part).max(if most > FREE_GROWTH {
+                most * self.spread(part)
+            } else {
+                0
+            });
             note(place.demand(
                 "",
                 !fitted || machines <= MACHINES_MAX,

@@ -76,8 +76,10 @@ fn part_line(part: &Part) -> String {
     let defaults = part.defaults();
     for &(setting, _) in part.kind.settings() {
         let value = setting_value(setting, part.get(setting));
-        fields
-            .push((setting.name(), (part.get(setting) != defaults.get(setting)).then_some(value)));
+        fields.push((
+            part.kind.key(setting),
+            (part.get(setting) != defaults.get(setting)).then_some(value),
+        ));
     }
     fields.push((
         "probe",
@@ -115,6 +117,7 @@ fn data_line(data: &DataSet) -> String {
         ("unique", switch(data.is_unique)),
         ("fresh", (data.fresh > Span::ZERO).then(|| time(data.fresh))),
         ("size", (data.size > 0).then(|| string(&size_text(data.size)))),
+        ("stored", (data.stored > 0).then(|| string(&size_text(data.stored)))),
         ("durable", (!data.is_durable).then(|| false.to_string())),
         ("links", (data.links > 0.0).then(|| decimal::plain(data.links))),
         ("guess", switch(data.is_guess)),

@@ -7,7 +7,7 @@ use crate::report::Resource;
 use crate::trial::WARM_UP;
 use crate::wiring;
 use design::{
-    Design, EVENTS_A_SECOND_MAX, Effect, Factor, Fault, Kind, Part, Reach, Setting, Victim,
+    Design, Effect, Factor, Fault, HEAVY_EVENTS_A_SECOND, Kind, Part, Reach, Setting, Victim,
 };
 use kernel::Span;
 
@@ -264,6 +264,7 @@ fn victim_words(design: &Design, row: &Row, part: &Part) -> String {
         }
         Kind::Store if part.get(Setting::Shards) > 1 => "One shard’s primary of ",
         Kind::Store => "The primary of ",
+        Kind::Queue if part.get(Setting::Shards) > 1 => "One broker’s leader of ",
         Kind::Cache if design.copies(part) > 1 => "A primary of ",
         Kind::Service => "An instance of ",
         _ => "A machine of ",
@@ -278,7 +279,7 @@ fn surge(baseline: &Baseline, least: u32) -> u32 {
     } else {
         ((2.0 * baseline.headroom()).ceil() as u32).clamp(least, 10)
     };
-    wanted.min((EVENTS_A_SECOND_MAX as f64 / baseline.design.events_a_second()) as u32).max(2)
+    wanted.min((HEAVY_EVENTS_A_SECOND as f64 / baseline.design.events_a_second()) as u32).max(2)
 }
 
 /// The seconds in which requests become overdue, if the machines that are left seem too few. Under a light load, a

@@ -104,7 +104,7 @@ pub fn spare(draft: &mut Draft<'_>) -> Option<String> {
     let machines = if part.kind == Kind::Cache {
         2 * part.get(Setting::Machines)
     } else {
-        part.machines() + 1
+        part.get(Setting::Machines) + 1
     };
     part.tune(Setting::Machines, machines);
     if part.get(Setting::Autoscale) > 0 {

@@ -26,7 +26,7 @@ impl Draft<'_> {
     fn grow(&mut self, resources: &[Resource], setting: Setting, noun: &str) -> Option<String> {
         let part = self
             .bottleneck(resources)
-            .filter(|part| !part.is_managed() || setting == Setting::Partitions)?;
+            .filter(|part| !part.is_managed() || part.kind == Kind::Queue)?;
         let most = if setting == Setting::Machines { part.get(Setting::Autoscale) } else { 0 };
         let size = Some(part.get(setting).max(most)).filter(|size| *size > 0)?;
         let size = self.grown(size).min(setting.range().2);
@@ -62,7 +62,8 @@ pub fn cores(draft: &mut Draft<'_>) -> Option<String> {
 }
 
 pub fn shards(draft: &mut Draft<'_>) -> Option<String> {
-    draft.grow(&[Cpu, Network], Setting::Shards, "shard")
+    let key = draft.bottleneck(&[Cpu, Network])?.kind.key(Setting::Shards);
+    draft.grow(&[Cpu, Network], Setting::Shards, key.trim_end_matches('s'))
 }
 
 pub fn threads(draft: &mut Draft<'_>) -> Option<String> {

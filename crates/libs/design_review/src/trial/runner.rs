@@ -3,6 +3,7 @@
 use super::early_stop::{EarlyStop, WARM_UP};
 use super::observation::{Counts, Observation, Second};
 use super::{judgement, usage, violation};
+use crate::baseline::HEAVY_SECONDS;
 use crate::report::Resource;
 use design::{Design, Effect, Kind};
 use design_sim::engine::{Engine, SLICE, State};
@@ -69,6 +70,11 @@ impl Runner {
     pub fn run(&mut self, trial: &Trial) -> Observation {
         match (Simulation::of_text(&trial.text), trial.method.clone()) {
             (Err(_), _) => Observation { is_past_limits: true, ..Observation::default() },
+            (Ok(model), Method::Run { .. })
+                if model.design.is_heavy() && model.design.run.seconds > HEAVY_SECONDS =>
+            {
+                Observation { is_past_limits: true, ..Observation::default() }
+            }
             (Ok(model), Method::Search { is_quick }) => search(&model, is_quick),
             (Ok(model), Method::Verdict { task }) => Observation {
                 judgement: judgement::judge(model, Some(&task), false),

@@ -141,7 +141,13 @@ pub fn not_tried(
     let mut all = Vec::from_iter(
         (!has_tried_faults).then(|| "faults under load, until the overload is fixed".to_owned()),
     );
-    all.extend(baseline.is_too_large().then(|| "faults under load".to_owned()));
+    all.extend(match baseline.design.is_heavy() {
+        true => Some(format!(
+            "faults under load, until the rates and instances are divided by {}",
+            baseline.design.events_a_second() as u64 / design::HEAVY_EVENTS_A_SECOND + 1
+        )),
+        false => baseline.is_too_large().then(|| "faults under load".to_owned()),
+    });
     all.extend(
         [
             "two faults at once",

@@ -177,7 +177,7 @@ impl Builder<'_> {
         let (size, most, unit, help) = if has_instances {
             (
                 site.first_size(),
-                INSTANCES_MAX,
+                INSTANCES_MAX.max(site.first_size()),
                 "instance",
                 "The number of its instances. New ones must start first.",
             )

@@ -112,6 +112,14 @@ pub fn hardware(shortlist: &mut Shortlist<'_>, id: OpId) {
             HARDWARE,
             "{} has too few machines for its load",
         );
+    } else if plan.site(part).kind == Kind::Queue {
+        shortlist.grow(
+            weight,
+            part,
+            Setting::Shards,
+            HARDWARE,
+            "{} has too few brokers for its load",
+        );
     } else {
         shortlist.grow(weight, part, Setting::Cores, HARDWARE, "{} has too few cores for its load");
     }

@@ -6,7 +6,7 @@ use crate::plan::{Action, DETECTION, MachineId, PartId, Trouble, nanos};
 use crate::system::call::{Break, Call, Outcome, Parent, Phase};
 use crate::system::controls::{Duty, Stall};
 use crate::system::events::{Event, Fact};
-use crate::system::{AT_ONCE, Machine, Role};
+use crate::system::{AT_ONCE, Machine};
 use design::{Factor, Kind};
 use kernel::Span;
 
@@ -94,14 +94,18 @@ impl Engine<'_> {
         self.drop_locks(id);
         self.close_pools(id);
         let calls = &self.system.calls;
-        let is_leader = matches!(self.system.roles[usize::from(part)], Role::Queue { leader, .. } if leader == id);
+        let is_leader = site.kind == Kind::Queue && self.system.primary(self.plan, id) == Some(id);
+        let broker = site.broker_of_machine(id);
+        let is_own = |at: &u16| site.slices.contains(at) && site.broker_of_slice(*at) == broker;
         let waits = self.system.waits.select(|wait| match wait.parent {
             Parent::Client => false,
             Parent::Machine(machine) => machine == id,
             Parent::Call(call) => calls[call].machine == id,
-            Parent::Partition(at) => is_leader && site.slices.contains(&at),
-            Parent::Lease(_) => {
+            Parent::Partition(at) => is_leader && is_own(&at),
+            // The jobs of a work queue are spread evenly.
+            Parent::Lease(lease) => {
                 is_leader
+                    && lease % u32::from(site.brokers) == broker.into()
                     && site.slices.contains(&self.plan.op(wait.op).group)
                     && !self.plan.op(wait.op).delivery.outlives_queue
             }
@@ -136,6 +140,7 @@ impl Engine<'_> {
             Kind::Queue if is_leader => {
                 site.slices
                     .clone()
+                    .filter(is_own)
                     .for_each(|at| self.system.partitions[usize::from(at)].is_delivering = false);
             }
             _ => {}
@@ -144,6 +149,7 @@ impl Engine<'_> {
         let has_spare = match site.kind {
             Kind::Cache => site.copies > 1,
             Kind::Store => site.machines.len() > 1,
+            Kind::Queue => site.machines_of_broker(broker).len() > 1,
             _ => self.system.known_machines(self.plan, part) > 1,
         };
         let is_primary = self.system.primary(self.plan, id) == Some(id);
@@ -206,20 +212,6 @@ impl Engine<'_> {
         self.set_out(id, true);
         self.elect(id);
         self.wake_by_hand();
-    }
-
-    /// Makes a live machine the leader of this machine's queue, if the death of its leader was noticed.
-    fn elect(&mut self, id: MachineId) {
-        let part = self.plan.owner(id);
-        let live =
-            self.plan.site(part).machines.clone().find(|id| !self.system.machine(*id).is_dead);
-        if let Role::Queue { leader, .. } = &mut self.system.roles[usize::from(part)]
-            && let Some(live) = live.filter(|_| self.system.machines[usize::from(*leader)].is_out)
-        {
-            *leader = live;
-            self.facts.push(Fact::TookOver(live));
-            self.wake(part);
-        }
     }
 
     pub(super) fn set_out(&mut self, id: MachineId, is_out: bool) {

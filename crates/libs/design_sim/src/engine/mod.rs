@@ -17,6 +17,7 @@
 //! The rules that each call passes are always inlined in a native program. In wasm they are not, to keep the page small.
 
 mod aborts;
+mod brokers;
 mod cache_copies;
 mod caches;
 mod calendar;
@@ -75,7 +76,7 @@ use crate::system::call::CallId;
 use crate::system::controls::{Duty, Stall};
 use crate::system::events::{End, Event, Fact};
 use calendar::Calendar;
-use design::{EVENTS_A_SECOND_MAX, Share};
+use design::{HEAVY_EVENTS_A_SECOND, HEAVY_RUN_EVENTS_MAX, Share};
 use driver::{Driver, Kernel};
 use kernel::{Cx, Model, Span};
 use std::collections::VecDeque;
@@ -265,12 +266,15 @@ impl<'a> Engine<'a> {
 
     fn slice(&mut self) {
         let until = self.now + nanos(SLICE);
-        // One slice may have the events of a whole second, as a burst. All slices together may have three times the limit.
+        // One slice may have a million events, as a burst. All slices together may have three times the limit.
         let Some(before) = self.calendar().map(|calendar| calendar.events) else { return };
-        let most = (before + EVENTS_A_SECOND_MAX)
-            .min(EVENTS_A_SECOND_MAX * (1 + 3 * until.div_ceil(nanos(Span::secs(1)))));
-        let mut is_overrun =
-            self.now == 0 && self.is_out_of_memory() || self.run_events(until, most);
+        let most = (before + HEAVY_EVENTS_A_SECOND).min(match self.plan.heavy_seconds {
+            Some(_) => 3 * HEAVY_RUN_EVENTS_MAX,
+            None => HEAVY_EVENTS_A_SECOND * (1 + 3 * until.div_ceil(nanos(Span::secs(1)))),
+        });
+        let mut is_overrun = self.now == 0
+            && (self.plan.too_long().is_some() || self.is_out_of_memory())
+            || self.run_events(until, most);
         let ends_window = self.end_slice(until);
         is_overrun |= self.has_too_many_calls();
         is_overrun |= self.calendar().is_some_and(|calendar| {

@@ -2,13 +2,13 @@
 //! subscriber of a topic has partitions of its own.
 
 use super::Engine;
-use crate::plan::{Action, Caller, Limit, OpId, PartId, REDELIVERY, nanos};
+use crate::plan::{Action, Caller, Limit, MachineId, OpId, PartId, REDELIVERY, nanos};
 use crate::system::Role;
 use crate::system::added::Added;
 use crate::system::call::{Batch, Break, Call, CallId, Job, Outcome, Parent, RequestId, Wait};
 use crate::system::events::{Event, Fact, Wrong};
 use design::{Each, Excess};
-use kernel::{Aside, rng};
+use kernel::Aside;
 use std::rc::Rc;
 
 impl Engine<'_> {
@@ -22,7 +22,7 @@ impl Engine<'_> {
 
     #[inline(never)]
     pub(super) fn enqueue(&mut self, id: CallId, delay: u64) -> Outcome {
-        let Call { op: at, mut key, item, ref batch, .. } = self.system.calls[id];
+        let Call { op: at, mut key, item, machine, ref batch, .. } = self.system.calls[id];
         let (op, mut request) = (self.plan.op(at), batch.lead());
         if *self.jobs(op.part) >= self.plan.site(op.part).room {
             return Outcome::Refused;
@@ -44,7 +44,7 @@ impl Engine<'_> {
             if delay > 0 {
                 self.delay_job(job, at, delay);
             } else {
-                self.offer(op.part, job);
+                self.offer(op.part, job, Some(machine));
             }
         }
         Outcome::Done
@@ -60,25 +60,17 @@ impl Engine<'_> {
         if let Some(job) = self.system.delayed.get_mut(&step).and_then(|jobs| jobs.pop_front())
             && let Caller::Part(queue) = self.plan.op(job.op).caller
         {
-            self.offer(queue, job);
+            self.offer(queue, job, None);
         }
     }
 
-    pub(super) fn offer(&mut self, queue: PartId, job: Job) {
+    pub(super) fn offer(&mut self, queue: PartId, job: Job, taker: Option<MachineId>) {
         let (site, delivery) = (self.plan.site(queue), self.plan.op(job.op));
         if site.is_work_queue {
             self.system.partitions[usize::from(delivery.group)].waiting.push_back(job);
             return self.pull(delivery.part);
         }
-        // A store spreads the same keys by another hash.
-        let spread = if self.plan.is_manual {
-            job.request.into()
-        } else if site.is_keyed {
-            rng::mix(!u64::from(job.key))
-        } else {
-            self.pick(site.partitions.into()).into()
-        };
-        let at = delivery.group + (spread % u64::from(site.partitions)) as u16;
+        let at = delivery.group + self.partition_of(site, &job, taker);
         let partition = &mut self.system.partitions[usize::from(at)];
         partition.waiting.push_back(job);
         if partition.taken.is_empty() {
@@ -86,18 +78,11 @@ impl Engine<'_> {
         }
     }
 
-    /// Whether a queue delivers nothing now.
-    pub(super) fn is_down(&self, queue: PartId) -> bool {
-        let Role::Queue { leader, .. } = self.system.roles[usize::from(queue)] else { return true };
-        self.system.machine(leader).is_dead
-            || self.system.controls.0.is_paused(queue)
-            || self.system.controls.0.is_frozen(leader)
-    }
-
     /// Delivers the jobs that failed, or else the next ones. A batch is the first job, and those with its endpoint and
     /// key among the next so many.
     pub(super) fn deliver(&mut self, queue: PartId, at: u16) {
-        let (clock, is_down) = (self.clock(), self.is_down(queue));
+        let (clock, is_down) =
+            (self.clock(), self.is_down(queue, self.plan.site(queue).broker_of_slice(at)));
         let partition = &mut self.system.partitions[usize::from(at)];
         if is_down || partition.is_delivering {
             return;

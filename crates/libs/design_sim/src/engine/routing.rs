@@ -67,7 +67,7 @@ impl Engine<'_> {
                 }
             }
             Role::Cache(_) => near.start + (key % near.len() as u32) as MachineId,
-            Role::Queue { leader, .. } => *leader,
+            Role::Queue { .. } => self.broker(op.part, key),
             Role::Plain if site.kind == Kind::Gateway => self.gateway(at, key, route.origin),
             Role::Plain => {
                 let nth = if site.slices.len() == 1 { 0 } else { shard(site, op, key, item) };

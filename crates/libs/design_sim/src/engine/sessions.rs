@@ -16,6 +16,9 @@ const PAUSE: Span = Span::secs(1);
 /// With manual traffic, the requests after which no user tries again. So a design that always fails has a finite search.
 const MANUAL_REQUESTS_MAX: u32 = 8;
 
+/// The users after which the start of a run estimates its memory again.
+const WEIGHED_USERS: u64 = 100_000;
+
 impl Engine<'_> {
     fn session(&mut self, data: DataId, user: u32) -> Option<&mut Session> {
         self.system.users.0.get_mut(usize::from(data))?.session(user)
@@ -31,7 +34,10 @@ impl Engine<'_> {
         let source = self.plan.source(flow);
         let Some(sessions) = source.sessions else { return };
         let gap = self.calendar().map_or(source.gap, |calendar| calendar.mean_gap(source));
-        for _ in 0..sessions.stays / gap {
+        for nth in 1..=sessions.stays / gap {
+            if nth.is_multiple_of(WEIGHED_USERS) && self.is_out_of_memory() {
+                return;
+            }
             let draw = self.calendar().map_or(0, |it| it.workload[usize::from(flow)].bits() >> 32);
             let Some(user) = self.come_online(flow, draw as u32) else { return };
             if let Some(op) = sessions.connect {

@@ -28,10 +28,10 @@ impl Engine<'_> {
     pub(super) fn pull(&mut self, service: PartId) {
         loop {
             let offers = self.plan.site(service).backlogs.iter().filter_map(|&(queue, slice)| {
-                let job = self.system.partitions[usize::from(slice)]
-                    .waiting
-                    .front()
-                    .filter(|_| !self.is_down(queue))?;
+                let job =
+                    self.system.partitions[usize::from(slice)].waiting.front().filter(|_| {
+                        (0..self.plan.site(queue).brokers).any(|nth| !self.is_down(queue, nth))
+                    })?;
                 // A search has no clock.
                 let queued = if self.plan.is_manual { 0 } else { job.queued.0 };
                 Some((queued, slice, self.free_worker(service, queue)?))
@@ -96,7 +96,7 @@ impl Engine<'_> {
     /// A failed job returns to the end of its queue.
     pub(super) fn requeue(&mut self, queue: PartId, id: LeaseId) {
         let job = self.system.leases.0.remove(id).job;
-        self.offer(queue, job);
+        self.offer(queue, job, None);
     }
 
     /// Lets all workers of a queue take jobs. With manual traffic, each backoff ends.

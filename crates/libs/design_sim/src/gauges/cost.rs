@@ -29,7 +29,10 @@ pub fn price(design: &Design, part: &Part) -> u32 {
             .data
             .iter()
             .filter(is_held)
-            .map(|data| records(data).saturating_mul(data.size))
+            .map(|data| match (part.kind, data.stored) {
+                (Kind::Blobs, 1..) => data.stored,
+                _ => records(data).saturating_mul(data.size),
+            })
             .fold(0, u64::saturating_add)
     };
     // An autoscaler is paid for at its greatest size.

@@ -192,9 +192,13 @@ fn statuses(plan: &Plan, system: &System) -> Vec<Status> {
         primary.outbox.jobs += u64::from(shard.outbox.0.sending);
     }
     for (part, role) in (0..).zip(&system.roles) {
-        if let Role::Queue { leader, .. } = role {
-            let leader = &mut all[usize::from(*leader)];
-            (leader.is_leader, leader.waiting) = (true, system.waiting(plan, part) as u64);
+        if let Role::Queue { leader, others, .. } = role {
+            // The first broker shows the jobs of all.
+            for id in others.0.iter().chain([leader]) {
+                let status = &mut all[usize::from(*id)];
+                (status.is_leader, status.waiting) = (true, 0);
+            }
+            all[usize::from(*leader)].waiting = system.waiting(plan, part) as u64;
         }
     }
     if plan.ops.iter().any(|op| matches!(op.action, Action::Limit(_))) {

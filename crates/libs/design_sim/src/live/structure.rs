@@ -15,16 +15,17 @@ pub fn is_same(old: &Simulation, values: &[u64], new: &Simulation) -> bool {
             == unlabelled(Design::clone(&old.design))
 }
 
-/// A dial can add an op: the rate limit of a load balancer is a step.
+/// A dial can add an op: the rate limit of a load balancer is a step. It can also pass the reserve of machines.
 pub fn has_same_ops(old: &Plan, new: &Plan) -> bool {
-    old.ops.iter().map(|op| op.caller).eq(new.ops.iter().map(|op| op.caller))
+    old.owners == new.owners
+        && old.ops.iter().map(|op| op.caller).eq(new.ops.iter().map(|op| op.caller))
 }
 
 /// A design without all that has no effect on an endless run.
 pub fn unlabelled(design: Design) -> Design {
     let Design { mut parts, mut data, endpoints, mut flows, actions, run, .. } = design;
     parts.iter_mut().for_each(|part| part.is_guess = false);
-    data.iter_mut().for_each(|data| data.is_guess = false);
+    data.iter_mut().for_each(|data| (data.is_guess, data.stored) = (false, 0));
     for flow in &mut flows {
         (flow.p99, flow.answered, flow.lag) = (None, None, None);
         (flow.is_guess, flow.is_internal) = (false, false);

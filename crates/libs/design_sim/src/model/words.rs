@@ -3,7 +3,7 @@
 use crate::plan;
 use crate::simulation::{Simulation, client};
 use crate::system::controls::Stall;
-use crate::system::events::{Action, End, Event, Fact, OVERRUN, Wrong};
+use crate::system::events::{Action, End, Event, Fact, Wrong};
 use kernel::{Said, Tone};
 use number_words::{count, counted};
 
@@ -172,7 +172,9 @@ impl Simulation {
                 (Tone::Wait, format!("that breaks {}", counted(users, "connection")))
             }
             Fact::Ended(End::Finished) => (Tone::Ok, "the run ends".into()),
-            Fact::Ended(End::Overrun) => (Tone::Lost, format!("the run stops: {OVERRUN}")),
+            Fact::Ended(End::Overrun) => {
+                (Tone::Lost, format!("the run stops: {}", self.plan.overrun()))
+            }
             Fact::Died(id) => (Tone::Lost, format!("{} dies", self.machine_name(id))),
             Fact::Noticed(id) => {
                 (Tone::Wait, format!("health checks take {} out", self.machine_name(id)))

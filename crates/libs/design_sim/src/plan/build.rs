@@ -3,7 +3,10 @@
 use super::{
     Action, DRAIN, DataId, DataSets, LINKS, OpId, PartId, Plan, Popularity, QUERIES, Table, nanos,
 };
-use design::{DataSet, Design, Keys, RateLimit, Share};
+use crate::system::events::OVERRUN;
+use design::{
+    DataSet, Design, HEAVY_EVENTS_A_SECOND, HEAVY_RUN_EVENTS_MAX, Keys, RateLimit, Share,
+};
 use kernel::Span;
 use traffic_policies::limits::Rule;
 
@@ -33,6 +36,22 @@ impl Plan {
         self.last_request == ENDLESS
     }
 
+    /// The seconds to which a heavy run must be cut, if it is longer.
+    pub fn too_long(&self) -> Option<u64> {
+        self.heavy_seconds.filter(|seconds| self.last_request > nanos(Span::secs(*seconds)))
+    }
+
+    /// The limit for which a run was stopped.
+    pub fn overrun(&self) -> String {
+        match (self.too_long(), self.heavy_seconds) {
+            (Some(seconds), _) => format!(
+                "it needs more than 30 million events. Write seconds = {seconds} in [run], or lower the rates"
+            ),
+            (_, Some(_)) => OVERRUN.replace("a million events a second", "90 million events"),
+            _ => OVERRUN.to_owned(),
+        }
+    }
+
     fn build(
         design: &Design,
         is_manual: bool,
@@ -44,6 +63,8 @@ impl Plan {
         let delay = design.steps().filter_map(|step| step.options.delay).max();
         // The end of the run is the only deadline for the pages of a busy host.
         let delay = delay.filter(|_| design.flows.iter().all(|flow| flow.fetches.is_none()));
+        let events = design.events_a_second() * load;
+        let is_heavy = !is_manual && events > HEAVY_EVENTS_A_SECOND as f64;
         let plan = Plan {
             sites: Vec::new(),
             tables: Vec::new(),
@@ -74,6 +95,7 @@ impl Plan {
                 .any(|part| part.get(design::Setting::RequestTimeout) > 0)
                 || design.run.faults.iter().any(|fault| fault.effect == design::Effect::Deploy),
             timed_deliveries: Vec::new(),
+            heavy_seconds: is_heavy.then(|| HEAVY_RUN_EVENTS_MAX / events as u64),
             has_autoscaler: design
                 .parts
                 .iter()

@@ -12,6 +12,7 @@ mod operations;
 mod parts;
 mod popularity;
 mod queues;
+mod site;
 mod steps;
 mod transactions;
 mod verbs;
@@ -23,16 +24,12 @@ pub use op::{Action, Caller, Change, Limit, Op};
 pub use operations::{Order, Outage, Trouble};
 pub use parts::is_stateless;
 pub use popularity::Popularity;
+pub use site::Site;
 pub use verbs::{Calls, Operation};
 
-use balance::Policy;
-use design::{Arrivals, DENSE_KEYS, Each, Goals, Kind, Need, RateLimit, Share};
+use design::{Arrivals, DENSE_KEYS, Each, Goals, Need, RateLimit, Share};
 use kernel::Span;
-use std::cell::OnceCell;
 use std::num::NonZeroU16;
-use std::ops::Range;
-use traffic_policies::station::Capacity;
-use warmth::Warmth;
 
 /// Indices into the lists of a [`Plan`]. Parts, data sets, endpoints and flows have the same in the design.
 pub type PartId = u8;
@@ -52,14 +49,14 @@ pub const DRAIN: Span = Span::secs(30);
 const CONNECTION_TIMEOUT: Span = Span::secs(30);
 /// The time between two probes of a machine, as in Kubernetes.
 pub const PROBE_PERIOD: Span = Span::secs(10);
-/// The jobs that one queue holds for each subscriber.
+/// The jobs that one broker holds for each subscriber.
 pub const QUEUE_ROOM: u32 = 50_000;
 /// The same for a named product. A real one is bounded by its disks, and this bounds the memory of a run.
 const BROKER_ROOM: u32 = 200_000;
 /// The time until a persistent cache has a write on disk: Redis with `appendfsync everysec`.
 const FSYNC: Span = Span::secs(1);
 
-/// The most instances of a service.
+/// The instances to which a running service can grow.
 pub const INSTANCES_MAX: u16 = 200;
 /// The most retries of a step with manual traffic.
 pub const SEARCHED_RETRIES: u16 = 10;
@@ -135,6 +132,8 @@ pub struct Plan {
     /// Whether users come online. With manual traffic they do so only for the goal `late`.
     pub has_users: bool,
     pub has_needs: bool,
+    /// If the design is heavy at this load, the most seconds that its run may have.
+    pub heavy_seconds: Option<u64>,
     /// The data sets whose harm the observer does not count.
     pub ignored: DataSets,
     pub has_autoscaler: bool,
@@ -144,89 +143,6 @@ pub struct Plan {
     /// The deliveries with a visibility timeout. It is checked after each slice, and needs no event.
     pub timed_deliveries: Vec<OpId>,
     pub goals: Goals,
-}
-
-/// A part.
-#[derive(Debug)]
-pub struct Site {
-    pub kind: Kind,
-    /// Whether its provider replicates it, so that it outlasts a region.
-    pub is_managed: bool,
-    /// The machines of a shard follow each other, or else those of a region. A managed part has one, which never dies.
-    pub machines: Range<MachineId>,
-    /// A store's shards or a queue's partitions, as indices into the state's list of them.
-    pub slices: Range<u16>,
-    /// The machines of one shard.
-    pub copies: u16,
-    /// The number of regions that have its machines, and of those that have primaries.
-    pub spread: u16,
-    pub homes: u16,
-    pub cores: Capacity,
-    pub threads: Capacity,
-    pub policy: Policy,
-    pub is_sync: bool,
-    /// Whether a majority of the copies is enough for a synchronous write, and needed.
-    pub is_quorum: bool,
-    pub entries: u64,
-    pub batch: usize,
-    pub work: u64,
-    pub lag: u64,
-    pub failover: u64,
-    pub ttl: u64,
-    pub stalls: Share,
-    pub stall: u64,
-    pub drops: Share,
-    /// The bytes a second of each machine's link. At 0, bytes take no time.
-    pub bandwidth: u64,
-    /// The time to the first byte of a write to blobs.
-    pub put: u64,
-    /// Whether a job's key chooses its partition.
-    pub is_keyed: bool,
-    /// Whether it is a queue without order. Each of its slices then has the jobs of one service.
-    pub is_work_queue: bool,
-    /// The partitions of one consumer group. The jobs of `send` have the first group, and each subscriber another.
-    pub partitions: u16,
-    /// The jobs that it holds.
-    pub room: u32,
-
-    /// The connections of each machine to each database, or 0 for any number.
-    pub pool: u32,
-    pub pooling: Pooling,
-    /// Whether it is a queue whose jobs can become dead letters.
-    pub has_dead_letters: bool,
-    /// The longest that a request holds a thread.
-    pub request_timeout: Option<u64>,
-    /// The time for which a load balancer ejects an instance that has failed.
-    pub fail_timeout: Option<u64>,
-    /// Whether its threads may still work on jobs whose visibility timeout has passed.
-    pub has_timed_jobs: bool,
-    /// Of a cache: whether its data outlives a restart, and whether it has more keys than entries.
-    pub is_persistent: bool,
-    pub can_evict: bool,
-    /// The work queues from which it takes jobs, each with the slice that has them.
-    pub backlogs: Vec<(PartId, u16)>,
-    /// The calls that it takes, or a third-party API for each key.
-    pub limit: Option<RateLimit>,
-    /// Of a gateway: the connections of each machine, and the longest wait before a user connects again. Of a
-    /// database: the connections that it accepts, or 0 for any number.
-    pub connections: u32,
-    pub jitter: u64,
-    pub start_up: u64,
-    /// The number of its last machines that run only once an action or the autoscaler asks for them.
-    pub spare: u16,
-    /// The last of those, which only a verb asks for. Until then no balancer or probe knows them, so they change no run.
-    pub reserve: u16,
-    /// The most machines that its autoscaler runs, or 0.
-    pub autoscale: u16,
-    pub min_machines: u16,
-    /// The op of its probe, and whether a failure restarts the machine.
-    pub probe: Option<(OpId, bool)>,
-    /// The data sets that a cache is given copies of. It starts warm with them.
-    pub cached: DataSets,
-    /// Whether it is a cache whose emptying can break a law.
-    pub is_relied_on: bool,
-    /// What a cache of very many keys holds at the start. Only a run under load needs it.
-    warmth: OnceCell<Warmth>,
 }
 
 /// A data set.
@@ -421,36 +337,6 @@ impl Plan {
             }
         }
         found
-    }
-}
-
-impl Site {
-    /// The number of shares into which a cache divides its keys.
-    #[inline]
-    pub fn cache_shards(&self) -> u32 {
-        (self.near(0).len() as u16 / self.copies).into()
-    }
-
-    /// The machines of one machine's shard.
-    pub fn copies_of(&self, machine: MachineId) -> Range<MachineId> {
-        let first = machine - (machine - self.machines.start) % self.copies;
-        first..first + self.copies
-    }
-
-    /// Whether a cache may forget a record that is older than its last second.
-    pub fn is_volatile(&self) -> bool {
-        !self.is_persistent || self.can_evict
-    }
-
-    /// The machines that a caller in a region uses, unless it is a store.
-    #[inline]
-    pub fn near(&self, region: RegionId) -> Range<MachineId> {
-        if self.spread == 1 {
-            return self.machines.clone();
-        }
-        let count = self.machines.len() as u16 / self.spread;
-        let first = self.machines.start + u16::from(region) * count;
-        first..first + count
     }
 }
 

@@ -71,15 +71,19 @@ impl Builder<'_> {
         };
         let running = part.machines().max(part.get(Setting::MinMachines));
         let (spare, reserve) = self.spare_machines(part, running, growth);
+        let brokers = if part.kind == Kind::Queue {
+            self.few(part.get(Setting::Shards), 1) as u16
+        } else {
+            1
+        };
         let machines = match part.kind {
+            Kind::Queue => brokers * self.few(part.get(Setting::Machines), 2) as u16,
             Kind::Store => slices * copies,
             Kind::Outside | Kind::Blobs => 1,
             Kind::Cache | Kind::Gateway => {
                 spread * (copies * self.few(part.get(Setting::Machines), 1) as u16 + spare)
             }
-            Kind::Service | Kind::Queue | Kind::LoadBalancer => {
-                spread * (self.few(running, 2) as u16 + spare)
-            }
+            Kind::Service | Kind::LoadBalancer => spread * (self.few(running, 2) as u16 + spare),
         };
         let alike = self.plan.sites.iter().rfind(|site| site.kind == part.kind);
         let (first, first_slice) =
@@ -120,11 +124,13 @@ impl Builder<'_> {
             is_quorum,
             is_work_queue: part.is_work_queue(),
             partitions,
+            brokers,
             room: if part.product.is_some() || part.is_managed() {
                 BROKER_ROOM
             } else {
                 QUEUE_ROOM
-            } * part.subscribers.len().max(1) as u32,
+            }
+            .saturating_mul(part.subscribers.len().max(1) as u32 * u32::from(brokers)),
             pool: part.get(Setting::Pool) as u32,
             pooling: Pooling::of(part),
             request_timeout: part.limit(Setting::RequestTimeout).map(nanos),

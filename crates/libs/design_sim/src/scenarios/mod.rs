@@ -16,6 +16,7 @@ macro_rules! shipped {
 pub(crate) use {invariants::seeds, shipped};
 
 mod atomic;
+mod brokers;
 mod bytes;
 mod cache_copies;
 mod caches;

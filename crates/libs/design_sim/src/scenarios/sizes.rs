@@ -171,3 +171,30 @@ fn one_hot_shard_or_key_among_many_is_an_overload() {
         assert!(matches!(cause(&parts(8), data, "write item to db", 1_100), Cause::Lock { .. }));
     }
 }
+
+#[test]
+fn a_heavy_run_that_is_too_long_stops_at_once_and_names_its_seconds() {
+    let run =
+        play(&file("api = { kind = 'service' }", "", "api.go = ['work 1us']", "rate = '1M'", ""));
+    assert_eq!(
+        run.state.calendar.as_ref().map(|it| (it.end, it.events)),
+        Some((Some(End::Overrun), 0))
+    );
+    assert!(run.model.plan.overrun().contains("seconds = 7 "));
+}
+
+#[test]
+fn stored_bytes_are_written_as_read_and_price_object_storage() {
+    for (stored, dollars) in [("137TB", 2_740), ("1.1PB", 22_000), ("10EB", 200_000_000)] {
+        let data = format!("film = {{ keys = 9, size = '1MB', storage = '{stored}' }}");
+        let design = super::design(&file(
+            "api = { kind = 'service' }\nfiles = { kind = 's3' }",
+            &data,
+            "api.go = ['read film from files']",
+            "rate = 1",
+            "",
+        ));
+        assert!(design.write().contains(&format!("stored = \"{stored}\"")));
+        assert_eq!(crate::gauges::cost::price(&design, &design.parts[1]), dollars);
+    }
+}

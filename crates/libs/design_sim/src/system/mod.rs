@@ -135,10 +135,11 @@ pub enum Role {
     Service(Balancer, Added<Vec<Balancer>>),
     /// One for each shard.
     Cache(Vec<Cache>),
-    /// The machine that is no standby, and the number of jobs that are not done.
+    /// The leader of its first broker, the number of jobs that are not done, and the leaders of the others.
     Queue {
         leader: MachineId,
         jobs: u32,
+        others: Added<Vec<MachineId>>,
     },
     Plain,
 }
@@ -263,7 +264,13 @@ impl System {
             }
             Kind::Cache if !fits => Role::Cache(Cache::without_slots(site)),
             Kind::Cache => Role::Cache(Cache::warm(plan, part, seed)),
-            Kind::Queue => Role::Queue { leader: site.machines.start, jobs: 0 },
+            Kind::Queue => Role::Queue {
+                leader: site.machines.start,
+                jobs: 0,
+                others: Added(
+                    (1..site.brokers).map(|nth| site.machines_of_broker(nth).start).collect(),
+                ),
+            },
             Kind::Store | Kind::Outside | Kind::Gateway | Kind::Blobs => Role::Plain,
         };
         let machine = |is_spare| Machine {
@@ -411,16 +418,27 @@ impl System {
         caches.flat_map(|cache| cache.journal.0.records())
     }
 
-    /// The machine that takes the writes of a machine's shard, or the jobs of its queue. Any other has no primary.
+    /// The machine that takes the writes of a machine's shard, or the jobs of its broker. Any other has no primary.
     pub fn primary(&self, plan: &Plan, machine: MachineId) -> Option<MachineId> {
         let site = plan.site(plan.owner(machine));
         let shard = usize::from((machine - site.machines.start) / site.copies);
         match &self.roles[usize::from(plan.owner(machine))] {
             Role::Cache(shards) => Some(site.copies_of(machine).start + shards[shard].primary.0),
-            Role::Queue { leader, .. } => Some(*leader),
+            Role::Queue { .. } => {
+                Some(self.leader(plan.owner(machine), site.broker_of_machine(machine)))
+            }
             _ => (site.kind == Kind::Store)
                 .then(|| self.shards[usize::from(site.slices.start) + shard].primary),
         }
+    }
+
+    /// The machine of a queue's broker that is no standby.
+    #[inline]
+    pub fn leader(&self, queue: PartId, broker: u16) -> MachineId {
+        let Role::Queue { leader, others, .. } = &self.roles[usize::from(queue)] else {
+            unreachable!("only a queue has brokers")
+        };
+        usize::from(broker).checked_sub(1).map_or(*leader, |nth| others.0[nth])
     }
 
     /// The live machine that a fault of one strikes: the first primary, or else the first that runs.

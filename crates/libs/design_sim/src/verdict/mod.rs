@@ -20,7 +20,7 @@ use crate::gauges::Tally;
 use crate::gauges::timeline::Timeline;
 use crate::goals::{self, Line};
 use crate::simulation::Simulation;
-use crate::system::events::{End, OVERRUN};
+use crate::system::events::End;
 use crate::system::observer::{Anomalies, Harm};
 use coverage::Coverage;
 use design::Design;
@@ -34,6 +34,8 @@ use warnings::Warning;
 pub const SEEDS: [u64; 5] = [1, 2, 3, 4, 5];
 /// The start of the foul of a verdict that has only some of its runs.
 pub const INTERRUPTED: &str = "The judge was stopped";
+/// The start of the foul of a run that has passed a limit.
+pub const STOPPED: &str = "The run was stopped";
 /// The share of a judgement's progress that its runs stand for.
 const RUNS_SHARE: f64 = 0.6;
 /// The events after which [`Judge::advance`] returns, at the end of a slice.
@@ -205,7 +207,7 @@ impl Judge {
         self.run += 1;
         match SEEDS.get(self.run) {
             _ if end == End::Overrun => {
-                self.foul = Some(format!("The run was stopped: {OVERRUN}."));
+                self.foul = Some(format!("{STOPPED}: {}.", self.model.plan.overrun()));
                 Some(self.verdict())
             }
             Some(_) => None,

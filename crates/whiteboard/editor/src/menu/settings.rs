@@ -62,6 +62,7 @@ fn words(setting: Setting, kind: Kind) -> (&'static str, &'static str) {
             ("Attempts of a job", "Unless its queue sets them.")
         }
         Setting::Attempts => ("Maximum attempts", "Then the job becomes a dead letter."),
+        Setting::Shards if kind == Kind::Queue => ("Brokers", "Each takes a share of the jobs."),
         Setting::Shards => ("Shards", "Each has some of the keys."),
         Setting::Replicas => ("Replicas", "Copies of each shard."),
         Setting::Cores if kind == Kind::Service => ("Cores", "Of each instance."),

@@ -39,6 +39,10 @@ pub fn size(plan: &Plan, group: &Group) -> String {
             shards => format!("{shards} shards × {copies}"),
         },
         _ if is_cdn(plan, group.part) => "CDN".to_owned(),
+        (Kind::Queue, ..) if site.brokers > 1 => match site.machines_of_broker(0).len() {
+            1 => counted(site.brokers, "broker"),
+            machines => format!("{} brokers × {machines}", site.brokers),
+        },
         (Kind::Store, ..) if !group.is_whole(plan) => {
             if group.sum(|it| it.is_leader.into()) > 0 { "primary" } else { "replica" }.to_owned()
         }
