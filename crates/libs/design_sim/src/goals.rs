@@ -24,6 +24,7 @@ pub enum Goal {
     OwnStale,
     Late,
     Throttled,
+    OverQuota,
     Answered,
     /// The availability of one flow.
     FlowAnswered(FlowId),
@@ -71,7 +72,7 @@ impl Goal {
             }
             Goal::P99(flow) => Quantity::P99(Some(flow)),
             Goal::Lag | Goal::FlowLag(_) => Quantity::OldestJob,
-            Goal::Cost | Goal::Traffic => return None,
+            Goal::Cost | Goal::Traffic | Goal::OverQuota => return None,
         })
     }
 
@@ -89,6 +90,7 @@ impl Goal {
             Goal::OwnStale => "own-stale",
             Goal::Late => "late",
             Goal::Throttled => "throttled",
+            Goal::OverQuota => "over-quota",
             Goal::Partial => "partial",
             Goal::LostUpdates => "lost-updates",
             Goal::DeadLetters => "dead-letters",
@@ -135,6 +137,7 @@ pub fn is_measured(model: &Simulation, state: &State, goal: Goal) -> bool {
         Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::OwnStale | Goal::Late => true,
         Goal::Partial | Goal::LostUpdates | Goal::DeadLetters => true,
         _ if model.plan.is_manual => false,
+        Goal::OverQuota => state.is_over() || state.gauges.0.quotas.median().is_some(),
         Goal::FlowAnswered(flow) | Goal::P99(flow) => has_enough(flows[usize::from(flow)].ended()),
         // A flow that leads nowhere needs no statistics.
         Goal::Answered if model.plan.sources.iter().any(|source| source.op.is_none()) => true,
@@ -169,6 +172,10 @@ pub fn lines(model: &Simulation, state: &State) -> Vec<Line> {
         counted(Goal::OwnStale, goals.own_stale, lapses.own_stale),
         counted(Goal::Late, goals.late.filter(|_| model.plan.has_users), lapses.late),
         counted(Goal::Throttled, under_load(goals.throttled), lapses.throttled),
+        goals.over_quota.filter(|_| !model.plan.is_manual).map(|bound| {
+            let worst = state.gauges.0.quotas.median().unwrap_or_default();
+            (Goal::OverQuota, bound.fraction(), Some(worst.share))
+        }),
         goals
             .answered
             .map(|bound| (Goal::Answered, bound.fraction(), answered(&tally).map(|it| it.1))),
@@ -266,6 +273,7 @@ pub fn figure(goal: Goal, number: f64, bound: f64) -> String {
             fixed(number, 2) + " ms"
         }
         Goal::P99(_) | Goal::Lag | Goal::FlowLag(_) => duration(number / 1e3),
+        Goal::OverQuota => count((number * 100.0 - 1e-9).ceil() as u64) + " %",
         Goal::Recovers => plain(number / 1e3) + " s",
         Goal::Cost | Goal::Traffic => ["$", &count(number as u64)].concat(),
         Goal::Duplicates | Goal::Lost | Goal::Stale | Goal::Throttled | Goal::Failed => {
@@ -348,6 +356,9 @@ fn sentence(design: &Design, goal: Goal, bound: f64) -> String {
             design.flows[usize::from(flow)].name,
             duration(bound / 1e3)
         ),
+        Goal::OverQuota => {
+            format!("No key stays more than {} % over its quota", plain(bound * 100.0))
+        }
         Goal::Failed => at_most("requests fail"),
         Goal::OwnStale => "Users read their own writes".into(),
         Goal::Late => match (received, fetched) {

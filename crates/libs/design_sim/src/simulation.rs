@@ -144,7 +144,7 @@ impl Simulation {
         };
         let verb = match op.action {
             plan::Action::Work { .. } => "work",
-            plan::Action::Limit(_) => "limit",
+            plan::Action::Limit(_) | plan::Action::Count(_) => "limit",
             plan::Action::Run { .. } if matches!(op.caller, Caller::Part(_)) => {
                 return ("job", endpoint(op));
             }

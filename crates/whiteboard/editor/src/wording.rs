@@ -2,7 +2,7 @@
 
 use super::amount::time;
 use super::options::ROWS;
-use design::{Address, Each, Excess, Spread, Step, StepOption, Verb};
+use design::{Address, Counter, Each, Excess, Spread, Step, StepOption, Verb};
 use lab_kit::measure::numbers::things;
 
 /// A piece of a sentence.
@@ -55,21 +55,26 @@ pub fn words(verb: &Verb) -> Vec<Word<'_>> {
             text(&[" to "]),
             Part(&to.service),
         ],
-        Verb::Limit { rate, is_per_key, excess, .. } => {
+        Verb::Limit { rate, is_per_key, excess, counter, .. } => {
             let keys = if *is_per_key { " for each key" } else { "" };
             let rest = match excess {
                 Excess::Refuse => "",
                 Excess::Wait => ", and let the rest wait",
                 Excess::Requeue(_) => ", and requeue the rest",
             };
-            vec![text(&[
+            let mut words = vec![text(&[
                 "rate-limit to ",
                 &things(rate.calls(), "request", "requests"),
                 " ",
                 rate.unit_words(),
                 keys,
+                if *counter == Counter::Local { " in each instance" } else { "" },
                 rest,
-            ])]
+            ])];
+            if let Counter::In(part) = counter {
+                words.extend([text(&[", counted in "]), Part(part)]);
+            }
+            words
         }
         Verb::Connect { to, .. } => vec![text(&["connect the user to "]), Part(to)],
         Verb::Push { data, via } => vec![text(&["push ", data, " via "]), Part(via)],
@@ -96,7 +101,11 @@ pub fn repetition(each: Option<Each>) -> &'static str {
 pub fn notes(Step { verb, options }: &Step) -> String {
     let is_aside = matches!(verb, Verb::Read { or_else: Some(_), .. })
         && options.get(StepOption::Direct).is_none();
-    let pattern = is_aside.then(|| "cache-aside".to_owned());
+    let pattern = match verb {
+        Verb::Limit { counter: Counter::In(_), .. } if options.is_optional => Some("fail open"),
+        Verb::Limit { counter: Counter::In(_), .. } => Some("fail closed"),
+        _ => is_aside.then_some("cache-aside"),
+    };
     let each = options.each.map(|each| match each {
         Each::Times(times) => things(times, "time", "times"),
         _ => repetition(Some(each)).to_owned(),
@@ -104,7 +113,7 @@ pub fn notes(Step { verb, options }: &Step) -> String {
     let others = StepOption::ALL.iter().filter_map(|&option| {
         options.get(option).map(ROWS.iter().find(|row| row.option == option)?.note)
     });
-    pattern.into_iter().chain(each).chain(others).collect::<Vec<_>>().join(" · ")
+    pattern.map(str::to_owned).into_iter().chain(each).chain(others).collect::<Vec<_>>().join(" · ")
 }
 
 /// A step with its options, as one text.

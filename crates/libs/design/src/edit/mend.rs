@@ -2,7 +2,7 @@
 
 use super::promises::Promise;
 use super::{Edit, Place};
-use crate::schema::{Address, Design, Keys, Kind, Need, Step, Subject, Verb, Victim};
+use crate::schema::{Address, Counter, Design, Keys, Kind, Need, Step, Subject, Verb, Victim};
 
 impl Verb {
     /// The endpoint that it calls or polls, or to which it sends a job.
@@ -35,6 +35,7 @@ impl Verb {
     /// The names of [`Verb::parts`], to be changed.
     pub fn parts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         let (first, second) = match self {
+            Verb::Limit { counter: Counter::In(part), .. } => (Some(part), None),
             Verb::Work { .. } | Verb::Limit { .. } => (None, None),
             Verb::Call { to, or_else } => {
                 (Some(&mut to.service), or_else.as_mut().map(|fallback| &mut fallback.service))
@@ -260,6 +261,7 @@ impl Edit {
             flow.is_celebrity &= !flow.writes.contains(&gone.name);
             let keeps_its_key = flow.data().next() != Some(&gone.name);
             flow.is_own &= keeps_its_key;
+            flow.quota = flow.quota.filter(|_| keeps_its_key);
             Promise::ALL.iter().for_each(|promise| promise.set(flow, &gone.name, false));
             // Only a user who stays online can poll.
             for endpoint in &mut self.design.endpoints {

@@ -1,6 +1,6 @@
 //! A design as a flowchart of Mermaid. Nodes have numbers as ids, since a name such as `end` is a keyword there.
 
-use crate::schema::{Design, Kind, Location, Part, Product, QUORUM, Setting, Step, Verb};
+use crate::schema::{Counter, Design, Kind, Location, Part, Product, QUORUM, Setting, Step, Verb};
 use crate::values::time_text;
 use kernel::decimal;
 
@@ -224,6 +224,7 @@ fn hops(step: &Step) -> Vec<String> {
     ];
     how.extend(patterns.into_iter().filter_map(|(is_used, words)| is_used.then_some(words)));
     match &step.verb {
+        Verb::Limit { counter: Counter::In(_), .. } => vec!["rate limit".to_owned()],
         Verb::Work { .. } | Verb::Limit { .. } => Vec::new(),
         Verb::Call { to, or_else } => {
             let fallback = or_else.iter().map(|other| format!("fallback to {}", other.name));

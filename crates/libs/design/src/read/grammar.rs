@@ -3,9 +3,9 @@
 use crate::mistake::{ONLY_SERVICES, quoted};
 use crate::quantity;
 use crate::schema::{
-    Action, Address, Argument, Command, Each, Effect, Excess, Factor, Fault, Kind, Need, Options,
-    Part, Probe, Product, RateLimit, Reach, Share, Spread, Stack, Step, StepOption, Subject, Verb,
-    Victim,
+    Action, Address, Argument, Command, Counter, Each, Effect, Excess, Factor, Fault, Kind, Need,
+    Options, Part, Probe, Product, RateLimit, Reach, Share, Spread, Stack, Step, StepOption,
+    Subject, Verb, Victim,
 };
 use crate::values::{read_count, read_factor, read_limit, read_share, read_time};
 use crate::vocabulary::{self, recognize};
@@ -187,15 +187,30 @@ impl<'a> Words<'a> {
     }
 
     fn limit(&mut self) -> Result<Verb, String> {
+        const OWN: [&str; 6] = ["per-key", "wait", "requeue", "burst", "local", "in"];
         let rate = self.rate()?;
         self.example = "limit 10/s per-key requeue 1s";
         let (mut is_per_key, mut burst, mut excess) = (false, None, Excess::Refuse);
+        let mut counter = Counter::Free;
         while !self.rest.is_empty() {
-            match self
-                .keyword("option of a limit called", &["per-key", "wait", "requeue", "burst"])?
-            {
+            let rest = self.rest;
+            let word = self.keyword("option of a limit called", &OWN);
+            if word.is_err() && matches!(counter, Counter::In(_)) {
+                // The options of its call follow.
+                self.rest = rest;
+                break;
+            }
+            match word? {
                 0 => is_per_key = true,
                 3 => burst = Some(self.count()?),
+                4 | 5 if counter != Counter::Free => {
+                    return Err("A limit has only one “local” or “in”.".into());
+                }
+                4 => counter = Counter::Local,
+                5 => {
+                    self.example = "limit 10/s per-key in counts";
+                    counter = Counter::In(self.next("The component")?.to_owned());
+                }
                 _ if excess != Excess::Refuse => {
                     return Err("A limit has only one “wait” or “requeue”.".into());
                 }
@@ -203,7 +218,7 @@ impl<'a> Words<'a> {
                 _ => excess = Excess::Requeue(self.time()?),
             }
         }
-        Ok(Verb::Limit { rate, burst, is_per_key, excess })
+        Ok(Verb::Limit { rate, burst, is_per_key, excess, counter })
     }
 
     /// Takes a word before the parts of a fault, unless it is a part's name: that has so many words before “at”.

@@ -56,7 +56,7 @@ pub const DATA: [&str; 14] = [
     "links",
     "guess",
 ];
-pub const FLOW: [&str; 27] = [
+pub const FLOW: [&str; 28] = [
     "to",
     "via",
     "limit",
@@ -83,11 +83,12 @@ pub const FLOW: [&str; 27] = [
     "stays",
     "fetches",
     "internal",
+    "quota",
     "guess",
 ];
 pub const RUN: [&str; 7] =
     ["seconds", "network", "regions", "distance", "faults", "goals", "ignore"];
-pub const GOALS: [&str; 15] = [
+pub const GOALS: [&str; 16] = [
     "answered",
     "failed",
     "lost",
@@ -103,6 +104,7 @@ pub const GOALS: [&str; 15] = [
     "cost",
     "traffic",
     "recovers",
+    "over-quota",
 ];
 
 pub const PLACES: [&str; 2] = ["parts", "flows"];

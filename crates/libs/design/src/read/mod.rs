@@ -296,6 +296,7 @@ part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
                 "deadline" => flow.has_deadline = field.read(read_switch)?,
                 "answered" => flow.answered = Some(field.read(read_share)?),
                 "lag" => flow.lag = Some(field.read(read_time)?),
+                "quota" => flow.quota = Some(field.read(read_limit)?),
                 "limit" => flow.limit = Some(field.read(read_limit)?),
                 "rate" => flow.rate = field.read(read_rate)?,
                 "arrivals" => {
@@ -414,6 +415,7 @@ part.set(setting, value.map_err(|mistake| mistake.and(meaning))?);
                 "stale" => goals.stale = Some(field.read(read_count)?),
                 "own-stale" => goals.own_stale = Some(field.read(read_count)?),
                 "late" => goals.late = Some(field.read(read_count)?),
+                "over-quota" => goals.over_quota = Some(field.read(read_share)?),
                 "throttled" => goals.throttled = Some(field.read(read_count)?),
                 "traffic" => goals.traffic = Some(field.read(read_dollars)?),
                 "recovers" => goals.recovers = Some(field.read(read_time)?),

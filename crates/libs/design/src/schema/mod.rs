@@ -22,7 +22,7 @@ pub use places::{NOTE_LETTERS_MAX, NOTES_MAX, Note, PLACE_MAX, Placed, Places};
 pub use product::Product;
 pub use regions::{ANY_REGION, Location};
 pub use stack::{LibrarySetting, Stack};
-pub use step::{Excess, Spread, Step, Verb};
+pub use step::{Counter, Excess, Spread, Step, Verb};
 
 use kernel::Span;
 
@@ -259,6 +259,8 @@ pub struct Flow {
     pub lag: Option<Span>,
     /// The rate of attempts above which its clients are refused, before they reach anything that flows share.
     pub limit: Option<RateLimit>,
+    /// The rate to which each key is entitled. A refusal above it is no failure.
+    pub quota: Option<RateLimit>,
     /// The region of its clients, or [`ANY_REGION`]. Without it, they are in the first.
     pub region: Option<String>,
     /// `own`: a request's key is its user, who lives in the flow's region.
@@ -288,6 +290,7 @@ impl Flow {
             answered: None,
             lag: None,
             limit: None,
+            quota: None,
             rate,
             arrivals: Arrivals::Poisson,
             is_celebrity: false,
@@ -372,6 +375,8 @@ pub struct Goals {
     pub late: Option<u32>,
     /// Calls that passed the limit of a provider.
     pub throttled: Option<u32>,
+    /// How far the responses to the worst key may exceed its quota, in the median second.
+    pub over_quota: Option<Share>,
     /// The longest time that a job may wait in a queue.
     pub lag: Option<Span>,
     /// The longest time from the end of the last fault until the system is well for good.

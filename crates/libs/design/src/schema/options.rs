@@ -116,7 +116,7 @@ options! {
     Takes = "takes", takes: Option<Span>, Work, Argument::Time;
     /// `spread 1ms`: that time is normal with this standard deviation, and not exponential.
     Spread = "spread", spread: Option<Span>, Work, Argument::Time;
-    /// `timeout 200ms`, for each try. This and the rest of its group are for all steps but `work` and `limit`.
+    /// `timeout 200ms`, for each try. This and the rest of its group are for all steps that make a call.
     Timeout = "timeout", timeout: Option<Span>, Failure, Argument::Wait;
     /// `retries 2`: after an error or a time-out.
     Retries = "retries", retries: u16, Failure, Argument::Count(0, RETRIES_MAX);

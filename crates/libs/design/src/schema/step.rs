@@ -28,15 +28,32 @@ pub enum Verb {
     Send { to: Address, via: String },
     /// `publish to events`: queues a job for each subscriber of that queue.
     Publish { to: String },
-    /// `limit 500/s`: takes a token. All machines of the service share the tokens. With `per-key`, each key has its own.
+    /// `limit 500/s`: takes a token. With `per-key`, each key has its own.
     /// `burst 5` is the size of the bucket.
-    Limit { rate: RateLimit, burst: Option<u32>, is_per_key: bool, excess: Excess },
+    Limit {
+        rate: RateLimit,
+        burst: Option<u32>,
+        is_per_key: bool,
+        excess: Excess,
+        counter: Counter,
+    },
     /// `connect inbox to edge`: a gateway holds a connection to the request's user from now on.
     Connect { data: String, to: String },
     /// `push inbox via edge`: a gateway sends the request's write to its user, if that user is connected.
     Push { data: String, via: String },
     /// `poll api.check every 2s`: the client calls that endpoint for as long as its user is online.
     Poll { to: Address, every: Span },
+}
+
+/// The place where a limit keeps its count.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Counter {
+    /// All instances share it without a call.
+    Free,
+    /// `local`: each instance counts alone.
+    Local,
+    /// `in counts`: a cache or database has it, so the step is a call.
+    In(String),
 }
 
 /// What a limit does with a request for which it has no token.
@@ -62,6 +79,15 @@ pub enum Spread {
 }
 
 impl Step {
+    /// Moves the count of a limit. Without a call, it has no options.
+    pub fn set_counter(&mut self, new: Counter) {
+        let Verb::Limit { counter, .. } = &mut self.verb else { return };
+        if !matches!(new, Counter::In(_)) {
+            self.options = Options::default();
+        }
+        *counter = new;
+    }
+
     /// Whether only a client can take it. The steps after it are then the client’s too.
     pub fn is_by_client(&self) -> bool {
         self.options.is_direct || matches!(self.verb, Verb::Poll { .. })
@@ -72,6 +98,11 @@ impl Verb {
     /// A call without a fallback.
     pub fn call(to: Address) -> Verb {
         Verb::Call { to, or_else: None }
+    }
+
+    /// The limit that enforces a quota.
+    pub fn limit_per_key(rate: RateLimit, counter: Counter) -> Verb {
+        Verb::Limit { rate, burst: None, is_per_key: true, excess: Excess::Refuse, counter }
     }
 
     /// Whether it queues jobs.
@@ -100,6 +131,7 @@ impl Verb {
     /// The names of the parts that it reaches, in the order in which it reaches them.
     pub fn parts(&self) -> impl Iterator<Item = &str> {
         let (first, second) = match self {
+            Verb::Limit { counter: Counter::In(part), .. } => (Some(part), None),
             Verb::Work { .. } | Verb::Limit { .. } => (None, None),
             Verb::Call { to, or_else } => {
                 (Some(&to.service), or_else.as_ref().map(|fallback| &fallback.service))

@@ -2,8 +2,8 @@
 
 use crate::mistake::{Flaw, Place};
 use crate::schema::{
-    Address, DENSE_KEYS, Design, EVENTS_A_SECOND_MAX, Each, Flow, HEAVY_EVENTS_A_SECOND, Keys,
-    Step, Verb,
+    Address, Counter, DENSE_KEYS, Design, EVENTS_A_SECOND_MAX, Each, Flow, HEAVY_EVENTS_A_SECOND,
+    Keys, Step, Verb,
 };
 use kernel::Span;
 
@@ -123,6 +123,7 @@ impl Design {
         let mut events = 0.0;
         for step in self.endpoints[at].stages.iter().flatten() {
             let once = match &step.verb {
+                Verb::Limit { counter: Counter::In(_), .. } => EVENTS_A_CALL,
                 Verb::Work { .. } | Verb::Limit { .. } => 1.0,
                 Verb::Call { to, .. } | Verb::Send { to, .. } => {
                     EVENTS_A_CALL + self.events_at(to, flow, known)

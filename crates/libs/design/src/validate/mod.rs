@@ -360,8 +360,20 @@ impl Design {
             "“answered” is at most 100%.",
         ));
         note(flow.limit.map_or(Ok(()), |limit| place.limit(limit, RateLimit::MAX)));
+        note(self.check_quota(place, flow));
         note(place.time("lag", flow.lag));
         note(place.time("p99", flow.p99));
+    }
+
+    fn check_quota(&self, place: Place, flow: &Flow) -> Result<(), Flaw> {
+        let Some(quota) = flow.quota else { return Ok(()) };
+        let range = format!("“quota” must be from 1/day to {}.", RateLimit::MAX);
+        place.demand("quota", (1..=RateLimit::MAX.0).contains(&quota.0), &range)?;
+        place.demand("quota", flow.receives.is_none(), "A flow that “receives” has no “quota”.")?;
+        let keys = flow.data().next().and_then(|name| self.key_count(self.data_set(name)?));
+        let rule =
+            "A “quota” is for each key, so the first data of its flow needs a number of “keys”.";
+        place.demand("quota", keys.is_some(), rule)
     }
 
     fn check_promises(&self, place: Place, flow: &Flow) -> Result<(), Flaw> {

@@ -2,7 +2,8 @@
 
 use crate::mistake::{ONLY_SERVICES, quoted, unknown};
 use crate::schema::{
-    ANY_REGION, Address, DataSet, Design, Keys, Kind, Location, Need, Part, Subject, Verb, Victim,
+    ANY_REGION, Address, Counter, DataSet, Design, Keys, Kind, Location, Need, Part, Subject, Verb,
+    Victim,
 };
 use crate::vocabulary::usual;
 
@@ -65,6 +66,7 @@ impl Design {
         }
         for step in self.endpoints.iter_mut().flat_map(|it| it.stages.iter_mut().flatten()) {
             match &mut step.verb {
+                Verb::Limit { counter: Counter::In(part), .. } => parts.fix(part),
                 Verb::Work { .. } | Verb::Limit { .. } => {}
                 Verb::Publish { to } => parts.fix(to),
                 Verb::Call { to, or_else } => {

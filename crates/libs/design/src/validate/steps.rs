@@ -2,8 +2,8 @@
 
 use crate::mistake::{Flaw, Place, quoted};
 use crate::schema::{
-    Argument, DataSet, Design, Each, Endpoint, Excess, Keys, Kind, Options, Part, RateLimit, Share,
-    Spread, Step, StepOption, Verb,
+    Argument, Counter, DataSet, Design, Each, Endpoint, Excess, Keys, Kind, Options, Part,
+    RateLimit, Share, Spread, Step, StepOption, Verb,
 };
 use kernel::Span;
 
@@ -64,6 +64,11 @@ impl Design {
     /// The last part that holds the step's data or job. All parts of the step must be of the right kind.
     fn last_part(&self, verb: &Verb) -> Result<Option<&Part>, String> {
         let part = match verb {
+            Verb::Limit { counter: Counter::In(part), .. } => self.known_part(
+                part,
+                &[Kind::Cache, Kind::Store],
+                "A limit keeps its count in a cache or a database.",
+            ),
             Verb::Work { .. } | Verb::Limit { .. } => return Ok(None),
             Verb::Call { .. } | Verb::Poll { .. } => {
                 return self
@@ -170,7 +175,12 @@ fn check_numbers(place: Place, Step { verb, options }: &Step) -> Result<(), Flaw
                 place.time("spread", Some(deviation))?;
             }
         }
-        Verb::Limit { rate, burst, excess, .. } => {
+        Verb::Limit { rate, burst, excess, ref counter, .. } => {
+            place.demand(
+                "",
+                excess == Excess::Refuse || !matches!(counter, Counter::In(_)),
+                "A limit with “in” refuses its excess. Leave out “wait” and “requeue”.",
+            )?;
             place.limit(rate, RateLimit::MAX)?;
             place.count("burst", burst.unwrap_or(1), 1..=100_000)?;
             place.demand(
@@ -208,7 +218,8 @@ fn check_numbers(place: Place, Step { verb, options }: &Step) -> Result<(), Flaw
 /// `kind` is that of the last part that the step reaches.
 fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Result<(), String> {
     let Step { verb, options } = step;
-    let is_local = matches!(verb, Verb::Work { .. } | Verb::Limit { .. });
+    let is_local = verb.parts().next().is_none();
+    let is_limit = matches!(verb, Verb::Limit { .. });
     let is_read = matches!(verb, Verb::Read { .. });
     let is_write = matches!(verb, Verb::Write { .. });
     let is_add = matches!(verb, Verb::Add { .. });
@@ -235,7 +246,7 @@ fn check_options(step: &Step, data: Option<&DataSet>, kind: Option<Kind>) -> Res
         (
             options.each.is_some()
                 && !each(Each::Link)
-                && (is_add || is_send || kind == Some(Kind::Gateway)),
+                && (is_add || is_send || is_limit || kind == Some(Kind::Gateway)),
             "“each” is for “call”, “read”, “write” and “drop”.",
         ),
         (

@@ -1,8 +1,8 @@
 //! Steps, needs, faults and actions, written in the words of the file.
 
 use crate::schema::{
-    Action, Argument, Command, Each, Effect, Excess, Fault, Need, Reach, Share, Spread, Step,
-    StepOption, Subject, Verb, Victim,
+    Action, Argument, Command, Counter, Each, Effect, Excess, Fault, Need, Reach, Share, Spread,
+    Step, StepOption, Subject, Verb, Victim,
 };
 use crate::values::{share_text, time_text};
 use kernel::Span;
@@ -31,9 +31,14 @@ impl fmt::Display for Verb {
             Verb::Add { data, to } => write!(out, "add {data} to {to}"),
             Verb::Drop { data, from } => write!(out, "drop {data} from {from}"),
             Verb::Send { to, via } => write!(out, "send {to} via {via}"),
-            Verb::Limit { rate, burst, is_per_key, excess } => {
+            Verb::Limit { rate, burst, is_per_key, excess, counter } => {
                 write!(out, "limit {rate}{}", if *is_per_key { " per-key" } else { "" })?;
                 burst.map_or(Ok(()), |burst| write!(out, " burst {burst}"))?;
+                match counter {
+                    Counter::Free => {}
+                    Counter::Local => out.write_str(" local")?,
+                    Counter::In(part) => write!(out, " in {part}")?,
+                }
                 match excess {
                     Excess::Refuse => Ok(()),
                     Excess::Wait => out.write_str(" wait"),

@@ -87,6 +87,7 @@ fn bounds(design: &Design) -> Vec<(Goal, Option<f64>)> {
     ];
     let mut all = vec![
         (Goal::Answered, set.answered.map(|share| share.fraction())),
+        (Goal::OverQuota, set.over_quota.map(|share| share.fraction())),
         (Goal::Lag, set.lag.map(millis)),
         (Goal::Recovers, set.recovers.map(millis)),
     ];

@@ -45,6 +45,8 @@ pub enum Lack {
     /// Users read this feed, and its write does not get there.
     FanOut(String),
     Links,
+    /// It has a quota, and passes no rate limit before its response.
+    Limit,
 }
 
 /// The gap of each flow that has one.
@@ -110,6 +112,7 @@ impl LightRun<'_> {
             .or_else(|| self.usual(id, &|trace| self.flaw(trace)))
             .or_else(|| self.links(id, flow))
             .or_else(|| flow.writes.iter().find_map(|data| self.delivery(id, flow, data)))
+            .or_else(|| self.limit(id))
     }
 
     fn traces_of(&self, flow: FlowId) -> impl Iterator<Item = &Trace> {
@@ -214,6 +217,12 @@ impl LightRun<'_> {
         })
     }
 
+    fn limit(&self, flow: FlowId) -> Option<Lack> {
+        let source = self.plan.source(flow);
+        let ops = self.plan.awaited(source.quota.and(source.op)?);
+        ops.iter().all(|op| self.plan.op(*op).action.limit().is_none()).then_some(Lack::Limit)
+    }
+
     fn links(&self, id: FlowId, flow: &Flow) -> Option<Lack> {
         let has_links = self.design.data_set(flow.fetches.as_ref()?)?.links > 0.0;
         (has_links && !self.did(id, &|op| op.options.each == Some(Each::Link)))
@@ -255,6 +264,7 @@ impl Lack {
             Lack::Order(None) => return format!("{name} reads a record before it is written."),
             Lack::Push(data) => format!("push {data} to online users"),
             Lack::FanOut(feed) => format!("write the {feed} of each follower"),
+            Lack::Limit => "pass a rate limit".to_owned(),
             Lack::Links => "follow the links that it finds".to_owned(),
         };
         format!("{name} does not yet {duty}.")

@@ -3,7 +3,7 @@
 use super::draft::{Draft, names};
 use crate::report::Resource;
 use crate::wiring;
-use design::{Excess, Flow, Kind, RateLimit, Setting, Step, Verb};
+use design::{Counter, Excess, Flow, Kind, RateLimit, Setting, Step, Verb};
 use kernel::Span;
 use number_words::{count, list};
 
@@ -126,6 +126,7 @@ pub fn rate_limit(draft: &mut Draft<'_>) -> Option<String> {
             endpoint.stages.insert(
                 0,
                 vec![Step::plain(Verb::Limit {
+                    counter: Counter::Free,
                     rate: RateLimit::per_second(rate),
                     burst: None,
                     is_per_key: false,

@@ -227,7 +227,11 @@ impl Case<'_> {
         let sent = baseline.design.flows[flow].rate
             * (f64::from(WARM_UP) + surge.value() * f64::from(self.experiment.lasts));
         let answered = run.counts(flow, 0, end).answered;
-        let total = Counts { answered, failed: (sent as u32).saturating_sub(answered), limited: 0 };
+        let total = match baseline.design.flows[flow].quota {
+            // Much of a surge is above the quota, and that is no failure.
+            Some(_) => run.counts(flow, 0, end),
+            None => Counts { answered, failed: (sent as u32).saturating_sub(answered), limited: 0 },
+        };
         Some(Symptom {
             is_lasting: false,
             seconds: end,

@@ -287,3 +287,16 @@ fn a_fix_that_shortens_one_of_its_timeouts_still_names_the_other() {
     assert_eq!(fix.changes[0].edit, "Calls to cache and db: timeouts of 100 ms to 500 ms");
     assert!(fix.design.contains("timeout 100ms") && fix.design.contains("timeout 500ms"));
 }
+
+#[test]
+fn refusals_above_a_quota_are_no_finding_but_a_limit_that_fails_closed_is() {
+    let labels = |option: &str| {
+        let steps = format!(
+            "limit 2/s per-key in hot timeout 20ms {option}, work 10ms, read user from db timeout 100ms retries 1"
+        );
+        let users = "data.user = { keys = 100, zipf = 1.2 }";
+        Subject::new(&small("rate = 80, reads = 'user', quota = 2", &steps, users)).labels()
+    };
+    assert_eq!(labels("optional"), [""; 0]);
+    assert_eq!(labels(""), ["single-point hot"]);
+}

@@ -168,7 +168,7 @@ fn set_aside(plan: &Plan, tally: &Tally) -> Option<(usize, usize)> {
 fn add(plan: &Plan, counts: Counts, flow: &FlowTally) -> Counts {
     let limited = flow.outcomes[Outcome::Limited as usize] as u32;
     let is_own = limited > 0
-        && (plan.ops.iter().any(|op| matches!(op.action, Action::Limit(_)))
+        && (plan.ops.iter().any(|op| op.action.limit().is_some())
             || plan.sources.iter().any(|source| source.limit.is_some()));
     Counts {
         answered: counts.answered + flow.answered() as u32,

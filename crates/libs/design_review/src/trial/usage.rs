@@ -185,8 +185,14 @@ impl Stretch<'_> {
             self.mean(&has_it, |calls| calls.sent)
         };
         let used = |(id, op): (u16, &Op)| match op.action {
-            Action::Limit(limit) if op.part == part && !limit.is_per_key => {
-                1e9 * runs(id) / limit.rate.rate()
+            Action::Limit(limit) | Action::Count(limit) if op.part == part && !limit.is_per_key => {
+                let site = self.plan.site(part);
+                let counts = if limit.is_local {
+                    site.machines.clone().filter(|id| !site.is_among_last(*id, site.spare)).count()
+                } else {
+                    1
+                };
+                1e9 * runs(id) / limit.rate.rate() / counts as f64
             }
             _ => 0.0,
         };
@@ -206,7 +212,7 @@ impl Stretch<'_> {
                     calls.sent
                 });
         }
-        let is_paced = |op: &Op| matches!(op.action, Action::Limit(limit) if limit.is_per_key);
+        let is_paced = |op: &Op| op.action.limit().is_some_and(|limit| limit.is_per_key);
         if self.plan.site(provider).kind != Kind::Outside || self.plan.ops.iter().any(is_paced) {
             return 0.0;
         }

@@ -181,6 +181,9 @@ impl Case<'_> {
             (Outcome::Dead | Outcome::Conflict, _, Some(bar)) => {
                 (Some(bar.op), self.failure(bar) + " It had no retry left.")
             }
+            (Outcome::Limited, _, Some(bar)) if plan.source(flow).quota.is_some() => {
+                (Some(bar.op), self.failure(bar) + " The request’s key was within its quota.")
+            }
             (Outcome::Limited, _, Some(bar)) => {
                 let connect = plan.source(flow).sessions.and_then(|it| it.connect);
                 let herd = match connect.is_some_and(|op| plan.site(plan.op(op).part).jitter == 0) {

@@ -7,7 +7,7 @@ use crate::system::call::Outcome;
 use crate::system::trace::{Bar, Trace};
 use design::{Each, Kind};
 use kernel::Span;
-use number_words::count;
+use number_words::{count, counted};
 use std::rc::Rc;
 
 /// The time after the last reconnect for which a wait is put down to the reconnects.
@@ -140,6 +140,34 @@ impl Case<'_> {
             count(key + 1)
         );
         Some((format!("A call passed the limit of {part}"), (Some(op), why), vec![trace.clone()]))
+    }
+
+    pub(super) fn over_quota(&self) -> Option<Finding> {
+        let worst = self.state.gauges.0.quotas.median().filter(|worst| worst.share > 0.0)?;
+        let (plan, source) = (&self.model.plan, self.model.plan.source(worst.flow));
+        let quota = source.quota?;
+        let limits = plan
+            .awaited(source.op?)
+            .into_iter()
+            .filter_map(|op| Some((op, plan.op(op).action.limit()?)));
+        let strictest =
+            limits.min_by_key(|(_, limit)| (!limit.is_per_key, limit.is_local, limit.rate));
+        let cause = strictest.map_or("Its requests pass no rate limit.".to_owned(), |(op, limit)| {
+let (part, site) = (self.part(op), plan.site(plan.op(op).part));
+if !limit.is_per_key { format!("The limit in {part} is for all keys together.") }
+else if limit.rate > quota { format!("The limit in {part} allows {}.", limit.rate) }
+else if limit.is_local { format!("Each instance of {part} counts alone, so each allows {}.", limit.rate) }
+else if site.kind == Kind::Cache && site.spread > 1 { format!("Each region of {part} counts alone.") }
+else if self.total.ops[usize::from(op)].failed > 0 { format!("Calls to {part} failed, and the limit then let requests pass (fail open).") }
+else { format!("The limit in {part} allows a larger burst, or its caller ignores a refusal.") }
+});
+        let why = format!(
+            "In a typical second, {} got {} above its quota of {quota}. {cause}",
+            self.model.record_name(source.root?, worst.key),
+            counted((worst.share * quota.rate()).round() as u64, "response")
+        );
+        let op = strictest.map(|(op, _)| op).or(source.entry);
+        Some(("A key exceeds its quota".to_owned(), (op, why), Vec::new()))
     }
 
     /// The finding for a lost record, if it is that of a crawl.

@@ -109,7 +109,7 @@ pub fn explain(model: &Simulation, state: &State, goal: Goal) -> Option<Guilt> {
         Goal::OwnStale => case.own_stale(evidence.own_stale.as_ref()?)?,
         Goal::Late => case.late(evidence.late.as_ref()?)?,
         Goal::Throttled => case.throttled(evidence.throttled.as_ref()?)?,
-
+        Goal::OverQuota => case.over_quota()?,
         Goal::Partial => case.partial(evidence.partial.as_ref()?)?,
         Goal::LostUpdates => case.lost_update(evidence.lost_update.as_ref()?)?,
         Goal::DeadLetters => case.dead_letter(evidence.dead_letter.as_ref()?)?,

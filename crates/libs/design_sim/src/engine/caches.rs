@@ -187,6 +187,7 @@ impl Engine<'_> {
         self.roll_back(machine);
         let Some(cache) = self.cache(machine) else { return };
         cache.clear(plan, plan.site(plan.owner(machine)));
+        self.lose_counts(shard.start);
         self.count_forgotten(machine);
         let requests = &mut self.system.observer.requests;
         for id in requests.select(|it| it.extras().is_some()) {

@@ -30,6 +30,9 @@ impl Engine<'_> {
         let request = &mut self.system.observer.requests[id];
         if let Some(gauges) = &mut self.gauges {
             gauges.begin_trace(&mut request.trace.0, request.number, flow, clock);
+            if let Some(quota) = self.plan.source(flow).quota {
+                gauges.quotas.note_request(quota, request.key, &mut request.trace.0);
+            }
         }
         if let Some(crawl) = self.plan.source(flow).crawl.filter(|it| request.key >= it.busy_keys) {
             request.extras_mut().deadline = Some(self.now + self.plan.table(crawl.data).fresh);
@@ -129,6 +132,9 @@ impl Engine<'_> {
             .filter(|_| !outcome.is_failure());
         trace.own_stale = own_stale;
         if let Some(gauges) = &mut self.gauges {
+            if let Some(quota) = self.plan.source(trace.flow).quota {
+                gauges.quotas.note_answer(quota, request.key, trace);
+            }
             gauges.count_answer(trace);
         }
         self.tell_by_hand(Fact::Answered(id, outcome));

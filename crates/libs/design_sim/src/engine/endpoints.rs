@@ -217,7 +217,14 @@ impl Engine<'_> {
         let (op, batch) = (self.plan.op(at), self.system.calls[id].batch.clone());
         let request = &self.system.observer.requests[batch.lead()];
         let Some(data) = op.action.data() else {
-            self.begin(at, Parent::Call(id), batch, request.key, item);
+            let is_one_count = matches!(op.action, Action::Count(limit) if !limit.is_per_key);
+            self.begin(
+                at,
+                Parent::Call(id),
+                batch,
+                if is_one_count { 0 } else { request.key },
+                item,
+            );
             return;
         };
         let (table, own) = (self.plan.table(data), request.key_in(self.plan, data));
@@ -257,6 +264,8 @@ impl Engine<'_> {
         let is_fatal = outcome.is_failure() && !op.options.is_optional;
         if is_fatal || outcome == Outcome::Taken {
             call.outcome = call.outcome.max(outcome);
+        } else if outcome == Outcome::Miss && matches!(op.action, Action::Count(_)) {
+            call.outcome = call.outcome.max(Outcome::Limited);
         }
         if call.next_items.get().is_some() && call.outcome == Outcome::Done {
             let count = self.repetitions(step, &self.system.calls[id].batch);

@@ -135,6 +135,7 @@ impl Engine<'_> {
             }
         }
         match site.kind {
+            Kind::Service => self.lose_counts(id),
             Kind::Store => self.lose_copy(id),
             Kind::Cache => self.lose_cache_copy(id),
             Kind::Queue if is_leader => {

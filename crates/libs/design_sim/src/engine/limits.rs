@@ -1,7 +1,7 @@
 //! Rate limits: those of a design's own steps, and those of its providers.
 
 use super::Engine;
-use crate::plan::{Limit, OpId, Site, nanos, quota, token_bucket};
+use crate::plan::{Action, Limit, MachineId, Op, OpId, Site, nanos, quota, token_bucket};
 use crate::system::LimitKey;
 use crate::system::added::Added;
 use crate::system::call::{Call, CallId, Outcome, Phase};
@@ -11,13 +11,19 @@ use kernel::Time;
 use traffic_policies::limits::{Algorithm, Decision, Limiter, Rule};
 
 impl Engine<'_> {
-    /// An endpoint takes the step `limit`.
-    pub(super) fn limit(&mut self, id: CallId, op: OpId, limit: &Limit) {
+    /// Asks for a token for a call's request. The `holder` is the instance or shard that has the count.
+    fn take_token(
+        &mut self,
+        id: CallId,
+        op: OpId,
+        limit: &Limit,
+        holder: Option<MachineId>,
+    ) -> Decision {
         let lead = self.system.calls[id].batch.lead();
         let request = &self.system.observer.requests[lead];
         let has_keys =
             self.plan.source(request.flow).root.is_some_and(|it| self.plan.table(it).keys > 0);
-        let key = (op, Added(limit.is_per_key.then_some(request.key)));
+        let key = (op, Added(limit.is_per_key.then_some(request.key)), Added(holder));
         let rule = self
             .system
             .controls
@@ -25,7 +31,7 @@ impl Engine<'_> {
             .of(op)
             .limit
             .map_or(limit.rule, |it| token_bucket(RateLimit::per_second(it.0)));
-        let decision = match (limit.excess, self.plan.is_manual) {
+        match (limit.excess, self.plan.is_manual) {
             // A key that no other request has is never over its limit.
             _ if limit.is_per_key && !has_keys => Decision::Pass,
             (Excess::Wait, true) => Decision::Pass,
@@ -33,8 +39,14 @@ impl Engine<'_> {
             (_, true) if self.suppose(true) => Decision::Refuse,
             (_, true) => Decision::Pass,
             (_, false) => self.admit_by(Algorithm::TokenBucket, key, &rule),
-        };
-        match decision {
+        }
+    }
+
+    /// An endpoint takes a `limit` that needs no call.
+    pub(super) fn limit(&mut self, id: CallId, op: OpId, limit: &Limit) {
+        let call = &self.system.calls[id];
+        let (lead, holder) = (call.batch.lead(), limit.is_local.then_some(call.machine));
+        match self.take_token(id, op, limit, holder) {
             Decision::Pass => {}
             Decision::Delay(time) => {
                 let pause = self.open_local(id, op);
@@ -51,6 +63,40 @@ impl Engine<'_> {
         }
     }
 
+    /// A cache or database counts a request. The call succeeds even without a token, so nothing retries it.
+    #[inline(never)]
+    pub(super) fn count(&mut self, id: CallId, limit: &Limit) -> Outcome {
+        let Call { op, machine, .. } = self.system.calls[id];
+        match self.take_token(id, op, limit, Some(self.copies(machine).start)) {
+            Decision::Refuse => Outcome::Miss,
+            _ => Outcome::Done,
+        }
+    }
+
+    pub(super) fn lose_counts(&mut self, holder: MachineId) {
+        self.system.limiters.retain(|key, _| key.2.0 != Some(holder));
+    }
+
+    /// Drops the full buckets of instances and shards, so that their number follows the load and not the keys.
+    pub(super) fn expire_counts(&mut self) {
+        let (plan, now) = (self.plan, Time::from_micros(self.now / 1_000));
+        let has_holder = |op: &Op| {
+            matches!(op.action, Action::Count(_) | Action::Limit(Limit { is_local: true, .. }))
+        };
+        if !plan.ops.iter().any(has_holder) {
+            return;
+        }
+        let controls = &self.system.controls.0;
+        self.system.limiters.retain(|&(op, _, holder), limiter| {
+            let is_planned = holder.0.is_some() && controls.of(op).limit.is_none();
+            let Some(limit) = plan.op(op).action.limit().filter(|_| is_planned) else {
+                return true;
+            };
+            limiter.expire(&limit.rule, now);
+            !matches!(limiter, Limiter::TokenBucket { missing: 0, .. } | Limiter::LeakyBucket(None))
+        });
+    }
+
     /// Whether a call passes its provider's limit, which a third-party API has for each key. It allows a burst of one second.
     pub(super) fn is_throttled(&mut self, id: CallId, site: &Site) -> bool {
         let Call { op: at, key, ref batch, .. } = self.system.calls[id];
@@ -63,7 +109,7 @@ impl Engine<'_> {
 
         if self.admit_by(
             Algorithm::TokenBucket,
-            (first, Added(is_per_key.then_some(key))),
+            (first, Added(is_per_key.then_some(key)), Added(None)),
             &quota(limit),
         ) == Decision::Pass
         {

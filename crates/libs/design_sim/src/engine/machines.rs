@@ -81,7 +81,10 @@ impl Engine<'_> {
         match (site.kind, action) {
             (
                 Kind::Store,
-                Action::Undo(_) | Action::Change(_) | Action::Read { is_primary: true, .. },
+                Action::Undo(_)
+                | Action::Change(_)
+                | Action::Count(_)
+                | Action::Read { is_primary: true, .. },
             ) => self.system.shards[self.shard_of(machine)].primary != machine,
             _ => self.system.machine(machine).is_behind,
         }
@@ -311,6 +314,7 @@ impl Engine<'_> {
             Action::Read { data, .. } => self.read(id, data),
             Action::Fill(data) | Action::Drop(data) => self.set_copy(id, data),
             Action::Send { delay } => self.enqueue(id, delay),
+            Action::Count(limit) => self.count(id, &limit),
             Action::Undo(data) => self.undo(id, data),
             Action::Connect(data) => self.connect(id, data),
             Action::Push(data) => self.push(id, data),

@@ -346,6 +346,7 @@ impl<'a> Engine<'a> {
     }
 
     fn read_gauges(&mut self, is_last: bool) {
+        self.expire_counts();
         self.advance_links();
         if let Some(gauges) = &mut self.gauges {
             gauges.close(self.plan, self.system, self.now, is_last, &mut self.facts);

@@ -91,7 +91,7 @@ impl Engine<'_> {
             || set.limit.is_some_and(|(rate, bucket)| {
                 self.admit_by(
                     Algorithm::TokenBucket,
-                    (bucket, Added(None)),
+                    (bucket, Added(None), Added(None)),
                     &token_bucket(RateLimit::per_second(rate)),
                 ) == Decision::Refuse
             });
@@ -105,7 +105,8 @@ impl Engine<'_> {
         source.limit.filter(|_| source.op == Some(op)).is_some_and(|rate| {
             let rule = quota(rate);
             // An operator's limit of the same flow has the bucket without a key.
-            self.admit_by(Algorithm::TokenBucket, (op, Added(Some(0))), &rule) == Decision::Refuse
+            self.admit_by(Algorithm::TokenBucket, (op, Added(Some(0)), Added(None)), &rule)
+                == Decision::Refuse
         })
     }
 

@@ -3,6 +3,7 @@
 pub mod bottleneck;
 pub mod cost;
 pub mod incidents;
+pub mod quotas;
 pub mod recovery;
 pub mod snapshot;
 mod tally;
@@ -23,6 +24,7 @@ use crate::system::{Machine, System};
 use bottleneck::Bottleneck;
 use incidents::Incidents;
 use kernel::Span;
+use quotas::Quotas;
 use recovery::Recovery;
 use snapshot::{Peak, Snapshot};
 use std::collections::VecDeque;
@@ -45,6 +47,7 @@ pub struct Gauges {
     pub peak: Option<Rc<Peak>>,
     pub evidence: Evidence,
     pub incidents: Incidents,
+    pub quotas: Quotas,
     pub recovery: Recovery,
     pub timeline: Rc<Timeline>,
     /// What a user has done to a run under load, with its instant.
@@ -231,6 +234,10 @@ impl Gauges {
     pub fn count_answer(&mut self, trace: &Trace) {
         let Some((outcome, took)) = trace.answer else { return };
         let flow = &mut self.open.flows[usize::from(trace.flow)];
+        if trace.is_excess() {
+            flow.excess += 1;
+            return;
+        }
         flow.outcomes[outcome as usize] += 1;
         if has_latency(outcome) {
             flow.latencies.record(Span::micros((took + 500) / 1_000));
@@ -253,7 +260,9 @@ impl Gauges {
         let Some((outcome, took)) = trace.answer else { return };
         let (evidence, flow, mut shared) = (&mut self.evidence, usize::from(trace.flow), None);
         let mut keep = || Rc::clone(shared.get_or_insert_with(|| Rc::new(trace.clone())));
-        Timeline::offer(&mut self.timeline, trace, &mut keep);
+        if !trace.is_excess() {
+            Timeline::offer(&mut self.timeline, trace, &mut keep);
+        }
         if has_latency(outcome) {
             let (classes, class) = (&mut evidence.slow[flow], class(took));
             if classes.len() <= class {
@@ -264,7 +273,7 @@ impl Gauges {
                 classes[class].1 = Some(keep());
             }
         }
-        if outcome.is_failure() {
+        if outcome.is_failure() && !trace.is_excess() {
             let count = &mut evidence.failures[flow][outcome as usize];
             *count += 1;
             let kept = &mut evidence.failed[flow][outcome as usize];
@@ -359,6 +368,7 @@ impl Gauges {
         }
         self.total.add(&window);
         self.recovery.note(plan, system, &window, now);
+        self.quotas.close(plan, now);
 
         let found = bottleneck::find(plan, &window, Some(system), &|_| true);
         if let Some(first) = found.filter(|_| self.bottleneck.is_none()) {

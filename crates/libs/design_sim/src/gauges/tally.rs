@@ -31,6 +31,8 @@ pub struct FlowTally {
     pub latencies: Latencies,
     /// The requests of which only some writes stand.
     pub partial: u64,
+    /// The requests above their quota that a limit has refused. They are not among the outcomes.
+    pub excess: u64,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -99,6 +101,7 @@ impl FlowTally {
         self.outcomes.iter_mut().zip(other.outcomes).for_each(|(sum, more)| *sum += more);
         self.latencies.add(&other.latencies);
         self.partial += other.partial;
+        self.excess += other.excess;
     }
 }
 

@@ -115,7 +115,8 @@ impl Simulation {
         }
         let regions = self.regions().filter(|id| self.can_be_cut_off(*id));
         words.extend(regions.map(|id| format!("{} is partitioned", self.region_name(id))));
-        let is_limit = |op: &Op| matches!(op.action, plan::Action::Limit(it) if it.excess != design::Excess::Wait);
+        let is_limit =
+            |op: &Op| op.action.limit().is_some_and(|limit| limit.excess != design::Excess::Wait);
         for (is_tried, kind) in [
             (plan.ops.iter().any(|op| self.can_be_late(op)), "a call times out"),
             (plan.ops.iter().any(is_limit), "a limit is reached"),

@@ -99,6 +99,7 @@ impl Builder<'_> {
             arrivals: flow.arrivals,
             is_celebrity: flow.is_celebrity,
             limit: flow.limit.filter(|_| !self.plan.is_manual),
+            quota: flow.quota.filter(|_| !self.plan.is_manual),
             root: root.map(|data| self.plan.table(data).root),
             reads,
             changes,
@@ -134,6 +135,7 @@ impl Builder<'_> {
                 rate,
                 rule: token_bucket(rate),
                 is_per_key: false,
+                is_local: false,
                 excess: Excess::Refuse,
             })
         });

@@ -197,6 +197,8 @@ pub struct Source {
     pub is_celebrity: bool,
     /// The attempts that its clients may send.
     pub limit: Option<RateLimit>,
+    /// The requests to which each key is entitled.
+    pub quota: Option<RateLimit>,
     /// The data set whose key names a request, and chooses the partition of its jobs.
     pub root: Option<DataId>,
     pub reads: DataSets,

@@ -96,6 +96,8 @@ pub enum Action {
         spread: Spread,
     },
     Limit(Limit),
+    /// A cache or database takes a token of a limit. Without one, its reply is a miss.
+    Count(Limit),
     /// It runs an endpoint. A queue may merge jobs for it if all its steps can be done once for several.
     Run {
         endpoint: u16,
@@ -127,6 +129,8 @@ pub struct Limit {
     pub rate: RateLimit,
     pub rule: Rule,
     pub is_per_key: bool,
+    /// Whether each instance counts alone.
+    pub is_local: bool,
     pub excess: Excess,
 }
 
@@ -147,6 +151,14 @@ impl Action {
     pub fn stages(self) -> Option<usize> {
         match self {
             Action::Run { endpoint, .. } | Action::Forward(endpoint) => Some(endpoint.into()),
+            _ => None,
+        }
+    }
+
+    /// Its limit, wherever the count is.
+    pub fn limit(self) -> Option<Limit> {
+        match self {
+            Action::Limit(limit) | Action::Count(limit) => Some(limit),
             _ => None,
         }
     }

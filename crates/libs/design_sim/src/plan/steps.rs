@@ -5,7 +5,7 @@ use super::{
     Action, CONNECTION_TIMEOUT, Caller, Change, DataSets, Delivery, Limit, Op, OpId, PartId,
     SEARCHED_RETRIES, Site, Table, nanos,
 };
-use design::{Address, Each, Flow, Kind, Need, Options, Step, Verb};
+use design::{Address, Counter, Each, Flow, Kind, Need, Options, Step, Verb};
 
 /// The repetitions of a step that run in parallel, unless it says otherwise.
 const AT_ONCE: u32 = 100;
@@ -45,10 +45,16 @@ impl Builder<'_> {
             Verb::Work { mean, spread } => {
                 (Action::Work { mean: nanos(*mean), spread: *spread }, None)
             }
-            &Verb::Limit { rate, burst, is_per_key, excess } => {
+            &Verb::Limit { rate, burst, is_per_key, excess, ref counter } => {
                 let mut rule = token_bucket(rate);
-                rule.tokens = burst.map_or(rule.tokens, u64::from);
-                (Action::Limit(Limit { rate, rule, is_per_key, excess }), None)
+                let usual = if *counter == Counter::Free { rule.tokens } else { rate.calls() };
+                rule.tokens = burst.map_or(usual, u64::from);
+                let limit =
+                    Limit { rate, rule, is_per_key, is_local: *counter == Counter::Local, excess };
+                match counter {
+                    Counter::In(_) => (Action::Count(limit), None),
+                    _ => (Action::Limit(limit), None),
+                }
             }
             Verb::Connect { .. } => (Action::Connect(data), None),
             Verb::Push { .. } => (Action::Push(data), None),

@@ -36,6 +36,7 @@ mod operations;
 mod outboxes;
 mod products;
 mod queues;
+mod quotas;
 mod regions;
 mod sagas;
 mod searches;

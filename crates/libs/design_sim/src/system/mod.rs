@@ -91,8 +91,8 @@ clone_by_fields!(System {
     leases
 });
 
-/// The op that is limited, and the key if each has its own limit.
-pub type LimitKey = (OpId, Added<Option<u32>>);
+/// The op that is limited, the key if each has its own limit, and the instance or shard that has the count.
+pub type LimitKey = (OpId, Added<Option<u32>>, Added<Option<MachineId>>);
 
 /// A data set, a key, and one of its split counters.
 pub type LockKey = (DataId, u32, u32);
@@ -304,7 +304,7 @@ impl System {
             records: Shared::new(vec![Default::default(); plan.tables.len()]),
             locks: BTreeMap::new(),
             limiters: limits.fold(BTreeMap::new(), |mut all, (id, _)| {
-                all.insert((id, Added(None)), Limiter::new(Algorithm::TokenBucket));
+                all.insert((id, Added(None), Added(None)), Limiter::new(Algorithm::TokenBucket));
                 all
             }),
             delayed: BTreeMap::new(),

@@ -64,6 +64,8 @@ pub struct Trace {
     pub late: Option<(DataId, u32)>,
     /// The call that passed a provider's limit, and its key.
     pub throttled: Option<(OpId, u32)>,
+    /// Whether its key had used up its quota when it was sent.
+    pub is_over_quota: bool,
     /// The step that took effect twice.
     pub duplicated: Option<OpId>,
     /// The write that erased another request's update, and the delivery of a job that became a dead letter.
@@ -84,6 +86,11 @@ pub struct Trace {
 }
 
 impl Trace {
+    /// Whether a limit has refused it rightly.
+    pub fn is_excess(&self) -> bool {
+        self.is_over_quota && matches!(self.answer, Some((Outcome::Limited, _)))
+    }
+
     /// Notes a call that ends.
     #[inline]
     pub fn note(&mut self, plan: &Plan, call: &Call, end: u64) {

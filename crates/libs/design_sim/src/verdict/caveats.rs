@@ -3,7 +3,7 @@
 use crate::gauges::Tally;
 use crate::plan::{Action, Plan, nanos};
 use crate::system::timing::Waited;
-use design::{Design, Each, Effect, Kind, Location, Part, QUORUM, Setting, Step, Verb};
+use design::{Counter, Design, Each, Effect, Kind, Location, Part, QUORUM, Setting, Step, Verb};
 use kernel::Span;
 
 /// The length from which a real scheduler would interrupt work several times.
@@ -83,10 +83,14 @@ pub fn caveats(design: &Design) -> Vec<&'static str> {
             "A restarted replica catches up at once here.",
         ),
         (
-            has_step(|it| matches!(it.verb, Verb::Limit { .. })),
+            has_step(|it| matches!(it.verb, Verb::Limit { counter: Counter::Free, .. })),
             "The instances of a service share a rate limit here without a call.",
         ),
-(has_step(|step| matches!(step.verb, Verb::Limit { rate, burst: None, excess: design::Excess::Refuse, .. } if rate.each_second().is_none())),
+        (
+            has_step(|step| matches!(step.verb, Verb::Limit { counter: Counter::In(_), .. })),
+            "The counts of a rate limit need no memory, row lock or replication here.",
+        ),
+(has_step(|step| matches!(step.verb, Verb::Limit { rate, burst: None, excess: design::Excess::Refuse, counter: Counter::Free, .. } if rate.each_second().is_none())),
 "A limit spreads its tokens evenly over its minute, hour or day. Add “burst” to let several through at once."),
 (has_step(|step| step.options.each == Some(Each::Follower)) && design.data.iter().any(|data| matches!(data.keys, design::Keys::Counted { count, celebrity: 1.., .. } if count > design::DENSE_KEYS)),
 "A celebrity’s post takes the work of all followers, but only the feeds of 100,000 users are checked for it."),

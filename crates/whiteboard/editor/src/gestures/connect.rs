@@ -95,6 +95,7 @@ impl Choices {
                 self.new_data(endpoint, part);
             }
         }
+        self.moved_counts(endpoint, part);
         self.lead_with_due(&design.parts[service].name, part);
     }
 

@@ -231,6 +231,7 @@ impl Choices {
             self.first_jobs(service, &part.name);
         } else {
             self.due_steps(self.board.due(service, part));
+            self.due_limits(service, part);
         }
         self.has_due = self.all.iter().any(|choice| self.edit(choice).is_ok());
         if self.has_due {

@@ -21,6 +21,7 @@ pub fn gesture(board: &Board, gap: &Gap) -> Option<(Held, Target)> {
         Lack::Promise(_, data) | Lack::FanOut(data) => {
             board.home(data).map_or(Kind::Store, |home| home.kind)
         }
+        Lack::Limit => Kind::Cache,
         Lack::Links => Kind::Queue,
         Lack::Response(_) | Lack::StrayWrite(_) | Lack::Work | Lack::Order(_) => return None,
     };
@@ -65,6 +66,7 @@ pub fn hint(board: &Board, gap: &Gap) -> String {
     };
     let other = match gap.lack {
         Lack::Promise(Promise::Receive, _) => " Or let the client poll, with “+ step”.",
+        Lack::Limit => " Or let each instance count alone, with “+ step”.",
         _ => "",
     };
     words + other

@@ -10,6 +10,7 @@ pub mod copies;
 mod due;
 mod front;
 pub mod hints;
+mod limits;
 pub mod naming;
 pub mod placing;
 mod providers;

@@ -3,7 +3,7 @@
 use super::{Field, Form};
 use crate::board::Board;
 use design::edit::promises::flows_through;
-use design::{Design, Excess, RateLimit, Step, Verb};
+use design::{Counter, Design, Excess, RateLimit, Step, Verb};
 
 pub fn add(board: &Board, endpoint: usize) -> Vec<Field> {
     let mut form = Form::new(board);
@@ -22,17 +22,25 @@ pub fn add(board: &Board, endpoint: usize) -> Vec<Field> {
     form.fields
 }
 
-/// A new limit. It is that of a provider which the endpoint calls, if there is one.
+/// A new limit. It is the quota of a flow, or else the limit of a provider which the endpoint calls.
 fn limit(design: &Design, endpoint: usize) -> Step {
+    if let Some(quota) = flows_through(design, endpoint).iter().find_map(|flow| flow.quota) {
+        return Step::plain(Verb::limit_per_key(quota, Counter::Local));
+    }
+    let has_quotas = design.flows.iter().any(|flow| flow.quota.is_some());
+    let counter = if has_quotas { Counter::Local } else { Counter::Free };
     let steps = design.endpoints[endpoint].stages.iter().flatten();
     let parts = steps.filter_map(|step| design.part(step.verb.parts().last()?));
     Step::plain(match parts.into_iter().find_map(design::Part::rate_limit) {
-        Some(rate) => Verb::Limit { rate, burst: None, is_per_key: true, excess: Excess::Wait },
+        Some(rate) => {
+            Verb::Limit { rate, burst: None, is_per_key: true, excess: Excess::Wait, counter }
+        }
         None => Verb::Limit {
             rate: RateLimit::per_second(1_000),
             burst: None,
             is_per_key: false,
             excess: Excess::Refuse,
+            counter,
         },
     })
 }

@@ -99,6 +99,14 @@ fn goals(form: &mut Form, goals: Goals) {
             *bound(&mut edit.design.run.goals) = it.map(|it| it as u32);
         });
     }
+    if goals.over_quota.is_some() || form.board.design.flows.iter().any(|flow| flow.quota.is_some())
+    {
+        let words = ("Over quota", "How far the worst key may stay above its quota.");
+        let share = (goals.over_quota.map(|share| share.0.into()), 200_000, SHARE);
+        form.option(words, share, |edit, share| {
+            edit.design.run.goals.over_quota = share.map(|share| Share(share as u32));
+        });
+    }
     let recovers = (goals.recovers.map(Span::as_micros), 30 * SECOND, PAUSE);
     form.option(
         ("Time to recover", "The time it may take after the last fault."),

@@ -6,7 +6,9 @@ use crate::board::Board;
 use crate::options::{BREAKER, REPETITIONS, ROWS, Row};
 use crate::wording::repetition;
 use design::edit::{Edit, Spot};
-use design::{Each, Excess, Group, Kind, Options, RateLimit, Spread, Step, StepOption, Verb};
+use design::{
+    Counter, Each, Excess, Group, Kind, Options, RateLimit, Spread, Step, StepOption, Verb,
+};
 use kernel::Span;
 
 pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
@@ -15,8 +17,9 @@ pub fn step(board: &Board, spot: Spot) -> Vec<Field> {
     into_job(&mut form, spot);
     match &step.verb {
         Verb::Work { mean, spread } => work(&mut form, spot, *mean, *spread),
-        Verb::Limit { rate, burst, is_per_key, excess } => {
-            limit(&mut form, spot, *rate, *burst, *is_per_key, *excess)
+        Verb::Limit { rate, burst, is_per_key, excess, counter } => {
+            limit(&mut form, spot, *rate, *burst, *is_per_key, *excess);
+            count(&mut form, spot, counter);
         }
         Verb::Poll { every, .. } => {
             form.number(
@@ -97,7 +100,10 @@ fn limit(
 ) {
     let set = move |edit: &mut Edit, rate, is_per_key, excess| {
         let burst = burst.filter(|_| excess != Excess::Wait);
-        edit.step(spot).verb = Verb::Limit { rate, burst, is_per_key, excess };
+        let verb = &mut edit.step(spot).verb;
+        if let Verb::Limit { counter, .. } = verb.clone() {
+            *verb = Verb::Limit { rate, burst, is_per_key, excess, counter };
+        }
     };
     let rates = (rate.0, Scale(Measure::Limit, 1, RateLimit::MAX.0));
     form.number(("Requests", ""), rates, move |edit, it| {
@@ -118,15 +124,34 @@ fn limit(
     form.choice(("The rest", ""), name(excess), offers.into());
     if excess != Excess::Wait {
         let tokens = (burst.map(u64::from), rate.calls(), Scale(Measure::Many, 1, 100_000));
-        form.option(("Burst", "So many may come at once."), tokens, move |edit, burst| {
-            edit.step(spot).verb =
-                Verb::Limit { rate, burst: burst.map(|burst| burst as u32), is_per_key, excess };
+        form.option(("Burst", "So many may come at once."), tokens, move |edit, tokens| {
+            if let Verb::Limit { burst, .. } = &mut edit.step(spot).verb {
+                *burst = tokens.map(|tokens| tokens as u32);
+            }
         });
     }
     if let Excess::Requeue(delay) = excess {
         form.number(("Retry after", ""), (delay.as_micros(), TIME), move |edit, it| {
             set(edit, rate, is_per_key, Excess::Requeue(Span::micros(it)));
         });
+    }
+}
+
+/// The place of a limit's count, and the options of the call that gets there.
+fn count(form: &mut Form, spot: Spot, chosen: &Counter) {
+    let name = |counter: &Counter| match counter {
+        Counter::Free => "shared, without a call".to_owned(),
+        Counter::Local => "in each instance".to_owned(),
+        Counter::In(part) => format!("in {part}"),
+    };
+    let parts = form.board.design.parts.iter().map(|part| Counter::In(part.name.clone()));
+    let offers = [Counter::Free, Counter::Local].into_iter().chain(parts).map(|counter| {
+        form.offer(&name(&counter), &|edit| edit.step(spot).set_counter(counter.clone()))
+    });
+    let offers = offers.collect();
+    form.choice(("Count", "Where the requests are counted."), &name(chosen), offers);
+    if matches!(chosen, Counter::In(_)) {
+        group(form, spot, Group::Failure);
     }
 }
 

@@ -108,3 +108,30 @@ fn a_third_party_api_comes_from_the_palette_as_the_task_has_it_and_stays() {
     assert_eq!(Choices::removal(&user.board, &user.target("bank")).possible().count(), 0);
     assert_eq!(user.choices(Held::Provider(Purpose::Payments), "api").possible().count(), 0);
 }
+
+#[test]
+fn a_quota_leads_to_a_limit_whose_count_can_move() {
+    let given = Design::read(
+        "format = 1
+        parts = { api = { kind = 'service' }, db = { kind = 'store' } }
+        data.user = { keys = 1_000 }
+        endpoints.api.get = ['work 1ms', 'read user from db']
+        flows.get = { to = 'api.get', rate = 100, reads = 'user', work = '1ms', quota = '10/s' }",
+    )
+    .unwrap();
+    assert_eq!(gaps(&given, &given)[0].sentence, "get does not yet pass a rate limit.");
+    let mut user = User::candidate(&given);
+    user.follow_hints(&given);
+    user.has(r#"["limit 10/s per-key in cache", "work"#);
+
+    let first = || User::new(given.clone(), Some(given.clone()));
+    let mut user = first();
+    user.add(Kind::Cache, "fail open").has("per-key in cache optional");
+    user.open(Menu::Step(Spot { endpoint: 0, stage: 0, nth: 0 }));
+    user.choose("Count", "in each instance").has(r#"per-key local""#);
+    user.choose("Count", "in db").has("per-key in db");
+
+    let mut user = first();
+    user.open(Menu::Add).choose("Here", "Limit the rate").has("limit 10/s per-key local");
+    user.add(Kind::Cache, "Keep the count").has("per-key in cache");
+}

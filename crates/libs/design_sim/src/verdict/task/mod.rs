@@ -15,7 +15,7 @@ use crate::system::observer::Anomalies;
 use design::edit::task::{frees_retries, frees_timeout, new_part};
 use design::values::setting_text;
 use design::{
-    Arrivals, Design, Flow, Goals, Kind, Need, Part, Setting, Spread, Step, Verb, Victim,
+    Arrivals, Counter, Design, Flow, Goals, Kind, Need, Part, Setting, Spread, Step, Verb, Victim,
 };
 use number_words::counted;
 
@@ -88,6 +88,7 @@ pub fn foul(solution: &Design, task: &Design) -> Option<String> {
         .or_else(|| chance_foul(solution, task))
         .or_else(|| takes_foul(solution, task))
         .or_else(|| connections_foul(solution, task))
+        .or_else(|| limit_foul(solution, task))
         .or_else(|| path_foul(solution, task))
         .or_else(|| faults::moved(solution, task))
 }
@@ -208,6 +209,23 @@ fn connections_foul(solution: &Design, task: &Design) -> Option<String> {
         (most > 0 && !(1..=most).contains(&home.get(Setting::Connections)))
             .then(|| format!("The task limits “{}” to {}.", home.name, counted(most, "connection")))
     })
+}
+
+/// A task with a quota asks where the count is, so no machines share one for free.
+fn limit_foul(solution: &Design, task: &Design) -> Option<String> {
+    task.flows.iter().find_map(|flow| flow.quota)?;
+    let is_free = |step: &&Step| matches!(step.verb, Verb::Limit { counter: Counter::Free, .. });
+    let has_limit = |part: &&Part| part.kind == Kind::LoadBalancer && part.rate_limit().is_some();
+    let advice = match solution.steps().find(is_free) {
+        Some(step) => format!("Keep the count of “{}”", step.verb),
+        None => format!(
+            "Move the limit of “{}” to a service. Keep its count",
+            solution.parts.iter().find(has_limit)?.name
+        ),
+    };
+    Some(format!(
+        "In this task, instances share no count for free. {advice} in a cache or database (“in”), or in each instance (“local”)."
+    ))
 }
 
 /// Work is as irregular as the task has it.
