@@ -127,6 +127,7 @@ fn a_quota_leads_to_a_limit_whose_count_can_move() {
     let first = || User::new(given.clone(), Some(given.clone()));
     let mut user = first();
     user.add(Kind::Cache, "fail open").has("per-key in cache optional");
+    assert_eq!(crate::gestures::placing::layout(&user.board.design).arrows.len(), 3);
     user.open(Menu::Step(Spot { endpoint: 0, stage: 0, nth: 0 }));
     user.choose("Count", "in each instance").has(r#"per-key local""#);
     user.choose("Count", "in db").has("per-key in db");
