@@ -156,7 +156,10 @@ impl Engine<'_> {
                 it.gateway
                     .is_some_and(|gateway| which(self, self.plan.source(it.flow).region, gateway))
             };
-            dropped.extend(users.online().filter(|it| is_dropped(it.1)).map(|it| (data, it.0)));
+            let struck = users.online().filter(|(_, session)| is_dropped(session));
+            let mut struck = Vec::from_iter(struck.map(|(user, _)| u64::from(user)));
+            kernel::order::numbers(&mut struck);
+            dropped.extend(struck.into_iter().map(|user| (data, user as u32)));
         }
         self.facts
             .extend((!dropped.is_empty()).then_some(Fact::Disconnected(dropped.len() as u32)));

@@ -13,6 +13,7 @@ pub mod link;
 pub mod observer;
 pub mod slab;
 mod sparse_lru;
+mod sparse_map;
 pub mod storage;
 pub mod timing;
 pub mod trace;

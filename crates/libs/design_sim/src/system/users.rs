@@ -2,11 +2,11 @@
 
 use super::added::Added;
 use super::call::Outcome;
+use super::sparse_map::SparseMap;
 use super::versions::{Version, Versions};
 use crate::plan::{FlowId, MachineId};
 use design::DENSE_KEYS;
 use kernel::Aside;
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Users {
@@ -17,7 +17,7 @@ pub struct Users {
     missed: Versions,
     /// The number of users if they are very many, and the sessions of these. The two lists are then empty.
     many: Added<u32>,
-    sparse: Added<BTreeMap<u32, Session>>,
+    sparse: Added<SparseMap<Session>>,
 }
 
 /// One user's time online.
@@ -62,10 +62,12 @@ impl Users {
     pub fn join(&mut self, draw: u32, flow: FlowId, since: u64) -> Option<u32> {
         if self.many.0 > 0 {
             let first = ((u64::from(draw) * u64::from(self.many.0)) >> 32) as u32;
-            let mut users = (first..self.many.0)
+            if self.sparse.0.len() >= self.many.0 as usize {
+                return None;
+            }
+            let user = (first..self.many.0)
                 .chain(0..first)
-                .take_while(|_| self.sparse.0.len() < self.many.0 as usize);
-            let user = users.find(|user| !self.sparse.0.contains_key(user))?;
+                .find(|user| self.sparse.0.get_mut(*user).is_none())?;
             let session = self.begin(user, flow, since);
             self.sparse.0.insert(user, session);
             return Some(user);
@@ -92,7 +94,7 @@ impl Users {
     /// Notes a write for later, if its user is offline.
     pub fn note_write(&mut self, user: u32, version: Version) {
         if self.sessions.get(user as usize) == Some(&None)
-            || user < self.many.0 && !self.sparse.0.contains_key(&user)
+            || user < self.many.0 && self.sparse.0.get_mut(user).is_none()
         {
             self.missed.raise(user, version);
         }
@@ -100,7 +102,7 @@ impl Users {
 
     pub fn leave(&mut self, user: u32) {
         if self.many.0 > 0 {
-            self.sparse.0.remove(&user);
+            self.sparse.0.remove(user);
         } else {
             self.sessions[user as usize] = None;
             self.offline.push(user);
@@ -110,13 +112,14 @@ impl Users {
     pub fn session(&mut self, user: u32) -> Option<&mut Session> {
         self.sessions
             .get_mut(user as usize)
-            .map_or_else(|| self.sparse.0.get_mut(&user), Option::as_mut)
+            .map_or_else(|| self.sparse.0.get_mut(user), Option::as_mut)
     }
 
+    /// The users who are online, in any order.
     pub fn online(&self) -> impl Iterator<Item = (u32, &Session)> {
         (0..)
             .zip(&self.sessions)
             .filter_map(|(user, session)| Some((user, session.as_ref()?)))
-            .chain(self.sparse.0.iter().map(|(user, session)| (*user, session)))
+            .chain(self.sparse.0.iter())
     }
 }
