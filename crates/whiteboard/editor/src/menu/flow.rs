@@ -59,13 +59,9 @@ pub(super) fn flow(form: &mut Form, index: usize) {
         },
     );
     let quota = (flow.quota.map(|quota| quota.0), RateLimit::per_second(10).0, limit.2);
-    form.option(
-        ("Quota", "For each key. A refusal above it is no failure."),
-        quota,
-        move |edit, rate| {
-            edit.design.flows[index].quota = rate.map(RateLimit);
-        },
-    );
+    form.option(("Quota", "The rate that each key may use."), quota, move |edit, rate| {
+        edit.design.flows[index].quota = rate.map(RateLimit);
+    });
     let lag = (flow.lag.map(Span::as_micros), 10_000 * MILLI, TIME);
     form.option(
         ("Consumer lag SLO", "Of the jobs of these requests alone."),

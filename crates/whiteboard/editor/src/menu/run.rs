@@ -101,7 +101,7 @@ fn goals(form: &mut Form, goals: Goals) {
     }
     if goals.over_quota.is_some() || form.board.design.flows.iter().any(|flow| flow.quota.is_some())
     {
-        let words = ("Over quota", "How far the worst key may stay above its quota.");
+        let words = ("Over quota", "The excess of the worst key.");
         let share = (goals.over_quota.map(|share| share.0.into()), 200_000, SHARE);
         form.option(words, share, |edit, share| {
             edit.design.run.goals.over_quota = share.map(|share| Share(share as u32));
