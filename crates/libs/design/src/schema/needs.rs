@@ -35,7 +35,8 @@ impl Design {
     pub fn possible_needs(&self, flow: &Flow) -> Vec<Need> {
         let mut needs = Vec::new();
         for write in &flow.writes {
-            for read in flow.reads.iter().chain(&flow.fetches).filter(|read| *read != write) {
+            let fetched = flow.fetches.iter().filter(|data| !flow.reads.contains(data));
+            for read in flow.reads.iter().chain(fetched).filter(|read| *read != write) {
                 needs.push(Need::Read { read: read.clone(), write: write.clone() });
             }
             if self.data_set(write).is_some_and(|it| it.is_durable && it.keys != Keys::New) {
@@ -43,7 +44,8 @@ impl Design {
             }
         }
         needs.extend((flow.receives.is_some() && flow.work.as_micros() > 0).then_some(Need::Work));
-        needs.extend(flow.writes.iter().chain(&flow.adds).cloned().map(Need::Committed));
+        let counters = flow.adds.iter().filter(|data| !flow.writes.contains(data));
+        needs.extend(flow.writes.iter().chain(counters).cloned().map(Need::Committed));
         needs
     }
 
